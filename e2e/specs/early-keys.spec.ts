@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { scan } from '../drivers/scanner'
 import { slowLine } from '../drivers/slow-line'
 import { expect, test } from '../fixtures'
 
@@ -121,4 +122,43 @@ test('keys behind a wish that is refused do nothing, and the message says so', a
   await expect(counter.notice).toContainText('Keys pressed since then did nothing')
   await expect(counter.tender.getByLabel('Name or company')).toBeHidden()
   await expect(counter.basket).toContainText('Nothing chosen yet')
+})
+
+test('keys behind a scan or a search are for the order that it opens, and never sell the basket that waits', async ({
+  counter,
+}) => {
+  const { page, lastSale } = counter
+  const acts = page.getByRole('complementary', { name: 'What can be done' })
+  const toCounter = () => page.getByRole('link', { name: 'Counter' }).click()
+  await counter.openEvent('Night Freight')
+  for (const key of ['F1', 'Control+Enter', ...'Xuereb', 'Enter', 'F2']) await page.keyboard.press(key)
+  const number = await counter.orderNumber()
+  await counter.expectTotal('€8.00')
+  await slowLine(page, 400)
+
+  for (const key of ['Control+k', ...'xue', 'Enter', ...'t50', 'Enter']) await page.keyboard.press(key)
+  await expect(acts).toContainText('Change due: €34.00.')
+  await toCounter()
+
+  await scan(page, 'T99-000001')
+  await page.keyboard.press('Enter')
+  await expect(counter.notice).toContainText(/is not known here.*Keys pressed since then did nothing/)
+  await expect(lastSale).toContainText(number)
+
+  await scan(page, number)
+  await page.keyboard.press('v')
+  await expect(acts.getByRole('form', { name: /Void/ })).toBeVisible()
+  await toCounter()
+  await counter.expectTotal('€8.00')
+})
+
+test('a click behind an Enter that waits is for the next customer', async ({ counter }) => {
+  const { page } = counter
+  await counter.openEvent(seated)
+  await slowLine(page, 600)
+  await pressAtOnce(page, 'F1', 'Enter')
+  await page.locator('[aria-keyshortcuts=F2]').click()
+  await expect(counter.lastSale).toContainText('paid €38')
+  await counter.expectTotal('€19.00')
+  await counter.empty()
 })

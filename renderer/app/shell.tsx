@@ -1,6 +1,7 @@
 import { Suspense, useRef } from 'react'
 import { Redirect, Route, Switch } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
+import { KeysWait } from '../ui/next-screen'
 import { commonText } from '../ui/text/common'
 import { Banners } from './banners'
 import { ErrorBoundary } from './error-boundary'
@@ -35,7 +36,7 @@ export function Shell({ user }: { user: SessionUser }) {
           {screens.map(({ path, Component }) => (
             <Route key={path} path={`${path}/*?`}>
               <ErrorBoundary key={path}>
-                <Suspense>
+                <Suspense fallback={<KeysWait />}>
                   <Component />
                 </Suspense>
               </ErrorBoundary>

@@ -24,6 +24,8 @@ export const appText = {
     opensNothing: (code: string) =>
       `The code ${code} is not known here. Scan a ticket or receipt from this venue, or find the order with Ctrl+K.`,
     failed: (code: string, what: string) => `The code ${code} could not be looked up. ${what}`,
+    tookLong: 'The screen took too long to open.',
+    keysForgotten: 'Keys pressed since then did nothing.',
     dismiss: 'Dismiss',
   },
   skipToScreen: 'Skip to the screen',

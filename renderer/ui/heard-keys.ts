@@ -2,7 +2,7 @@
  * Who hears a key before the screen does, wherever the focus is. One after another in this order, whichever came to the
  * page first; whoever takes a key is the last that hears it.
  */
-const order = ['scanner', 'type-ahead', 'shell', 'part'] as const
+const order = ['scanner', 'next-screen', 'type-ahead', 'shell', 'part'] as const
 export type KeyListener = (typeof order)[number]
 
 /** @returns whether the key is taken: then nothing behind, and not the browser either, does anything with it */
@@ -18,6 +18,11 @@ function onKeyDown(event: KeyboardEvent) {
   event.preventDefault()
   event.stopImmediatePropagation()
 }
+
+const modifiers = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock', 'Dead'])
+
+/** Whether the key only changes what the next key means. */
+export const isModifier = (event: KeyboardEvent): boolean => modifiers.has(event.key) || event.isComposing
 
 /** Has `hear` told of every key in its turn, until the function that is returned is called. */
 export function hearKeys(as: KeyListener, hear: HearKey): () => void {
@@ -36,8 +41,9 @@ export function hearKeys(as: KeyListener, hear: HearKey): () => void {
 export function pressAgain(event: KeyboardEvent, by: KeyListener): void {
   const again = new KeyboardEvent('keydown', event)
   heardBy.set(again, order.indexOf(by) + 1)
-  const focused = document.activeElement ?? document.body
-  if (focused.dispatchEvent(again)) actAsBrowser(again, focused)
+  // Asked twice: a listener may move the focus to the field that the key belongs in.
+  const focused = () => document.activeElement ?? document.body
+  if (focused().dispatchEvent(again)) actAsBrowser(again, focused())
 }
 
 function actAsBrowser({ key, ctrlKey, altKey, metaKey, shiftKey }: KeyboardEvent, focused: Element) {
@@ -45,6 +51,7 @@ function actAsBrowser({ key, ctrlKey, altKey, metaKey, shiftKey }: KeyboardEvent
   if (ctrlKey !== altKey || metaKey) return
   if (key === 'Tab') moveFocus(focused, shiftKey ? -1 : 1)
   else if (key === 'Enter' && focused instanceof HTMLElement && focused.matches('button, a')) focused.click()
+  else if (key === 'Enter' && focused instanceof HTMLInputElement) focused.form?.requestSubmit()
   // Without a field that has the focus a browser would type where the caret was last.
   else if (!focused.matches(textFields)) return
   // Browsers have no other way to type that can be undone, and of which the field's owner hears.

@@ -7,7 +7,7 @@ export interface OverlayState {
   open: Overlay | undefined
   /** What was typed into the palette, from the moment in which it was asked for. */
   text: string
-  /** Enter was pressed behind it, before the palette was there. */
+  /** Enter was pressed behind the text, and the palette does not know its first match yet. */
   isEntered: boolean
 }
 

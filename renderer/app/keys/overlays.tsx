@@ -1,4 +1,5 @@
 import { lazy, Suspense, useEffect } from 'react'
+import { KeysWait } from '../../ui/next-screen'
 import { useOverlay } from '../../ui/overlay'
 import type { Screen } from '../screens'
 
@@ -15,16 +16,20 @@ const preloadAfterMs = 1_500
 /** What was opened over the screen. */
 export function Overlays({ screens }: { screens: readonly Screen[] }) {
   const open = useOverlay(state => state.open)
+  const isEntered = useOverlay(state => state.isEntered)
   useEffect(() => {
     // Fetched before it is asked for: whoever presses the key types on at once.
     const timer = setTimeout(() => void loadPalette(), preloadAfterMs)
     return () => clearTimeout(timer)
   }, [])
   return (
-    <Suspense>
-      {open === 'palette' && <Palette screens={screens} />}
-      {open === 'keys' && <KeySheet />}
-      {open === 'password' && <PasswordDialog />}
-    </Suspense>
+    <>
+      {open === 'palette' && isEntered && <KeysWait />}
+      <Suspense>
+        {open === 'palette' && <Palette screens={screens} />}
+        {open === 'keys' && <KeySheet />}
+        {open === 'password' && <PasswordDialog />}
+      </Suspense>
+    </>
   )
 }

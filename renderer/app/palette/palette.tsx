@@ -43,25 +43,20 @@ function Content({ screens }: { screens: readonly Screen[] }) {
   }, [active])
 
   // Enter may come before the search has answered: then the first match is opened once it has.
-  const [isAwaited, setAwaited] = useState(() => useOverlay.getState().isEntered)
+  const isAwaited = useOverlay(state => state.isEntered)
   useEffect(() => {
     if (!isAwaited || search === 'old') return
-    setAwaited(false)
+    useOverlay.setState({ isEntered: false })
     active?.run()
   }, [isAwaited, search, active])
 
   const onKeyDown = (event: KeyboardEvent) => {
-    // Enter was the last word: what comes behind it is not looked for any more.
-    if (isAwaited && event.key !== 'Escape') {
-      event.preventDefault()
-      return
-    }
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     if (by !== undefined && entries.length > 0) {
       const at = active ? entries.indexOf(active) : -1
       setActiveId(entries[(at + by + entries.length) % entries.length]?.id)
     } else if (event.key === 'Enter') {
-      if (search === 'old' && activeId === undefined) setAwaited(true)
+      if (search === 'old' && activeId === undefined) useOverlay.setState({ isEntered: true })
       else active?.run()
     } else if (event.key.toLowerCase() === 'k' && (event.ctrlKey || event.metaKey)) closeOverlay()
     else return
@@ -84,9 +79,8 @@ function Content({ screens }: { screens: readonly Screen[] }) {
           spellCheck={false}
           value={text}
           onChange={event => {
-            useOverlay.setState({ text: event.target.value })
+            useOverlay.setState({ text: event.target.value, isEntered: false })
             setActiveId(undefined)
-            setAwaited(false)
           }}
           onKeyDown={onKeyDown}
           className="h-full min-w-0 grow bg-transparent text-panel outline-none placeholder:text-ink-faint"

@@ -4,13 +4,14 @@ import { useLocation } from 'wouter'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
+import { keepKeysForNextScreen, keysWaitFor } from '../../ui/next-screen'
 import { appText } from '../text'
 import { openScan } from './open-scan'
 import { useScans } from './use-scans'
 
 const shownForMs = 10_000
 
-/** Opens what is scanned, from any screen; a code that opens nothing is named, with what to do. */
+/** Opens what is scanned, from any screen; a code that opens nothing is named, with what to do. So are keys that were lost behind it. */
 export function Scans() {
   const [, navigate] = useLocation()
   const [said, setSaid] = useState<string>()
@@ -19,13 +20,22 @@ export function Scans() {
     setSaid(undefined)
     const scan = ++scans.current
     const { hash } = window.location
-    void openScan(code).then(opened => {
+    const isOpened = openScan(code).then(opened => {
       // Whoever scanned another one or went elsewhere meanwhile is not taken away from there.
-      if (scans.current !== scan || window.location.hash !== hash) return
+      if (scans.current !== scan || window.location.hash !== hash) return false
       if ('path' in opened) navigate(opened.path)
       else setSaid(opened.says)
+      return 'path' in opened
     })
+    keysWaitFor(isOpened)
   })
+  useEffect(
+    () =>
+      keepKeysForNextScreen(() =>
+        setSaid((why = appText.scans.tookLong) => `${why} ${appText.scans.keysForgotten}`),
+      ),
+    [],
+  )
   useEffect(() => {
     if (said === undefined) return
     const timer = setTimeout(() => setSaid(undefined), shownForMs)

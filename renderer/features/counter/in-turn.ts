@@ -1,5 +1,6 @@
 import { useExchange } from '../../stores/exchange'
-import { hearKeys, pressAgain } from '../../ui/heard-keys'
+import { hearKeys, isModifier, pressAgain } from '../../ui/heard-keys'
+import { createTypeAhead } from '../../ui/type-ahead'
 import { awaitedHouse, awaitedSale, until } from './awaited'
 import { notify, useDesk } from './desk'
 import { awaitedChoice } from './events/awaited-choice'
@@ -11,7 +12,6 @@ import { commandOf, focusPlace, rowOf } from './rules/keys'
 import { areSeatsUnderWay, seatsHeld } from './seat-keys'
 import { counterText } from './text'
 import { useTill } from './till'
-import { createTypeAhead } from './type-ahead'
 
 /*
  * Nothing that a hand does at the counter gets lost or overtakes what was done before it: keys and clicks that need an
@@ -19,7 +19,6 @@ import { createTypeAhead } from './type-ahead'
  */
 
 const typeAhead = createTypeAhead({
-  shown: () => new Promise(resolve => setTimeout(resolve)),
   onForgotten() {
     const { notice } = useDesk.getState()
     const { keysForgotten } = counterText
@@ -36,10 +35,15 @@ export function inTurn(carryOut: () => void): void {
   if (!typeAhead.keep({ awaited: awaitedAll, carryOut })) carryOut()
 }
 
+/** Adds or removes a ticket by a click. It never overtakes an Enter that waits: the ticket is the next customer's then. */
+export function behindKeys(carryOut: () => void): void {
+  if (!typeAhead.keep({ awaited: awaitedBefore, carryOut })) carryOut()
+}
+
 /** Has every key of the page wait for its turn, until the function that is returned is called. */
 export function keepKeysInTurn(): () => void {
   const stopHearing = hearKeys('type-ahead', event => {
-    if (modifiers.has(event.key) || event.isComposing) return false
+    if (isModifier(event)) return false
     // A key that is kept down was meant once, and for what was there when it went down.
     if (event.repeat) return typeAhead.isKeeping()
     if (isAnswerAgain(event)) return true
@@ -63,8 +67,6 @@ export function keepKeysInTurn(): () => void {
     typeAhead.forget()
   }
 }
-
-const modifiers = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock', 'Dead'])
 
 /** What can be done while seats are still being held: quick keys go together, and what is typed is there at once. */
 const needNoBasket = new Set<CommandName>([

@@ -2,6 +2,7 @@ import { Minus, Plus } from 'lucide-react'
 import { formatMoney } from '#shared/domain/money'
 import type { HouseFacts } from '../../../stores/house'
 import { addTickets, takeAway } from '../acts'
+import { behindKeys } from '../in-turn'
 import type { Offer } from '../rules/offers'
 import { sameKind } from '../rules/picks'
 import { counterText } from '../text'
@@ -43,7 +44,7 @@ export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer
                 type="button"
                 aria-label={counterText.oneLess(name)}
                 disabled={count === 0 || !isOpen}
-                onClick={() => takeAway(type, priceType)}
+                onClick={() => behindKeys(() => takeAway(type, priceType))}
                 className={buttonLook}
               >
                 <Minus size={16} aria-hidden />
@@ -53,7 +54,7 @@ export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer
                 type="button"
                 aria-label={counterText.oneMore(name)}
                 disabled={picked >= left || !canSell}
-                onClick={() => addTickets(offer, priceType)}
+                onClick={() => behindKeys(() => addTickets(offer, priceType))}
                 className={buttonLook}
               >
                 <Plus size={16} aria-hidden />

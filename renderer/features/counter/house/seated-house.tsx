@@ -5,6 +5,7 @@ import type { HouseFacts } from '../../../stores/house'
 import { useTerminal } from '../../../stores/terminal'
 import { toggleSeat } from '../acts'
 import { useChoice } from '../choice'
+import { behindKeys } from '../in-turn'
 import { seatOffersOf } from '../rules/seat-offers'
 import type { Chosen } from '../seat-map/choosing'
 import { describeSeat } from '../seat-map/describe'
@@ -39,7 +40,7 @@ export function SeatedHouse({ house }: { house: HouseFacts }) {
   )
   const toggle = (index: number) => {
     const place = { eventId: event.eventId, areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 }
-    toggleSeat(place, plan.zones[plan.zone[index] ?? 0] ?? '')
+    behindKeys(() => toggleSeat(place, plan.zones[plan.zone[index] ?? 0] ?? ''))
   }
   return (
     <>
@@ -51,7 +52,7 @@ export function SeatedHouse({ house }: { house: HouseFacts }) {
         zoneColours={zoneColours}
         describe={describe}
         onToggle={toggle}
-        onTake={(chosen: Chosen) => takeSeats(event.eventId, plan, chosen)}
+        onTake={(chosen: Chosen) => behindKeys(() => takeSeats(event.eventId, plan, chosen))}
         hasUnknown={isChecking}
       />
     </>

@@ -3,6 +3,7 @@ import { type KeyboardEvent, useEffect, useRef } from 'react'
 import { useLocation } from 'wouter'
 import { IconButton } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
+import { keysWaitFor } from '../../../ui/next-screen'
 import { orderPath } from '../../../ui/paths'
 import { ordersText } from '../text'
 import { refresh, search, settled, useFinding } from './finding'
@@ -55,7 +56,7 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
         onChange={event => search(event.target.value)}
         onFocus={event => event.target.select()}
         onKeyDown={event => {
-          if (event.key === 'Enter' && !event.nativeEvent.isComposing) void open()
+          if (event.key === 'Enter' && !event.nativeEvent.isComposing) keysWaitFor(open().then(() => true))
           else if (event.key === 'ArrowDown') onDown?.()
           else if (event.key === 'Escape' && text !== '') search('')
           else return

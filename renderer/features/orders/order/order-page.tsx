@@ -6,6 +6,7 @@ import { keptLines, returnedMinor } from '#shared/domain/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
+import { KeysWait } from '../../../ui/next-screen'
 import { useNow } from '../../../ui/use-now'
 import { ActsPanel } from '../acts/acts-panel'
 import { DocumentsCard } from '../documents/documents-card'
@@ -28,7 +29,7 @@ export function OrderPage({ orderId }: { orderId: string }) {
   const state = useOrder(orderId)
   return (
     <div className="flex h-full min-h-0 flex-col">
-      <header className="flex h-15 shrink-0 items-center gap-4 border-line border-b bg-surface px-4">
+      <header className="flex h-15 shrink-0 items-center gap-4 border-line border-b bg-surface px-[max(--spacing(4),50%_-_--spacing(136))]">
         <Link
           href="/orders"
           className="flex h-8 items-center gap-1.5 rounded-control px-2 text-label text-ink-soft transition-colors hover:bg-hover hover:text-ink"
@@ -38,6 +39,7 @@ export function OrderPage({ orderId }: { orderId: string }) {
         </Link>
         <SearchBar />
       </header>
+      {state.is === 'loading' && <KeysWait />}
       {state.is === 'shown' && <Shown view={state.view} />}
       {state.is === 'not-found' && (
         <Empty icon={<FileQuestion size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.notThere}>
@@ -56,7 +58,7 @@ function Shown({ view }: { view: OrderView }) {
   const chosen = kept.length === 1 ? kept : kept.filter(line => ticked.has(ticketKey(line)))
   return (
     // On a wide screen seat and price stay near each other.
-    <div className="grid min-h-0 grow grid-cols-[minmax(0,--spacing(230))_--spacing(100)] justify-center narrow:grid-cols-[minmax(0,1fr)_--spacing(90)]">
+    <div className="grid min-h-0 grow grid-cols-[minmax(0,--spacing(180))_--spacing(100)] justify-center narrow:grid-cols-[minmax(0,1fr)_--spacing(90)]">
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto p-4">
         <OrderHead view={view} />
         <ChangedElsewhere view={view} />
@@ -66,7 +68,7 @@ function Shown({ view }: { view: OrderView }) {
       </div>
       <aside
         aria-label={ordersText.actsTitle}
-        className="flex min-h-0 flex-col overflow-y-auto border-line border-l bg-surface min-[1322px]:border-r"
+        className="flex min-h-0 flex-col overflow-y-auto border-line border-l bg-surface border-r"
       >
         <ActsPanel view={view} chosen={chosen} onChooseAll={() => setTicked(new Set(kept.map(ticketKey)))} />
         <Timeline view={view} />

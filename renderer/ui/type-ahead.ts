@@ -1,4 +1,4 @@
-/** Something a hand did at the counter that may have to wait for its turn: a key, or a click. */
+/** Something a hand did that may have to wait for its turn: a key, or a click. */
 export interface Act {
   /**
    * What it has to wait for now, if anything. Settles when that is there, to whether what was done meanwhile still means
@@ -10,7 +10,7 @@ export interface Act {
 
 export interface TypeAheadOptions {
   /** Settles when the screen shows what the last act did: a form that it opened has the focus then. */
-  shown(): Promise<unknown>
+  shown?(): Promise<unknown>
   /** Acts were forgotten, since what they waited for was refused or took too long: the cashier is told. */
   onForgotten(): void
   /** So long (milliseconds) is waited: whoever waited longer looks at the screen first. */
@@ -26,15 +26,22 @@ export interface TypeAhead {
   forget(): void
 }
 
+export const longestWaitMs = 5_000
+
+const nextTask = () => new Promise(resolve => setTimeout(resolve))
+
 /**
  * Practised hands are faster than the cluster. What is done before an answer is there waits for it, and everything behind
  * it waits in its order; then each is carried out as if it had been done slowly.
  */
-export function createTypeAhead({ shown, onForgotten, longestMs = 5_000 }: TypeAheadOptions): TypeAhead {
+export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
+  const { shown = nextTask, onForgotten, longestMs = longestWaitMs } = options
   let kept: Act[] = []
   let isCarryingOut = false
   /** Something was done in this very turn, and is not on the screen yet. */
   let isFresh = false
+  /** A key that has waited presses a button now: that is the same act, and does not queue again. */
+  let isInAct = false
 
   function forget() {
     if (kept.length === 0) return
@@ -53,7 +60,12 @@ export function createTypeAhead({ shown, onForgotten, longestMs = 5_000 }: TypeA
       coming = next.awaited()
       if (coming) continue
       kept = others
-      next.carryOut()
+      isInAct = true
+      try {
+        next.carryOut()
+      } finally {
+        isInAct = false
+      }
       // Asked at once: a refusal that comes while the screen is drawn must not be missed.
       coming = others[0]?.awaited()
     }
@@ -61,6 +73,7 @@ export function createTypeAhead({ shown, onForgotten, longestMs = 5_000 }: TypeA
 
   return {
     keep(act) {
+      if (isInAct) return false
       const coming = isCarryingOut ? undefined : act.awaited()
       if (!isCarryingOut && !isFresh && !coming) {
         isFresh = true
@@ -84,7 +97,7 @@ export function createTypeAhead({ shown, onForgotten, longestMs = 5_000 }: TypeA
 }
 
 /** What `answer` settles to, or false when that takes longer than `ms`. */
-function inTime(answer: Promise<boolean>, ms: number): Promise<boolean> {
+export function inTime(answer: Promise<boolean>, ms: number): Promise<boolean> {
   return new Promise(resolve => {
     const timer = setTimeout(() => resolve(false), ms)
     void answer.then(isMeant => {

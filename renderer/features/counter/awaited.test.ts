@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest'
 import { type PlannedHouse, useHouse } from '../../stores/house'
+import { createTypeAhead } from '../../ui/type-ahead'
 import { awaitedHouse, awaitedSale } from './awaited'
 import { memoryStorage } from './testing/memory'
 import { settled } from './testing/scripted-selling'
 import type { Attempt, LastSale } from './till/sale'
 import { openSale } from './till/sale'
 import { createTill } from './till/till-store'
-import { createTypeAhead } from './type-ahead'
 
 /** A hand at a counter where `awaited` says what is waited for; `done` is what was carried out, in order. */
 function hand(awaited: () => Promise<boolean> | undefined, longestMs?: number) {

@@ -2,12 +2,16 @@ import { expect, test } from '../fixtures'
 import type { CounterPage } from '../pages/counter-page'
 
 const sizes = [
+  { width: 960, height: 600 },
   { width: 1280, height: 720 },
   { width: 1920, height: 1080 },
   { width: 3840, height: 2160 },
 ]
 
-/** All of the tender is in the window and nothing of it scrolls; what is pressed in it is as large as a finger. */
+/**
+ * All of the tender is in the window and nothing of it scrolls; what is pressed in it is as large as a finger.
+ * No sum or time is cut, and one button at most is blue.
+ */
 async function expectWholeTender({ page, tender }: CounterPage): Promise<void> {
   const size = page.viewportSize()
   const box = await tender.boundingBox()
@@ -21,13 +25,33 @@ async function expectWholeTender({ page, tender }: CounterPage): Promise<void> {
   }))
   expect({ hidden, small }).toEqual({ hidden: 0, small: [] })
   expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBe(0)
+  expect(await page.evaluate(cutFigures)).toEqual([])
+  expect(await page.locator('button.bg-accent-fill:visible').count()).toBeLessThanOrEqual(1)
 }
 
-test('from 1280 by 720 to 4K the tender is whole in all its forms, beside a basket of many lines', async ({
+/** In the page: the lines whose first sum or time ends behind their ellipsis. */
+function cutFigures(): string[] {
+  return [...document.querySelectorAll('.truncate')].flatMap(line =>
+    [...line.childNodes].flatMap(text => {
+      const figure = text instanceof Text && /€[\d,.]+|\d\d:\d\d/.exec(text.data)
+      if (!figure) return []
+      const range = new Range()
+      range.setStart(text, figure.index)
+      range.setEnd(text, figure.index + figure[0].length)
+      return range.getBoundingClientRect().right > line.getBoundingClientRect().right + 1
+        ? [figure.input]
+        : []
+    }),
+  )
+}
+
+test('from 960 by 600 to 4K the tender is whole in all its forms, beside a basket of many lines', async ({
   counter,
 }) => {
   const { page } = counter
   await counter.openEvent('Night Freight')
+  for (const key of ['F1', ...'200', 'Enter']) await page.keyboard.press(key)
+  await counter.orderNumber()
   for (let price = 1; price <= 8; price++) await page.keyboard.press(`F${price}`)
   await page.keyboard.press('ArrowDown')
   for (let price = 1; price <= 8; price++) await page.keyboard.press(`F${price}`)
@@ -35,7 +59,7 @@ test('from 1280 by 720 to 4K the tender is whole in all its forms, beside a bask
   for (const size of sizes) {
     await page.setViewportSize(size)
     await expectWholeTender(counter)
-    for (const form of ['F10', 'g', 'Control+Enter', 'i']) {
+    for (const form of ['F10', 'g', 'Control+Enter', 'i', 'v', 'p', 'Control+ArrowDown']) {
       await page.keyboard.press(form)
       await expectWholeTender(counter)
       await page.keyboard.press('Escape')

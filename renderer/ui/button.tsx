@@ -19,7 +19,7 @@ const sizes = {
   /** What fingers press: 44 px. */
   touch: 'h-11 gap-1.5 px-4 text-label',
   'touch-tight': 'h-11 gap-1.5 px-1.5 text-label',
-  tender: 'h-13 gap-1.5 px-4 text-tender',
+  tender: 'h-13 low:h-11 gap-1.5 px-4 text-tender',
 }
 
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'children'> {

@@ -4,6 +4,7 @@ import { controlLook } from './field'
 
 export interface SelectProps<T extends string> {
   label: string
+  name?: string
   /** Whether the label stands above the control, or is only read out. */
   labelShown?: boolean
   value: T
@@ -15,12 +16,13 @@ export interface SelectProps<T extends string> {
 
 /** One of a few: the system's own list, which every keyboard and screen reader knows. */
 export function Select<T extends string>(props: SelectProps<T>) {
-  const { label, labelShown = true, value, options, onValue, disabled, size = 'medium' } = props
+  const { label, name, labelShown = true, value, options, onValue, disabled, size = 'medium' } = props
   return (
     <label className="grid content-start gap-1">
       <span className={labelShown ? 'text-label' : 'sr-only'}>{label}</span>
       <span className="relative">
         <select
+          name={name}
           value={value}
           disabled={disabled}
           onChange={event => {

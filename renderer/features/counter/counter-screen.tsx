@@ -39,7 +39,7 @@ export function CounterScreen() {
   return (
     <div
       ref={rootRef}
-      className="grid h-full select-none grid-cols-[var(--list-width)_minmax(0,1fr)_var(--basket-width)] grid-rows-[auto_minmax(0,1fr)]"
+      className="grid h-full select-none grid-cols-[var(--list-width)_minmax(0,1fr)_var(--basket-width)] grid-rows-[auto_minmax(0,1fr)_auto]"
     >
       <div className="col-span-3">
         <MissingStrip />

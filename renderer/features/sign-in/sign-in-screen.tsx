@@ -14,8 +14,8 @@ export function SignInScreen() {
       <main
         className={classes(
           // On a large screen it is a sheet in the middle, and no corner of an empty page.
-          'grid h-full max-h-200 w-full max-w-340 overflow-hidden',
-          'min-[1400px]:rounded-card min-[1400px]:shadow-floating',
+          'grid h-full w-full overflow-hidden',
+          'min-[1400px]:max-h-130 min-[1400px]:max-w-300 min-[1400px]:rounded-card min-[1400px]:shadow-floating',
           isDemo
             ? 'grid-cols-[minmax(0,1fr)_--spacing(86)_--spacing(99)] narrow:grid-cols-[minmax(0,1fr)_--spacing(65)_--spacing(80)]'
             : 'grid-cols-[minmax(0,1fr)_--spacing(110)]',

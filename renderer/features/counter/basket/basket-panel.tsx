@@ -50,7 +50,7 @@ export function BasketPanel() {
   return (
     <aside
       aria-label={counterText.basket}
-      className="flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface"
+      className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface"
     >
       <CutShortStrips isBrief={whole.ticketCount > 0} />
       {exchange?.stands.is === 'checking' ? (
@@ -83,9 +83,11 @@ export function BasketPanel() {
         )}
         {exchange && <ReturningLines account={whole} />}
       </div>
-      {account.ticketCount > 0 && sale.step === 'open' && !isForm && tool === undefined && !exchange && (
-        <BuyerField />
-      )}
+      {account.ticketCount > 0 &&
+        sale.step === 'open' &&
+        !isForm &&
+        (tool ?? 'buyer') === 'buyer' &&
+        !exchange && <BuyerField />}
       {account.ticketCount > 0 && sale.step === 'open' && !isForm && (
         <BasketTools currency={account.currency ?? ''} />
       )}

@@ -45,21 +45,26 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
       role="status"
       aria-label={counterText.lastSale}
       className={classes(
-        'flex min-h-12 shrink-0 items-center gap-x-1.5 border-b py-1.5 pl-4',
-        isLarge && 'flex-wrap justify-end',
+        'flex min-h-12 shrink-0 items-center gap-x-1.5 border-b py-1.5 low:py-0.5 pl-4',
+        isLarge && 'flex-wrap',
         canUndo ? 'pr-2' : 'pr-4',
         isUnpaid ? 'border-accent-line bg-accent-soft' : 'border-ok-line bg-ok-soft',
       )}
     >
-      <div className={classes('min-w-0 grow', isLarge && 'order-last basis-full')}>
-        <p className={classes('font-semibold text-meta', isUnpaid ? 'text-accent' : 'truncate text-ok')}>
+      <div className="min-w-0 grow basis-0">
+        <p className={classes('font-semibold text-meta', isUnpaid ? 'text-accent' : 'text-ok')}>
           {titleOf(sale, timeZone)}
         </p>
-        <p className="select-text truncate text-ink-soft text-meta">
+        <p className="select-text text-ink-soft text-meta">
           <Link href={orderPath(orderId)} className="underline underline-offset-2 hover:text-ink">
             {number}
           </Link>
-          {` · ${isUnpaid ? tenderText.notPaidYet : counterText.paid(hasChange ? tenderedMinor : totalMinor, currency)}`}
+          {' · '}
+          <span className="whitespace-nowrap">
+            {isUnpaid
+              ? tenderText.notPaidYet
+              : counterText.paid(hasChange ? tenderedMinor : totalMinor, currency)}
+          </span>
         </p>
       </div>
       {canCorrect ? (
@@ -82,7 +87,12 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
         <p className={sumLook}>{sum}</p>
       )}
       {canUndo && (
-        <Button kind="quiet" size="touch-tight" keys={tenderText.undoKey} onClick={undoing.ask}>
+        <Button
+          kind="quiet"
+          size="touch-tight"
+          keys={hasChange && !isLarge ? undefined : tenderText.undoKey}
+          onClick={undoing.ask}
+        >
           {tenderText.undo}
         </Button>
       )}

@@ -18,11 +18,12 @@ export function BasketTools({ currency }: { currency: string }) {
   const vouchers = useTill(state => state.vouchers)
   // The price of a better seat may be set to that of the old one; the discounts are the order's.
   const isExchanging = useExchangeNow() !== undefined
+  if (tool === 'buyer') return null
   if (tool === 'voucher') return <VoucherForm />
   if (tool === 'aside') return <AsideForm />
   if (tool === 'price') return <PriceForm currency={currency} />
   return (
-    <div className="grid gap-1 border-line border-t p-1.5">
+    <div className="grid gap-1 border-line border-t p-1.5 low:py-0">
       {vouchers.length > 0 && (
         <ul className="flex flex-wrap gap-1.5 px-1">
           {vouchers.map(code => (

@@ -45,7 +45,7 @@ export function EventsPanel({
   return (
     <aside
       aria-label={counterText.events}
-      className="flex min-h-0 flex-col overflow-hidden border-line border-r bg-surface"
+      className="row-span-2 narrow:row-span-1 flex min-h-0 flex-col overflow-hidden border-line border-r bg-surface"
     >
       <SearchField
         text={text}

@@ -15,14 +15,15 @@ export function EventHead({ house: { event } }: { house: HouseFacts }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
   const staleSince = useStaleSince()
+  // The end of the line is cut first, so the time stands at its beginning.
   const about = [
-    event.presenter,
-    event.location,
     dayAndTime(event.start, now, timeZone),
     event.doors && counterText.doors(timeOfDay(event.doors, timeZone)),
+    event.location,
+    event.presenter,
   ]
   return (
-    <header className="flex h-15 shrink-0 items-center gap-4 border-line border-b bg-surface px-4">
+    <header className="flex h-15 low:h-12 shrink-0 items-center gap-4 border-line border-b bg-surface px-4">
       <div className="min-w-0 grow">
         <h1 className="truncate text-title">{event.name}</h1>
         <p className="truncate text-ink-faint text-meta">{about.filter(Boolean).join(' · ')}</p>

@@ -31,12 +31,17 @@ function Shown({ house }: { house: HouseFacts }) {
   usePinnedChoice(house)
   const hasSeats = useSeatPlan().count > 0
   return (
-    <section aria-label={house.event.name} className="flex min-h-0 min-w-0 flex-col">
-      <EventHead house={house} />
-      {hasSeats ? <SeatedHouse house={house} /> : <TicketTypes house={house} />}
-      <KeyLine house={house} />
-      <PriceKeys house={house} />
-    </section>
+    <>
+      <section aria-label={house.event.name} className="flex min-h-0 min-w-0 flex-col">
+        <EventHead house={house} />
+        {hasSeats ? <SeatedHouse house={house} /> : <TicketTypes house={house} />}
+      </section>
+      {/* In a narrow window the keys also take the room below the list of events, and so stay in one row. */}
+      <div className="col-start-2 narrow:col-start-1 col-end-3 row-start-3 min-w-0">
+        <KeyLine house={house} />
+        <PriceKeys house={house} />
+      </div>
+    </>
   )
 }
 

@@ -15,10 +15,10 @@ export function BegunLine({ event, now }: { event: HouseFacts['event']; now: num
   return (
     <div
       role="status"
-      className="flex h-9 narrow:h-auto narrow:min-h-9 shrink-0 narrow:flex-wrap items-center gap-2 border-warn-line border-t bg-warn-soft px-3 narrow:py-1 text-meta"
+      className="flex h-9 shrink-0 items-center gap-2 border-warn-line border-t bg-warn-soft px-3 text-meta"
     >
       <Clock size={16} aria-hidden className="shrink-0 text-warn" />
-      <p className="min-w-0 grow narrow:basis-4/5 truncate">
+      <p className="min-w-0 grow truncate">
         <strong className="font-semibold text-warn">
           {begun.since(
             timeOfDay(event.start, timeZone),

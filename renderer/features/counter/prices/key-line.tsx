@@ -70,7 +70,7 @@ function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
     )
   if (line) return <WhatLineBecomes line={line} />
   if (account.exchange && account.ticketCount > 0 && account.totalMinor <= 0)
-    return <KeyDoes name={keys.enter} what={whatExchangeDoes(account)} />
+    return <KeyDoes name={keys.enter} what={whatExchangeDoes(account)} hasSum />
   if (account.ticketCount > 0) return <WhatEnterSells account={account} typed={typed} />
   return typed === '' ? <FirstStep house={house} /> : <HowMany typed={typed} />
 }
@@ -85,11 +85,12 @@ function HowMany({ typed }: { typed: string }) {
   )
 }
 
-function KeyDoes({ name, what }: { name: string; what: string }) {
+/** Words with a sum in them are never cut: their neighbours make room. */
+function KeyDoes({ name, what, hasSum = false }: { name: string; what: string; hasSum?: boolean }) {
   return (
     <>
       <Kbd>{name}</Kbd>
-      <span className="truncate">{what}</span>
+      <span className={hasSum ? 'shrink-0' : 'truncate'}>{what}</span>
     </>
   )
 }
@@ -110,6 +111,7 @@ function WhatEnterSells({ account, typed }: { account: Account; typed: string })
       {tender.says === 'enough' && (
         <KeyDoes
           name={counterText.keys.enter}
+          hasSum
           what={
             typed === ''
               ? (account.exchange ? exchangeText.forCash : counterText.sellsForCash)(totalMinor, currency)

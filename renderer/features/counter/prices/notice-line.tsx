@@ -25,15 +25,10 @@ export function NoticeLine({
     <div
       role="alert"
       aria-label={counterText.notice}
-      className={classes(
-        'flex h-9 shrink-0 items-center gap-2 border-t px-3 text-meta',
-        // A narrow window has no room for the sentence beside its buttons.
-        'narrow:h-auto narrow:min-h-9 narrow:flex-wrap narrow:py-1',
-        box,
-      )}
+      className={classes('flex min-h-9 shrink-0 items-center gap-2 border-t px-3 text-meta', box)}
     >
       <CircleAlert size={16} aria-hidden className={classes('shrink-0', words)} />
-      <p className="line-clamp-2 min-w-0 grow narrow:basis-4/5 text-ink" title={`${what} ${next}`}>
+      <p className="line-clamp-3 min-w-0 grow text-ink" title={`${what} ${next}`}>
         <strong className={classes('font-semibold', words)}>{what}</strong> {next}
       </p>
       {offered && (

@@ -5,6 +5,7 @@ import { Kbd } from '../../../ui/kbd'
 import { pressPrice } from '../acts'
 import { type Choice, useChoice } from '../choice'
 import { type Gathering, useDesk } from '../desk'
+import { behindKeys } from '../in-turn'
 import { countByPriceType } from '../rules/account'
 import { priceKeyCount } from '../rules/offers'
 import { counterText } from '../text'
@@ -24,7 +25,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
     <div
       role="toolbar"
       aria-label={counterText.priceTypes}
-      className="relative flex h-16.5 narrow:h-auto shrink-0 narrow:grid narrow:grid-cols-4 gap-1.5 bg-surface px-3 pt-2 narrow:pb-2"
+      className="relative flex gap-1.5 narrow:gap-1 bg-surface px-3 narrow:px-2 py-2"
     >
       {isMorePrices && <MorePrices choice={choice} />}
       {choice.keys.slice(0, priceKeyCount).map(({ priceType, name }, index) => {
@@ -37,19 +38,19 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
             type="button"
             aria-keyshortcuts={`F${index + 1}`}
             disabled={!price || !canSell || !isOpen || choice.chosen?.whyNot !== undefined}
-            onClick={event => pressPrice(index, event.shiftKey)}
+            onClick={({ shiftKey }) => behindKeys(() => pressPrice(index, shiftKey))}
             className={classes(
-              'relative flex h-12.5 min-w-16 max-w-32 flex-auto flex-col justify-between rounded-control border bg-surface px-1.5 py-1.5 text-left transition-colors',
+              'relative flex min-h-12.5 min-w-12 max-w-32 flex-auto flex-col justify-between rounded-control border bg-surface px-1.5 narrow:px-1 py-1.5 text-left transition-colors',
               'enabled:hover:bg-hover disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off disabled:outline-none',
               isMarked
                 ? 'border-accent-fill outline outline-accent-fill -outline-offset-2'
                 : 'border-line-strong',
               // As on the keyboard: a gap after F4.
-              index === 4 && 'ml-1.5 narrow:ml-0',
+              index === 4 && 'ml-1.5',
             )}
           >
             <span className="truncate font-semibold text-meta">{name}</span>
-            <span className="flex items-end justify-between gap-1 text-meta">
+            <span className="flex flex-wrap items-end justify-between gap-x-1 text-meta">
               <KeyCap name={`F${index + 1}`} isMarked={isMarked} />
               <span className="tabular-nums">{priceText(price?.priceMinor, house.event.currency)}</span>
             </span>

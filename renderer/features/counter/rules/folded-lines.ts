@@ -1,7 +1,7 @@
 import type { TicketLine } from '#shared/domain/order'
 import type { AccountLine } from './account'
 
-/** Seats of a large party that are tickets of one kind: one line, to be unfolded. */
+/** Seats of a large party that are tickets of one kind in one part of the house: one line, to be unfolded. */
 export interface FoldedLine {
   kind: 'folded'
   seats: readonly (AccountLine & { kind: 'seat' })[]
@@ -29,6 +29,6 @@ export function foldedLines(lines: readonly AccountLine[]): (AccountLine | Folde
   })
 }
 
-function kindOf({ ticketType, priceType, priceMinor, seatKind }: TicketLine): string {
-  return JSON.stringify([ticketType, priceType, priceMinor, seatKind])
+function kindOf({ areaId, ticketType, priceType, priceMinor, seatKind }: TicketLine): string {
+  return JSON.stringify([areaId, ticketType, priceType, priceMinor, seatKind])
 }

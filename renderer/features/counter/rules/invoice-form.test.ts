@@ -7,7 +7,7 @@ const filled = {
   street: 'Main St 1',
   postalCode: 'D02',
   city: 'Dublin',
-  country: 'ie',
+  country: 'IE',
 }
 
 it('names every field that is missing, and none that may be', () => {
@@ -23,7 +23,7 @@ it('names every field that is missing, and none that may be', () => {
 
 it('refuses what is too long, and a country that is no code', () => {
   const form = { ...filled, name: 'x'.repeat(10_000), country: 'Ireland' }
-  expect(invoiceProblems(form)).toEqual({ name: { atMost: 120 }, country: 'bad-country' })
+  expect(invoiceProblems(form)).toEqual({ name: { atMost: 120 }, country: 'missing' })
 })
 
 it('gives the terminal what was typed, trimmed, and nothing that is empty', () => {

@@ -14,8 +14,8 @@ export const emptyInvoice: InvoiceForm = {
   reference: '',
 }
 
-/** What is wrong with a field: it is empty, it takes `atMost` characters, or it is no country's code. */
-type InvoiceProblem = 'missing' | 'bad-country' | { atMost: number }
+/** What is wrong with a field: it is empty, or it takes `atMost` characters. */
+type InvoiceProblem = 'missing' | { atMost: number }
 
 const found = { missing: 'missing', tooLong: (atMost: number) => ({ atMost }) } as const
 
@@ -27,22 +27,19 @@ export function invoiceProblems(form: InvoiceForm): Partial<Record<keyof Invoice
     const problem = textProblem(texts[field], form[field], found)
     if (problem) problems[field] = problem
   }
-  if (form.country.trim() === '') problems.country = 'missing'
-  else if (!country.safeParse(countryOf(form)).success) problems.country = 'bad-country'
+  if (!country.safeParse(form.country).success) problems.country = 'missing'
   return problems
 }
 
-const countryOf = ({ country }: InvoiceForm) => country.trim().toUpperCase()
-
 /** The form as the terminal takes it. */
 export function invoiceTo(form: InvoiceForm) {
-  const { name, street, postalCode, city, taxId, reference } = form
+  const { name, street, postalCode, city, country, taxId, reference } = form
   return {
     name: name.trim(),
     street: street.trim(),
     postalCode: postalCode.trim(),
     city: city.trim(),
-    country: countryOf(form),
+    country,
     ...(taxId.trim() && { taxId: taxId.trim() }),
     ...(reference.trim() && { reference: reference.trim() }),
   }

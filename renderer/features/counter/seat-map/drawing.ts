@@ -37,6 +37,8 @@ const drawingOrder: readonly Look[] = [
 const placeInOrder = Uint8Array.from(drawingOrder, (_, own) => drawingOrder.indexOf(own as Look))
 /** From this pitch on (CSS pixels), free seats show their numbers too. */
 const numbersFromPitch = 24
+/** Below this pitch a number would cover the colour of a seat in the basket. */
+const ownNumbersFromPitch = 10
 /** A wheelchair place carries a circle. */
 const wheelchair = seatKinds.indexOf('wheelchair')
 /** What the legend does not bring out stays this strong. */
@@ -127,5 +129,6 @@ function drawMarks(ctx: Context, scene: Scene, own: Look, colour: number, seats:
   else if (own === look.blocked) cross(ctx, scene, seats, 0.18, palette.block.line)
   else if (own === look.other) dot(ctx, scene, seats, 0.11, palette.other.ring)
   else if (own === look.unknown) words(ctx, scene, seats, () => '?', palette.danger)
-  else if (own === look.ours) numbers(ctx, scene, seats, palette.ours.on)
+  else if (own === look.ours && pitchOf(scene) >= ownNumbersFromPitch)
+    numbers(ctx, scene, seats, palette.ours.on)
 }

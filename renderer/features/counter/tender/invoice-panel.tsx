@@ -2,9 +2,13 @@ import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { formatMoney } from '#shared/domain/money'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
+import { classes } from '../../../ui/classes'
 import { TextField } from '../../../ui/field'
+import { floatingLook } from '../../../ui/floating-look'
+import { focusProblem } from '../../../ui/focus-problem'
+import { Select } from '../../../ui/select'
 import type { Account } from '../rules/account'
-import { countryOfTimeZone } from '../rules/house-country'
+import { countries, countryOfTimeZone } from '../rules/countries'
 import { emptyInvoice, type InvoiceForm, invoiceProblems, invoiceTo } from '../rules/invoice-form'
 import { counterText } from '../text'
 import { useTill } from '../till'
@@ -36,13 +40,14 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
   /** Marked in its field; said once, below all of them, so that the form keeps its height. */
   const isMarked = (field: keyof InvoiceForm) =>
     problems[field] !== undefined && (isTried || problems[field] !== 'missing')
-  const submit = (event: FormEvent) => {
+  const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     setTried(true)
-    if (Object.keys(problems).length > 0) return
-    issueInvoice(invoiceTo(form), new Date(Date.now() + days * dayMs).toISOString())
+    if (Object.keys(problems).length > 0) focusProblem(event.currentTarget, problems)
+    else issueInvoice(invoiceTo(form), new Date(Date.now() + days * dayMs).toISOString())
   }
   const field = (name: keyof InvoiceForm) => ({
+    name,
     label: text[name],
     value: form[name],
     onValue: (value: string) => setForm({ ...form, [name]: value }),
@@ -53,17 +58,33 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
   return (
     <TenderPanel title={text.title} isShown={isShown}>
       <form onSubmit={submit} className="grid grid-cols-1 gap-1.5">
-        <TextField ref={first} {...field('name')} />
-        <TextField {...field('street')} />
-        <div className="grid grid-cols-[--spacing(21)_1fr_--spacing(16)] items-start gap-1.5">
-          <TextField {...field('postalCode')} />
-          <TextField {...field('city')} />
-          <TextField {...field('country')} maxLength={2} />
-        </div>
-        <div className="grid grid-cols-2 items-start gap-1.5">
-          <TextField {...field('taxId')} placeholder={tenderText.card.optional} />
-          <TextField {...field('reference')} placeholder={tenderText.card.optional} />
-        </div>
+        {/* Beside the basket, which stays to be read while the address is typed. */}
+        <fieldset
+          aria-label={text.to}
+          className={classes(
+            floatingLook,
+            'fixed right-[calc(var(--basket-width)_+_--spacing(3))] bottom-29 z-10 grid w-130 gap-2.5 p-4',
+          )}
+        >
+          <h4 className="text-panel">{text.to}</h4>
+          <TextField ref={first} {...field('name')} />
+          <TextField {...field('street')} />
+          <div className="grid grid-cols-[--spacing(28)_1fr_1fr] items-start gap-1.5">
+            <TextField {...field('postalCode')} />
+            <TextField {...field('city')} />
+            <Select
+              {...field('country')}
+              options={[
+                { value: '', label: '' },
+                ...countries().map(({ code, name }) => ({ value: code, label: name })),
+              ]}
+            />
+          </div>
+          <div className="grid grid-cols-2 items-start gap-1.5">
+            <TextField {...field('taxId')} placeholder={tenderText.card.optional} />
+            <TextField {...field('reference')} placeholder={tenderText.card.optional} />
+          </div>
+        </fieldset>
         <div className="grid grid-cols-[auto_1fr] items-center gap-2">
           <span className="text-label">{text.due}</span>
           <ChoiceRow
@@ -93,7 +114,6 @@ function sentenceOf(problems: ReturnType<typeof invoiceProblems>, isTried: boole
     const problem = problems[field]
     if (typeof problem === 'object') return text.tooLong(text[field], problem.atMost)
   }
-  if (problems.country === 'bad-country') return text.badCountry
   const missing = fields.filter(field => problems[field] === 'missing')
   return isTried ? text.missing(missing.map(field => text[field].toLowerCase()).join(', ')) : undefined
 }

@@ -1,6 +1,7 @@
 import { formatMoney } from '#shared/domain/money'
 import { useExchange } from '../../../stores/exchange'
 import { useHouse } from '../../../stores/house'
+import { useBasketTool } from '../basket/basket-tool'
 import { useDesk } from '../desk'
 import { ExchangeSums, ExchangeTender } from '../exchange/parts'
 import { sumName } from '../exchange/words'
@@ -39,7 +40,7 @@ export function Tender({ account }: { account: Account }) {
   return (
     <section
       aria-label={counterText.tender}
-      className="grid shrink-0 grid-cols-1 gap-1.5 border-line border-t bg-sunken px-4 pt-2.5 pb-3"
+      className="grid shrink-0 grid-cols-1 gap-1.5 low:gap-1 border-line border-t bg-sunken px-4 pt-2.5 pb-3 low:pt-1 low:pb-2"
     >
       {account.exchange ? (
         <ExchangeSums account={account} currency={currency} />
@@ -78,6 +79,8 @@ function WaysToPay(props: { account: Account; currency: string; canPay: boolean;
   const typed = useDesk(state => state.typed)
   // What was typed into a form is kept while selling is stopped, or while its answer is looked for.
   const isForm = panel !== 'notes' && isSelling && account.ticketCount > 0
+  // A form of the basket has the digits and Enter, and gets the room of the cash.
+  const isToolOpen = useBasketTool(({ tool }) => tool !== undefined) && account.ticketCount > 0
   const tender = typedTender(typed, account.totalMinor, currency)
   return (
     <>
@@ -101,13 +104,15 @@ function WaysToPay(props: { account: Account; currency: string; canPay: boolean;
       )}
       {!isForm && (
         <>
-          <QuickNotes account={account} currency={currency} disabled={!canPay} />
-          <CashReceived
-            currency={currency}
-            disabled={!canPay}
-            tender={account.ticketCount > 0 ? tender : undefined}
-          />
-          <CashButton account={account} currency={currency} tender={tender} />
+          <div hidden={isToolOpen} className="contents">
+            <QuickNotes account={account} currency={currency} disabled={!canPay} />
+            <CashReceived
+              currency={currency}
+              disabled={!canPay}
+              tender={account.ticketCount > 0 ? tender : undefined}
+            />
+            <CashButton account={account} currency={currency} tender={tender} />
+          </div>
           <Ways disabled={!canPay} />
         </>
       )}

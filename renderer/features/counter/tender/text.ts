@@ -163,6 +163,7 @@ export const tenderText = {
   invoice: {
     title: 'Invoice',
     notPaid: 'An invoice counts as money received only once it is paid. Its places are kept until then.',
+    to: 'Invoice to',
     name: 'Name or company',
     street: 'Street',
     postalCode: 'Postcode',
@@ -174,7 +175,6 @@ export const tenderText = {
     days: (n: number) => `${n} days`,
     missing: (fields: string) => `Fill in ${fields}.`,
     tooLong: (field: string, most: number) => `${field}: at most ${most} characters.`,
-    badCountry: 'The country is two letters, such as IE.',
     do: (sum: string) => `Issue invoice, ${sum}`,
   },
   method: {

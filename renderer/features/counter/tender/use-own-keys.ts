@@ -75,7 +75,7 @@ export function isInPart(element: Element): boolean {
 
 const functionKey = /^F\d+$/
 /** What Enter presses or chooses by itself. The seats of the map are marked, and have no such Enter. */
-const takesEnter = 'button, a, select, [role="option"], [role="listbox"]:not([aria-multiselectable])'
+const takesEnter = 'button, a, [role="option"], [role="listbox"]:not([aria-multiselectable])'
 
 function isHeardBy({ root }: Part, name: string, focused: Element | null): boolean {
   const place = focusPlace(focused)

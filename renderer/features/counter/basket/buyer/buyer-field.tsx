@@ -9,17 +9,17 @@ import { failureSentence } from '../../../../ui/text/failures'
 import { useAction } from '../../../../ui/use-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
 import { basketActs, useTill } from '../../till'
+import { closeTool, toggleTool, useBasketTool } from '../basket-tool'
 import { NewCustomerForm } from './new-customer-form'
 import { buyerText } from './text'
 
 /** Under whose name this basket will stand: looked up as somebody types, or made. A walk-up needs none. */
 export function BuyerField() {
   const buyer = useTill(state => state.buyer)
-  const [open, setOpen] = useState(false)
-  const close = useCallback(() => setOpen(false), [])
-  if (open) return <BuyerSearch onClose={close} />
+  const isOpen = useBasketTool(state => state.tool === 'buyer')
+  if (isOpen) return <BuyerSearch onClose={closeTool} />
   return (
-    <div className="flex h-9 shrink-0 items-center gap-2 border-line border-t pr-2 pl-4">
+    <div className="flex h-9 low:h-7 shrink-0 items-center gap-2 border-line border-t pr-2 pl-4">
       <UserRound size={16} aria-hidden className="shrink-0 text-ink-faint" />
       {buyer ? (
         <>
@@ -27,7 +27,7 @@ export function BuyerField() {
           <button
             type="button"
             dir="auto"
-            onClick={() => setOpen(true)}
+            onClick={() => toggleTool('buyer')}
             className="min-w-0 grow truncate rounded-key text-left text-label hover:underline"
           >
             {buyer.name}
@@ -44,7 +44,7 @@ export function BuyerField() {
         <button
           type="button"
           title={buyerText.walkUp}
-          onClick={() => setOpen(true)}
+          onClick={() => toggleTool('buyer')}
           className="rounded-key text-ink-soft text-label hover:text-ink hover:underline"
         >
           {buyerText.add}

@@ -1,8 +1,12 @@
 import { expect, it } from 'vitest'
-import { countryOfTimeZone } from './house-country'
+import { countryOfTimeZone } from './countries'
 
 it('knows the country of a house by its clock', () => {
   expect(countryOfTimeZone('Europe/Dublin')).toBe('IE')
   expect(countryOfTimeZone('Europe/Vienna')).toBe('AT')
   expect(countryOfTimeZone('UTC')).toBe('')
+})
+
+it('gives today’s code, and never that of a country which is gone', () => {
+  expect(['Europe/Berlin', 'Europe/Belgrade'].map(countryOfTimeZone)).toEqual(['DE', 'RS'])
 })

@@ -23,6 +23,8 @@ describe('a supervisor’s yes', () => {
     const order = (...lines: never[]) => ({ lines, refunds: [] })
     expect(givenBetween(order(line(95_00)), order(comp))).toEqual({ comps: 1, backMinor: 0 })
     expect(givenBetween(order(comp, line(95_00)), order(line(95_00), comp))).toMatchObject({ comps: 0 })
+    // A carer who stays in the order does not pay for a comp beside them.
+    expect(givenBetween(order(line(0)), order(line(0), comp))).toMatchObject({ comps: 1 })
   })
 
   it('is not asked for again where a ticket’s price of nothing has it', () => {

@@ -99,9 +99,10 @@ export function givenBetween(
   before: Pick<Order, 'lines' | 'refunds'>,
   after: Pick<Order, 'lines' | 'refunds'>,
 ): Given {
-  const free = before.lines.filter(({ priceMinor }) => priceMinor === 0).length
+  const freeIn = (lines: Order['lines']) => lines.filter(({ priceMinor }) => priceMinor === 0).length
+  const more = (count: typeof freeIn) => count(after.lines) - count(before.lines)
   return {
-    comps: Math.max(0, compsIn(after.lines) - free),
+    comps: Math.max(0, Math.min(more(compsIn), more(freeIn))),
     backMinor: returnedMinor(after) - returnedMinor(before),
   }
 }

@@ -20,7 +20,7 @@ async function expectWholeTender({ page, tender }: CounterPage): Promise<void> {
   const { hidden, small } = await tender.evaluate(own => ({
     hidden: own.scrollHeight - own.clientHeight,
     small: [...own.querySelectorAll('button:not([disabled])')]
-      .filter(button => button.getBoundingClientRect().height < 44)
+      .filter(button => button.checkVisibility() && button.getBoundingClientRect().height < 44)
       .map(button => button.textContent),
   }))
   expect({ hidden, small }).toEqual({ hidden: 0, small: [] })

@@ -1,5 +1,6 @@
 import { CalendarDays } from 'lucide-react'
 import { useRef, useState } from 'react'
+import { classes } from './classes'
 import { TextField, type TextFieldProps } from './field'
 import { commonText } from './text/common'
 
@@ -39,7 +40,10 @@ export function TypedDay({ written, read, day, least, most, ...field }: TypedDay
             type="button"
             aria-label={commonText.calendar}
             disabled={field.disabled}
-            className="grid size-7 place-content-center rounded-control text-ink-soft hover:bg-hover"
+            className={classes(
+              'grid place-content-center rounded-control text-ink-soft hover:bg-hover',
+              field.size === 'touch' ? 'size-11' : 'size-7',
+            )}
             onClick={() => calendar.current?.showPicker()}
           >
             <CalendarDays size={16} aria-hidden />

@@ -1,6 +1,6 @@
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 
-/** Presses keys in a page and counts them, for stories that promise how few there are. */
+/** Presses keys and clicks in a page, and counts both, for stories that promise how few there are. */
 export function countKeys(page: Page) {
   let pressed = 0
   return {
@@ -9,6 +9,10 @@ export function countKeys(page: Page) {
         pressed++
         await page.keyboard.press(key)
       }
+    },
+    async click(target: Locator) {
+      pressed++
+      await target.click()
     },
     get pressed() {
       return pressed

@@ -1,9 +1,7 @@
-import { put } from '../../electron/cluster/txn/index'
 import { keyspace } from '../../electron/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
-import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
-import type { Till } from '../drivers/till'
+import { giveGiftCard } from '../drivers/gift-card'
 import { expect, test } from '../fixtures'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
@@ -11,17 +9,6 @@ import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 const event = 'Night Freight' // an adult is €16, a child €8
-
-/** A gift card of this spec, with its whole balance. */
-async function giveGiftCard(till: Till) {
-  const keys = connectTo(till.endpoints)
-  const gift = { balanceMinor: 25_00, issuedMinor: 25_00, currency: 'EUR' }
-  await keys.txn({
-    compare: [],
-    success: [put(keyspace.gift.key('GIFT-25'), keyspace.gift.encode(gift))],
-  })
-  return keys
-}
 
 const atTerminal = (counter: CounterPage, sum: string) =>
   counter.page.getByRole('status', { name: `Key ${sum} into the card terminal` })
@@ -270,8 +257,10 @@ test('places are reserved for somebody, and others go on an invoice that is no m
     Postcode: 'D02',
     City: 'Dublin',
   }
-  for (const [label, value] of Object.entries(fields)) await counter.page.getByLabel(label).fill(value)
-  await counter.page.getByLabel('Country').fill('ie')
+  for (const [label, value] of Object.entries(fields))
+    await counter.page.getByLabel(label, { exact: true }).fill(value)
+  await expect(counter.page.getByLabel('Country')).toHaveValue('IE')
+  await counter.page.getByLabel('Country').focus()
   await keyboard.press('Enter')
   await expect(counter.lastSale).toContainText(/Invoice T\d\d-I\d{6}/)
 })

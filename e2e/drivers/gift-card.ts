@@ -1,0 +1,15 @@
+import { put } from '../../electron/cluster/txn/index'
+import { keyspace } from '../../electron/keyspace/index'
+import { connectTo } from './cluster'
+import type { Till } from './till'
+
+/** Stores a gift card of €25. @returns the connection, which the caller closes */
+export async function giveGiftCard(till: Till, code = 'GIFT-25') {
+  const keys = connectTo(till.endpoints)
+  const gift = { balanceMinor: 25_00, issuedMinor: 25_00, currency: 'EUR' }
+  await keys.txn({
+    compare: [],
+    success: [put(keyspace.gift.key(code), keyspace.gift.encode(gift))],
+  })
+  return keys
+}

@@ -9,6 +9,8 @@ export interface Desk {
   totalMinor: number
   /** Orders that this till made since the walk began, whether they were paid or are kept. */
   made: number
+  /** The cash that this till took since then, less what it gave. */
+  drawerMinor: number
   /** The field that a key opened, and what stands in it. */
   field: { label: string; value: string } | undefined
   card: 'none' | 'asked' | 'declined' | 'unanswered'
@@ -26,6 +28,7 @@ export function deskOf(glance: Glance, books: Books, terminalId: string): Desk {
     tickets: glance.tickets,
     totalMinor: minorOf(glance.total),
     made: books.orders.filter(order => order.terminalId === terminalId).length,
+    drawerMinor: books.cashMinor,
     field,
     card: /into the card terminal|card terminal asks/.test(text)
       ? 'asked'

@@ -32,6 +32,8 @@ export interface Glance {
   hasExtras: boolean
   /** The places left, as the open event's head tells them. */
   left: number | undefined
+  /** The free seats of the map, as its zones count them; undefined without a map, or where a zone tells no number. */
+  leftOnMap: number | undefined
   /** Everything that can be read, without the time that is left to pay, which never stands still. */
   text: string
   isBusy: boolean
@@ -70,10 +72,13 @@ export async function glanceAt(page: Page): Promise<Glance> {
     const head = textOf(document.querySelector('h1')?.closest('header'))
     const count = all('p[role=status]').map(line => /^([\d.]+) × F1/.exec(textOf(line))?.[1])
     const left = /([\d,]+) left/.exec(head)?.[1]?.replace(',', '')
+    const zones = all('[aria-label="Price zones"] [aria-pressed]').map(zone =>
+      Number(/([\d,]+) left$/.exec(textOf(zone))?.[1]?.replace(',', '')),
+    )
     return {
       isSelling: basket !== null && all('section[aria-label="Exchange"]').length === 0,
       event: textOf(document.querySelector('h1')),
-      typed: fields.find(isCash)?.value || count.find(Boolean) || '',
+      typed: [...document.querySelectorAll('input')].find(isCash)?.value || count.find(Boolean) || '',
       byKey: Object.fromEntries(counted.sort()),
       promises: Object.fromEntries(
         keys
@@ -91,6 +96,7 @@ export async function glanceAt(page: Page): Promise<Glance> {
       alerts: [...all('[role=alert]'), ...all('form[aria-label*=approve]')].map(textOf).filter(Boolean),
       hasExtras: all('section[aria-label="Tender"] dl').length > 0,
       left: left === undefined ? undefined : Number(left),
+      leftOnMap: zones.reduce((sum, count) => sum + count, 0) || undefined,
       text: textOf(document.body).replace(/\b\d+:\d\d\b/g, ''),
       isBusy: all('[aria-busy=true]').length > 0,
     }

@@ -9,6 +9,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   // The everyday ones.
   { often: 9, does: ['F1'] },
   { often: 4, does: ['F2'] },
+  { often: 2, does: ['PageDown', 'F1', 'F1', 'F1', 'F1', 'F1', 'F1'] },
   { often: 2, does: ['F3'] },
   { often: 3, does: ['2', 'F1'] },
   { often: 1, does: ['1', '2', 'F2'] },
@@ -46,6 +47,17 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   // An order comes back: exchanged for less, for the same, or looked at.
   { often: 2, does: ['F1', 'Enter', 'scan:last-sale', 'x', 'F8', 'Enter', 'Escape', 'Escape'] },
   { often: 1, does: ['F1', 'Enter', 'scan:last-sale', 'x', 'PageDown', 'F1', 'Enter', 'Escape', 'Escape'] },
+  { often: 1, does: ['F1', 'Enter', 'scan:last-sale', 'x', 'F2', 'Enter', `"${supervisorPin}"`, 'Enter'] },
+  { often: 1, does: ['F1', 'Enter', 'scan:last-sale', 'r', `"${supervisorPin}"`, 'Enter', 'click:Counter'] },
+  { often: 1, does: ['F1', '5', '0', 'Enter', 'c', '"52"', 'Enter'] },
+  // With the pointer.
+  { often: 3, does: ['click:F1'] },
+  { often: 2, does: ['F1', 'Enter', 'click:F2'] },
+  { often: 2, does: ['F1', 'click:Exact'] },
+  { often: 1, does: ['click:F1', 'click:F9', 'click:Declined', 'Enter'] },
+  { often: 2, does: ['click:Zone_C', 'F1'] },
+  { often: 2, does: ['click:20,42', 'click:22,44', 'F1'] },
+  { often: 1, does: ['click:60,90', 'click:60,90'] },
   // Seats by hand.
   { often: 2, does: ['ArrowDown', 'ArrowLeft', 'Enter', 'Escape'] },
   { often: 1, does: ['ArrowDown', 'ArrowRight', 'Enter', 'Enter', 'Escape', 'F1'] },
@@ -54,7 +66,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 2, does: ['/', '"schub"', 'Escape'] },
   { often: 1, does: ['/', '"night"', 'Enter'] },
   { often: 1, does: ['Control+k', '"zimmermann"', 'Escape'] },
-  { often: 1, does: ['scan:T01-000001'] },
+  { often: 1, does: ['scan:T01-000001', 'click:Counter'] },
   // Slips.
   { often: 1, does: ['0', 'F1'] },
   { often: 1, does: ['1', '0', '0', '0', 'F1'] },

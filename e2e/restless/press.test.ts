@@ -3,7 +3,7 @@ import { inWords, pressesOf } from './press'
 
 it('reads presses as it writes them, and as a person types them', () => {
   const words =
-    'F1 Ctrl+Enter · “Mary O’Hara” Esc · till-2: Shift+F1 scan:T01-000001 node-dies Page↓ · till-1: +'
+    'F1 Ctrl+Enter · “Mary O’Hara” Esc · till-2: Shift+F1 scan:T01-000001 click:40,55 node-dies Page↓ · till-1: +'
   expect(inWords(pressesOf(words))).toBe(words)
   expect(pressesOf('F1 . "x y" Escape')).toEqual([
     { at: 0, does: { key: 'F1' }, waits: true },

@@ -2,8 +2,11 @@
 export interface Press {
   /** Which till's window it is done at. */
   at: number
-  /** A key as Playwright names it, several characters that are typed one after another, or a code that is scanned. */
-  does: { key: string } | { type: string } | { scan: string } | { kill: 'node' }
+  /**
+   * A key as Playwright names it, several characters that are typed one after another, a code that is scanned, or
+   * a click: on the button of a key (`F1`), on one that begins with a word (`Zone_B`), or at a share of the map (`40,55`).
+   */
+  does: { key: string } | { type: string } | { scan: string } | { click: string } | { kill: 'node' }
   /** The hand looks at the screen before it goes on. */
   waits: boolean
 }
@@ -31,6 +34,7 @@ const renamed = (chord: string, names: Record<string, string>) =>
 function wordOf({ does }: Press): string {
   if ('key' in does) return renamed(does.key, printed)
   if ('type' in does) return `“${does.type}”`
+  if ('click' in does) return `click:${does.click}`
   return 'scan' in does ? `scan:${does.scan}` : 'node-dies'
 }
 
@@ -49,6 +53,7 @@ export function inWords(presses: readonly Press[]): string {
 export function doesOf(word: string): Press['does'] {
   if (/^[“"]/.test(word)) return { type: word.slice(1, -1) }
   if (word.startsWith('scan:')) return { scan: word.slice('scan:'.length) }
+  if (word.startsWith('click:')) return { click: word.slice('click:'.length) }
   return word === 'node-dies' ? { kill: 'node' } : { key: renamed(word, nameOf) }
 }
 

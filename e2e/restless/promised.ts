@@ -36,6 +36,8 @@ function priceOf(promises: Glance['promises'], key: string): number | undefined 
  */
 export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | undefined {
   if ('type' in does) return typedInto(desk, does.type)
+  if ('click' in does && /^F[1-8]$/.test(does.click) && seen.isSelling && desk.card === 'none' && !desk.field)
+    return priceKey(desk, does.click, priceOf(seen.promises, does.click))
   if (!('key' in does)) return undefined
   const { key } = does
   if (key === 'Control+k') return { ...desk, field: { label: palette, value: '' } }
@@ -102,5 +104,5 @@ function soldForCash(desk: Desk): Desk {
   const { typed, totalMinor, tickets, made } = desk
   const given = typed === '' ? totalMinor : Math.round(Number(typed) * 100)
   if (tickets === 0 || given < totalMinor) return desk
-  return { ...desk, ...none, typed: '', made: made + 1 }
+  return { ...desk, ...none, typed: '', made: made + 1, drawerMinor: desk.drawerMinor + totalMinor }
 }

@@ -1,7 +1,7 @@
 import { formatMoney } from '#shared/domain/money'
 import type { Order } from '#shared/domain/order'
 import type { Books } from './books'
-import { type Desk, minorOf } from './desk'
+import type { Desk } from './desk'
 import type { Glance } from './glance'
 import type { Press } from './press'
 
@@ -90,6 +90,8 @@ function agrees({ now: { glance, desk, books } }: Judged): string | undefined {
   const free = books.places && books.places.all - books.places.claimed
   if (glance.left !== undefined && free !== undefined && glance.left !== free)
     return `${glance.left} places are shown as left, and the cluster has ${free}`
+  if (glance.leftOnMap !== undefined && free !== undefined && glance.leftOnMap !== free)
+    return `the map has ${glance.leftOnMap} free seats, and the cluster ${free}`
   return undefined
 }
 
@@ -109,15 +111,18 @@ function bannerLies({ status, totalMinor, payments }: Order, told: string): bool
 /** Money came into the drawer or left it only as the screen said, and with the yes that it needs. */
 function countsMoney({ before, now }: Judged): string | undefined {
   const { orders, steps, cashMinor } = now.books
-  for (const { action, about, approvedBy } of steps.slice(before.books.steps.length)) {
+  const done = steps.slice(before.books.steps.length)
+  for (const { action, about, approvedBy } of done) {
     const order = orders.find(({ orderId }) => about.endsWith(orderId))
     if (order && givesAway(action, order) && approvedBy === undefined)
       return `a cashier’s ${action} of ${order.number} gave something away, and nobody said yes to it`
   }
   const moved = cashMinor - before.books.cashMinor
-  if (moved === 0) return undefined
+  // Of several steps between two looks the screen tells only the last; the keys' promises add those up.
+  if (moved === 0 || done.length > 1) return undefined
   const sum = money(Math.abs(moved))
-  const tells = minorOf(now.glance.lastSale) > 0 || now.glance.text.includes(sum)
+  const sold = orders.find(({ number }) => now.glance.lastSale.includes(number))
+  const tells = sold?.totalMinor === moved || [before, now].some(({ glance }) => glance.text.includes(sum))
   return tells
     ? undefined
     : `${sum} ${moved > 0 ? 'came into' : 'left'} the drawer, and the screen does not say so`

@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test'
+import { errors, type Page } from '@playwright/test'
 import { scan } from '../drivers/scanner'
 import type { ReadBooks } from './books'
 import { deskOf } from './desk'
@@ -112,7 +112,25 @@ async function perform({ counters, killNode }: Walking, { at, does }: Press): Pr
   if ('key' in does) await page.keyboard.press(does.key)
   else if ('type' in does) await page.keyboard.type(does.type, { delay: hastyMs })
   else if ('scan' in does) await scan(page, does.scan === lastSale ? await lastNumber(page) : does.scan)
+  else if ('click' in does) await click(page, does.click)
   else await killNode()
+}
+
+/** A hand that does not find its button, or finds it covered, goes on without the click. */
+async function click(page: Page, target: string): Promise<void> {
+  const [x, y] = target.split(',').map(Number)
+  const timeout = 1_500
+  try {
+    if (x !== undefined && y !== undefined) {
+      const map = await page.locator('main canvas').first().boundingBox({ timeout })
+      if (map) await page.mouse.click(map.x + (map.width * x) / 100, map.y + (map.height * y) / 100)
+    } else {
+      const named = page.locator('button, a', { hasText: new RegExp(`^${target.replace('_', ' ')}`) })
+      await page.locator(`button[aria-keyshortcuts="${target}"]`).or(named).first().click({ timeout })
+    }
+  } catch (error) {
+    if (!(error instanceof errors.TimeoutError)) throw error
+  }
 }
 
 /** What the strip of the last sale names; a number that nobody has where there is none. */

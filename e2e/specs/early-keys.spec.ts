@@ -162,3 +162,17 @@ test('a click behind an Enter that waits is for the next customer', async ({ cou
   await counter.expectTotal('€19.00')
   await counter.empty()
 })
+
+test('digits behind the Enter of a form count the next customer’s tickets', async ({ counter }) => {
+  const { page } = counter
+  await counter.openEvent('Night Freight')
+  await slowLine(page, 400)
+  for (const form of [
+    ['Control+Enter', ...'Quigley'],
+    [...'50', 'Enter', ...'c52'],
+  ]) {
+    for (const key of ['F1', ...form, 'Enter', '3', 'F2']) await page.keyboard.press(key)
+    await counter.expectTotal('€24.00')
+    await counter.empty()
+  }
+})

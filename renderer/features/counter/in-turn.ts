@@ -10,8 +10,10 @@ import { carriesOut, isAnswerAgain } from './one-press'
 import type { CommandName } from './rules/key-table'
 import { commandOf, focusPlace, rowOf } from './rules/keys'
 import { areSeatsUnderWay, seatsHeld } from './seat-keys'
+import { isInPart } from './tender/use-own-keys'
 import { counterText } from './text'
 import { useTill } from './till'
+import { awaitedForm } from './use-form-action'
 
 /*
  * Nothing that a hand does at the counter gets lost or overtakes what was done before it: keys and clicks that need an
@@ -80,9 +82,10 @@ const walked = '[role="listbox"][aria-multiselectable]'
 function awaitedBy(event: KeyboardEvent): Promise<boolean> | undefined {
   const focused = document.activeElement
   const place = focusPlace(focused)
-  // What is typed behind Enter is not searched for any more, wherever the focus still is.
-  const choice = place === 'apart' ? undefined : awaitedChoice()
-  if (choice) return choice
+  // What is typed behind Enter belongs to no search and no form any more, wherever the focus still is.
+  const isInForm = focused !== null && isInPart(focused)
+  const answer = awaitedChoice() ?? awaitedForm() ?? (isInForm ? awaitedSale(useTill) : undefined)
+  if (answer && place !== 'apart') return answer
   const command = commandOf(event, place)
   // Enter ends whatever form it is pressed in; what else is no command is typed into a field, or walks through a list.
   const isOwn = !command && (event.key !== 'Enter' || focused?.matches(walked))
@@ -92,7 +95,12 @@ function awaitedBy(event: KeyboardEvent): Promise<boolean> | undefined {
 
 /** The customer before, and the event that was just chosen. */
 const awaitedBefore = () =>
-  lettingGo() ?? awaitedSale(useTill) ?? exchanging.goingBack() ?? awaitedExchange() ?? awaitedHouse()
+  awaitedForm() ??
+  lettingGo() ??
+  awaitedSale(useTill) ??
+  exchanging.goingBack() ??
+  awaitedExchange() ??
+  awaitedHouse()
 
 const awaitedAll = () => awaitedBefore() ?? awaitedBasket()
 

@@ -7,11 +7,11 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { MoneyField } from '../../../ui/money-field'
 import { failureSentence } from '../../../ui/text/failures'
-import { useAction } from '../../../ui/use-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
 import { useTill } from '../till'
 import { changeMinorOf, type LastSale, lastSaleOf } from '../till/sale'
+import { useFormAction } from '../use-form-action'
 import { correctCash } from './correcting'
 import { basketText } from './text'
 
@@ -30,7 +30,7 @@ export function CashCorrection({ sale }: { sale: LastSale }) {
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => field.current?.focus(), [])
 
-  const { state, busy, run } = useAction(async (minor: number) => {
+  const { state, busy, run } = useFormAction(async (minor: number) => {
     const { payments } = await terminal.orders.get({ orderId })
     const paid = payments.find(({ method, status }) => method === 'cash' && status === 'captured')
     if (!paid) return onLeave()

@@ -8,11 +8,11 @@ import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { approvalText } from '../../../ui/text/approval'
 import { failureSentence } from '../../../ui/text/failures'
-import { useAction } from '../../../ui/use-action'
 import { useDesk } from '../desk'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
 import { basketActs, currentBasket, repricing, useCurrentBasket } from '../till'
+import { useFormAction } from '../use-form-action'
 import { closeTool } from './basket-tool'
 import { basketText } from './text'
 
@@ -40,7 +40,7 @@ export function PriceForm({ currency }: { currency: string }) {
   useEffect(() => field.current?.select(), [])
   const root = useOwnKeys<HTMLFormElement>({ Escape: closeTool, Enter: () => root.current?.requestSubmit() })
 
-  const { state, busy, run } = useAction(async (toMinor: number | undefined) => {
+  const { state, busy, run } = useFormAction(async (toMinor: number | undefined) => {
     const basketId = await basketActs.hold()
     if (basketId === undefined) return
     const held = currentBasket()?.lines ?? []

@@ -5,10 +5,10 @@ import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { timeOfDay } from '../../../ui/dates'
 import { failureSentence } from '../../../ui/text/failures'
-import { useAction } from '../../../ui/use-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
 import { basketActs } from '../till'
+import { useFormAction } from '../use-form-action'
 import { closeTool } from './basket-tool'
 import { basketText } from './text'
 
@@ -17,7 +17,7 @@ export function RecallList() {
   const baskets = useAside(state => state.baskets)
   const timeZone = useTimeZone()
   const list = useRef<HTMLUListElement>(null)
-  const { state, busy, run } = useAction(async (from: { terminalId: string; basketId: string }) => {
+  const { state, busy, run } = useFormAction(async (from: { terminalId: string; basketId: string }) => {
     await basketActs.recall(from)
     closeTool()
   })

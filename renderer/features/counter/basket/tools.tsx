@@ -4,9 +4,9 @@ import { isRefusal } from '#shared/errors/refusals'
 import { useAside } from '../../../stores/aside'
 import { Button, IconButton } from '../../../ui/button'
 import { failureSentence } from '../../../ui/text/failures'
-import { useAction } from '../../../ui/use-action'
 import { useExchangeNow } from '../exchange'
 import { basketActs, quoting, useTill } from '../till'
+import { useFormAction } from '../use-form-action'
 import { closeTool, toggleTool, useBasketTool } from './basket-tool'
 import { LineForm } from './line-form'
 import { PriceForm } from './price-form'
@@ -82,7 +82,7 @@ export function BasketTools({ currency }: { currency: string }) {
 
 function VoucherForm() {
   const [problem, setProblem] = useState<string>()
-  const { state, busy, run } = useAction(async (code: string) => {
+  const { state, busy, run } = useFormAction(async (code: string) => {
     try {
       const basketId = await basketActs.hold()
       if (basketId === undefined) return
@@ -117,7 +117,7 @@ const mostName = 80
 
 function AsideForm() {
   const [problem, setProblem] = useState<string>()
-  const { state, busy, run } = useAction(async (name: string) => {
+  const { state, busy, run } = useFormAction(async (name: string) => {
     await basketActs.putAside(name)
     closeTool()
   })

@@ -4,11 +4,11 @@ import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { approvalText } from '../../../ui/text/approval'
 import { failureSentence } from '../../../ui/text/failures'
-import { useAction } from '../../../ui/use-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
 import { useAccount } from '../till'
 import { type AskedYes, askYes } from '../till/asked-yes'
+import { useFormAction } from '../use-form-action'
 import { basketText } from './text'
 
 const text = basketText.yes
@@ -31,7 +31,7 @@ export function YesForm({ asked }: { asked: AskedYes }) {
   const pinField = useRef<HTMLDivElement>(null)
   useEffect(() => pinField.current?.querySelector<HTMLInputElement>('input[type=password]')?.focus(), [])
 
-  const { state, busy, run } = useAction(async () => {
+  const { state, busy, run } = useFormAction(async () => {
     const approval = await supervisor.approve(asked.about)
     leave()
     asked.go(approval)

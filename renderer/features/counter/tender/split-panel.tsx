@@ -6,9 +6,9 @@ import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
 import { controlLook } from '../../../ui/field'
 import { failureSentence } from '../../../ui/text/failures'
-import { useAction } from '../../../ui/use-action'
 import { cashOf, dueMinor, type Part, withPart } from '../rules/split'
 import { counterText } from '../text'
+import { useFormAction } from '../use-form-action'
 import { Problem, TenderPanel } from './panel'
 import { showPanel, useTender } from './tender-store'
 import { tenderText } from './text'
@@ -185,7 +185,7 @@ function GiftCode(props: {
   const [problem, setProblem] = useState<string>()
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => field.current?.focus(), [])
-  const { state, busy, run } = useAction(async () => {
+  const { state, busy, run } = useFormAction(async () => {
     const asked = code.trim()
     if (asked === '') return
     try {

@@ -6,9 +6,9 @@ import { Button, IconButton } from '../../../../ui/button'
 import { classes } from '../../../../ui/classes'
 import { controlLook } from '../../../../ui/field'
 import { failureSentence } from '../../../../ui/text/failures'
-import { useAction } from '../../../../ui/use-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
 import { basketActs, useTill } from '../../till'
+import { useFormAction } from '../../use-form-action'
 import { closeTool, toggleTool, useBasketTool } from '../basket-tool'
 import { NewCustomerForm } from './new-customer-form'
 import { buyerText } from './text'
@@ -64,7 +64,7 @@ function BuyerSearch({ onClose }: { onClose(): void }) {
   const input = useRef<HTMLInputElement>(null)
   const listId = useId()
   // The order needs a basket to stand in before it can have a name.
-  const { state, busy, run } = useAction(
+  const { state, busy, run } = useFormAction(
     useCallback(
       async ({ username, name }: BuyerName) => {
         if ((await basketActs.hold()) === undefined) return

@@ -6,8 +6,8 @@ import { terminal } from '../../../../transport'
 import { Button } from '../../../../ui/button'
 import { FailureNotice } from '../../../../ui/failure-notice'
 import { TextField } from '../../../../ui/field'
-import { useAction } from '../../../../ui/use-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
+import { useFormAction } from '../../use-form-action'
 import { buyerText } from './text'
 
 /** A name and perhaps an address: enough to find somebody by, and to write to them. */
@@ -22,7 +22,7 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
   const isNamed = name.trim() !== ''
   const isAddress = email.trim() === '' || newCustomer.shape.email.safeParse(email.trim()).success
   useEffect(() => form.current?.querySelector<HTMLInputElement>('[name=email]')?.focus(), [form])
-  const { state, busy, run } = useAction(async () => {
+  const { state, busy, run } = useFormAction(async () => {
     const address = email.trim()
     onMade(
       await terminal.customers.create({ username, name: name.trim(), ...(address && { email: address }) }),

@@ -1,26 +1,15 @@
-import { type Browser, expect } from '@playwright/test'
 import { seededRandom } from '../../electron/demo/random'
-import { startBrowserTill } from '../drivers/browser-host'
-import { connectTo } from '../drivers/cluster'
-import { nodePids } from '../drivers/nodes'
-import { setPin } from '../drivers/supervisor'
-import { temporaryDataDir } from '../drivers/till'
-import { openCounter } from '../pages/counter-page'
-import { openBooks } from './books'
-import { drawWalk, supervisorPin } from './habits'
+import { drawWalk } from './habits'
+import { type HouseOptions, prepareHouse } from './house'
 import { inWords, type Press } from './press'
 import { shorten } from './shorten'
-import { type Broken, type Counter, type Walking, walk } from './walk'
+import type { Broken } from './walk'
 
-export interface EveningOptions {
-  browser: Browser
+export interface EveningOptions extends HouseOptions {
   seed: number
   /** It ends with the walk that is under way then. */
   lastsMs: number
-  tills: 1 | 2
   kills?: boolean
-  /** The built application, where it is not this one. */
-  hostScript?: string | undefined
   /** One walk instead of those that are drawn: what is pressed, in which show. */
   only?: { show: string; presses: readonly Press[] } | undefined
   say(line: string): void
@@ -43,56 +32,12 @@ export interface Evening {
 const shows = ['The Salt Road', 'Schubert After Dark', 'Songs for the Homeward Boat', 'Night Freight']
 const habitsOfWalk = 12
 /** How long the shortest list is looked for. */
-const shortenMs = 90_000
+const shortenMs = 120_000
 
 /** Walk after walk at tills of their own, until the time is over or a rule is broken. */
 export async function restlessEvening(options: EveningOptions): Promise<Evening> {
-  const { browser, seed, lastsMs, kills = false, hostScript, only, say } = options
-  const folders = [await temporaryDataDir()]
-  const first = await startBrowserTill(browser, folders[0]?.dataDir ?? '', { demo: true, hostScript })
-  const tills = [first]
-  if (options.tills > 1) {
-    const folder = await temporaryDataDir()
-    folders.push(folder)
-    tills.push(await startBrowserTill(browser, folder.dataDir, { endpoints: first.endpoints, hostScript }))
-  }
-  const cluster = connectTo(first.endpoints)
-  await setPin(first, supervisorPin)
-  let diedAt = Number.NEGATIVE_INFINITY
-  const open = async (show: string): Promise<Walking> => {
-    const counters = await Promise.all(
-      tills.map(async (till): Promise<Counter> => {
-        const counter = await openCounter(till)
-        // Only what is on the screen of a long list can be clicked.
-        await expect(async () => {
-          await counter.search(show)
-          await counter.openEvent(show)
-        }).toPass({ timeout: 30_000 })
-        await counter.search('')
-        await counter.page.evaluate('document.activeElement?.blur()')
-        const terminalId = await counter.terminalId()
-        return { page: counter.page, terminalId, readBooks: await openBooks(cluster, terminalId) }
-      }),
-    )
-    return {
-      counters,
-      shakenAt: () => diedAt,
-      async killNode() {
-        const [pid] = await nodePids(first.dataDir)
-        if (pid) process.kill(pid, 'SIGKILL')
-        diedAt = performance.now()
-      },
-    }
-  }
-  const walkOnce = async (show: string, presses: readonly Press[]) => {
-    const walking = await open(show)
-    try {
-      return await walk(walking, presses)
-    } finally {
-      for (const { page } of walking.counters) await page.context().close()
-    }
-  }
-
+  const { tills, seed, lastsMs, kills = false, only, say } = options
+  const house = await prepareHouse(options)
   const evening: Evening = { walks: 0, presses: 0, found: undefined, once: [] }
   const endsAt = performance.now() + lastsMs
   try {
@@ -100,10 +45,10 @@ export async function restlessEvening(options: EveningOptions): Promise<Evening>
       const random = seededRandom('restless', seed, evening.walks)
       const { show, presses } = only ?? {
         show: random.pick(shows),
-        presses: drawWalk(random, { tills: tills.length, length: habitsOfWalk, kills }),
+        presses: drawWalk(random, { tills, length: habitsOfWalk, kills }),
       }
       say(`${evening.walks + 1}. ${show}: ${inWords(presses)}`)
-      const broken = await walkOnce(show, presses)
+      const broken = await house.walk(show, presses)
       evening.walks++
       evening.presses += presses.length
       if (!broken) continue
@@ -111,7 +56,7 @@ export async function restlessEvening(options: EveningOptions): Promise<Evening>
       const stopsAt = performance.now() + shortenMs
       let last = broken
       const breaksAgain = async (shorter: readonly Press[]) => {
-        const again = await walkOnce(show, shorter)
+        const again = await house.walk(show, shorter)
         if (again?.rule !== broken.rule) return false
         last = again
         return true
@@ -128,8 +73,6 @@ export async function restlessEvening(options: EveningOptions): Promise<Evening>
     }
     return evening
   } finally {
-    cluster.close()
-    for (const till of tills.reverse()) await till.stop()
-    for (const folder of folders) await folder.remove()
+    await house.remove()
   }
 }

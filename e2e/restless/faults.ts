@@ -9,12 +9,15 @@ const project = join(import.meta.dirname, '..', '..')
 /** A fault that the product once had, put back: what stands in its source now, and what stood there. */
 export interface Fault {
   tells: string
+  /** What the walk has to say of it: another finding does not count. */
+  foundAs: RegExp
   edits: readonly { file: string; now: string; was: string }[]
 }
 
 export const faults: Readonly<Record<string, Fault>> = {
   'one-more-adult': {
     tells: 'one more adult is refused, because the transaction is larger than etcd takes',
+    foundAs: /nothing is wrong with the cluster/,
     edits: [
       {
         file: 'electron/services/selling/best-transaction.ts',
@@ -25,6 +28,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   },
   'free-for-nothing': {
     tells: 'a cashier gives tickets away, and pays money out for them, without a supervisor’s yes',
+    foundAs: /nobody said yes/,
     edits: [
       { file: 'shared/domain/yes.ts', now: "  sale: 'comps',", was: "  sale: 'never'," },
       { file: 'shared/domain/yes.ts', now: "  exchange: 'gives',", was: "  exchange: 'never'," },
@@ -32,6 +36,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   },
   'same-key-again': {
     tells: 'the second N at the card terminal answers the next question: the card was declined',
+    foundAs: /card is "declined"/,
     edits: [
       {
         file: 'renderer/features/counter/tender/card-panel.tsx',
@@ -48,6 +53,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   'lost-keys': {
     tells:
       'a key that is pressed while seats are being held does nothing, and the name behind it presses buttons',
+    foundAs: /(field|made|card) is|was typed/,
     edits: [
       {
         file: 'renderer/features/counter/in-turn.ts',
@@ -70,7 +76,12 @@ export async function withFault({ file, now, was }: Fault['edits'][number], root
 export async function buildWith(fault: Fault): Promise<{ hostScript: string; remove(): Promise<void> }> {
   const copy = await mkdtemp(join(tmpdir(), 'box-office-fault-'))
   const parts = ['electron', 'shared', 'renderer', 'resources', 'package.json']
-  const configurations = ['electron.vite.config.ts', 'tsconfig.json', 'tsconfig.base.json']
+  const configurations = [
+    'electron.vite.config.ts',
+    'tsconfig.json',
+    'tsconfig.base.json',
+    'e2e/tsconfig.json',
+  ]
   for (const part of [...parts, ...configurations])
     await cp(join(project, part), join(copy, part), { recursive: true })
   await symlink(join(project, 'node_modules'), join(copy, 'node_modules'))

@@ -69,6 +69,9 @@ export async function glanceAt(page: Page): Promise<Glance> {
     )
     const isCash = (field: Element) => labelOf(field).startsWith('Cash received')
     const focused = document.activeElement
+    // What is typed next takes the place of a text that is selected.
+    const isReplaced = (field: HTMLInputElement) =>
+      field === focused && field.selectionStart === 0 && field.selectionEnd === field.value.length
     const head = textOf(document.querySelector('h1')?.closest('header'))
     const count = all('p[role=status]').map(line => /^([\d.]+) × F1/.exec(textOf(line))?.[1])
     const left = /([\d,]+) left/.exec(head)?.[1]?.replace(',', '')
@@ -90,7 +93,7 @@ export async function glanceAt(page: Page): Promise<Glance> {
       total: textOf(basket?.querySelector('output[aria-label="Total"]')),
       fields: fields
         .filter(field => !isCash(field))
-        .map(field => ({ label: labelOf(field), value: field.value })),
+        .map(field => ({ label: labelOf(field), value: isReplaced(field) ? '' : field.value })),
       focus: focused?.matches('input, textarea') ? labelOf(focused) : '',
       lastSale: textOf(all('[role=status][aria-label="Last sale"]')[0]),
       alerts: [...all('[role=alert]'), ...all('form[aria-label*=approve]')].map(textOf).filter(Boolean),

@@ -9,7 +9,8 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   // The everyday ones.
   { often: 9, does: ['F1'] },
   { often: 4, does: ['F2'] },
-  { often: 2, does: ['PageDown', 'F1', 'F1', 'F1', 'F1', 'F1', 'F1'] },
+  { often: 4, does: ['PageDown', 'F1', 'F1', 'F1', 'F1', 'F1', 'F1'] },
+  { often: 3, does: ['PageDown', 'PageDown', '3', 'F1', 'F1', 'F1', 'F2', 'b'] },
   { often: 2, does: ['F3'] },
   { often: 3, does: ['2', 'F1'] },
   { often: 1, does: ['1', '2', 'F2'] },

@@ -64,6 +64,6 @@ else if (values.fault === undefined) {
     const done = await evening(built.hostScript)
     await built.remove()
     tellOf(done)
-    if (!done.found) process.exitCode = 1
+    if (!fault.foundAs.test(done.found?.how ?? '')) process.exitCode = 1
   }
 }

@@ -20,6 +20,8 @@ const printed: Record<string, string> = {
   Control: 'Ctrl',
   ArrowDown: '↓',
   ArrowUp: '↑',
+  ArrowLeft: '←',
+  ArrowRight: '→',
   PageDown: 'Page↓',
   PageUp: 'Page↑',
 }

@@ -13,6 +13,9 @@ const opens: Record<string, string> = {
   'Control+ArrowDown': 'For whom?',
 }
 
+/** Another way to pay drops the cash that was typed. */
+const otherWays = new Set(['Control+Enter', 'F9', 'F10', 'g', 'i'])
+
 /** The field of the command palette, which opens from anywhere. */
 const palette = 'Find an event, an order or a customer, or do something'
 
@@ -48,12 +51,16 @@ export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | unde
   if (/^[\d.]$/.test(key)) return { ...desk, typed: typedNext(desk.typed, key) }
   if (key === 'Backspace') return { ...desk, typed: desk.typed.slice(0, -1) }
   if (key === 'Escape' && desk.typed !== '') return { ...desk, typed: '' }
-  // A message that offers something has Enter for it.
+  // A message that offers something has Enter for it, and so has the question before an undo.
   if (key === 'Enter')
-    return seen.alerts.some(alert => / Enter\b/.test(alert)) ? undefined : soldForCash(desk)
+    return seen.alerts.some(alert => / Enter\b/.test(alert)) || /Undo T\S+\?/.test(seen.text)
+      ? undefined
+      : soldForCash(desk)
   const label = opens[key]
-  if (label && (desk.tickets > 0 || key === '/')) return { ...desk, field: { label, value: '' } }
-  if (key === 'F9' && desk.tickets > 0) return { ...desk, byKey: {}, card: 'asked', made: desk.made + 1 }
+  const typed = otherWays.has(key) ? '' : desk.typed
+  if (label && (desk.tickets > 0 || key === '/')) return { ...desk, typed, field: { label, value: '' } }
+  if (key === 'F9' && desk.tickets > 0)
+    return { ...desk, typed, byKey: {}, card: 'asked', made: desk.made + 1 }
   return undefined
 }
 

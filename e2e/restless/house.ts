@@ -1,0 +1,75 @@
+import { cp } from 'node:fs/promises'
+import { type Browser, expect } from '@playwright/test'
+import type { Connection } from '../../electron/cluster/model'
+import { startBrowserTill } from '../drivers/browser-host'
+import { connectTo } from '../drivers/cluster'
+import { nodePids } from '../drivers/nodes'
+import { setPin } from '../drivers/supervisor'
+import { type Till, temporaryDataDir } from '../drivers/till'
+import { openCounter } from '../pages/counter-page'
+import { openBooks } from './books'
+import { supervisorPin } from './habits'
+import type { Press } from './press'
+import { type Broken, type Counter, walk } from './walk'
+
+export interface HouseOptions {
+  browser: Browser
+  tills: 1 | 2
+  /** The built application, where it is not this one. */
+  hostScript?: string | undefined
+}
+
+/**
+ * The demonstration house, which every walk finds as the first one did. Some faults show only while certain seats are free:
+ * in a house that earlier walks have sold in, the same keys would not show them again.
+ */
+export async function prepareHouse({ browser, tills, hostScript }: HouseOptions) {
+  const [own, other, untouched] = await Promise.all([
+    temporaryDataDir(),
+    temporaryDataDir(),
+    temporaryDataDir(),
+  ])
+  const founder = await startBrowserTill(browser, own.dataDir, { demo: true, hostScript })
+  await setPin(founder, supervisorPin).finally(founder.stop)
+  await cp(own.dataDir, untouched.dataDir, { recursive: true })
+  return {
+    async walk(show: string, presses: readonly Press[]): Promise<Broken | undefined> {
+      await Promise.all([own.remove(), other.remove()])
+      await cp(untouched.dataDir, own.dataDir, { recursive: true })
+      const first = await startBrowserTill(browser, own.dataDir, { hostScript })
+      const { endpoints } = first
+      const started = [first]
+      const cluster = connectTo(endpoints)
+      let counters: Counter[] = []
+      let diedAt = Number.NEGATIVE_INFINITY
+      const killNode = async () => {
+        const [pid] = await nodePids(own.dataDir)
+        if (pid) process.kill(pid, 'SIGKILL')
+        diedAt = performance.now()
+      }
+      try {
+        if (tills > 1) started.push(await startBrowserTill(browser, other.dataDir, { endpoints, hostScript }))
+        counters = await Promise.all(started.map(till => counterAt(till, show, cluster)))
+        return await walk({ counters, killNode, shakenAt: () => diedAt }, presses)
+      } finally {
+        cluster.close()
+        for (const { page } of counters) await page.context().close()
+        for (const till of started.reverse()) await till.stop()
+      }
+    },
+    remove: () => Promise.all([own.remove(), other.remove(), untouched.remove()]),
+  }
+}
+
+async function counterAt(till: Till, show: string, cluster: Connection): Promise<Counter> {
+  const counter = await openCounter(till)
+  // Only what is on the screen of a long list can be clicked.
+  await expect(async () => {
+    await counter.search(show)
+    await counter.openEvent(show)
+  }).toPass({ timeout: 30_000 })
+  await counter.search('')
+  await counter.page.evaluate('document.activeElement?.blur()')
+  const terminalId = await counter.terminalId()
+  return { page: counter.page, terminalId, readBooks: await openBooks(cluster, terminalId) }
+}

@@ -29,7 +29,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 2, does: ['F1', 'F9', 'Enter'] },
   { often: 2, does: ['F1', 'F9', 'd'] },
   { often: 2, does: ['F1', 'F9', 'n'] },
-  { often: 2, does: ['F9', 'n', 'n'] },
+  { often: 4, does: ['F1', 'F9', 'n', 'n', 'y'] },
   { often: 1, does: ['F9'] },
   { often: 1, does: ['F10', 'Escape'] },
   { often: 3, does: ['F1', 'Control+Enter', '"Zimmermann"', 'Enter'] },

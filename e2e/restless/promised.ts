@@ -59,7 +59,7 @@ export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | unde
   const label = opens[key]
   const typed = otherWays.has(key) ? '' : desk.typed
   if (label && (desk.tickets > 0 || key === '/')) return { ...desk, typed, field: { label, value: '' } }
-  if (key === 'F9' && desk.tickets > 0)
+  if (key === 'F9' && desk.totalMinor > 0 && !desk.byKey.F8)
     return { ...desk, typed, byKey: {}, card: 'asked', made: desk.made + 1 }
   return undefined
 }
@@ -81,12 +81,13 @@ function atCard(desk: Desk, key: string): Desk | undefined {
 function inField(desk: Desk, key: string): Desk | undefined {
   const { field, made } = desk
   if (key.length === 1) return typedInto(desk, key)
+  if (desk.byKey.F8) return undefined
   if (key !== 'Enter' || field?.label !== 'Who will collect it' || field.value.trim() === '') return undefined
   return { ...desk, ...none, field: undefined, made: made + 1 }
 }
 
 function priceKey(desk: Desk, key: string, priceMinor: number | undefined): Desk | undefined {
-  if (priceMinor === undefined) return desk
+  if (priceMinor === undefined) return undefined
   const isCount = /^\d{1,3}$/.test(desk.typed)
   const count = isCount ? Number(desk.typed) : 1
   // It asks whether many tickets are meant, or the customer's cash.
@@ -107,7 +108,9 @@ const withMore = (byKey: Desk['byKey'], key: string, count: number) =>
 const typedNext = (typed: string, key: string) =>
   /^\d{1,9}(\.\d{0,2})?$/.test(typed + key) ? typed + key : typed
 
-function soldForCash(desk: Desk): Desk {
+function soldForCash(desk: Desk): Desk | undefined {
+  // A supervisor is asked about comps first.
+  if (desk.byKey.F8) return undefined
   const { typed, totalMinor, tickets, made } = desk
   const given = typed === '' ? totalMinor : Math.round(Number(typed) * 100)
   if (tickets === 0 || given < totalMinor) return desk

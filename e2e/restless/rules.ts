@@ -38,11 +38,21 @@ const blames =
 
 /** What the label of the key promised has happened, or a sentence says why not. */
 function keepsPromise(judged: Judged): string | undefined {
-  const { now, promised, isShaken } = judged
+  const { before, now, promised, isShaken } = judged
   const sentence = whyNot(judged)
   if (sentence && blames.test(sentence) && !isShaken)
     return `nothing is wrong with the cluster, and the screen says “${sentence}”`
-  if (!promised || sentence) return undefined
+  // "The card was declined" is no reason why a key did nothing: it is an answer that nobody gave.
+  const isMisheard = promised?.card === 'unanswered' && now.desk.card === 'declined'
+  if (!promised || (sentence && !isMisheard)) return undefined
+  // After a sale the keys go back to the usual zone, whose prices a hand that did not look has never seen.
+  if (
+    promised.made > before.desk.made &&
+    before.glance.promises.F1 !== now.glance.promises.F1 &&
+    judged.presses.length > 1 &&
+    now.desk.card === 'none'
+  )
+    return undefined
   const different = (Object.keys(promised) as (keyof Desk)[]).filter(
     part => JSON.stringify(promised[part]) !== JSON.stringify(now.desk[part]),
   )
@@ -109,7 +119,7 @@ function bannerLies({ status, totalMinor, payments }: Order, told: string): bool
 }
 
 /** Money came into the drawer or left it only as the screen said, and with the yes that it needs. */
-function countsMoney({ before, now }: Judged): string | undefined {
+function countsMoney({ before, now, presses }: Judged): string | undefined {
   const { orders, steps, cashMinor } = now.books
   const done = steps.slice(before.books.steps.length)
   for (const { action, about, approvedBy } of done) {
@@ -120,6 +130,8 @@ function countsMoney({ before, now }: Judged): string | undefined {
   const moved = cashMinor - before.books.cashMinor
   // Of several steps between two looks the screen tells only the last; the keys' promises add those up.
   if (moved === 0 || done.length > 1) return undefined
+  // A hand that goes on to an order without looking has left the screen that told the sum.
+  if (presses.some(({ does }) => 'scan' in does || ('key' in does && does.key === 'c'))) return undefined
   const sum = money(Math.abs(moved))
   const sold = orders.find(({ number }) => now.glance.lastSale.includes(number))
   const tells = sold?.totalMinor === moved || [before, now].some(({ glance }) => glance.text.includes(sum))

@@ -18,6 +18,7 @@ export const appText = {
     title: 'Keys',
     close: 'Close the list of keys',
     or: 'or',
+    map: 'On the map, Shift and a click takes all seats from the last one on; Shift and a drag takes a rectangle of seats.',
     scanner: 'A barcode scanner needs no key: a code scanned on any screen opens its order.',
   },
   scans: {

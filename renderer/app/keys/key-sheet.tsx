@@ -37,10 +37,11 @@ export function KeySheet() {
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls where it is too long, also by keys. */}
       <div tabIndex={0} className="min-h-0 grow overflow-y-auto px-4 py-2">
-        <div className="columns-3 gap-6">
+        <div className="columns-3 narrow:columns-2 gap-6">
           {groups.map(group => (
             <Keys key={group} group={group} />
           ))}
+          <p className="break-inside-avoid pt-2 text-ink-faint text-meta">{appText.keySheet.map}</p>
           <p className="break-inside-avoid pt-2 text-ink-faint text-meta">{appText.keySheet.scanner}</p>
         </div>
       </div>

@@ -8,7 +8,7 @@ export interface Field {
 
 /** What a person sees at the counter at one moment. */
 export interface Glance {
-  /** Where the keys of a sale mean what they say: at the counter, and no order is being exchanged there. */
+  /** Where the keys of a sale mean what they say: at the counter, without an exchange or a question for a PIN. */
   isSelling: boolean
   event: string
   /** What is typed and belongs to no form: a number of tickets, or cash. */
@@ -79,7 +79,8 @@ export async function glanceAt(page: Page): Promise<Glance> {
       Number(/([\d,]+) left$/.exec(textOf(zone))?.[1]?.replace(',', '')),
     )
     return {
-      isSelling: basket !== null && all('section[aria-label="Exchange"]').length === 0,
+      isSelling:
+        basket !== null && all('section[aria-label="Exchange"], form[aria-label*=approve]').length === 0,
       event: textOf(document.querySelector('h1')),
       typed: [...document.querySelectorAll('input')].find(isCash)?.value || count.find(Boolean) || '',
       byKey: Object.fromEntries(counted.sort()),

@@ -60,21 +60,20 @@ const mayImport = {
   ],
   'electron/preload.ts': [],
   'electron/cli': [
-    'electron/app',
     'electron/audit',
-    'electron/browser-host',
     'electron/cluster',
     'electron/data-folder',
     'electron/demo',
     'electron/keyspace',
+    // The two commands that serve developers.
+    'electron/lab/bench/index.ts',
+    'electron/lab/campaign/index.ts',
     'electron/logging',
-    // A campaign compares what its tills show with what is stored.
-    'electron/replica',
-    'electron/router',
     'electron/services',
-    'electron/testing',
     'electron/warehouse',
   ],
+  // The laboratory measures and breaks the product, so it may import all of it.
+  'electron/lab': ['electron/'],
   'electron/testing': ['electron/'],
   'renderer/transport': [],
   'renderer/ui': ['renderer/transport'],
@@ -98,11 +97,17 @@ const packageHomes = {
   electron: ['electron/main.ts', 'electron/preload.ts', 'electron/desktop'],
   // A bench measures ours beside the bare client; a campaign's witness reads a bare watch, and its faults administer.
   // Tests make users, which the application never does.
-  etcd3: ['electron/cluster', 'electron/cli/bench', 'electron/cli/campaign', 'electron/testing'],
+  etcd3: ['electron/cluster', 'electron/lab/bench', 'electron/lab/campaign', 'electron/testing'],
   // A bench repeats what was sold until its copy has millions of tickets: no store writes that.
-  '@duckdb': ['electron/warehouse', 'electron/cli/bench'],
+  '@duckdb': ['electron/warehouse', 'electron/lab/bench'],
   ws: ['electron/browser-host', 'electron/router', 'electron/testing'],
-  'pino(-roll)?': ['electron/own-process', 'electron/logging', 'electron/cli', 'electron/testing'],
+  'pino(-roll)?': [
+    'electron/own-process',
+    'electron/logging',
+    'electron/cli',
+    'electron/lab',
+    'electron/testing',
+  ],
   'react(-dom)?': ['renderer'],
 }
 
@@ -171,14 +176,14 @@ module.exports = {
       severity: 'error',
       from: {
         path: '^electron/',
-        pathNot: ['^electron/(logging|hosting|testing|cli)/', '^electron/main\\.ts$', test],
+        pathNot: ['^electron/(logging|hosting|testing|cli|lab)/', '^electron/main\\.ts$', test],
       },
       to: { path: '^electron/logging/', dependencyTypesNot: ['type-only'] },
     },
     {
-      name: 'only tests and commands import the testing tools',
+      name: 'only tests and the laboratory import the testing tools',
       severity: 'error',
-      from: { pathNot: ['^electron/(testing|cli)/', '^e2e/', test] },
+      from: { pathNot: ['^electron/(testing|lab)/', '^e2e/', test] },
       to: { path: '^electron/testing/' },
     },
     {

@@ -12,7 +12,7 @@ const retry = process.env.CI ? 1 : 0
  * one on a busy machine; `built` starts what was built, and builds it first. The suffix of a test file, or its folder,
  * says which it is.
  */
-const campaign = 'electron/cli/campaign/**/*.etcd.test.ts'
+const campaign = 'electron/lab/campaign/**/*.etcd.test.ts'
 
 export default defineConfig({
   test: {

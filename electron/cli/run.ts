@@ -40,11 +40,11 @@ const commands: Record<string, { summary: string; load(): Promise<Command> }> = 
   },
   bench: {
     summary: 'measures performance against raw etcd operations',
-    load: async () => (await import('./bench')).benchCommand,
+    load: async () => (await import('../lab/bench')).benchCommand,
   },
   campaign: {
     summary: 'sells while faults strike, and checks the result',
-    load: async () => (await import('./campaign')).campaignCommand,
+    load: async () => (await import('../lab/campaign')).campaignCommand,
   },
 }
 

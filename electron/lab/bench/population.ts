@@ -1,0 +1,31 @@
+import { createPopulation, type Population } from '../../cli/populate/population'
+import { completeSettings } from '../../cli/populate/settings'
+import { writeAll } from '../../cluster/bulk'
+import type { Connection } from '../../cluster/model'
+import { keyspace, prefixEnd } from '../../keyspace'
+
+/** As long as a real one; nobody signs in to a bench. */
+const placeholderHash = `$argon2id$v=19$m=19456,t=2,p=1$${'A'.repeat(22)}$${'A'.repeat(43)}`
+
+/** What `cli populate` writes with these settings; the same settings make the same keys, on any day. */
+export const populationOf = (settings: Record<string, unknown>): Population =>
+  createPopulation(completeSettings(settings, '2026-11-20'), placeholderHash)
+
+/**
+ * Writes a house in which so many orders of two tickets or so were sold, in event after event, none of which is sold out.
+ * @throws Error unless the cluster has them all
+ */
+export async function writeSoldOrders(connection: Connection, orders: number): Promise<void> {
+  const population = populationOf({
+    purchases: orders,
+    users: 1_000,
+    events: Math.max(10, Math.ceil(orders / 2_500)),
+    seatedProbability: 0,
+    ticketsMin: 10_000,
+    ticketsMax: 20_000,
+  })
+  await writeAll({ connection, entries: population.entries() })
+  const prefix = keyspace.order.prefix()
+  const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true })
+  if (count !== orders) throw new Error(`${orders} orders were to be sold, and the cluster has ${count}`)
+}

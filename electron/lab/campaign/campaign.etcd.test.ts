@@ -1,0 +1,79 @@
+import { randomInt } from 'node:crypto'
+import { describe, expect, it } from 'vitest'
+import { answerOf } from '../../cli/testing'
+import { type CampaignResult, runCampaign } from './campaign'
+import { hunt } from './hunt'
+import { mutants } from './mutants'
+import { wholeRun } from './profile'
+import { reportLines } from './report'
+
+/** What every change is shown to: a new seed each time, so that many changes make a long campaign. */
+const short = {
+  ...wholeRun,
+  orders: 120,
+  nodes: 3,
+  terminals: 4,
+  leastMs: 25_000,
+  mostMs: 60_000,
+  leastFaults: 6,
+  leastAmbiguous: 2,
+} as const
+const shortMs = 240_000
+
+async function toldRun(seed: number): Promise<CampaignResult> {
+  console.log(`A campaign with seed ${seed}`)
+  const result = await runCampaign({ ...short, seed })
+  console.log(reportLines(result).join('\n'))
+  return result
+}
+
+describe('a campaign', () => {
+  // Windows cannot freeze a process.
+  it.skipIf(process.platform === 'win32').each([
+    ['a fresh seed', randomInt(1_000_000)],
+    // Not tried again where it fails: a promise that is broken once is broken.
+  ])('keeps every promise under faults (%s: %i)', { timeout: 2 * shortMs, retry: 0 }, async (_, seed) => {
+    let result = await toldRun(seed)
+    expect(result.violations).toEqual([])
+    // Too little happened, on a machine that was busy with something else: that says nothing, and is done again.
+    if (result.void) result = await toldRun(seed + 1_000_000)
+    expect(result).toMatchObject({ violations: [], voidBecause: [], ok: true })
+  })
+
+  it.each(['no-slot-compare', 'group-in-loose-steps', 'no-audit-record'])(
+    'catches an engine with %s',
+    async mutant => {
+      const brief = { leastMs: 4_000, orders: 20, terminals: 2, faults: ['connections cut'] }
+      expect(await hunt(mutant, 1, brief)).toMatchObject({ mutant, caught: true })
+    },
+    shortMs,
+  )
+})
+
+describe('cli campaign', () => {
+  it('names its mutants', async () => {
+    const { status, out } = await answerOf(['campaign', '--mutant', 'list'])
+    expect(status).toBe(0)
+    expect(out.map(line => line.split(' ')[0])).toEqual(Object.keys(mutants))
+    expect(out.length).toBeGreaterThanOrEqual(12)
+  })
+
+  it('says what it does not understand', async () => {
+    expect(await answerOf(['campaign', '--nodes', '4'])).toMatchObject({ status: 2 })
+    expect(await answerOf(['campaign', '--mutant', 'unknown'])).toMatchObject({ status: 2 })
+  })
+
+  it('says void, and is not ok, where too little happened', { timeout: shortMs }, async () => {
+    const result = await runCampaign({
+      ...short,
+      seed: 1,
+      orders: 5,
+      leastMs: 2_000,
+      leastFaults: 0,
+      leastAmbiguous: 1_000,
+      mostMs: 2_000,
+    })
+    expect(result).toMatchObject({ void: true, ok: false })
+    expect(result.voidBecause.join()).toContain('ambiguous')
+  })
+})

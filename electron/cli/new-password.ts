@@ -69,11 +69,18 @@ function chosen(admins: readonly User[], asked: string | undefined): User {
 async function setPassword(connection: Connection, username: string, password: string): Promise<User> {
   const book = createBook({ connection, terminalId: trailId, clock: systemClock })
   const passwordHash = await hashPassword(password)
-  const change = (user: User) => ({
-    next: { ...user, passwordHash },
-    entry: { actor: hostname(), action: 'password-given', detail: { name: user.name } },
-  })
-  return editUser({ connection, book }, { username, change })
+  return editUser(
+    { connection, book },
+    {
+      username,
+      by: { username: hostname() },
+      change: user => ({
+        value: { ...user, passwordHash },
+        action: 'password-given',
+        detail: { name: user.name },
+      }),
+    },
+  )
 }
 
 /** Without letters and digits that look alike: it is read from one screen and typed at another. */

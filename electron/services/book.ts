@@ -30,11 +30,16 @@ export type LastNumbers = Required<Pick<Ledger, 'lastOrder' | 'lastReceipt' | 'l
 export type TrailMark = Pick<Ledger, 'lastAudit' | 'auditHash'>
 
 /** What one audit record says. `subject` is the key it is about. */
-export interface Entry {
-  actor: string
+export type Entry = { actor: string; subject: string } & Action
+
+export interface Action {
   action: string
-  subject: string
   detail: Record<string, unknown>
+}
+
+/** Who does something, as the audit trail names people. */
+export interface Actor {
+  username: string
 }
 
 /**
@@ -77,7 +82,7 @@ export interface Book {
 /** `failure`: what is read back when a compare did not hold; its results come flat, in this order. */
 export interface AdministrativeStep {
   /** Drawn by whoever asks; asked for again with it, it is the same step. */
-  operationId?: string
+  operationId?: string | undefined
   compare: readonly Compare[]
   success: readonly Op[]
   /** More of it, which says the number of the audit record that tells of the step. */

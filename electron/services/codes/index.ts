@@ -1,11 +1,9 @@
 import type { GiftCard, VoucherSettings, VoucherView } from '#shared/contract/codes'
 import type { SessionUser } from '#shared/contract/session'
 import { Refusal } from '#shared/errors/refusals'
-import type { Connection } from '../../cluster/model'
-import { absent, put, unchanged } from '../../cluster/txn'
 import { type Decoded, keyspace } from '../../keyspace'
-import type { Book } from '../book'
 import { withChangedFields } from '../changed-fields'
+import { type EditOptions, editRecord, found } from '../edit-record'
 
 /**
  * Vouchers and gift cards, as a manager makes them. Selling spends them. A step sent again with its `operationId` is the
@@ -45,10 +43,8 @@ export interface PartOfList {
   limit: number
 }
 
-/** How often an edit is looked at anew because the voucher was used at the same moment. */
-const editTries = 5
-
-export function createCodes({ connection, book }: { connection: Connection; book: Book }): Codes {
+export function createCodes(options: EditOptions): Codes {
+  const { connection } = options
   /** Those of a part that can be read: the others are the admin's to look at. */
   const listed = async <T>(
     kind: { prefix(): string; parts(key: string): string[] | undefined; decode(text: string): Decoded<T> },
@@ -59,23 +55,23 @@ export function createCodes({ connection, book }: { connection: Connection; book
     const first = after === undefined ? from : `${kind.prefix()}${after}\0`
     // '~' comes after every character a code may have.
     const { kvs, more } = await connection.range(first > from ? first : from, `${from}~`, { limit })
-    const found = kvs.flatMap(kv => {
+    const readable = kvs.flatMap(kv => {
       const [code] = kind.parts(kv.key) ?? []
       const decoded = kind.decode(kv.value)
       return code !== undefined && decoded.ok ? [{ code, ...decoded.value }] : []
     })
-    return { found, more }
+    return { readable, more }
   }
 
-  const codes: Codes = {
+  return {
     async vouchers(part) {
-      const { found, more } = await listed(keyspace.voucher, part)
-      return { vouchers: found, more }
+      const { readable, more } = await listed(keyspace.voucher, part)
+      return { vouchers: readable, more }
     },
 
     async gifts(part) {
-      const { found, more } = await listed(keyspace.gift, part)
-      return { gifts: found, more }
+      const { readable, more } = await listed(keyspace.gift, part)
+      return { gifts: readable, more }
     },
 
     async gift(code) {
@@ -92,46 +88,29 @@ export function createCodes({ connection, book }: { connection: Connection; book
     },
 
     async issueGift(by, { operationId, code, amountMinor, currency }) {
-      const key = keyspace.gift.key(code)
-      const gift = { balanceMinor: amountMinor, issuedMinor: amountMinor, currency }
-      const { succeeded, repeated } = await book.administer({
-        operationId,
-        compare: [absent(key)],
-        success: [put(key, keyspace.gift.encode(gift))],
-        entry: { actor: by.username, action: 'gift-issued', subject: key, detail: { amountMinor, currency } },
+      const edit = { kind: keyspace.gift, key: keyspace.gift.key(code), by, what: code, operationId }
+      const gift = await editRecord(options, edit, taken => {
+        if (taken) throw new Refusal('CODE_TAKEN', { code })
+        const value = { balanceMinor: amountMinor, issuedMinor: amountMinor, currency }
+        return { value, action: 'gift-issued', detail: { amountMinor, currency } }
       })
-      if (repeated) return codes.gift(code)
-      if (!succeeded) throw new Refusal('CODE_TAKEN', { code })
-      return { code, ...gift }
+      return { code, balanceMinor: gift.balanceMinor, issuedMinor: gift.issuedMinor, currency: gift.currency }
     },
 
     async setVoucher(by, { operationId, code, seen, wanted }) {
-      const key = keyspace.voucher.key(code)
-      if (await book.wasAdministered(operationId)) return codes.voucher(code)
-      for (let tries = 0; tries < editTries; tries++) {
-        const kv = await connection.get(key)
-        if (kv && !seen) throw new Refusal('CODE_TAKEN', { code })
-        if (!kv && seen) throw new Refusal('NOT_FOUND', { what: 'voucher', id: code })
-        const before = kv && keyspace.voucher.edit(kv)
-        const next =
-          before && seen
-            ? withChangedFields(code, { now: allOf(before), seen: allOf(seen), wanted: allOf(wanted) })
-            : wanted
-        if (!next) return codes.voucher(code)
-        const voucher = { uses: 0, ...before, ...next }
-        const { succeeded, repeated } = await book.administer({
-          operationId,
-          compare: [unchanged(key, kv?.modRevision ?? 0)],
-          success: [put(key, keyspace.voucher.encode(voucher))],
-          entry: { actor: by.username, action: 'voucher-set', subject: key, detail: { ...next } },
-        })
-        if (repeated) return codes.voucher(code)
-        if (succeeded) return { code, ...voucher }
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: code })
+      const edit = { kind: keyspace.voucher, key: keyspace.voucher.key(code), by, what: code, operationId }
+      const voucher = await editRecord(options, edit, stored => {
+        if (stored && !seen) throw new Refusal('CODE_TAKEN', { code })
+        if (!seen) return { value: { uses: 0, ...wanted }, action: 'voucher-set', detail: wanted }
+        const before = found(stored, 'voucher', code)
+        const next = withChangedFields(code, { now: allOf(before), seen: allOf(seen), wanted: allOf(wanted) })
+        return next
+          ? { value: { ...before, ...next }, action: 'voucher-set', detail: next }
+          : { value: before }
+      })
+      return { code, ...voucher }
     },
   }
-  return codes
 }
 
 /** With the fields that say nothing: one that was emptied is a change, too. */

@@ -8,7 +8,7 @@ import type { Log } from '../../logging/log'
 import type { Replica } from '../../replica'
 import type { Book } from '../book'
 import type { Clock } from '../clock'
-import { editTries } from './edits'
+import { editTries } from '../edit-record'
 
 /** Refunds one order of a cancelled event. Sent again with its `operationId` it is the same step, at any terminal. */
 export type RefundEvent = (

@@ -1,25 +1,10 @@
-import type { SessionUser } from '#shared/contract/session'
 import { type Event, type TicketType, ticketTypesAtMost } from '#shared/domain/event'
 import { Refusal } from '#shared/errors/refusals'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
-import type { Book } from '../book'
-
-/** What an edit makes of a value, and what its audit record says. */
-export interface Edited<T> {
-  value: T
-  detail: Record<string, unknown>
-  /** What must hold besides. */
-  compare?: readonly Compare[]
-}
-
-type MaybeLater<T> = T | Promise<T>
-
-export type Actor = Pick<SessionUser, 'username'>
-
-/** How often an edit is looked at anew because somebody else edited the same. */
-export const editTries = 5
+import type { Actor } from '../book'
+import { type Change, type EditOptions, editRecord, found } from '../edit-record'
 
 /** An event's ticket types as they were read, with what says in a transaction that they are the same now. */
 export interface ReadTypes {
@@ -60,70 +45,43 @@ export function isToSet<T>(what: string, { now, seen, wanted }: { now: T; seen: 
   return true
 }
 
-/** The two ways of editing what is on sale, each with its audit record in the same transaction. */
-export function createEdits({ connection, book }: { connection: Connection; book: Book }) {
-  const existing = async (key: string, what: string, id: string): Promise<KeyValue> => {
-    const kv = await connection.get(key)
-    if (!kv) throw new Refusal('NOT_FOUND', { what, id })
-    return kv
-  }
-
-  return {
-    existing,
-
-    async ticketType(
-      by: Actor,
-      { eventId, type }: { eventId: string; type: string },
-      action: string,
-      edit: (value: TicketType) => Edited<TicketType> | undefined,
-    ): Promise<TicketType> {
-      const key = keyspace.ticketType.key(eventId, type)
-      for (let tries = 0; tries < editTries; tries++) {
-        const kv = await existing(key, 'ticket type', type)
-        const before = keyspace.ticketType.edit(kv)
-        const edited = edit(before)
-        if (!edited) return before
-        const { value, detail, compare = [] } = edited
-        const { succeeded } = await book.administer({
-          compare: [unchanged(key, kv.modRevision), ...compare],
-          success: [put(key, keyspace.ticketType.encode(value))],
-          entry: { actor: by.username, action, subject: key, detail },
-        })
-        if (succeeded) return value
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
-    },
-
-    /** @param edit gives the event, or nothing when it is as wanted; `closing` also ends the sale of every ticket type */
-    async event(
-      by: Actor,
-      eventId: string,
-      action: string,
-      edit: (value: Event) => MaybeLater<(Edited<Event> & { closing?: boolean }) | undefined>,
-    ): Promise<Event> {
-      const key = keyspace.event.key(eventId)
-      for (let tries = 0; tries < editTries; tries++) {
-        const kv = await existing(key, 'event', eventId)
-        const before = keyspace.event.edit(kv)
-        const edited = await edit(before)
-        if (!edited) return before
-        const types = await readTypes(connection, eventId)
-        const { succeeded } = await book.administer({
-          compare: [unchanged(key, kv.modRevision), ...types.unchanged, ...(edited.compare ?? [])],
-          success: [
-            put(key, keyspace.event.encode(edited.value)),
-            ...(edited.closing ? types.kvs.map(closed) : rewritten(types)),
-          ],
-          entry: { actor: by.username, action, subject: key, detail: edited.detail },
-        })
-        if (succeeded) return edited.value
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
-    },
-  }
+/** Edits a ticket type. @throws Refusal `NOT_FOUND`, and as `editRecord` does */
+export function editType(
+  options: EditOptions,
+  by: Actor,
+  { eventId, type }: { eventId: string; type: string },
+  change: (value: TicketType) => Change<TicketType>,
+): Promise<TicketType> {
+  const edit = { kind: keyspace.ticketType, key: keyspace.ticketType.key(eventId, type), by, what: eventId }
+  return editRecord(options, edit, value => change(found(value, 'ticket type', type)))
 }
 
-export type Edits = ReturnType<typeof createEdits>
+/**
+ * Edits an event, and writes its ticket types so that no hold goes past the edit. Those of a cancelled event are closed.
+ * @throws Refusal `NOT_FOUND`, and as `editRecord` does
+ */
+export function editEvent(
+  options: EditOptions,
+  by: Actor,
+  eventId: string,
+  change: (value: Event) => Change<Event> | Promise<Change<Event>>,
+): Promise<Event> {
+  return editRecord(options, eventEdit(by, eventId), async event => {
+    const changed = await change(found(event, 'event', eventId))
+    if (changed.action === undefined) return changed
+    const types = await readTypes(options.connection, eventId)
+    const also = changed.value.status === 'cancelled' ? types.kvs.map(closed) : rewritten(types)
+    return { ...changed, compare: [...types.unchanged, ...(changed.compare ?? [])], also }
+  })
+}
+
+/** An event's own record, for `editRecord`. */
+export const eventEdit = (by: Actor, eventId: string) => ({
+  kind: keyspace.event,
+  key: keyspace.event.key(eventId),
+  by,
+  what: eventId,
+})
 
 const closed = (kv: KeyValue): Op =>
   put(kv.key, keyspace.ticketType.encode({ ...keyspace.ticketType.edit(kv), state: 'closed' }))

@@ -6,11 +6,12 @@ import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 import type { Log } from '../../logging/log'
 import type { Replica } from '../../replica'
-import type { Book } from '../book'
+import type { Actor, Book } from '../book'
 import { type Clock, instantOf } from '../clock'
+import { found } from '../edit-record'
 import { type Cancellations, createCancellations, type RefundEvent } from './cancellation'
 import { setCapacity } from './capacity'
-import { type Actor, createEdits, isToSet } from './edits'
+import { editEvent, editType, isToSet } from './edits'
 import { createEvent, editDetails, type NewEvent, removeEvent } from './making'
 import { createEventParts, type EventParts } from './parts'
 
@@ -83,89 +84,92 @@ export function createEvents(options: {
   log: Log
 }): Events {
   const { connection, replica, terminalId, clock, book, log, random = Math.random } = options
-  const edits = createEdits({ connection, book })
-  const making = { connection, replica, clock, book, edits }
   const cancellations = createCancellations({ ...options, random })
 
   return {
     cancellations,
-    parts: createEventParts(making),
-    create: (by, event) => createEvent(making, by, event),
-    editDetails: (by, step) => editDetails(making, by, step),
-    remove: (by, eventId) => removeEvent(making, by, eventId),
+    parts: createEventParts(options),
+    create: (by, event) => createEvent(options, by, event),
+    editDetails: (by, step) => editDetails(options, by, step),
+    remove: (by, eventId) => removeEvent(options, by, eventId),
 
     setTicketTypeState: (by, eventId, type, state) =>
-      edits.ticketType(by, { eventId, type }, 'sale-state-set', value => ({
+      editType(options, by, { eventId, type }, value => ({
         value: { ...value, state },
+        action: 'sale-state-set',
         detail: { state },
       })),
 
     setPrice: (by, step) =>
-      edits.ticketType(by, step, 'price-set', value => {
+      editType(options, by, step, value => {
         const price = value.prices.find(({ priceType }) => priceType === step.priceType)
         if (!price) throw new Refusal('NOT_FOUND', { what: 'price', id: step.priceType })
         const { seenMinor = price.priceMinor } = step
         const what = `${value.name}, ${price.name}`
         if (!isToSet(what, { now: price.priceMinor, seen: seenMinor, wanted: step.priceMinor }))
-          return undefined
+          return { value }
         const prices = value.prices.map(other =>
           other === price ? { ...price, priceMinor: step.priceMinor } : other,
         )
         const { priceType, priceMinor } = step
         return {
           value: { ...value, prices },
+          action: 'price-set',
           detail: { priceType, fromMinor: price.priceMinor, toMinor: priceMinor },
         }
       }),
 
     setLimit: (by, { perOrder, seenPerOrder, ...step }) =>
-      edits.ticketType(by, step, 'limit-set', value => {
+      editType(options, by, step, value => {
         const { perOrder: before, ...limits } = value.limits
         const now = before ?? null
         const seen = seenPerOrder === undefined ? now : seenPerOrder
-        if (!isToSet(value.name, { now, seen, wanted: perOrder })) return undefined
+        if (!isToSet(value.name, { now, seen, wanted: perOrder })) return { value }
         return {
           value: { ...value, limits: perOrder === null ? limits : { ...limits, perOrder } },
+          action: 'limit-set',
           detail: { perOrder, before },
         }
       }),
 
     setTicketTypeWindow: (by, { from, until, ...step }) =>
-      edits.ticketType(by, step, 'sales-window-set', value => ({
+      editType(options, by, step, value => ({
         value: inWindow(value, { from, until }),
+        action: 'sales-window-set',
         detail: { from, until },
       })),
 
     setSalesWindow: (by, { eventId, from, until }) =>
-      edits.event(by, eventId, 'sales-window-set', value => ({
+      editEvent(options, by, eventId, value => ({
         value: inWindow(value, { from, until }),
+        action: 'sales-window-set',
         detail: { from, until },
       })),
 
     setEventState: (by, { eventId, state }) =>
-      edits.event(by, eventId, 'event-state-set', value => {
+      editEvent(options, by, eventId, value => {
         if (value.status === 'cancelled')
           throw new Refusal('NOT_ON_SALE', { name: value.name, reason: 'cancelled' })
-        return { value: { ...value, status: state }, detail: { state } }
+        return { value: { ...value, status: state }, action: 'event-state-set', detail: { state } }
       }),
 
     setCapacity: (by, step) => setCapacity({ connection, replica, book }, by, step),
 
     async cancel(by, eventId) {
-      const cancelled = await edits.event(by, eventId, 'event-cancelled', value => {
+      const cancelled = await editEvent(options, by, eventId, value => {
         const before = value.cancellation
-        if (before?.done || before?.terminalId === terminalId) return undefined
+        if (before?.done || before?.terminalId === terminalId) return { value }
         const cancellation = before
           ? { ...before, terminalId }
           : { operationId: newId(), terminalId, by: by.username, at: instantOf(clock), done: false }
         return {
           value: { ...value, status: 'cancelled', cancellation },
+          action: 'event-cancelled',
           detail: { name: value.name, operationId: cancellation.operationId },
-          closing: true,
         }
       })
       await cancellations.freeBaskets(eventId)
-      const kv = await edits.existing(keyspace.event.key(eventId), 'event', eventId)
+      const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
       // The orders take their time, and nobody has to wait for them here.
       replica
         .reached(kv.modRevision)

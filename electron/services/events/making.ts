@@ -4,14 +4,15 @@ import { detailsOf, type EventDetails, withDetails } from '#shared/domain/event-
 import type { Section } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
 import { ClusterFailure, type Compare, type Connection } from '../../cluster/model'
-import { absent, present, put, remove, removePrefix, unchanged } from '../../cluster/txn'
+import { present, put, removePrefix, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { type Replica, venueOf } from '../../replica'
-import type { Book } from '../book'
+import type { Actor, Book } from '../book'
 import { withChangedFields } from '../changed-fields'
 import type { Clock } from '../clock'
+import { editRecord } from '../edit-record'
 import { nothingClaimed, requireNothingClaimed } from './claimed'
-import { type Actor, type Edits, editTries } from './edits'
+import { editEvent, eventEdit } from './edits'
 
 export interface NewEvent {
   operationId: string
@@ -28,69 +29,54 @@ export interface MakingOptions {
   replica: Replica
   clock: Clock
   book: Book
-  edits: Edits
 }
 
 /**
  * Makes an event with its areas and ticket types, all or nothing. Asked for again it is the same step.
  * @throws Refusal `IN_THE_PAST`, `NOT_FOUND` (no venue, a section or an area that is not there), `EDITED_MEANWHILE`
  */
-export async function createEvent(
-  { connection, replica, clock, book, edits }: MakingOptions,
-  by: Actor,
-  step: NewEvent,
-): Promise<Event> {
+export async function createEvent(options: MakingOptions, by: Actor, step: NewEvent): Promise<Event> {
   const { eventId, slug, status, details, operationId } = step
-  const key = keyspace.event.key(eventId)
+  const { connection, replica, clock } = options
   const venueId = venueOf(replica.state)?.venueId
   if (venueId === undefined) throw new Refusal('NOT_FOUND', { what: 'venue', id: 'house' })
-  // A step that is asked for again may have been made before its event's start.
-  if (!(await book.wasAdministered(operationId))) requireFuture(details.start, clock)
   const event: Event = withDetails({ eventId, slug, venueId, status }, details)
-  for (let tries = 0; tries < editTries; tries++) {
-    const areas = await Promise.all(step.areas.map(area => areaOf(connection, { eventId, venueId }, area)))
+  return editRecord(options, { ...eventEdit(by, eventId), operationId }, async taken => {
+    requireFuture(details.start, clock)
+    const areas = await Promise.all(step.areas.map(area => areaOf(connection, event, area)))
     const types = step.ticketTypes.map((type, rank) => ticketTypeOf(eventId, type, rank))
     for (const type of types) requireSells(type, areas)
-    const { succeeded, repeated, revision } = await book.administer({
-      operationId,
+    if (taken) throw new Refusal('EDITED_MEANWHILE', { what: details.name })
+    return {
+      value: event,
       compare: [
-        absent(key),
         present(keyspace.venue.key(venueId)),
         ...areas.flatMap(({ unchangedSection }) => unchangedSection ?? []),
       ],
-      success: [
-        put(key, keyspace.event.encode(event)),
+      also: [
         ...areas.map(({ area }) => put(keyspace.area.key(eventId, area.areaId), keyspace.area.encode(area))),
         ...types.map(type =>
           put(keyspace.ticketType.key(eventId, type.type), keyspace.ticketType.encode(type)),
         ),
       ],
-      entry: {
-        actor: by.username,
-        action: 'event-created',
-        subject: key,
-        detail: { name: event.name, start: event.start, areas: areas.length, ticketTypes: types.length },
-      },
-    })
-    if (repeated) return keyspace.event.read(await edits.existing(key, 'event', eventId))
-    if (succeeded) {
-      await shown(replica, revision)
-      return event
+      action: 'event-created',
+      detail: { name: event.name, start: event.start, areas: areas.length, ticketTypes: types.length },
+      onWritten: (revision: number) => shown(replica, revision),
     }
-  }
-  throw new Refusal('EDITED_MEANWHILE', { what: details.name })
+  })
 }
 
 /** @throws Refusal `IN_THE_PAST`, `STILL_CLAIMED` for another currency, `EDITED_MEANWHILE`, `NOT_ON_SALE` once cancelled */
 export function editDetails(
-  { connection, clock, edits }: MakingOptions,
+  options: MakingOptions,
   by: Actor,
   { eventId, seen, wanted }: { eventId: string; seen: EventDetails; wanted: EventDetails },
 ): Promise<Event> {
-  return edits.event(by, eventId, 'event-edited', async event => {
+  const { connection, clock } = options
+  return editEvent(options, by, eventId, async event => {
     const now = detailsOf(event)
     const next = withChangedFields(event.name, { now, seen, wanted })
-    if (!next) return undefined
+    if (!next) return { value: event }
     if (event.status === 'cancelled')
       throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
     if (next.start !== now.start) requireFuture(next.start, clock)
@@ -100,6 +86,7 @@ export function editDetails(
     const changed = fields.filter(field => next[field] !== now[field])
     return {
       value: withDetails(event, next),
+      action: 'event-edited',
       detail: Object.fromEntries(changed.map(field => [field, { from: now[field], to: next[field] }])),
       compare: isOtherCurrency ? [nothingClaimed(eventId)] : [],
     }
@@ -111,29 +98,20 @@ export function editDetails(
  * One that is gone already is as wanted.
  * @throws Refusal `STILL_CLAIMED`, `EDITED_MEANWHILE`
  */
-export async function removeEvent(
-  { connection, replica, book }: MakingOptions,
-  by: Actor,
-  eventId: string,
-): Promise<void> {
-  const key = keyspace.event.key(eventId)
-  for (let tries = 0; tries < editTries; tries++) {
-    const kv = await connection.get(key)
-    if (!kv) return
-    const { name } = keyspace.event.edit(kv)
-    await requireNothingClaimed(connection, { name, eventId })
-    const { succeeded, revision } = await book.administer({
-      compare: [unchanged(key, kv.modRevision), nothingClaimed(eventId)],
-      success: [
-        remove(key),
-        removePrefix(keyspace.area.prefix(eventId)),
-        removePrefix(keyspace.ticketType.prefix(eventId)),
-      ],
-      entry: { actor: by.username, action: 'event-removed', subject: key, detail: { name } },
-    })
-    if (succeeded) return shown(replica, revision)
-  }
-  throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+export async function removeEvent(options: MakingOptions, by: Actor, eventId: string): Promise<void> {
+  await editRecord(options, eventEdit(by, eventId), async event => {
+    if (!event) return { value: undefined }
+    const { name } = event
+    await requireNothingClaimed(options.connection, { name, eventId })
+    return {
+      value: undefined,
+      compare: [nothingClaimed(eventId)],
+      also: [removePrefix(keyspace.area.prefix(eventId)), removePrefix(keyspace.ticketType.prefix(eventId))],
+      action: 'event-removed',
+      detail: { name },
+      onWritten: (revision: number) => shown(options.replica, revision),
+    }
+  })
 }
 
 /** The page that asked looks at it next. What was done is done, also where the picture is late. */

@@ -2,11 +2,13 @@ import type { NewArea, NewPrice, NewTicketType, TicketTypeWords } from '#shared/
 import { type Area, type Event, type TicketType, ticketTypesAtMost } from '#shared/domain/event'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../../cluster/model'
-import { absent, put, remove, unchanged } from '../../cluster/txn'
+import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
+import type { Actor } from '../book'
 import { withChangedFields } from '../changed-fields'
+import { editRecord, found } from '../edit-record'
 import { claimedOf, nothingClaimed, requireNothingClaimed } from './claimed'
-import { type Actor, editTries, isToSet, readTypes, rewritten } from './edits'
+import { editType, eventEdit, isToSet, readTypes, rewritten } from './edits'
 import { areaOf, type MadeArea, type MakingOptions, requireSells, ticketTypeOf } from './making'
 
 /** How many prices a ticket type may have: one a key of the counter. */
@@ -37,11 +39,11 @@ export interface EventParts {
 }
 
 export function createEventParts(options: MakingOptions): EventParts {
-  const { connection, book, edits } = options
+  const { connection, book } = options
 
   /** @throws Refusal `NOT_ON_SALE` for a cancelled one: nothing is added to it any more */
   const openEvent = async (eventId: string): Promise<{ kv: KeyValue; event: Event }> => {
-    const kv = await edits.existing(keyspace.event.key(eventId), 'event', eventId)
+    const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
     const event = keyspace.event.edit(kv)
     if (event.status === 'cancelled')
       throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
@@ -61,144 +63,111 @@ export function createEventParts(options: MakingOptions): EventParts {
     )
   }
 
+  const areaEdit = (by: Actor, eventId: string, areaId: string) => ({
+    kind: keyspace.area,
+    key: keyspace.area.key(eventId, areaId),
+    by,
+    what: eventId,
+  })
+
   return {
-    async addArea(by, { eventId, area: wanted }) {
-      for (let tries = 0; tries < editTries; tries++) {
+    addArea(by, { eventId, area: wanted }) {
+      const areaId = wanted.kind === 'seated' ? wanted.sectionId : wanted.areaId
+      return editRecord(options, areaEdit(by, eventId, areaId), async before => {
         const { kv, event } = await openEvent(eventId)
-        const made = await areaOf(connection, event, wanted)
-        const key = keyspace.area.key(eventId, made.area.areaId)
-        const before = await connection.get(key)
+        const { area: value, unchangedSection } = await areaOf(connection, event, wanted)
         if (before) {
           // The same step again, after its answer was lost.
-          if (before.value === keyspace.area.encode(made.area)) return made.area
-          throw new Refusal('EDITED_MEANWHILE', { what: made.area.name })
+          if (keyspace.area.encode(before) === keyspace.area.encode(value)) return { value }
+          throw new Refusal('EDITED_MEANWHILE', { what: value.name })
         }
-        const { succeeded } = await book.administer({
-          compare: [
-            unchanged(kv.key, kv.modRevision),
-            absent(key),
-            ...(made.unchangedSection ? [made.unchangedSection] : []),
-          ],
-          success: [put(key, keyspace.area.encode(made.area))],
-          entry: { actor: by.username, action: 'area-added', subject: key, detail: { ...wanted } },
-        })
-        if (succeeded) return made.area
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+        const compare = [unchanged(kv.key, kv.modRevision), ...(unchangedSection ? [unchangedSection] : [])]
+        return { value, compare, action: 'area-added', detail: wanted }
+      })
     },
 
-    async renameArea(by, { eventId, areaId, seen, wanted: name }) {
-      const key = keyspace.area.key(eventId, areaId)
-      for (let tries = 0; tries < editTries; tries++) {
-        const kv = await edits.existing(key, 'area', areaId)
-        const before = keyspace.area.edit(kv)
-        if (!isToSet(before.name, { now: before.name, seen, wanted: name })) return before
-        const next = { ...before, name }
-        const { succeeded } = await book.administer({
-          compare: [unchanged(key, kv.modRevision)],
-          success: [put(key, keyspace.area.encode(next))],
-          entry: {
-            actor: by.username,
-            action: 'area-renamed',
-            subject: key,
-            detail: { from: before.name, to: name },
-          },
-        })
-        if (succeeded) return next
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: name })
-    },
+    renameArea: (by, { eventId, areaId, seen, wanted: name }) =>
+      editRecord(options, areaEdit(by, eventId, areaId), stored => {
+        const area = found(stored, 'area', areaId)
+        if (!isToSet(area.name, { now: area.name, seen, wanted: name })) return { value: area }
+        return { value: { ...area, name }, action: 'area-renamed', detail: { from: area.name, to: name } }
+      }),
 
     /** A hold that was chosen while it was there compares a ticket type that this writes; a block compares the area. */
     async removeArea(by, { eventId, areaId }) {
-      const key = keyspace.area.key(eventId, areaId)
-      for (let tries = 0; tries < editTries; tries++) {
-        const kv = await connection.get(key)
-        if (!kv) return
-        const { name } = keyspace.area.edit(kv)
+      await editRecord(options, areaEdit(by, eventId, areaId), async area => {
+        if (!area) return { value: undefined }
+        const { name } = area
         const types = await readTypes(connection, eventId)
         const ticketNames = types.kvs
           .map(type => keyspace.ticketType.read(type))
           .flatMap(({ sells, name }) => (sells.by === 'area' && sells.areaId === areaId ? [name] : []))
         if (ticketNames.length > 0) throw new Refusal('STILL_SOLD_BY', { name, ticketNames })
         await requireNothingClaimed(connection, { name, eventId, areaId })
-        const { succeeded } = await book.administer({
-          compare: [unchanged(key, kv.modRevision), ...types.unchanged, nothingClaimed(eventId, areaId)],
-          success: [remove(key), ...rewritten(types)],
-          entry: { actor: by.username, action: 'area-removed', subject: key, detail: { name } },
-        })
-        if (succeeded) return
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+        const compare = [...types.unchanged, nothingClaimed(eventId, areaId)]
+        return { value: undefined, compare, also: rewritten(types), action: 'area-removed', detail: { name } }
+      })
     },
 
-    async addTicketType(by, { eventId, ticketType: wanted }) {
-      const key = keyspace.ticketType.key(eventId, wanted.type)
-      for (let tries = 0; tries < editTries; tries++) {
-        const { kv, event } = await openEvent(eventId)
-        const types = await readTypes(connection, eventId)
-        if (types.kvs.length >= ticketTypesAtMost)
-          throw new Refusal('LIMIT_EXCEEDED', {
-            name: 'ticket types in one event',
-            limit: ticketTypesAtMost,
-          })
-        const others = types.kvs
-          .filter(other => other.key !== key)
-          .map(other => keyspace.ticketType.read(other))
-        const rank = Math.max(-1, ...others.map(other => other.rank)) + 1
-        const made = ticketTypeOf(eventId, wanted, rank)
-        const before = types.kvs.find(other => other.key === key)
-        if (before) {
-          const { rank: place } = keyspace.ticketType.read(before)
-          if (before.value === keyspace.ticketType.encode({ ...made, rank: place })) return made
-          throw new Refusal('EDITED_MEANWHILE', { what: made.name })
-        }
-        requireSells(made, await areasOf(event))
-        const { succeeded } = await book.administer({
-          compare: [unchanged(kv.key, kv.modRevision), ...types.unchanged, absent(key)],
-          success: [put(key, keyspace.ticketType.encode(made))],
-          entry: { actor: by.username, action: 'ticket-type-added', subject: key, detail: { ...wanted } },
-        })
-        if (succeeded) return made
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+    addTicketType(by, { eventId, ticketType: wanted }) {
+      const kind = keyspace.ticketType
+      return editRecord(
+        options,
+        { kind, key: kind.key(eventId, wanted.type), by, what: eventId },
+        async before => {
+          const { event, kv } = await openEvent(eventId)
+          const types = await readTypes(connection, eventId)
+          const rank = before?.rank ?? Math.max(-1, ...types.kvs.map(other => kind.read(other).rank)) + 1
+          const value = ticketTypeOf(eventId, wanted, rank)
+          if (before) {
+            if (kind.encode(before) === kind.encode(value)) return { value }
+            throw new Refusal('EDITED_MEANWHILE', { what: value.name })
+          }
+          if (types.kvs.length >= ticketTypesAtMost)
+            throw new Refusal('LIMIT_EXCEEDED', {
+              name: 'ticket types in one event',
+              limit: ticketTypesAtMost,
+            })
+          requireSells(value, await areasOf(event))
+          const compare = [unchanged(kv.key, kv.modRevision), ...types.unchanged]
+          return { value, compare, action: 'ticket-type-added', detail: wanted }
+        },
+      )
     },
 
     editTicketType: (by, { seen, wanted, ...step }) =>
-      edits.ticketType(by, step, 'ticket-type-edited', value => {
+      editType(options, by, step, value => {
         const { note: before, ...rest } = value
         const now = { name: value.name, note: before ?? '' }
         const next = withChangedFields(value.name, { now, seen, wanted })
-        if (!next) return undefined
+        if (!next) return { value }
         const { name, note } = next
-        return { value: { ...rest, name, ...(note && { note }) }, detail: { from: now, to: next } }
+        return {
+          value: { ...rest, name, ...(note && { note }) },
+          action: 'ticket-type-edited',
+          detail: { from: now, to: next },
+        }
       }),
 
     async orderTicketTypes(by, { eventId, types: wanted }) {
-      for (let tries = 0; tries < editTries; tries++) {
+      const kind = keyspace.ticketType
+      const place = ({ type }: TicketType) => (wanted.includes(type) ? wanted.indexOf(type) : wanted.length)
+      let ordered: TicketType[] = []
+      await editRecord(options, eventEdit(by, eventId), async event => {
         const types = await readTypes(connection, eventId)
-        const place = ({ type }: TicketType) => {
-          const at = wanted.indexOf(type)
-          return at < 0 ? wanted.length : at
+        const before = types.kvs.map(kind.edit).sort((a, b) => place(a) - place(b) || a.rank - b.rank)
+        ordered = before.map((type, rank) => ({ ...type, rank }))
+        const moved = ordered.filter(({ rank }) => before[rank]?.rank !== rank)
+        if (moved.length === 0) return { value: event }
+        return {
+          value: event,
+          compare: types.unchanged,
+          also: moved.map(type => put(kind.key(eventId, type.type), kind.encode(type))),
+          action: 'ticket-types-ordered',
+          detail: { types: ordered.map(({ type }) => type) },
         }
-        const before = types.kvs.map(kv => ({ kv, value: keyspace.ticketType.edit(kv) }))
-        const ordered = before
-          .sort((a, b) => place(a.value) - place(b.value) || a.value.rank - b.value.rank)
-          .map(({ kv, value }, rank) => ({ kv, moved: value.rank !== rank, value: { ...value, rank } }))
-        const moved = ordered.filter(one => one.moved)
-        if (moved.length > 0) {
-          const step = {
-            compare: types.unchanged,
-            success: moved.map(({ kv, value }) => put(kv.key, keyspace.ticketType.encode(value))),
-          }
-          const subject = keyspace.event.key(eventId)
-          const detail = { types: ordered.map(({ value }) => value.type) }
-          const entry = { actor: by.username, action: 'ticket-types-ordered', subject, detail }
-          if (!(await book.administer({ ...step, entry })).succeeded) continue
-        }
-        return ordered.map(({ value }) => value)
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+      })
+      return ordered
     },
 
     /**
@@ -211,8 +180,9 @@ export function createEventParts(options: MakingOptions): EventParts {
       if (!kv) return
       const { name, state } = keyspace.ticketType.edit(kv)
       const setState = (value: TicketType['state']) =>
-        edits.ticketType(by, { eventId, type }, 'sale-state-set', before => ({
+        editType(options, by, { eventId, type }, before => ({
           value: { ...before, state: value },
+          action: 'sale-state-set',
           detail: { state: value },
         }))
       const requireNone = async () => {
@@ -221,7 +191,7 @@ export function createEventParts(options: MakingOptions): EventParts {
       }
       await requireNone()
       if (state === 'on-sale') await setState('closed')
-      const closed = await edits.existing(key, 'ticket type', type)
+      const closed = found(await connection.get(key), 'ticket type', type)
       // Somebody opened it again.
       if (keyspace.ticketType.read(closed).state !== 'closed')
         throw new Refusal('EDITED_MEANWHILE', { what: name })
@@ -231,7 +201,7 @@ export function createEventParts(options: MakingOptions): EventParts {
         if (state === 'on-sale') await setState('on-sale')
         throw error
       }
-      const event = await edits.existing(keyspace.event.key(eventId), 'event', eventId)
+      const event = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
       const { succeeded } = await book.administer({
         compare: [unchanged(key, closed.modRevision), unchanged(event.key, event.modRevision)],
         // The event as it is, for whoever read its ticket types before.
@@ -242,24 +212,28 @@ export function createEventParts(options: MakingOptions): EventParts {
     },
 
     addPrice: (by, { price, ...step }) =>
-      edits.ticketType(by, step, 'price-added', value => {
+      editType(options, by, step, value => {
         const before = value.prices.find(({ priceType }) => priceType === price.priceType)
-        if (before?.priceMinor === price.priceMinor && before.name === price.name) return undefined
+        if (before?.priceMinor === price.priceMinor && before.name === price.name) return { value }
         if (before) throw new Refusal('EDITED_MEANWHILE', { what: value.name })
         if (value.prices.length >= pricesAtMost)
           throw new Refusal('LIMIT_EXCEEDED', { name: `prices of ${value.name}`, limit: pricesAtMost })
-        return { value: { ...value, prices: [...value.prices, price] }, detail: { ...price } }
+        return {
+          value: { ...value, prices: [...value.prices, price] },
+          action: 'price-added',
+          detail: { ...price },
+        }
       }),
 
     removePrice: (by, { priceType, seenMinor, ...step }) =>
-      edits.ticketType(by, step, 'price-removed', value => {
+      editType(options, by, step, value => {
         const price = value.prices.find(one => one.priceType === priceType)
         const what = `${value.name}, ${price?.name ?? priceType}`
         if (!isToSet(what, { now: price?.priceMinor, seen: seenMinor, wanted: undefined }) || !price)
-          return undefined
+          return { value }
         const prices = value.prices.filter(one => one !== price)
         if (prices.length === 0) throw new Refusal('NOT_FOUND', { what: 'other price', id: value.name })
-        return { value: { ...value, prices }, detail: { ...price } }
+        return { value: { ...value, prices }, action: 'price-removed', detail: { ...price } }
       }),
   }
 }

@@ -1,12 +1,11 @@
 import { bulkhead } from 'cockatiel'
 import type { InvitationsState } from '#shared/contract/invitations'
-import type { SessionUser } from '#shared/contract/session'
 import { Refusal } from '#shared/errors/refusals'
 import { openGateway } from '../../cluster/gateway'
 import type { InvitedRecord } from '../../cluster/gateway/invited-record'
 import type { Log } from '../../logging/log'
 import { type Replica, type Told, toldState } from '../../replica'
-import type { Book } from '../book'
+import type { Actor, Book } from '../book'
 import type { Clock } from '../clock'
 import type { Kept } from '../kept'
 import { anotherTill } from './another-till'
@@ -18,8 +17,6 @@ import { noteIn } from './note'
 import { isOwnAddress, ownAddresses } from './own-addresses'
 import { sellingTills } from './selling-tills'
 import { vouching } from './vouching'
-
-type Actor = Pick<SessionUser, 'username'>
 
 export interface Invitations extends Told<InvitationsState> {
   /** @throws Refusal `ADDRESS_UNUSABLE`; `NOT_FOUND` where this application runs no nodes */

@@ -1,4 +1,3 @@
-import type { SessionUser } from '#shared/contract/session'
 import {
   type BlockKind,
   blockedAtOnce,
@@ -13,7 +12,7 @@ import { Refusal } from '#shared/errors/refusals'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { claimKey, keyspace } from '../../keyspace'
 import { type Replica, stateOf } from '../../replica'
-import type { Book } from '../book'
+import type { Actor, Book } from '../book'
 import type { Clock } from '../clock'
 import {
   areasAtOnce,
@@ -34,8 +33,6 @@ interface BlockStep {
   eventId: string
   ranges: readonly SlotRange[]
 }
-
-type Actor = Pick<SessionUser, 'username'>
 
 /** A block that frees itself, as the replica shows it. */
 export interface DueBlock {
@@ -139,7 +136,7 @@ export function createBlocks(options: {
     { operationId, eventId, ranges }: BlockStep,
     part: {
       wasDone(partId: string, blocks: readonly KeyValue[], others: readonly Place[]): Promise<boolean>
-      guarded(partId: string, blocks: readonly KeyValue[]): Guarded & { operationId?: string }
+      guarded(partId: string, blocks: readonly KeyValue[]): Guarded
       entry(partId: string, places: readonly Place[]): ReturnType<typeof entry>
     },
   ): Promise<{ count: number }> => {

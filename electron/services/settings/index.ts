@@ -1,18 +1,17 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { SessionUser } from '#shared/contract/session'
 import type { HouseSettings, SellingSettings } from '#shared/contract/settings'
+import { usualDayStart } from '#shared/domain/business-day'
 import type { CardDeviceKind } from '#shared/domain/card-device'
 import type { Venue } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
-import type { Connection, KeyValue } from '../../cluster/model'
+import type { Connection } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { type Replica, type ReplicaState, venueOf } from '../../replica'
-import type { Book } from '../book'
+import type { Actor, Book } from '../book'
 import { withChangedFields } from '../changed-fields'
-import { changeTill } from './till-record'
-
-type Actor = Pick<SessionUser, 'username'>
+import { editRecord } from '../edit-record'
+import { editTill } from '../till-record'
 
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
 export interface Settings {
@@ -42,7 +41,6 @@ export type SellingDefaults = Pick<
   'holdTtlMs' | 'maxExtensions' | 'asideTtlMs' | 'freeToAll' | 'voidWithinMs' | 'correctWithinMs'
 >
 
-const editTries = 5
 /** The id of a house that is set up here, and not by the demonstration or an import. */
 const firstVenueId = 'house'
 const { config, venue: venueKind } = keyspace
@@ -58,144 +56,109 @@ export function createSettings(options: {
   /** As they are in force at this till. */
   inForce(): SellingDefaults
 }): Settings {
-  const { connection, replica, book, inForce } = options
+  const { connection, replica, terminalId, inForce } = options
 
-  const houseNow = async () => {
-    const choiceKv = await connection.get(config.venue.key())
-    const choice = choiceKv && config.venue.edit(choiceKv)
+  const chosenHouse = async () => {
+    const kv = await connection.get(config.venue.key())
+    const choice = kv && config.venue.edit(kv)
     const venueId = choice?.venueId ?? venueOf(replica.state)?.venueId ?? firstVenueId
-    const kv = await connection.get(venueKind.key(venueId))
-    return { venueId, choice, choiceKv, kv, venue: kv && venueKind.edit(kv) }
+    return { venueId, choice, isSame: unchanged(config.venue.key(), kv?.modRevision ?? 0) }
   }
 
-  const sellingNow = async (): Promise<{ kv: KeyValue | undefined; stored: Partial<StoredSelling> }> => {
-    const kv = await connection.get(config.selling.key())
-    return { kv, stored: kv ? config.selling.edit(kv) : {} }
-  }
-
-  const settings: Settings = {
-    setCardDevice: (by, { operationId, kind }) =>
-      changeTill(options, by, {
-        operationId,
+  return {
+    async setCardDevice(by, { operationId, kind }) {
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: { ...till, cardDevice: kind },
         action: 'card-device-set',
         detail: { kind },
-        change: terminal => ({ ...terminal, cardDevice: kind }),
-      }),
-    setSummaryFolder: (by, { operationId, folder }) =>
-      changeTill(options, by, {
-        operationId,
+      }))
+    },
+    async setSummaryFolder(by, { operationId, folder }) {
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: { ...till, summaryFolder: folder ?? undefined },
         action: 'summary-folder-set',
         detail: { folder },
-        change: ({ summaryFolder: _before, ...terminal }) => ({
-          ...terminal,
-          ...(folder !== null && { summaryFolder: folder }),
-        }),
-      }),
-    setBackupFolder: (by, { operationId, folder }) =>
-      changeTill(options, by, {
-        operationId,
+      }))
+    },
+    async setBackupFolder(by, { operationId, folder }) {
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: { ...till, backupFolder: folder ?? undefined },
         action: 'backup-folder-set',
         detail: { folder },
-        change: ({ backupFolder: _before, ...terminal }) => ({
-          ...terminal,
-          ...(folder !== null && { backupFolder: folder }),
-        }),
-      }),
-    renameTill: (by, { operationId, terminalId, name }) =>
-      changeTill({ ...options, terminalId }, by, {
-        operationId,
+      }))
+    },
+    async renameTill(by, { name, ...step }) {
+      await editTill(options, by, step, till => ({
+        value: { ...till, name },
         action: 'till-renamed',
         detail: { name },
-        change: terminal => ({ ...terminal, name }),
-      }),
-    giveUpTill: (by, { operationId, terminalId }) =>
-      changeTill({ ...options, terminalId }, by, {
-        operationId,
+      }))
+    },
+    async giveUpTill(by, step) {
+      await editTill(options, by, step, till => ({
+        value: { ...till, comparedWith: undefined },
         action: 'till-given-up',
         detail: {},
-        change: ({ comparedWith: _never, ...terminal }) => terminal,
-      }),
+      }))
+    },
     async read() {
-      const { venue, choice } = await houseNow()
-      const { stored } = await sellingNow()
-      const selling = sellingOf(stored, inForce())
-      return venue ? { house: houseOf(venue, choice, replica.state), selling } : { selling }
+      const { venueId, choice } = await chosenHouse()
+      const venue = await connection.get(venueKind.key(venueId))
+      const rules = await connection.get(config.selling.key())
+      const selling = sellingOf(rules ? config.selling.read(rules) : {}, inForce())
+      return venue ? { house: houseOf(venueKind.read(venue), choice, replica.state), selling } : { selling }
     },
 
     async setHouse(by, { seen, wanted }) {
-      for (let tries = 0; tries < editTries; tries++) {
-        const { venueId, venue, kv, choice, choiceKv } = await houseNow()
-        const now = venue && houseOf(venue, choice, replica.state)
+      const { venueId } = await chosenHouse()
+      const edit = { kind: venueKind, key: venueKind.key(venueId), by, what: wanted.name }
+      let settled = wanted
+      await editRecord(options, edit, async venue => {
+        const chosen = await chosenHouse()
+        const now = venue && houseOf(venue, chosen.choice, replica.state)
         // The same was asked for before, and its answer lost.
-        if (isDeepStrictEqual(now, wanted)) return wanted
-        // Somebody set it up meanwhile, or took it away.
-        if ((now === undefined) !== (seen === undefined))
+        if (isDeepStrictEqual(now, wanted)) return { value: venue }
+        // Somebody set the house up meanwhile, or took it away.
+        if ((now === undefined) !== (seen === undefined) || chosen.venueId !== venueId)
           throw new Refusal('EDITED_MEANWHILE', { what: wanted.name })
         const next = now && seen ? withChangedFields(now.name, { now, seen, wanted }) : wanted
-        if (!next) return wanted
+        settled = next ?? wanted
+        if (!next) return { value: venue }
         const { paperNote, accent, currency, address, ...named } = next
-        const { succeeded } = await book.administer({
-          compare: [
-            unchanged(venueKind.key(venueId), kv?.modRevision ?? 0),
-            unchanged(config.venue.key(), choiceKv?.modRevision ?? 0),
-          ],
-          success: [
-            put(
-              venueKind.key(venueId),
-              venueKind.encode({ venueId, capacity: 0, ...venue, ...named, address: address || undefined }),
-            ),
-            put(
-              config.venue.key(),
-              config.venue.encode({
-                ...choice,
-                venueId,
-                currency,
-                paperNote: paperNote || undefined,
-                accent: accent || undefined,
-              }),
-            ),
-          ],
-          entry: {
-            actor: by.username,
-            action: 'house-set',
-            subject: venueKind.key(venueId),
-            detail: { from: now ?? null, to: next },
+        const look = { paperNote: paperNote || undefined, accent: accent || undefined }
+        return {
+          value: {
+            venueId,
+            capacity: 0,
+            stages: [],
+            businessDayStartsAt: usualDayStart,
+            ...venue,
+            ...named,
+            address: address || undefined,
           },
-        })
-        if (succeeded) return next
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: wanted.name })
+          compare: [chosen.isSame],
+          also: [
+            put(config.venue.key(), config.venue.encode({ ...chosen.choice, venueId, currency, ...look })),
+          ],
+          action: 'house-set',
+          detail: { from: now ?? null, to: next },
+        }
+      })
+      return settled
     },
 
     async setSelling(by, { seen, wanted }) {
-      for (let tries = 0; tries < editTries; tries++) {
-        const { kv, stored } = await sellingNow()
-        const now = sellingOf(stored, inForce())
-        const next = withChangedFields('selling rules', { now, seen, wanted })
-        if (!next) return now
-        const { fee, tax, ...times } = next
-        const { fee: _fee, tax: _tax, ...others } = stored
-        const { succeeded } = await book.administer({
-          compare: [unchanged(config.selling.key(), kv?.modRevision ?? 0)],
-          success: [
-            put(
-              config.selling.key(),
-              config.selling.encode({ ...others, ...times, ...(fee && { fee }), ...(tax && { tax }) }),
-            ),
-          ],
-          entry: {
-            actor: by.username,
-            action: 'selling-set',
-            subject: config.selling.key(),
-            detail: { from: now, to: next },
-          },
-        })
-        if (succeeded) return next
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: 'selling rules' })
+      const edit = { kind: config.selling, key: config.selling.key(), by, what: 'selling rules' }
+      const rules = await editRecord(options, edit, stored => {
+        const now = sellingOf(stored ?? {}, inForce())
+        const next = withChangedFields(edit.what, { now, seen, wanted })
+        if (!next) return { value: stored }
+        const value = { ...stored, ...next, fee: next.fee ?? undefined, tax: next.tax ?? undefined }
+        return { value, action: 'selling-set', detail: { from: now, to: next } }
+      })
+      return sellingOf(rules ?? {}, inForce())
     },
   }
-  return settings
 }
 
 function houseOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaState): HouseSettings {

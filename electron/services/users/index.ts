@@ -3,19 +3,17 @@ import type { UserSummary } from '#shared/contract/users'
 import type { Role } from '#shared/domain/roles'
 import { Refusal } from '#shared/errors/refusals'
 import { ClusterFailure, type Connection } from '../../cluster/model'
-import { absent, get, put, valueAt } from '../../cluster/txn'
+import { put } from '../../cluster/txn'
 import { keyspace, prefixEnd, type User } from '../../keyspace'
 import type { Replica } from '../../replica'
 import type { Book } from '../book'
 import type { Clock } from '../clock'
+import { editRecord } from '../edit-record'
 import { editUser, whileAdmin } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 import { createSessions, type Sessions } from './sessions'
 import { createSignInPauses } from './sign-in-pauses'
 import { changeStaff, type StaffChange } from './staff'
-
-/** How often a new user is tried anew because something about the admin who makes them was written meanwhile. */
-const createTries = 8
 
 /** `operationId`: asked for again with it, it is the same user. */
 export interface NewUser {
@@ -105,18 +103,13 @@ export function createUsers(options: {
       const key = keyspace.user.key(user.username)
       const value = await stored(user)
       const { username, name, role, state } = value
-      for (let tries = 0; tries < createTries; tries++) {
-        const { succeeded, results } = await book.administer({
-          operationId: user.operationId,
-          compare: [await whileAdmin(connection, by), absent(key)],
-          success: [put(key, keyspace.user.encode(value))],
-          failure: [get(key)],
-          entry: { actor: by.username, action: 'user-created', subject: key, detail: { name, role } },
-        })
-        if (succeeded) return { username, name, role, state }
-        if (valueAt(results, 0)) throw new Refusal('USERNAME_TAKEN', { username })
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: by.username })
+      const edit = { kind: keyspace.user, key, by, what: username, operationId: user.operationId }
+      await editRecord(options, edit, async taken => {
+        const compare = [await whileAdmin(connection, by)]
+        if (taken) throw new Refusal('USERNAME_TAKEN', { username })
+        return { value, compare, action: 'user-created', detail: { name, role } }
+      })
+      return { username, name, role, state }
     },
 
     change: (by, change) => changeStaff(options, by, change),
@@ -135,11 +128,11 @@ export function createUsers(options: {
       await editUser(options, {
         operationId,
         username,
+        by: { username },
         change(user) {
           if (user.passwordHash !== found.user.passwordHash)
             throw new Refusal('EDITED_MEANWHILE', { what: user.name })
-          const entry = { actor: username, action: 'password-changed', detail: { name: user.name } }
-          return { next: { ...user, passwordHash }, entry }
+          return { value: { ...user, passwordHash }, action: 'password-changed', detail: { name: user.name } }
         },
       })
     },

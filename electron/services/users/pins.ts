@@ -4,7 +4,7 @@ import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, type User } from '../../keyspace'
-import type { Book } from '../book'
+import type { Actor, Book } from '../book'
 import { editUser } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 
@@ -12,8 +12,6 @@ import { hashPassword, passwordFits } from './passwords'
 export const wrongPinsAtMost = 5
 /** How often a try is counted anew because another terminal was faster. */
 const countTries = 8
-
-type Actor = Pick<SessionUser, 'username'>
 
 /** The short numbers with which supervisors say yes at somebody else's till. */
 export interface Pins {
@@ -83,12 +81,15 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
       await editUser(options, {
         operationId,
         username,
-        admin: isOwn ? undefined : by,
+        by,
+        asAdmin: !isOwn,
         change(user) {
           mustApprove(user)
-          const { wrongPins: _, ...rest } = user
-          const entry = { actor: by.username, action: 'pin-set', detail: { name: user.name } }
-          return { next: { ...rest, pinHash } as User, entry }
+          return {
+            value: { ...user, pinHash, wrongPins: undefined },
+            action: 'pin-set',
+            detail: { name: user.name },
+          }
         },
       })
     },

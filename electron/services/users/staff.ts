@@ -33,14 +33,15 @@ export async function changeStaff(
   const { name, email, role, state } = await editUser(options, {
     operationId,
     username,
-    admin: by,
+    by,
+    asAdmin: true,
     change(user) {
       const now = recordOf(user)
       const record = withChangedFields(user.name, { now, seen, wanted })
-      if (!record && !passwordHash) return undefined
+      if (!record && !passwordHash) return { value: user }
       const next = { ...user, ...record, ...(passwordHash && { passwordHash }) }
       const detail = { from: now, to: recordOf(next), newPassword: passwordHash !== undefined }
-      return { next, entry: { actor: by.username, action: 'user-changed', detail } }
+      return { value: next, action: 'user-changed', detail }
     },
   })
   return { username, name, email, role, state }

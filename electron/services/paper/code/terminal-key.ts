@@ -8,6 +8,7 @@ import type { Replica } from '../../../replica'
 import type { Book } from '../../book'
 import { type Clock, instantOf } from '../../clock'
 import type { Kept } from '../../kept'
+import { editTill } from '../../till-record'
 import { createSigner, newPrivateKey, type Signer } from './signature'
 
 /** The key that this terminal's tickets are signed with. */
@@ -46,7 +47,7 @@ const tries = 8
  * after those of earlier key files, so that what they signed stays good at the door.
  */
 export async function openTerminalKey(options: Options): Promise<TerminalKey> {
-  const { connection, replica, terminalId, clock, ticketKey, book } = options
+  const { connection, replica, terminalId, clock, ticketKey } = options
   const key = keyspace.terminal.key(terminalId)
   const stored = async () => {
     const kv = await connection.get(key)
@@ -68,7 +69,7 @@ export async function openTerminalKey(options: Options): Promise<TerminalKey> {
         if (isListed(terminal, signer.publicKey) || isRevoked(terminal, signer.publicKey)) return
         const { succeeded } = await connection.txn({
           compare: [unchanged(key, modRevision)],
-          success: [put(key, withKey(terminal, signer, clock))],
+          success: [put(key, keyspace.terminal.encode(withKey(terminal, signer, clock)))],
         })
         if (succeeded) return
       }
@@ -77,28 +78,16 @@ export async function openTerminalKey(options: Options): Promise<TerminalKey> {
     async renew(by, { operationId }) {
       const privateKey = newPrivateKey()
       const next = createSigner(terminalId, privateKey, clock)
-      for (let n = 0; n < tries; n++) {
-        const { modRevision, terminal } = await stored()
-        const { succeeded, repeated, revision } = await book.administer({
-          operationId,
-          compare: [unchanged(key, modRevision)],
-          success: [put(key, withKey(terminal, next, clock))],
-          entry: {
-            actor: by.username,
-            action: 'ticket-key-drawn',
-            subject: key,
-            detail: { publicKey: next.publicKey },
-          },
-        })
-        if (!succeeded) continue
-        // Asked again after a lost answer: the key of the first try is in use.
-        if (repeated) return
-        signer = next
-        await ticketKey.write(privateKey)
-        await replica.reached(revision)
-        return
-      }
-      throw new Refusal('EDITED_MEANWHILE', { what: terminalId })
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: withKey(till, next, clock),
+        action: 'ticket-key-drawn',
+        detail: { publicKey: next.publicKey },
+        async onWritten(revision) {
+          signer = next
+          await ticketKey.write(privateKey)
+          await replica.reached(revision)
+        },
+      }))
     },
   }
 }
@@ -113,11 +102,10 @@ function isRevoked(terminal: StoredTerminal | undefined, publicKey: string): boo
   return own?.revokedAt !== undefined
 }
 
-const withKey = (terminal: StoredTerminal, { publicKey }: Signer, clock: Clock): string =>
-  keyspace.terminal.encode({
-    ...terminal,
-    ticketKeys: [...(terminal.ticketKeys ?? []), { publicKey, since: instantOf(clock) }],
-  })
+const withKey = (terminal: StoredTerminal, { publicKey }: Signer, clock: Clock): StoredTerminal => ({
+  ...terminal,
+  ticketKeys: [...(terminal.ticketKeys ?? []), { publicKey, since: instantOf(clock) }],
+})
 
 async function ownSigner({ terminalId, ticketKey, clock, log }: Options): Promise<Signer> {
   try {

@@ -1,16 +1,9 @@
 import type { TicketKeysOf } from '#shared/contract/paper'
-import type { SessionUser } from '#shared/contract/session'
-import { Refusal } from '#shared/errors/refusals'
-import type { Connection } from '../../../cluster/model'
-import { put, unchanged } from '../../../cluster/txn'
-import { keyspace, type StoredTerminal } from '../../../keyspace'
 import type { ReplicaState } from '../../../replica'
-import type { Book } from '../../book'
+import type { Actor } from '../../book'
 import { type Clock, instantOf } from '../../clock'
-
-type Actor = Pick<SessionUser, 'username'>
-
-const editTries = 5
+import { type EditOptions, found } from '../../edit-record'
+import { editTill } from '../../till-record'
 
 /** Every terminal's ticket keys, as this terminal knows them; the newest key of each first. */
 export function ticketKeysOf(state: ReplicaState, ownId: string): TicketKeysOf[] {
@@ -30,38 +23,20 @@ export function ticketKeysOf(state: ReplicaState, ownId: string): TicketKeysOf[]
  * @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE`
  */
 export async function revokeTicketKey(
-  { connection, book, clock }: { connection: Connection; book: Book; clock: Clock },
+  options: EditOptions & { clock: Clock },
   by: Actor,
   step: { operationId: string; terminalId: string; publicKey: string; reason: string },
 ): Promise<void> {
-  const { operationId, terminalId, publicKey, reason } = step
-  const key = keyspace.terminal.key(terminalId)
-  for (let tries = 0; tries < editTries; tries++) {
-    const kv = await connection.get(key)
-    const terminal = kv && keyspace.terminal.edit(kv)
-    const found = terminal?.ticketKeys?.find(each => each.publicKey === publicKey)
-    if (!kv || !terminal || !found) throw new Refusal('NOT_FOUND', { what: 'ticket key', id: publicKey })
-    if (found.revokedAt) return
-    const revoked = { ...found, revokedAt: instantOf(clock), revokedBy: by.username, reason }
-    const { succeeded } = await book.administer({
-      operationId,
-      compare: [unchanged(key, kv.modRevision)],
-      success: [put(key, keyspace.terminal.encode(withKey(terminal, found, revoked)))],
-      entry: {
-        actor: by.username,
-        action: 'ticket-key-revoked',
-        subject: key,
-        detail: { publicKey, reason },
-      },
-    })
-    if (succeeded) return
-  }
-  throw new Refusal('EDITED_MEANWHILE', { what: terminalId })
+  const { publicKey, reason } = step
+  await editTill(options, by, step, till => {
+    const key = found(
+      till.ticketKeys?.find(each => each.publicKey === publicKey),
+      'ticket key',
+      publicKey,
+    )
+    if (key.revokedAt) return { value: till }
+    const revoked = { ...key, revokedAt: instantOf(options.clock), revokedBy: by.username, reason }
+    const ticketKeys = till.ticketKeys?.map(each => (each === key ? revoked : each))
+    return { value: { ...till, ticketKeys }, action: 'ticket-key-revoked', detail: { publicKey, reason } }
+  })
 }
-
-type StoredKey = NonNullable<StoredTerminal['ticketKeys']>[number]
-
-const withKey = (terminal: StoredTerminal, from: StoredKey, to: StoredKey): StoredTerminal => ({
-  ...terminal,
-  ticketKeys: (terminal.ticketKeys ?? []).map(each => (each === from ? to : each)),
-})

@@ -1,0 +1,74 @@
+import { Refusal } from '#shared/errors/refusals'
+import type { Compare, Connection, KeyValue, Op } from '../cluster/model'
+import { put, remove, unchanged } from '../cluster/txn'
+import type { Action, Actor, Book } from './book'
+
+export interface EditOptions {
+  connection: Connection
+  book: Book
+}
+
+/** Which record is edited, and by whom. */
+interface Edit<Value> {
+  kind: { edit(kv: KeyValue): Value; encode(value: NoInfer<Value>): string }
+  key: string
+  by: Actor
+  /** What a refusal calls the record. */
+  what: string
+  /** An edit that is asked for again with the same id is not made again. */
+  operationId?: string | undefined
+}
+
+/** What becomes of the record. `undefined` as its value removes it. Without an action nothing is written. */
+export type Change<Value> = { value: Value } & ({ action?: never } | (Action & Besides))
+
+interface Besides {
+  /** What else must hold. */
+  compare?: readonly Compare[]
+  /** What else the transaction writes. */
+  also?: readonly Op[]
+  /** Awaited after the transaction, but not after a repetition of the edit. */
+  onWritten?(revision: number): Promise<void>
+}
+
+/** How often a record is read again because another till wrote it first. */
+export const editTries = 8
+
+/**
+ * Makes, changes or removes a stored record, together with its audit record, exactly once.
+ * @param change gets the record as it stands, and is called again when another till was faster. It may refuse.
+ * @returns the record as it stands afterwards
+ * @throws Refusal `EDITED_MEANWHILE`, `UNREADABLE`, `UPDATE_NEEDED`, and those of `change`
+ */
+export async function editRecord<Value, Next extends Value | undefined>(
+  { connection, book }: EditOptions,
+  { kind, key, by, what, operationId }: Edit<Value>,
+  change: (now: Value | undefined) => Change<Next> | Promise<Change<Next>>,
+): Promise<Value | Next> {
+  const standing = async () => kind.edit(found(await connection.get(key), 'record', what))
+  for (let tries = 0; tries < editTries; tries++) {
+    const kv = await connection.get(key)
+    // Asked after the read, so that `change` never refuses an edit because of what that same edit has written.
+    if (operationId !== undefined && (await book.wasAdministered(operationId))) return standing()
+    const changed = await change(kv && kind.edit(kv))
+    if (changed.action === undefined) return changed.value
+    const { value, compare = [], also = [], onWritten, ...action } = changed
+    const { succeeded, repeated, revision } = await book.administer({
+      operationId,
+      compare: [unchanged(key, kv?.modRevision ?? 0), ...compare],
+      success: [value === undefined ? remove(key) : put(key, kind.encode(value)), ...also],
+      entry: { actor: by.username, subject: key, ...action },
+    })
+    if (repeated) return standing()
+    if (!succeeded) continue
+    await onWritten?.(revision)
+    return value
+  }
+  throw new Refusal('EDITED_MEANWHILE', { what })
+}
+
+/** @throws Refusal `NOT_FOUND` where there is no value */
+export function found<Value>(value: Value | undefined, what: string, id: string): Value {
+  if (value === undefined) throw new Refusal('NOT_FOUND', { what, id })
+  return value
+}

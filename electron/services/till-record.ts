@@ -1,0 +1,15 @@
+import { keyspace, type StoredTerminal } from '../keyspace'
+import type { Actor } from './book'
+import { type Change, type EditOptions, editRecord, found } from './edit-record'
+
+/** Edits the permanent record of a till. @throws Refusal `NOT_FOUND`, and as `editRecord` does */
+export function editTill(
+  options: EditOptions,
+  by: Actor,
+  { operationId, terminalId }: { operationId: string; terminalId: string },
+  change: (till: StoredTerminal) => Change<StoredTerminal>,
+): Promise<StoredTerminal> {
+  const kind = keyspace.terminal
+  const edit = { kind, key: kind.key(terminalId), by, what: terminalId, operationId }
+  return editRecord(options, edit, till => change(found(till, 'till', terminalId)))
+}

@@ -77,7 +77,7 @@ async function setPassword(connection: Connection, username: string, password: s
       change: user => ({
         value: { ...user, passwordHash },
         action: 'password-given',
-        detail: { name: user.name },
+        detail: {},
       }),
     },
   )

@@ -1,3 +1,4 @@
+import type { Action } from '#shared/contract/actions'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/domain/order'
 import type { Entry } from '../cluster/bulk'
 import { claimsOf, keyspace, purchasesOf } from '../keyspace'
@@ -11,13 +12,7 @@ export interface TillBooks {
   /** The next receipt number, such as `F01-R000123`: without gaps, from 1. */
   nextReceipt(): string
   /** The record that continues the chain. */
-  record(what: {
-    at: string
-    actor: string
-    action: string
-    subject: string
-    detail: Record<string, unknown>
-  }): Entry
+  record(what: { at: string; actor: string; subject: string } & Action): Entry
   /** Where the numbers stand now. */
   ledger(): Entry
 }

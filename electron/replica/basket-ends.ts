@@ -1,10 +1,9 @@
-import { z } from 'zod'
-import { basketEnd } from '#shared/errors/refusals'
+import type { z } from 'zod'
+import { basketEnded } from '#shared/contract/actions'
 import { keyspace, type StoredBasket } from '../keyspace'
 
 /** What the audit record of a move or a freeing says in its `detail`. `terminalId`: where the basket is, or who freed it. */
-export const basketEndDetail = z.looseObject({ how: basketEnd, byName: z.string(), terminalId: z.string() })
-export type BasketEndDetail = z.infer<typeof basketEndDetail>
+export type BasketEndDetail = z.infer<typeof basketEnded>
 
 /** How many are remembered, for a till that asks late. */
 const remembered = 500
@@ -15,7 +14,7 @@ const aboutBasket = `"subject":"${keyspace.basket.prefix()}`
 export function noteBasketEnd(ends: Map<string, BasketEndDetail>, text: string): void {
   if (!text.includes(aboutBasket)) return
   const record = keyspace.audit.decode(text)
-  const detail = record.ok ? basketEndDetail.safeParse(record.value.detail) : undefined
+  const detail = record.ok ? basketEnded.safeParse(record.value.detail) : undefined
   if (record.ok && detail?.success) note(ends, record.value.subject, detail.data)
 }
 

@@ -44,7 +44,7 @@ afterEach(() => proxy.close())
 const step = (key: string) => ({
   compare: [absent(key)],
   success: [put(key, 'x')],
-  entry: { actor: 'ines', action: 'tried', subject: key, detail: {} },
+  entry: { actor: 'ines', action: 'till-given-up' as const, subject: key, detail: {} },
 })
 
 const trail = async () => {

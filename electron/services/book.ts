@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { bulkhead } from 'cockatiel'
+import type { Action } from '#shared/contract/actions'
 import {
   ClusterFailure,
   type Compare,
@@ -24,18 +25,13 @@ export interface LedgerSnapshot {
 }
 
 /** Numbers that people have on paper. */
-export type LastNumbers = Required<Pick<Ledger, 'lastOrder' | 'lastReceipt' | 'lastInvoice'>>
+export type LastNumbers = Record<'lastOrder' | 'lastReceipt' | 'lastInvoice', number>
 
 /** How far a terminal's audit trail has come: the number of its last record, and the hash that closes it. */
 export type TrailMark = Pick<Ledger, 'lastAudit' | 'auditHash'>
 
 /** What one audit record says. `subject` is the key it is about. */
 export type Entry = { actor: string; subject: string } & Action
-
-export interface Action {
-  action: string
-  detail: Record<string, unknown>
-}
 
 /** Who does something, as the audit trail names people. */
 export interface Actor {
@@ -299,7 +295,7 @@ export function createBook(options: { connection: Connection; terminalId: string
   return book
 }
 
-function highest(...all: readonly Partial<LastNumbers>[]): LastNumbers {
+function highest(...all: readonly Pick<Ledger, keyof LastNumbers>[]): LastNumbers {
   const of = (name: keyof LastNumbers) => Math.max(...all.map(one => one[name] ?? 0))
   return { lastOrder: of('lastOrder'), lastReceipt: of('lastReceipt'), lastInvoice: of('lastInvoice') }
 }

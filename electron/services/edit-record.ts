@@ -1,7 +1,8 @@
+import type { Action } from '#shared/contract/actions'
 import { Refusal } from '#shared/errors/refusals'
 import type { Compare, Connection, KeyValue, Op } from '../cluster/model'
 import { put, remove, unchanged } from '../cluster/txn'
-import type { Action, Actor, Book } from './book'
+import type { Actor, Book } from './book'
 
 export interface EditOptions {
   connection: Connection

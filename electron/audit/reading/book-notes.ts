@@ -1,3 +1,4 @@
+import { detailOf, isAction } from '#shared/contract/actions'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { violationsOf } from '../rule'
 import { linkRules } from '../rules'
@@ -22,20 +23,21 @@ function noteSale({ sales }: Facts, orderKey: string, record: SaleRecord): void 
 }
 
 /** What other keys must agree with a record about. */
-function noteDeed(key: string, { action, subject, detail }: AuditRecord, facts: Facts): void {
-  const { operationId, approvedBy, reason, priceType } = detail
+function noteDeed(key: string, record: AuditRecord, facts: Facts): void {
+  const { action, subject } = record
+  // Read without the list: a step of a later release belongs to its order, too.
+  const { operationId } = record.detail
   if (typeof operationId === 'string' && subject.startsWith(keyspace.order.prefix()))
     facts.steps.set(key, { subject, action, operationId })
-  if (typeof approvedBy === 'string' && typeof reason === 'string' && byHand.has(action))
+  const { approvedBy, reason } = detailOf(record, 'comp', 'price-changed') ?? {}
+  if (approvedBy !== undefined && reason !== undefined)
     facts.pricedByHand.add(byHandText({ approvedBy, reason }))
-  if (action === 'price-removed' && typeof priceType === 'string')
-    facts.pricesRemoved.set(subject, [...(facts.pricesRemoved.get(subject) ?? []), priceType])
-  if (action === 'customer-created') facts.customersMade.add(subject)
-  if (action === 'pin-set') facts.pinsSet.add(subject)
-  if (action === 'pin-last-try') facts.pinsLastTried.add(subject)
+  const removed = detailOf(record, 'price-removed')?.priceType
+  if (removed) facts.pricesRemoved.set(subject, [...(facts.pricesRemoved.get(subject) ?? []), removed])
+  if (isAction(action, 'customer-created')) facts.customersMade.add(subject)
+  if (isAction(action, 'pin-set')) facts.pinsSet.add(subject)
+  if (isAction(action, 'pin-last-try')) facts.pinsLastTried.add(subject)
 }
-
-const byHand = new Set(['comp', 'price-changed'])
 
 /** What is written beside a sale, and what it must agree with. */
 export const bookNotes: NamedNote[] = [
@@ -62,8 +64,8 @@ export const bookNotes: NamedNote[] = [
       else facts.numberRecords.set(numberText(terminalId, letter, given[kind]), { key, subject })
     }
     noteDeed(key, value, facts)
-    if (value.action !== 'sale') return
-    noteSale(facts, value.subject, { key, terminalId, total: value.detail.totalMinor })
+    if (!isAction(value.action, 'sale')) return
+    noteSale(facts, value.subject, { key, terminalId, total: detailOf(value, 'sale')?.totalMinor })
   }),
 
   // The records of a sale that was brought back are gone: what the terminal remembered stands for them.

@@ -1,3 +1,4 @@
+import type { ActionName } from '#shared/contract/actions'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { type ChainEnd, type Facts, type Given, nothingGiven } from '../reading/facts'
 import type { Read } from '../reading/read'
@@ -31,7 +32,7 @@ const auditChain: Rule<Link> = {
 }
 
 /** What a terminal calls it that numbers are left out: a restore has forgotten whose they are. */
-export const skipping = 'numbers-skipped'
+export const skipping: ActionName = 'numbers-skipped'
 
 const auditNumbers: Rule<Link> = {
   name: 'audit-numbers',

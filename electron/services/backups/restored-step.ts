@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { actions } from '#shared/contract/actions'
 import type { restoredCluster } from '#shared/domain/backups'
 import { id, newId } from '#shared/domain/ids'
 import { settleOwed } from '../../cluster/backup/replace-cluster'
@@ -13,9 +14,9 @@ const owedStep = z.object({
   success: z.array(z.object({ op: z.literal('put'), key: z.string(), value: z.string() })),
   entry: z.object({
     actor: z.string(),
-    action: z.string(),
+    action: z.literal('cluster-restored'),
     subject: z.string(),
-    detail: z.record(z.string(), z.unknown()),
+    detail: actions['cluster-restored'],
   }),
 })
 
@@ -32,7 +33,7 @@ export function restoredStep(
     success: [put(setting.key(), setting.encode(restored)), ...more],
     entry: {
       actor: by,
-      action: 'cluster-restored',
+      action: 'cluster-restored' as const,
       subject: setting.key(),
       detail: { ...from, takenAt, aside },
     },

@@ -65,7 +65,7 @@ export function createCustomers(options: { connection: Connection; book: Book; l
           ...addressKey.map(one => put(one, keyspace.email.encode({ username }))),
         ],
         failure: [get(key), ...addressKey.map(one => get(one))],
-        entry: { actor: by.username, action: 'customer-created', subject: key, detail: { name } },
+        entry: { actor: by.username, action: 'customer-created', subject: key, detail: {} },
       })
       if (repeated) return (await read(username)) ?? person
       if (succeeded) return person

@@ -146,13 +146,13 @@ export function createInvitations(options: {
     renew: ({ username }, id) =>
       inTurn(async () => {
         const { folder } = await invited.change(id, { isToRenew: true })
-        note(username, 'till-renewal-asked', { folder })
+        note(username, { action: 'till-renewal-asked', detail: { folder } })
       }),
 
     revoke: ({ username }, id) =>
       inTurn(async () => {
         const { folder } = await invited.remove(id)
-        note(username, 'till-revoked', { folder })
+        note(username, { action: 'till-revoked', detail: { folder } })
         listening.cutOffUninvited()
         listening.listenIn(farewellMs)
       }),

@@ -60,7 +60,7 @@ export function createInviting(options: {
           inTurn(async () => {
             if (open !== invitation) throw new Error('it was withdrawn meanwhile')
             await invited.write(withTill(invited.record() ?? record, till))
-            note(by, 'till-joined', { folder: till.folder, address })
+            note(by, { action: 'till-joined', detail: { folder: till.folder, address } })
           }),
         // By then another one may be open.
         onEnd: how =>
@@ -71,7 +71,7 @@ export function createInviting(options: {
         clock,
       })
       open = invitation
-      note(by, 'till-invited', { address })
+      note(by, { action: 'till-invited', detail: { address } })
       await onChange()
     },
 

@@ -1,3 +1,5 @@
+import { type ActionName } from '#shared/contract/actions'
+import { isAction } from '#shared/contract/actions'
 import type { Connection } from '../../cluster/model'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
@@ -12,7 +14,7 @@ export function numberText(terminalId: string, kind: NumberKind, n: number): str
   return `${terminalId}-${letters[kind]}${String(n).padStart(6, '0')}`
 }
 
-const creations: ReadonlySet<string> = new Set(['sale', 'payment-begun', 'reservation', 'invoice-issued'])
+const creations: ReadonlySet<string> = new Set<ActionName>(['sale', 'payment-begun', 'reservation', 'invoice-issued'])
 /** How many records are read at once from the end of a trail: most of a counter's are sales. */
 const readAtOnce = 32
 
@@ -111,7 +113,7 @@ export async function* ordersMadeBefore(
   }
 }
 
-const keeping: ReadonlySet<string> = new Set(['reservation', 'invoice-issued'])
+const keeping: ReadonlySet<string> = new Set<ActionName>(['reservation', 'invoice-issued'])
 const mayKeep = new RegExp(`"action":"(${[...keeping].join('|')})"`)
 /** How many records are read at once where most of them are passed over. */
 const lookedThroughAtOnce = 1_000
@@ -145,5 +147,5 @@ export async function ordersKeptBetween(
  */
 function isCreation({ action, detail, subject }: AuditRecord): boolean {
   const isMaking = creations.has(action) && detail.operationId === undefined
-  return (isMaking || action === 'brought-back') && subject.startsWith(keyspace.order.prefix())
+  return (isMaking || isAction(action, 'brought-back')) && subject.startsWith(keyspace.order.prefix())
 }

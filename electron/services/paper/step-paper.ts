@@ -1,3 +1,4 @@
+import { isAction } from '#shared/contract/actions'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
 
@@ -25,12 +26,12 @@ export function stepPaper(order: Order, operationId: string): StepPaper {
       refund.status !== 'due' &&
       // What was due is paid back by a later step, which left its time on it.
       (refund.dueSince
-        ? mark?.action === 'paid-back' && refund.at === mark.at
+        ? isAction(mark?.action, 'paid-back') && refund.at === mark.at
         : refund.operationId === operationId),
   )
   const money = [...payments.filter(({ status }) => status === 'captured'), ...refunds]
   return {
-    isSale: mark?.action === 'sale' && order.status === 'sold',
+    isSale: isAction(mark?.action, 'sale') && order.status === 'sold',
     lines: linesAt(order, order.exchanges?.find(exchange => exchange.operationId === operationId)?.to ?? []),
     hasReceipt: money.length > 0,
     movesCash: money.some(({ method }) => method === 'cash'),

@@ -196,7 +196,7 @@ describe('a block', () => {
     const lift = step(range('hall', 0, 3))
     const both = [north.selling.blocks.unblock(by, lift), north.selling.blocks.unblock(by, lift)]
     expect(await Promise.all(both)).toEqual([{ count: 4 }, { count: 4 }])
-    const entry = { actor: 'mira', action: 'sale', subject: 'order:o', detail: {} }
+    const entry = { actor: 'mira', action: 'till-given-up' as const, subject: 'order:o', detail: {} }
     for (let n = 0; n < 250; n++) await north.book.administer({ compare: [], success: [], entry })
     await south.selling.blocks.block(by, { ...step(range('hall', 0)), ...press })
     expect(await north.selling.blocks.unblock(by, lift)).toEqual({ count: 4 })

@@ -1,3 +1,4 @@
+import type { ActionName } from '#shared/contract/actions'
 import {
   type BlockKind,
   blockedAtOnce,
@@ -12,7 +13,7 @@ import { Refusal } from '#shared/errors/refusals'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { claimKey, keyspace } from '../../keyspace'
 import { type Replica, stateOf } from '../../replica'
-import type { Actor, Book } from '../book'
+import type { Actor, Book, Entry } from '../book'
 import type { Clock } from '../clock'
 import {
   areasAtOnce,
@@ -108,7 +109,13 @@ export function createBlocks(options: {
     if (instant && Date.parse(instant) <= clock.now()) throw new Refusal('IN_THE_PAST', {})
   }
 
-  const entry = (by: string, action: string, eventId: string, places: readonly Place[], more: object) => ({
+  const entry = <Name extends ActionName, More>(
+    by: string,
+    action: Name,
+    eventId: string,
+    places: readonly Place[],
+    more: More,
+  ) => ({
     actor: by,
     action,
     subject: keyspace.event.key(eventId),
@@ -137,7 +144,7 @@ export function createBlocks(options: {
     part: {
       wasDone(partId: string, blocks: readonly KeyValue[], others: readonly Place[]): Promise<boolean>
       guarded(partId: string, blocks: readonly KeyValue[]): Guarded
-      entry(partId: string, places: readonly Place[]): ReturnType<typeof entry>
+      entry(partId: string, places: readonly Place[]): Entry
     },
   ): Promise<{ count: number }> => {
     const places = slotsOf(ranges).map(place => ({ eventId, ...place }))

@@ -15,7 +15,7 @@ import type { Seller } from './seller'
 
 /** Where a basket goes, and what is different about it there. */
 export interface Destination {
-  how: BasketEnd
+  how: Exclude<BasketEnd, 'freed'>
   by: Seller
   terminalId: string
   forMs: number

@@ -1,6 +1,5 @@
 import type { Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
-import type { StepName } from '#shared/domain/yes'
 import { Refusal } from '#shared/errors/refusals'
 import { get, put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
@@ -78,7 +77,7 @@ export function createRepricing({ book, baskets }: { book: Book; baskets: OpenBa
 
 const sum = (lines: readonly TicketLine[]) => lines.reduce((total, { priceMinor }) => total + priceMinor, 0)
 
-function actionOf(priceMinor: number | undefined): StepName {
+function actionOf(priceMinor: number | undefined) {
   if (priceMinor === undefined) return 'price-restored'
   return priceMinor === 0 ? 'comp' : 'price-changed'
 }

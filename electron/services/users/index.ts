@@ -107,7 +107,7 @@ export function createUsers(options: {
       await editRecord(options, edit, async taken => {
         const compare = [await whileAdmin(connection, by)]
         if (taken) throw new Refusal('USERNAME_TAKEN', { username })
-        return { value, compare, action: 'user-created', detail: { name, role } }
+        return { value, compare, action: 'user-created', detail: { role } }
       })
       return { username, name, role, state }
     },
@@ -132,7 +132,7 @@ export function createUsers(options: {
         change(user) {
           if (user.passwordHash !== found.user.passwordHash)
             throw new Refusal('EDITED_MEANWHILE', { what: user.name })
-          return { value: { ...user, passwordHash }, action: 'password-changed', detail: { name: user.name } }
+          return { value: { ...user, passwordHash }, action: 'password-changed', detail: {} }
         },
       })
     },
@@ -141,13 +141,13 @@ export function createUsers(options: {
       const key = keyspace.user.key(user.username)
       const everybody = keyspace.user.prefix()
       const value = await stored({ ...user, role: 'admin' })
-      const { username, name, role } = value
+      const { username, role } = value
       const { succeeded, repeated, revision } = await book.administer({
         operationId: user.operationId,
         // Nobody at all.
         compare: [{ key: everybody, rangeEnd: prefixEnd(everybody), target: 'create', is: '=', revision: 0 }],
         success: [put(key, keyspace.user.encode(value))],
-        entry: { actor: username, action: 'first-admin', subject: key, detail: { name, role } },
+        entry: { actor: username, action: 'first-admin', subject: key, detail: { role } },
       })
       if (!succeeded) throw new Refusal('ALREADY_SET_UP', {})
       // The id alone says nothing about who asks.

@@ -52,7 +52,7 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
         success: [put(kv.key, keyspace.user.encode(next))],
       }
       // The try that may lock it is a matter of record, whichever way it ends.
-      const last = { action: 'pin-last-try', subject: kv.key, detail: { wrong, name: user.name } }
+      const last = { action: 'pin-last-try', subject: kv.key, detail: { wrong } } as const
       const entry = { actor: asking.username, ...last }
       const { succeeded } = isLast
         ? await book.administer({ ...step, entry })
@@ -88,7 +88,7 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
           return {
             value: { ...user, pinHash, wrongPins: undefined },
             action: 'pin-set',
-            detail: { name: user.name },
+            detail: {},
           }
         },
       })

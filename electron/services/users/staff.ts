@@ -40,7 +40,12 @@ export async function changeStaff(
       const record = withChangedFields(user.name, { now, seen, wanted })
       if (!record && !passwordHash) return { value: user }
       const next = { ...user, ...record, ...(passwordHash && { passwordHash }) }
-      const detail = { from: now, to: recordOf(next), newPassword: passwordHash !== undefined }
+      const detail = {
+        from: rightsOf(user),
+        to: rightsOf(next),
+        newName: next.name !== user.name,
+        newPassword: passwordHash !== undefined,
+      }
       return { value: next, action: 'user-changed', detail }
     },
   })
@@ -52,3 +57,5 @@ function recordOf({ username, name, role, state }: User): StaffRecord {
   if (role === 'customer') throw new Refusal('NOT_FOUND', { what: 'user', id: username })
   return { name, role, state }
 }
+
+const rightsOf = ({ role, state }: User) => ({ role, state })

@@ -1,8 +1,10 @@
+import type { OrderActionName } from '#shared/contract/actions'
 import { formatMoney } from '#shared/domain/money'
 import type { OrderStatus, PaymentMethod } from '#shared/domain/order'
 import { count } from '../../ui/text/common'
 import type { ActName } from './rules/acts'
 import { inRuns, type RowSeats } from './rules/row-seats'
+import type { Beginning } from './rules/timeline'
 
 const tickets = (n: number) => (n === 1 ? '1 ticket' : `${count(n)} tickets`)
 
@@ -157,7 +159,10 @@ export const ordersText = {
     'tendered-corrected': 'Cash received corrected',
     reprint: 'Tickets printed again',
     'brought-back': 'Recovered after the cluster had lost it',
-  } as Record<string, string>,
+  } satisfies Record<
+    Beginning | Exclude<OrderActionName, 'reservation' | 'invoice-issued'>,
+    string
+  > as Record<string, string>,
   otherStep: 'Changed',
   detail: {
     tickets,

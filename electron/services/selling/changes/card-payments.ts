@@ -1,6 +1,6 @@
+import type { Detail } from '#shared/contract/actions'
 import type { Order, Payment } from '#shared/domain/order'
 import { isCollected, openCard } from '#shared/domain/order-rules'
-import type { StepName } from '#shared/domain/yes'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import { giftMoves, giftsSpent } from './gifts'
@@ -59,7 +59,11 @@ const captured = (payment: Payment, numbers: StepNumbers): Payment => ({
 })
 
 /** A step on an order that is paid with it or, while `or` says so, waits on. */
-export function paidOr(or: StepName, order: Order, detail: Record<string, unknown> = {}): OrderStep {
+export function paidOr(
+  or: 'payment-begun' | 'card-charged' | 'card-replaced',
+  order: Order,
+  detail: Pick<Detail<'sale'>, 'lastWord' | 'insteadOf'> = {},
+): OrderStep {
   const { totalMinor, currency, lines, invoice } = order
   const sale = { totalMinor, currency, tickets: lines.length, ...(invoice && { invoice: invoice.number }) }
   return { order, action: order.status === 'sold' ? 'sale' : or, detail: { ...sale, ...detail } }

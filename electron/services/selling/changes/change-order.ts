@@ -1,3 +1,4 @@
+import type { Action } from '#shared/contract/actions'
 import type { Deal } from '#shared/domain/deal'
 import type { Order } from '#shared/domain/order'
 import { givenBetween } from '#shared/domain/yes'
@@ -6,7 +7,7 @@ import { ClusterFailure, type Connection, type KeyValue, type Txn } from '../../
 import { get, packed, put, unchanged } from '../../../cluster/txn'
 import { keyspace, type Ledger } from '../../../keyspace'
 import type { Log } from '../../../logging/log'
-import type { Book, LedgerSnapshot } from '../../book'
+import type { Book, Entry, LedgerSnapshot } from '../../book'
 import { type Clock, instantOf } from '../../clock'
 import { isUnanswered, unknownAfter } from '../../refusing'
 import { readBack } from '../conflicts'
@@ -137,25 +138,26 @@ export function createOrderChanger(options: {
       },
     })
     const given = { ...givenBetween(before.order, step.order), isLate: step.isLate ?? false }
-    const detail = { ...step.detail, ...approvalOf(by, step.action, given) }
+    const entry = entryOf(by, step, { operationId, ...approvalOf(by, step.action, given) })
     const operations = [...before.order.operations, operationId]
     const steps = [...(before.order.steps ?? []), mark(step.action)]
     const order = { ...step.order, operations, steps }
     const others = [...(step.others ?? []), ...(await vouchersFreed(connection, before.order, order))]
     ledger = withAsked(ledger, terminalId, order)
     const deal = step.isUnattended ? undefined : dealOfStep(before.order, order, step.action)
-    return { order, deal, others, ...txnOf(before, latest, ledger, by, { ...step, detail, order, others }) }
+    return { order, deal, others, ...txnOf(before, latest, ledger, entry, { order, others }) }
   }
 
-  const txnOf = (before: Stored, latest: LedgerSnapshot, numbered: Ledger, by: Approved, step: OrderStep) => {
-    const { order, action, detail, others = [] } = step
+  const txnOf = (
+    before: Stored,
+    latest: LedgerSnapshot,
+    numbered: Ledger,
+    entry: Entry,
+    step: Pick<OrderStep, 'order' | 'others'>,
+  ) => {
+    const { order, others = [] } = step
     const { key, modRevision } = before.kv
-    const { ops, ledger } = book.record(numbered, {
-      actor: by.username,
-      action,
-      subject: key,
-      detail: { number: order.number, operationId: order.operations.at(-1), ...detail },
-    })
+    const { ops, ledger } = book.record(numbered, entry)
     const txn: Txn = packed({
       compare: [
         unchanged(key, modRevision),
@@ -315,3 +317,14 @@ export function createOrderChanger(options: {
 
 /** Whether a key is not as it was read. */
 const isMoved = ({ modRevision }: Other, now: KeyValue | undefined) => (now?.modRevision ?? 0) !== modRevision
+
+/** The audit record of a step, with what the engine knows beside the step's own detail. */
+function entryOf(
+  by: Approved,
+  { order, action, detail }: OrderStep,
+  more: { operationId: string; approvedBy?: string },
+): Entry {
+  // The detail stays that of its action: the compiler cannot follow that through a spread.
+  const done = { action, detail: { number: order.number, ...detail, ...more } } as Action
+  return { actor: by.username, subject: orderKey(order.orderId), ...done }
+}

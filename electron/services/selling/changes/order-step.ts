@@ -1,3 +1,4 @@
+import type { Action, OrderActionName } from '#shared/contract/actions'
 import type { OrderStep as DoneStep, Order } from '#shared/domain/order'
 import type { StepName } from '#shared/domain/yes'
 import type { Refusal } from '#shared/errors/refusals'
@@ -6,13 +7,10 @@ import { put, remove } from '../../../cluster/txn'
 import { claimsOf, keyspace, purchasesOf } from '../../../keyspace'
 
 /** What a step on an order makes of it. Its places and its buyer's index follow from the order; see `opsOf`. */
-export interface OrderStep {
+export type OrderStep = Action<StepName & OrderActionName> & {
   order: Order
-  /** What the audit trail calls it. */
-  action: StepName
   /** Whether it comes after the time in which it takes nobody's yes. */
   isLate?: boolean
-  detail: Record<string, unknown>
   /** Nobody stands at a counter for it: where it is cut short, no cashier has to know. */
   isUnattended?: boolean
   /** Other keys that have to stand as they were read, and what is done to them. */
@@ -36,7 +34,7 @@ export interface StepNumbers {
   /** The receipt of the money that moves in this step: the same each time it is asked for, and given only then. */
   receipt(): string
   /** How this step stands in each order that it changes; `change` writes it into the one it is asked of. */
-  mark(action: string): DoneStep
+  mark(action: OrderActionName): DoneStep
 }
 
 /** Looks at the order as it stands and says what becomes of it. @throws Refusal when nothing may. */

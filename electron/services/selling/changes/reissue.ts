@@ -1,3 +1,4 @@
+import { isAction } from '#shared/contract/actions'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import { claimKey } from '../../../keyspace'
@@ -33,7 +34,7 @@ export function withHigherIssue(order: Order, line: TicketLine): TicketLine {
 /** Tickets that come into an order: the first issue, unless a paper of it for that place may be out. */
 export function withNewPaper(order: Order, lines: readonly TicketLine[]): TicketLine[] {
   // What it had before a swap is not among its lines any more.
-  const wasSwapped = order.steps?.some(({ action }) => action === 'swap') ?? false
+  const wasSwapped = order.steps?.some(({ action }) => isAction(action, 'swap')) ?? false
   const had = new Set(everyLine(order).map(claimKey))
   const mayBeOut = (line: TicketLine) => wasSwapped || had.has(claimKey(line))
   if (!lines.some(mayBeOut)) return [...lines]

@@ -1,5 +1,5 @@
+import { detailOf, orderActionNames } from '#shared/contract/actions'
 import type { OrderView } from '#shared/contract/find-orders'
-import type { PaymentMethod } from '#shared/domain/order'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'
@@ -62,27 +62,27 @@ function toneOf({ what }: Happening): Tone {
 
 function detailsOf(happening: Happening, currency: string, when: (instant: string) => string): string[] {
   const { payments, refunds, tickets, said, what, approver } = happening
-  const text = (field: string) => (typeof said[field] === 'string' ? said[field] : undefined)
-  const methodName = (name: string | undefined) => ordersText.methods[name as PaymentMethod] ?? name ?? ''
-  const word = said.lastWord as { by?: string; reason?: string } | undefined
-  const until = text('until')
-  const number = text('with')
-  const reason = text('reason') ?? word?.reason ?? refunds.find(refund => refund.reason)?.reason
+  const record = { action: what, detail: said }
+  const { from, to } = detailOf(record, 'payment-corrected') ?? {}
+  const { fromMinor, toMinor } = detailOf(record, 'tendered-corrected') ?? {}
+  const differenceMinor = detailOf(record, 'exchange')?.differenceMinor
+  const until = detailOf(record, 'reservation-extended')?.until
+  const number = detailOf(record, 'swap')?.with
+  const any = detailOf(record, ...orderActionNames) ?? {}
+  const word = 'lastWord' in any ? any.lastWord : undefined
+  const reason =
+    ('reason' in any && any.reason) || word?.reason || refunds.find(refund => refund.reason)?.reason
   return [
     tickets !== undefined && detail.tickets(tickets),
     ...payments.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
     ...refunds.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
-    what === 'payment-corrected' && detail.corrected(methodName(text('from')), methodName(text('to'))),
-    typeof said.fromMinor === 'number' &&
-      typeof said.toMinor === 'number' &&
-      detail.tendered(said.fromMinor, said.toMinor, currency),
+    from && to && detail.corrected(ordersText.methods[from], ordersText.methods[to]),
+    fromMinor !== undefined && toMinor !== undefined && detail.tendered(fromMinor, toMinor, currency),
     until && detail.until(when(until)),
-    what === 'exchange' &&
-      typeof said.differenceMinor === 'number' &&
-      detail.difference(said.differenceMinor, currency),
+    differenceMinor !== undefined && detail.difference(differenceMinor, currency),
     number && detail.with(number),
     word?.by && detail.word[word.by],
     approver && detail.approved(approver),
     reason && detail.reason(reason),
-  ].filter(line => typeof line === 'string' && line !== '') as string[]
+  ].flatMap(line => line || [])
 }

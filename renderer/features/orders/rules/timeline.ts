@@ -1,8 +1,9 @@
+import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
 import type { OrderView } from '#shared/contract/find-orders'
 import type { Order, OrderStep, Payment, Refund } from '#shared/domain/order'
 
 /** How an order began. */
-type Beginning = 'sold' | 'reserved' | 'invoiced' | 'payment-begun'
+export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'payment-begun'
 
 /** Something that happened to an order, in its own terms; the page puts it into words. */
 export interface Happening {
@@ -60,12 +61,12 @@ function howItBegan(order: Order): Beginning {
   const { orderId, status, invoice, payments, steps = [] } = order
   if (invoice) return 'invoiced'
   if (!payments.some(isOf(orderId))) return 'reserved'
-  const waited = status === 'paying' || steps.some(({ action }) => settlements.has(action))
+  const waited = status === 'paying' || steps.some(({ action }) => isAction(action, ...settlements))
   return waited ? 'payment-begun' : 'sold'
 }
 
 /** The last word on a device's payment; for an order that began so, `sale` is "charged". */
-const settlements = new Set(['sale', 'payment-not-charged', 'payment-refund-due'])
+const settlements = ['sale', 'payment-not-charged', 'payment-refund-due'] as const
 
 function happeningOf(
   order: Order,
@@ -75,7 +76,8 @@ function happeningOf(
 ): Happening {
   const { operationId, action, at, by, terminalId } = step
   const refunds = order.refunds.filter(refund => refund.operationId === operationId)
-  const tickets = said.tickets ?? refunds[0]?.lines.length
+  const detail = detailOf({ action, detail: said }, ...orderActionNames) ?? {}
+  const tickets = 'tickets' in detail ? detail.tickets : refunds[0]?.lines.length
   return {
     id: operationId,
     at,
@@ -84,9 +86,9 @@ function happeningOf(
     terminalId,
     refunds,
     said,
-    ...(typeof said.approvedBy === 'string' && { approver: name(said.approvedBy) }),
+    ...(detail.approvedBy && { approver: name(detail.approvedBy) }),
     payments: order.payments.filter(isOf(operationId)),
-    tickets: typeof tickets === 'number' && tickets > 0 ? tickets : undefined,
+    tickets: tickets || undefined,
   }
 }
 

@@ -15,7 +15,6 @@ import { createApprovals } from '../services/users/approvals'
 import { createPins } from '../services/users/pins'
 import type { Enrolled } from './join-cluster'
 import { untilReached, untilReachedOrMended } from './patience'
-import { printSales } from './print-sales'
 import type { Running } from './running'
 import type { TerminalOptions } from './start-terminal'
 
@@ -43,6 +42,7 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
       options,
     ),
   )
+  selling.onDone(paper.after)
   await untilReachedOrMended(paper.listTicketKey, options)
   await untilReachedOrMended(async () => {
     await selling.recover()
@@ -54,7 +54,7 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
   return {
     paper,
     customers,
-    selling: printSales(selling, paper),
+    selling,
     events: running.add(createEvents({ ...terminal, refundEvent: selling.refundEvent })),
     orders: createOrders({ ...terminal, buyers: customers, limits }),
     codes: createCodes({ connection, book }),

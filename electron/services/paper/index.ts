@@ -12,6 +12,7 @@ import type { Log } from '../../logging/log'
 import { Feed, type Replica } from '../../replica'
 import type { Book } from '../book'
 import { type Clock, instantOf } from '../clock'
+import type { DoneStep } from '../done-step'
 import type { Kept } from '../kept'
 import { openTerminalKey } from './code/terminal-key'
 import { revokeTicketKey, ticketKeysOf } from './code/ticket-keys'
@@ -25,21 +26,11 @@ import { linesAt, stepPaper } from './step-paper'
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
 export interface Paper extends Pick<Documents, 'pdf'> {
   readonly desk: Feed<PaperDesk, PaperDesk>
-  /** After a sale at this terminal: prints what the settings say, once for each order, and does not keep anybody waiting. */
-  sold(order: Order): void
   /**
-   * After a step on an order at this terminal: the tickets it brought (a collected reservation's, those of an exchange)
-   * and the receipt of what was paid or given back come out as after a sale, and the drawer opens for cash. Asked again
-   * for the same step, it prints nothing again.
+   * Prints the tickets and the receipt of a sale or a step, as the settings say, and opens the drawer for cash. Nobody waits
+   * for it, and the same step is never printed again.
    */
-  afterStep(order: Order, operationId: string): void
-  /** After two orders changed places here: prints the new ticket of each. */
-  swapped(step: {
-    orderId: string
-    operationId: string
-    place: Place
-    with: { orderId: string; place: Place }
-  }): void
+  after(done: DoneStep): void
   /** A sale that was found made after this terminal had stopped in the middle of it: whether to print it is asked. */
   recovered(order: Order): Promise<void>
   /** @throws Refusal `NO_PRINTER`, `NOT_FOUND`, `NOT_ITS_TICKETS`, `ORDER_IS`, `ALREADY_PRINTED` */
@@ -188,26 +179,19 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   return {
     desk,
     pdf: documents.pdf,
-    sold,
-    afterStep(order, operationId) {
+    after({ order, operationId, isUnattended, swapped }) {
+      if (isUnattended) return
+      if (operationId === undefined) return sold(order)
       const { isSale, lines, hasReceipt, movesCash } = stepPaper(order, operationId)
       if (isSale) return sold(order)
-      byItself(order, {
-        jobId: `${order.orderId}.${operationId}`,
-        lines,
-        receipt: hasReceipt,
-        movesCash,
-      })
-    },
-    swapped({ operationId, ...step }) {
-      const bring = async (orderId: string, place: Place) => {
-        const order = await readOrder(orderId)
-        const jobId = `${orderId}.${operationId}`
-        byItself(order, { jobId, lines: linesAt(order, [place]), receipt: false, movesCash: false })
+      if (!swapped)
+        byItself(order, { jobId: `${order.orderId}.${operationId}`, lines, receipt: hasReceipt, movesCash })
+      for (const { orderId, place } of swapped ?? []) {
+        const papers = { jobId: `${orderId}.${operationId}`, receipt: false, movesCash: false }
+        readOrder(orderId)
+          .then(own => byItself(own, { ...papers, lines: linesAt(own, [place]) }))
+          .catch((error: unknown) => notPrinted({ orderId }, error))
       }
-      Promise.all([bring(step.orderId, step.with.place), bring(step.with.orderId, step.place)]).catch(
-        (error: unknown) => notPrinted(step, error),
-      )
     },
     async recovered(order) {
       const printing = settings.current

@@ -7,6 +7,7 @@ import type { Log } from '../../logging/log'
 import { Feed, type Replica } from '../../replica'
 import type { Book } from '../book'
 import type { Clock } from '../clock'
+import type { DoneStep } from '../done-step'
 import { type Baskets, createBaskets } from './baskets'
 import { type Blocks, createBlocks } from './blocks'
 import { createOrderChanges, type OrderChanges } from './changes'
@@ -36,6 +37,8 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
     input: HoldInput,
     onReleased?: (released: Released) => void,
   ): ReturnType<Holding['hold']>
+  /** Has `listener` told of every sale and step from now on, before the page gets its answer. It must not throw. */
+  onDone(listener: (done: DoneStep) => void): void
   readonly overdue: Pick<Overdue, 'list' | 'release'>
   readonly till: Feed<Till, Till>
   readonly blocks: Blocks & UnblockIntoBasket
@@ -96,12 +99,21 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
   const till = new Feed<Till, Till>(() => ({ epoch, revision: changes, value: now() }))
   const holding = createHolding({ ...options, random, leases, baskets })
   const desk = createBaskets({ ...options, leases, baskets, holding })
-  const sales = createSales({ ...options, random, journal, baskets, requireSettled })
+  const listeners = [({ order }: DoneStep) => openPayments.note(order)]
+  const onDone = (done: DoneStep) => {
+    for (const listener of listeners) listener(done)
+  }
+  const onMade = (order: Order) => {
+    // With the next customer served, nobody asks any more what became of the one before the restart.
+    told([...journal.untold.keys()])
+    onDone({ order })
+  }
+  const sales = createSales({ ...options, random, journal, baskets, requireSettled, onMade })
   const blocks = {
     ...createBlocks(options),
     ...createUnblockIntoBasket({ ...options, random, leases, baskets }),
   }
-  const steps = createOrderChanges({ ...options, journal, baskets })
+  const steps = createOrderChanges({ ...options, journal, baskets, onDone })
   const overdue = createOverdue({ ...options, releaseReservation: steps.releaseReservation })
 
   const told = (ids: readonly string[]) => {
@@ -109,24 +121,6 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
     if (untold.length === 0) return
     journal.told(untold)
     publish()
-  }
-  /** With the next customer served, nobody asks any more what became of the one before the restart. */
-  const served = async (sale: Promise<SaleReceipt>): Promise<SaleReceipt> => {
-    const receipt = await sale
-    told([...journal.untold.keys()])
-    return receipt
-  }
-
-  /** Whoever asks the device, or says its last word: the list of those without one is kept by what the order says. */
-  const noted = async (change: Promise<Order>): Promise<Order> => {
-    const order = await change
-    openPayments.note(order)
-    return order
-  }
-  const begun = async (payment: Promise<SaleReceipt>): Promise<SaleReceipt> => {
-    const receipt = await payment
-    openPayments.note(receipt.order)
-    return receipt
   }
 
   const settleLeftovers = async () => {
@@ -152,27 +146,13 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
     overdue,
     ...createRepricing({ ...options, baskets }),
     ...steps,
-    commit: (seller, input) => served(sales.commit(seller, input)),
-    sellAtOnce: (seller, input) => served(sales.sellAtOnce(seller, input)),
-    reserve: (seller, input) => served(sales.reserve(seller, input)),
-    invoice: (seller, input) => served(sales.invoice(seller, input)),
-    beginPayment: (seller, input) => begun(served(sales.beginPayment(seller, input))),
-    collect: (by, step) => noted(steps.collect(by, step)),
-    settlePayment: (by, step) => noted(steps.settlePayment(by, step)),
-    payInstead: (by, step) => noted(steps.payInstead(by, step)),
-    askCard: (by, step) => noted(steps.askCard(by, step)),
-    exchange: (by, step) => noted(steps.exchange(by, step)),
-    async settleStep(step) {
-      const order = await steps.settleStep(step)
-      if (order) openPayments.note(order)
-      return order
-    },
+    ...sales,
+    onDone: listener => void listeners.push(listener),
     async settle(orderId) {
       const receipt = await sales.settle(orderId)
-      if (receipt) openPayments.note(receipt.order)
+      if (receipt) onDone({ order: receipt.order })
       return receipt
     },
-    quote: sales.quote,
     till,
     blocks,
     baskets: desk,

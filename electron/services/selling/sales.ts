@@ -75,6 +75,7 @@ export function createSales(options: {
   random: () => number
   /** Called before an order is made. @throws ClusterFailure when none may be yet */
   requireSettled(): void
+  onMade(order: Order): void
   log: Log
 }): Sales {
   const { connection, replica, terminalId, clock, book, baskets, random } = options
@@ -82,6 +83,11 @@ export function createSales(options: {
   const spread = createSpread()
   /** A till whose clock is off sells what the others do, for as long as they do. */
   const houseNow = () => houseClockMs(replica.state.presences, clock.now())
+
+  const made = (order: Order) => {
+    options.onMade(order)
+    return receiptOf(order)
+  }
 
   const saleOf = (
     seller: Approved,
@@ -151,7 +157,7 @@ export function createSales(options: {
           return basket === undefined || isOf(order, basket.stored.lines)
         },
       )
-      .then(receiptOf)
+      .then(made)
 
   return {
     quote: ({ basketId, vouchers }) =>
@@ -243,7 +249,7 @@ export function createSales(options: {
           }
         }
       }
-      return orders.once(orderId, makeIt, order => order.totalMinor === expectedMinor).then(receiptOf)
+      return orders.once(orderId, makeIt, order => order.totalMinor === expectedMinor).then(made)
     },
 
     settle: async orderId => {

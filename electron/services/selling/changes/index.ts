@@ -5,6 +5,7 @@ import type { Log } from '../../../logging/log'
 import type { Replica } from '../../../replica'
 import type { Book } from '../../book'
 import type { Clock } from '../../clock'
+import type { DoneStep } from '../../done-step'
 import { agoMs } from '../house-clock'
 import type { Journal } from '../journal'
 import type { OpenBaskets } from '../open-baskets'
@@ -18,6 +19,7 @@ import { createOrderChanger, type OrderChanger, type StepId } from './change-ord
 import { correctPaymentPlan, correctTenderedPlan } from './corrections'
 import { exchangePlan, swapPlan } from './exchanges'
 import { cancelInvoicePlan, openInvoices } from './invoices'
+import type { PlanStep } from './order-step'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
 import { collectPlan, extendPlan, paidBackPlan, type ReleaseReason, releasePlan } from './reservations'
@@ -83,6 +85,8 @@ export interface OrderChanges {
   recoverSteps(): Promise<void>
 }
 
+type Besides = Omit<DoneStep, 'order' | 'operationId'>
+
 export function createOrderChanges(options: {
   connection: Connection
   replica: Replica
@@ -91,6 +95,7 @@ export function createOrderChanges(options: {
   book: Book
   journal: Journal
   baskets: OpenBaskets
+  onDone(done: DoneStep): void
   log: Log
 }): OrderChanges {
   const { connection, replica, terminalId, clock, journal, baskets, log } = options
@@ -98,34 +103,51 @@ export function createOrderChanges(options: {
   const ago: AgoMs = (order, at) =>
     agoMs(order, at, replica.state.presences, { terminalId, nowMs: clock.now() })
   const limits = () => ({ ...changeLimits(replica), agoMs: ago })
+  const told =
+    ({ operationId }: StepId, more: Besides = {}) =>
+    (order: Order) => {
+      options.onDone({ order, operationId, ...more })
+      return order
+    }
+  const change = (by: Approved, step: StepId, plan: PlanStep, more?: Besides) =>
+    orders.change(by, step, plan).then(told(step, more))
   return {
-    void: (by, step) => orders.change(by, step, voidPlan(connection, by, { ...step, ...limits() })),
-    refund: (by, step) => orders.change(by, step, refundPlan(connection, by, step)),
+    void: (by, step) => change(by, step, voidPlan(connection, by, { ...step, ...limits() })),
+    refund: (by, step) => change(by, step, refundPlan(connection, by, step)),
     refundEvent: (by, step) =>
-      orders.change({ ...by, approvedBy: by.username }, step, cancelledEventPlan(connection, by, step)),
+      change({ ...by, approvedBy: by.username }, step, cancelledEventPlan(connection, by, step), {
+        isUnattended: true,
+      }),
     exchange: (by, { basketId, ...step }) =>
-      orders.changeAfter(step, work =>
-        baskets.withBasket(basketId, async basket => {
-          const order = await work(by, exchangePlan(connection, by, baskets, { ...step, basket }))
-          baskets.ended(basket, 'sold')
-          return order
-        }),
-      ),
-    askCard: (by, step) => orders.change(by, step, askCardPlan({ ...step, terminalId })),
-    swap: (by, step) => orders.change(by, step, swapPlan(connection, step)),
-    correctPayment: (by, step) => orders.change(by, step, correctPaymentPlan({ ...step, ...limits() })),
-    correctTendered: (by, step) => orders.change(by, step, correctTenderedPlan({ ...step, ...limits() })),
-    collect: (by, step) => orders.change(by, step, collectPlan(connection, { ...step, terminalId })),
-    extendReservation: (by, step) => orders.change(by, step, extendPlan({ ...step, nowMs: clock.now() })),
-    releaseReservation: (by, step) => orders.change(by, step, releasePlan(step)),
-    cancelInvoice: (by, step) => orders.change(by, step, cancelInvoicePlan(by, step)),
+      orders
+        .changeAfter(step, work =>
+          baskets.withBasket(basketId, async basket => {
+            const order = await work(by, exchangePlan(connection, by, baskets, { ...step, basket }))
+            baskets.ended(basket, 'sold')
+            return order
+          }),
+        )
+        .then(told(step)),
+    askCard: (by, step) => change(by, step, askCardPlan({ ...step, terminalId })),
+    swap: (by, step) =>
+      change(by, step, swapPlan(connection, step), {
+        swapped: [
+          { orderId: step.orderId, place: step.with.place },
+          { orderId: step.with.orderId, place: step.place },
+        ],
+      }),
+    correctPayment: (by, step) => change(by, step, correctPaymentPlan({ ...step, ...limits() })),
+    correctTendered: (by, step) => change(by, step, correctTenderedPlan({ ...step, ...limits() })),
+    collect: (by, step) => change(by, step, collectPlan(connection, { ...step, terminalId })),
+    extendReservation: (by, step) => change(by, step, extendPlan({ ...step, nowMs: clock.now() })),
+    releaseReservation: (by, step) => change(by, step, releasePlan(step)),
+    cancelInvoice: (by, step) => change(by, step, cancelInvoicePlan(by, step)),
     openInvoices: () => openInvoices(options),
-    settlePayment: (by, step) =>
-      orders.change(by, step, settlePaymentPlan(connection, { word: step, terminalId })),
-    payInstead: (by, step) => orders.change(by, step, payInsteadPlan(connection, { ...step, terminalId })),
-    paidBack: (by, step) => orders.change(by, step, paidBackPlan(by)),
-    reissue: (by, step) => orders.change(by, step, reissuePlan(step)),
-    settleStep: orders.settle,
+    settlePayment: (by, step) => change(by, step, settlePaymentPlan(connection, { word: step, terminalId })),
+    payInstead: (by, step) => change(by, step, payInsteadPlan(connection, { ...step, terminalId })),
+    paidBack: (by, step) => change(by, step, paidBackPlan(by)),
+    reissue: (by, step) => change(by, step, reissuePlan(step)),
+    settleStep: step => orders.settle(step).then(order => order && told(step)(order)),
     async recoverSteps() {
       for (const { operationId, orderId } of [...journal.openSteps.values()])
         await unlessIllegible(log, orderId, async () => {

@@ -1,5 +1,5 @@
 import type { Action, OrderActionName } from '#shared/contract/actions'
-import type { OrderStep as DoneStep, Order } from '#shared/domain/order'
+import type { Order, OrderStep as StoredStep } from '#shared/domain/order'
 import type { StepName } from '#shared/domain/yes'
 import type { Refusal } from '#shared/errors/refusals'
 import type { KeyValue, Op } from '../../../cluster/model'
@@ -34,7 +34,7 @@ export interface StepNumbers {
   /** The receipt of the money that moves in this step: the same each time it is asked for, and given only then. */
   receipt(): string
   /** How this step stands in each order that it changes; `change` writes it into the one it is asked of. */
-  mark(action: OrderActionName): DoneStep
+  mark(action: OrderActionName): StoredStep
 }
 
 /** Looks at the order as it stands and says what becomes of it. @throws Refusal when nothing may. */

@@ -1,0 +1,16 @@
+import type { Order, Place } from '#shared/domain/order'
+
+/**
+ * A sale, or a step on an order, that this till has carried out. A page that asks again for the same step has it told again,
+ * so a listener must not act twice. A step that only a restart finds done is not told.
+ */
+export interface DoneStep {
+  /** The order as it stands after the step. */
+  order: Order
+  /** Absent for the sale that made the order. */
+  operationId?: string
+  /** No customer stands at the counter for it. */
+  isUnattended?: boolean
+  /** The places that a swap has given to each of its two orders. */
+  swapped?: readonly { orderId: string; place: Place }[]
+}

@@ -8,21 +8,20 @@ import { createBase } from './base'
 import { basketsRoutes } from './baskets'
 import { blocksRoutes } from './blocks'
 import { clusterRoutes } from './cluster'
-import { codesRoutes } from './codes'
 import { customersRoutes } from './customers'
 import { eventsRoutes } from './events'
 import { invitationsRoutes } from './invitations'
 import { ordersRoutes } from './orders'
 import type { Page } from './page'
 import { paperRoutes } from './paper'
+import { passOn } from './pass-on'
 import { proofRoutes } from './proof'
 import { readinessRoutes } from './readiness'
 import { reportsRoutes } from './reports'
 import { rescueRoutes } from './rescue'
 import { sellingRoutes } from './selling'
-import type { RouterOptions } from './services'
+import { type RouterOptions, running } from './services'
 import { sessionRoutes } from './session'
-import { settingsRoutes } from './settings'
 import { summariesRoutes } from './summaries'
 import { systemRoutes } from './system'
 import { usersRoutes } from './users'
@@ -43,9 +42,9 @@ export function createRouter(options: RouterOptions): AppRouter {
     orders: ordersRoutes(base, options),
     paper: paperRoutes(base, options),
     reports: reportsRoutes(base, options),
-    codes: codesRoutes(base, options),
+    codes: passOn(base, 'codes', () => running(options).codes, {}),
     approvals: approvalsRoutes(base, options),
-    settings: settingsRoutes(base, options),
+    settings: passOn(base, 'settings', () => running(options).settings, {}),
     summaries: summariesRoutes(base, options),
     backups: backupsRoutes(base, options),
     customers: customersRoutes(base, options),

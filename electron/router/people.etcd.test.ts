@@ -173,10 +173,18 @@ describe('a change', () => {
     const trail = (await records(username)).map(({ actor, action, detail }) => ({ actor, action, detail }))
     expect(trail).toMatchObject([
       { actor: 'ines', action: 'user-created' },
-      { actor: 'ines', action: 'user-changed', detail: { from: mira, to: step.wanted, newPassword: false } },
-      { actor: 'ines', action: 'user-changed', detail: { from: step.wanted, to: mira } },
+      {
+        actor: 'ines',
+        action: 'user-changed',
+        detail: { from: { role: 'cashier' }, to: { role: 'manager' }, newPassword: false },
+      },
+      {
+        actor: 'ines',
+        action: 'user-changed',
+        detail: { from: { role: 'manager' }, to: { role: 'cashier' } },
+      },
     ])
-    expect(JSON.stringify(trail)).not.toContain('argon2')
+    expect(JSON.stringify(trail)).not.toMatch(/argon2|Okafor/)
   })
 
   it('keeps what somebody else changed meanwhile, and is refused where it would undo that', async () => {

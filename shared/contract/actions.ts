@@ -60,7 +60,7 @@ const orderActions = {
     toMinor: number,
     reason: text.optional(),
   }),
-  reprint: onOrder.extend({ tickets: number, issues: z.array(z.object({ place: text, issue: number })) }),
+  reprint: onOrder.extend({ tickets: number, issues: z.array(number.optional()) }),
   'invoice-cancelled': onOrder.extend({ invoice: text, reason: text }),
   'reservation-extended': onOrder.extend({ until: text }),
   'reservation-let-go': letGo,

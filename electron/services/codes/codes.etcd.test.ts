@@ -40,7 +40,11 @@ it('issues a gift card once, and writes down who did', async () => {
   ).rejects.toMatchObject({
     code: 'CODE_TAKEN',
   })
-  expect(await codes.gift('G1')).toMatchObject({ code: 'G1', balanceMinor: 50_00, issuedMinor: 50_00 })
+  expect(await codes.gift({ code: 'G1' })).toMatchObject({
+    code: 'G1',
+    balanceMinor: 50_00,
+    issuedMinor: 50_00,
+  })
   const record = await connection.get(keyspace.audit.key('T01', '0000000001'))
   expect(record && keyspace.audit.read(record)).toMatchObject({ actor: 'mira', action: 'gift-issued' })
 })
@@ -72,7 +76,7 @@ it('changes a voucher and keeps how often it was used', async () => {
     success: [{ op: 'put', key, value: keyspace.voucher.encode(used as never) }],
   })
   await codes.setVoucher(manager, said('HALF', { ...half, name: 'Half price' }, seen))
-  const after = await codes.voucher('HALF')
+  const after = await codes.voucher({ code: 'HALF' })
   expect(after).toMatchObject({ name: 'Half price', uses: 2 })
   expect(after.maxUses).toBeUndefined()
 })
@@ -82,15 +86,15 @@ it('keeps what two managers change of one voucher at once, and refuses the secon
   await codes.setVoucher(manager, said('HALF', { ...half, maxUses: 20 }, half))
   const until = '2031-05-01T12:00:00.000Z'
   await codes.setVoucher(manager, said('HALF', { ...half, until }, half))
-  expect(await codes.voucher('HALF')).toMatchObject({ ...half, maxUses: 20, until })
+  expect(await codes.voucher({ code: 'HALF' })).toMatchObject({ ...half, maxUses: 20, until })
   const again = codes.setVoucher(manager, said('HALF', { ...half, maxUses: 500 }, half))
   await expect(again).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
-  expect(await codes.voucher('HALF')).toMatchObject({ maxUses: 20, until })
+  expect(await codes.voucher({ code: 'HALF' })).toMatchObject({ maxUses: 20, until })
 })
 
 it('says so when there is no such card or voucher', async () => {
-  await expect(codes.gift('nope')).rejects.toMatchObject({ code: 'NOT_FOUND' })
-  await expect(codes.voucher('nope')).rejects.toMatchObject({ code: 'NOT_FOUND' })
+  await expect(codes.gift({ code: 'nope' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
+  await expect(codes.voucher({ code: 'nope' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })
 
 it('makes no new voucher under the code of another one', async () => {
@@ -99,7 +103,7 @@ it('makes no new voucher under the code of another one', async () => {
   expect(await codes.setVoucher(manager, made)).toMatchObject({ code: 'NEW', uses: 0 })
   const other = said('NEW', { ...half, name: 'Another' })
   await expect(codes.setVoucher(manager, other)).rejects.toMatchObject({ code: 'CODE_TAKEN' })
-  expect(await codes.voucher('NEW')).toMatchObject({ name: 'Half' })
+  expect(await codes.voucher({ code: 'NEW' })).toMatchObject({ name: 'Half' })
 })
 
 it('lists the codes of each kind in parts, without those that cannot be read', async () => {

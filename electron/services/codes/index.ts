@@ -1,5 +1,5 @@
-import type { GiftCard, VoucherSettings, VoucherView } from '#shared/contract/codes'
-import type { SessionUser } from '#shared/contract/session'
+import type { VoucherSettings } from '#shared/contract/codes'
+import type { Input, Service } from '#shared/contract/service'
 import { Refusal } from '#shared/errors/refusals'
 import { type Decoded, keyspace } from '../../keyspace'
 import { withChangedFields } from '../changed-fields'
@@ -9,46 +9,14 @@ import { type EditOptions, editRecord, found } from '../edit-record'
  * Vouchers and gift cards, as a manager makes them. Selling spends them. A step sent again with its `operationId` is the
  * same step, and answers with what stands now.
  */
-export interface Codes {
-  /** @throws Refusal `NOT_FOUND` */
-  gift(code: string): Promise<GiftCard>
-  /** @throws Refusal `NOT_FOUND` */
-  voucher(code: string): Promise<VoucherView>
-  /** @throws Refusal `CODE_TAKEN` by another one */
-  issueGift(
-    by: SessionUser,
-    gift: { operationId: string; code: string; amountMinor: number; currency: string },
-  ): Promise<GiftCard>
-  /**
-   * Makes a voucher, or changes what its author changed of the one they have `seen`; its uses stay.
-   * @throws Refusal `EDITED_MEANWHILE`, `CODE_TAKEN` for a new one
-   */
-  setVoucher(
-    by: SessionUser,
-    step: {
-      operationId: string
-      code: string
-      seen?: VoucherSettings | undefined
-      wanted: VoucherSettings
-    },
-  ): Promise<VoucherView>
-  vouchers(part: PartOfList): Promise<{ vouchers: VoucherView[]; more: boolean }>
-  gifts(part: PartOfList): Promise<{ gifts: GiftCard[]; more: boolean }>
-}
-
-/** The first `limit` codes after `after` that begin with `startsWith`. */
-export interface PartOfList {
-  startsWith: string
-  after?: string | undefined
-  limit: number
-}
+export type Codes = Service<'codes'>
 
 export function createCodes(options: EditOptions): Codes {
   const { connection } = options
   /** Those of a part that can be read: the others are the admin's to look at. */
   const listed = async <T>(
     kind: { prefix(): string; parts(key: string): string[] | undefined; decode(text: string): Decoded<T> },
-    { startsWith, after, limit }: PartOfList,
+    { startsWith, after, limit }: Input<'codes', 'gifts'>,
   ) => {
     const from = kind.prefix() + startsWith
     // What comes first after a code is that code and the smallest character.
@@ -74,14 +42,14 @@ export function createCodes(options: EditOptions): Codes {
       return { gifts: readable, more }
     },
 
-    async gift(code) {
+    async gift({ code }) {
       const kv = await connection.get(keyspace.gift.key(code))
       if (!kv) throw new Refusal('NOT_FOUND', { what: 'gift card', id: code })
       const { balanceMinor, issuedMinor, currency } = keyspace.gift.read(kv)
       return { code, balanceMinor, issuedMinor, currency }
     },
 
-    async voucher(code) {
+    async voucher({ code }) {
       const kv = await connection.get(keyspace.voucher.key(code))
       if (!kv) throw new Refusal('NOT_FOUND', { what: 'voucher', id: code })
       return { code, ...keyspace.voucher.read(kv) }

@@ -1,6 +1,5 @@
-import type { NewCustomer } from '#shared/contract/customers'
 import type { BuyerName } from '#shared/contract/find-orders'
-import type { SessionUser } from '#shared/contract/session'
+import type { Service } from '#shared/contract/service'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../cluster/model'
 import { absent, get, put } from '../../cluster/txn'
@@ -10,16 +9,11 @@ import type { Book } from '../book'
 import { type Directory, openDirectory } from './directory'
 
 /** The people who buy here, as a counter needs them. No answer ever carries a hash. */
-export interface Customers {
+export interface Customers extends Service<'customers', 'create'> {
   /** By the beginnings of the words of name, e-mail, telephone number or username. */
   find(text: string, limit: number): Promise<BuyerName[]>
   /** The names behind usernames, for those that are there. */
   named(usernames: Iterable<string>): Promise<Map<string, BuyerName>>
-  /**
-   * Makes one; the same asked for again with its `username`, which the page drew, is the same one.
-   * @throws Refusal `EMAIL_TAKEN`
-   */
-  create(by: SessionUser, customer: NewCustomer): Promise<BuyerName>
   close(): void
 }
 

@@ -1,3 +1,4 @@
+import type { Input } from '#shared/contract/service'
 import type { Area } from '#shared/domain/event'
 import { slotState } from '#shared/domain/occupancy'
 import { Refusal } from '#shared/errors/refusals'
@@ -61,12 +62,7 @@ export function planCapacity(
 export async function setCapacity(
   { connection, replica, book }: { connection: Connection; replica: Replica; book: Book },
   by: Actor,
-  {
-    eventId,
-    areaId,
-    capacity: wanted,
-    seenCapacity,
-  }: { eventId: string; areaId: string; capacity: number; seenCapacity?: number | undefined },
+  { eventId, areaId, capacity: wanted, seenCapacity }: Input<'events', 'setCapacity'>,
 ): Promise<Area> {
   const key = keyspace.area.key(eventId, areaId)
   for (let attempt = 1; attempt <= tries; attempt++) {
@@ -77,7 +73,7 @@ export async function setCapacity(
     if (!kept?.area || area?.kind !== 'general-admission')
       throw new Refusal('NOT_FOUND', { what: 'standing area', id: areaId })
     const places = area.capacity - (area.withdrawn ?? []).length
-    if (!isToSet(area.name, { now: places, seen: seenCapacity ?? places, wanted })) return area
+    if (!isToSet(area.name, { now: places, seen: seenCapacity, wanted })) return area
     const isClaimed = (slot: number) => stateOf(kept.claims, slot) !== slotState.free
     // One whose block somebody took away by hand is no withdrawn number any more.
     const withdrawn = (area.withdrawn ?? []).filter(slot => stateOf(kept.claims, slot) === slotState.blocked)

@@ -120,12 +120,20 @@ describe('two managers at once', () => {
   })
 })
 
+/** A manager who sees the floor as it is gives it another size. */
+async function resize(till: TestTerminal, capacity: number) {
+  await till.caughtUp()
+  const area = keyspace.area.read((await house.keys.get(keyspace.area.key(eventId, areaId))) ?? never())
+  const withdrawn = area.kind === 'general-admission' ? (area.withdrawn?.length ?? 0) : 0
+  return till.events.setCapacity(by, { eventId, areaId, capacity, seenCapacity: area.capacity - withdrawn })
+}
+
 describe('the size of a standing area', () => {
   it('shrinks to what is claimed and no further, and grows again', async () => {
     await using north = await start()
     await sellStanding(north, 40)
     await north.caughtUp()
-    const set = (capacity: number) => north.events.setCapacity(by, { eventId, areaId, capacity })
+    const set = (capacity: number) => resize(north, capacity)
     const data = await refusedWith('CAPACITY_CLAIMED', set(39))
     expect(data).toEqual({ areaName: 'Floor', claimed: 40 })
 
@@ -153,7 +161,7 @@ describe('the size of a standing area', () => {
     let wanted = 200
     const shrink = async () => {
       for (const capacity of [160, 120, 80, 60]) {
-        const outcome = await north.events.setCapacity(by, { eventId, areaId, capacity }).then(
+        const outcome = await resize(north, capacity).then(
           () => 'done',
           (error: unknown) => (isRefusal(error) ? error.code : error),
         )
@@ -183,7 +191,7 @@ describe('the size of a standing area', () => {
     const shrinkFirst = (capacity: number) => {
       const send = south.connection.txn.bind(south.connection)
       const sent = vi.spyOn(south.connection, 'txn').mockImplementationOnce(async (...message) => {
-        await north.events.setCapacity(by, { eventId, areaId, capacity })
+        await resize(north, capacity)
         sent.mockRestore()
         return send(...message)
       })
@@ -191,11 +199,11 @@ describe('the size of a standing area', () => {
     // Two of the two hundred, or of the hundred: one of them at least is past the new end.
     shrinkFirst(1)
     await refusedWith('SOLD_OUT', sellStanding(south, 2))
-    await north.events.setCapacity(by, { eventId, areaId, capacity: 100 })
+    await resize(north, 100)
     await south.caughtUp()
     shrinkFirst(1)
     await refusedWith('SOLD_OUT', south.selling.hold(south.seller, { ...newSale(), wanted: standing(2) }))
-    await north.events.setCapacity(by, { eventId, areaId, capacity: 100 })
+    await resize(north, 100)
     await south.caughtUp()
     shrinkFirst(50)
     const step = { operationId: newId(), eventId, ranges: [{ areaId, first: 49, last: 50 }] }
@@ -215,7 +223,7 @@ describe('the size of a standing area', () => {
       ],
     })
     await north.caughtUp()
-    await north.events.setCapacity(by, { eventId, areaId, capacity: 150 })
+    await resize(north, 150)
     const [first] = (await claims(areaId)).filter(
       claim => claim.state === 'block' && claim.kind === 'withdrawn',
     )
@@ -224,7 +232,7 @@ describe('the size of a standing area', () => {
     await refusedWith('NOT_BLOCKED', north.selling.blocks.unblock(by, step))
     await refusedWith(
       'NOT_FOUND',
-      north.events.setCapacity(by, { eventId, areaId: hall.areaId, capacity: 5 }),
+      north.events.setCapacity(by, { eventId, areaId: hall.areaId, capacity: 5, seenCapacity: 20 }),
     )
   })
 })
@@ -259,9 +267,9 @@ describe('what is on sale', () => {
     expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'ended' })
     await north.events.setTicketTypeWindow(by, { eventId, type, from: null, until: null })
     await reopened()
-    await north.events.setLimit(by, { eventId, type, perOrder: 1 })
+    await north.events.setLimit(by, { eventId, type, perOrder: 1, seenPerOrder: null })
     expect(await refusedWith('LIMIT_EXCEEDED', hold())).toMatchObject({ limit: 1 })
-    await north.events.setLimit(by, { eventId, type, perOrder: null })
+    await north.events.setLimit(by, { eventId, type, perOrder: null, seenPerOrder: 1 })
     await reopened()
   })
 })
@@ -294,7 +302,7 @@ describe('a cancelled event', () => {
     })
     await south.selling.hold(south.seller, { ...newSale(), wanted: seats(7) })
 
-    const event = await north.events.cancel(by, eventId)
+    const event = await north.events.cancel(by, { eventId })
     expect(event).toMatchObject({ status: 'cancelled', cancellation: { terminalId: 'T01', by: 'ines' } })
     await Promise.all([north.events.cancellations.look(), south.events.cancellations.look()])
     await expect.poll(async () => (await cancellation())?.done, { timeout: 10_000 }).toBe(true)
@@ -370,7 +378,7 @@ describe('a cancelled event', () => {
     await north.selling.hold(north.seller, { ...sale, wanted: seats(3) })
     const payments = [{ method: 'card' as const, amountMinor: hall.adultMinor }]
     await north.selling.beginPayment(north.seller, { ...sale, payments })
-    await north.events.cancel(by, eventId)
+    await north.events.cancel(by, { eventId })
     await north.events.cancellations.look()
     expect(await cancellation()).toMatchObject({ done: false })
     expect(await claims()).toHaveLength(1)
@@ -399,8 +407,8 @@ describe('an event with many ticket types', () => {
     await openTicketTypes(498)
     await north.events.setEventState(by, { eventId, state: 'closed' })
     await north.caughtUp()
-    await north.events.setCapacity(by, { eventId, areaId, capacity: 300 })
-    await north.events.cancel(by, eventId)
+    await resize(north, 300)
+    await north.events.cancel(by, { eventId })
     const prefix = keyspace.ticketType.prefix(eventId)
     const { kvs } = await house.keys.range(prefix, `${prefix.slice(0, -1)};`)
     expect(new Set(kvs.map(kv => keyspace.ticketType.read(kv).state))).toEqual(new Set(['closed']))
@@ -413,14 +421,14 @@ describe('an event with many ticket types', () => {
     const types = await readTypes(house.keys, eventId)
     const isAsRead = async () => (await house.keys.txn({ compare: types.unchanged, success: [] })).succeeded
     expect(await isAsRead()).toBe(true)
-    await north.events.setTicketTypeState(by, eventId, 'type-150', 'closed')
+    await north.events.setTicketTypeState(by, { eventId, type: 'type-150', state: 'closed' })
     expect(await isAsRead()).toBe(false)
   })
 
   it('is not edited past one that is removed meanwhile, which would bring it back', async () => {
     await using north = await start('T01')
     const types = await readTypes(house.keys, eventId)
-    await north.events.parts.removeTicketType(by, { eventId, type: hall.ticketType })
+    await north.events.removeTicketType(by, { eventId, type: hall.ticketType })
     expect(types.kvs.map(kv => kv.key)).toContain(keyspace.ticketType.key(eventId, hall.ticketType))
     expect((await house.keys.txn({ compare: types.unchanged, success: [] })).succeeded).toBe(false)
   })
@@ -428,7 +436,7 @@ describe('an event with many ticket types', () => {
   it('says so where there are more than an edit can write', async () => {
     await using north = await start('T01')
     await openTicketTypes(499)
-    await refusedWith('LIMIT_EXCEEDED', north.events.cancel(by, eventId))
+    await refusedWith('LIMIT_EXCEEDED', north.events.cancel(by, { eventId }))
     await refusedWith('LIMIT_EXCEEDED', north.events.setEventState(by, { eventId, state: 'closed' }))
   })
 })

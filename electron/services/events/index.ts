@@ -1,74 +1,23 @@
-import type { Area, Event, TicketType } from '#shared/domain/event'
-import type { EventDetails } from '#shared/domain/event-details'
+import type { Input, ProcedureName, Service } from '#shared/contract/service'
 import { newId } from '#shared/domain/ids'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 import type { Log } from '../../logging/log'
 import type { Replica } from '../../replica'
-import type { Actor, Book } from '../book'
+import type { Book } from '../book'
 import { type Clock, instantOf } from '../clock'
 import { found } from '../edit-record'
 import { type Cancellations, createCancellations, type RefundEvent } from './cancellation'
 import { setCapacity } from './capacity'
 import { editEvent, editType, isToSet } from './edits'
-import { createEvent, editDetails, type NewEvent, removeEvent } from './making'
-import { createEventParts, type EventParts } from './parts'
+import { createEvent, editDetails, removeEvent } from './making'
+import { createEventParts } from './parts'
 
-/** When something is on sale; `null` leaves that end to the event. */
-export interface SalesWindow {
-  from: string | null
-  until: string | null
-}
+type ReadFromReplica = 'feed' | 'house' | 'search' | 'list' | 'choices'
 
 /** Making events, and edits to what is on sale, made while selling goes on: no hold goes past one. */
-export interface Events {
-  readonly parts: EventParts
-  create(by: Actor, event: NewEvent): Promise<Event>
-  editDetails(by: Actor, step: { eventId: string; seen: EventDetails; wanted: EventDetails }): Promise<Event>
-  remove(by: Actor, eventId: string): Promise<void>
-  setTicketTypeState(
-    by: Actor,
-    eventId: string,
-    type: string,
-    state: TicketType['state'],
-  ): Promise<TicketType>
-  /** @throws Refusal `EDITED_MEANWHILE` when it cost neither that nor `seenMinor` any more */
-  setPrice(
-    by: Actor,
-    step: {
-      eventId: string
-      type: string
-      priceType: string
-      priceMinor: number
-      seenMinor?: number | undefined
-    },
-  ): Promise<TicketType>
-  /** How many of a ticket type one order may have; `null` is any number. @throws Refusal as `setPrice` does */
-  setLimit(
-    by: Actor,
-    step: {
-      eventId: string
-      type: string
-      perOrder: number | null
-      seenPerOrder?: number | null | undefined
-    },
-  ): Promise<TicketType>
-  setTicketTypeWindow(by: Actor, step: { eventId: string; type: string } & SalesWindow): Promise<TicketType>
-  setSalesWindow(by: Actor, step: { eventId: string } & SalesWindow): Promise<Event>
-  /** Opens or closes the sale of a whole event. @throws Refusal `NOT_ON_SALE` for a cancelled one. */
-  setEventState(by: Actor, step: { eventId: string; state: 'on-sale' | 'closed' }): Promise<Event>
-  /** @throws Refusal `CAPACITY_CLAIMED`, and as `setPrice` does */
-  setCapacity(
-    by: Actor,
-    step: { eventId: string; areaId: string; capacity: number; seenCapacity?: number | undefined },
-  ): Promise<Area>
-  /**
-   * Stops an event for good. Every hold compares the ticket types it sells, which this closes in the same step; what
-   * was held before is freed after, so no basket with its tickets can be paid any more. Its orders are then refunded one
-   * by one, by this terminal or by another; a second call makes it this terminal's.
-   */
-  cancel(by: Actor, eventId: string): Promise<Event>
+export interface Events extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
   readonly cancellations: Cancellations
   close(): void
 }
@@ -88,12 +37,12 @@ export function createEvents(options: {
 
   return {
     cancellations,
-    parts: createEventParts(options),
+    ...createEventParts(options),
     create: (by, event) => createEvent(options, by, event),
-    editDetails: (by, step) => editDetails(options, by, step),
-    remove: (by, eventId) => removeEvent(options, by, eventId),
+    edit: (by, step) => editDetails(options, by, step),
+    remove: (by, { eventId }) => removeEvent(options, by, eventId),
 
-    setTicketTypeState: (by, eventId, type, state) =>
+    setTicketTypeState: (by, { eventId, type, state }) =>
       editType(options, by, { eventId, type }, value => ({
         value: { ...value, state },
         action: 'sale-state-set',
@@ -104,9 +53,8 @@ export function createEvents(options: {
       editType(options, by, step, value => {
         const price = value.prices.find(({ priceType }) => priceType === step.priceType)
         if (!price) throw new Refusal('NOT_FOUND', { what: 'price', id: step.priceType })
-        const { seenMinor = price.priceMinor } = step
         const what = `${value.name}, ${price.name}`
-        if (!isToSet(what, { now: price.priceMinor, seen: seenMinor, wanted: step.priceMinor }))
+        if (!isToSet(what, { now: price.priceMinor, seen: step.seenMinor, wanted: step.priceMinor }))
           return { value }
         const prices = value.prices.map(other =>
           other === price ? { ...price, priceMinor: step.priceMinor } : other,
@@ -123,8 +71,7 @@ export function createEvents(options: {
       editType(options, by, step, value => {
         const { perOrder: before, ...limits } = value.limits
         const now = before ?? null
-        const seen = seenPerOrder === undefined ? now : seenPerOrder
-        if (!isToSet(value.name, { now, seen, wanted: perOrder })) return { value }
+        if (!isToSet(value.name, { now, seen: seenPerOrder, wanted: perOrder })) return { value }
         return {
           value: { ...value, limits: perOrder === null ? limits : { ...limits, perOrder } },
           action: 'limit-set',
@@ -155,7 +102,12 @@ export function createEvents(options: {
 
     setCapacity: (by, step) => setCapacity({ connection, replica, book }, by, step),
 
-    async cancel(by, eventId) {
+    /**
+     * Stops an event for good. Every hold compares the ticket types it sells, which this closes in the same step; what
+     * was held before is freed after, so no basket with its tickets can be paid any more. Its orders are then refunded one
+     * by one, by this terminal or by another; a second call makes it this terminal's.
+     */
+    async cancel(by, { eventId }) {
       const cancelled = await editEvent(options, by, eventId, value => {
         const before = value.cancellation
         if (before?.done || before?.terminalId === terminalId) return { value }
@@ -189,7 +141,7 @@ export function createEvents(options: {
 
 function inWindow<T extends { salesFrom?: string | undefined; salesUntil?: string | undefined }>(
   value: T,
-  { from, until }: SalesWindow,
+  { from, until }: Omit<Input<'events', 'setSalesWindow'>, 'eventId'>,
 ): T {
   const { salesFrom: _from, salesUntil: _until, ...rest } = value
   return { ...rest, ...(from && { salesFrom: from }), ...(until && { salesUntil: until }) } as T

@@ -166,8 +166,8 @@ describe('editing an event', () => {
     await using south = await start('T02')
     const seen = detailsOf(await recitalNow())
     await Promise.all([
-      north.events.editDetails(by, { eventId: recital, seen, wanted: { ...seen, name: 'A Late Recital' } }),
-      south.events.editDetails(by, {
+      north.events.edit(by, { eventId: recital, seen, wanted: { ...seen, name: 'A Late Recital' } }),
+      south.events.edit(by, {
         eventId: recital,
         seen,
         wanted: { ...seen, description: 'By candle light' },
@@ -175,10 +175,10 @@ describe('editing an event', () => {
     ])
     expect(await recitalNow()).toMatchObject({ name: 'A Late Recital', description: 'By candle light' })
     const other = { eventId: recital, seen, wanted: { ...seen, name: 'An Early Recital' } }
-    await expect(south.events.editDetails(by, other)).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
+    await expect(south.events.edit(by, other)).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
     const past = { ...seen, name: 'A Late Recital', start: new Date(0).toISOString() }
     const step = { eventId: recital, seen: { ...seen, name: 'A Late Recital' }, wanted: past }
-    await expect(south.events.editDetails(by, step)).rejects.toMatchObject({ code: 'IN_THE_PAST' })
+    await expect(south.events.edit(by, step)).rejects.toMatchObject({ code: 'IN_THE_PAST' })
   })
 
   it('changes the currency only while nobody has a place, and no hold goes past that', async () => {
@@ -186,7 +186,7 @@ describe('editing an event', () => {
     const seen = detailsOf(await recitalNow())
     const dollars = { eventId: recital, seen, wanted: { ...seen, currency: 'USD' } }
     await till.selling.hold(till.seller, { ...newSale(), wanted: seats(3) })
-    await expect(till.events.editDetails(by, dollars)).rejects.toMatchObject({
+    await expect(till.events.edit(by, dollars)).rejects.toMatchObject({
       code: 'STILL_CLAIMED',
       data: { name: 'A Recital', claimed: 1 },
     })
@@ -195,20 +195,20 @@ describe('editing an event', () => {
 
   it('adds an area, a ticket type and a price that are sold at once, and puts them in order', async () => {
     await using till = await start()
-    const { parts } = till.events
+    const { events } = till
     const area = { kind: 'general-admission' as const, areaId: 'pit', name: 'Pit', capacity: 2 }
-    await parts.addArea(by, { eventId: recital, area })
-    await parts.addArea(by, { eventId: recital, area })
+    await events.addArea(by, { eventId: recital, area })
+    await events.addArea(by, { eventId: recital, area })
     const other = { ...area, capacity: 9 }
-    await expect(parts.addArea(by, { eventId: recital, area: other })).rejects.toMatchObject({
+    await expect(events.addArea(by, { eventId: recital, area: other })).rejects.toMatchObject({
       code: 'EDITED_MEANWHILE',
     })
-    await parts.addTicketType(by, { eventId: recital, ticketType: standingTicket })
+    await events.addTicketType(by, { eventId: recital, ticketType: standingTicket })
     const price = { priceType: 'student', name: 'Student', priceMinor: 12_00 }
     const add = { eventId: recital, type: 'standing', price }
-    await parts.addPrice(by, add)
-    expect((await parts.addPrice(by, add)).prices).toHaveLength(3)
-    await parts.orderTicketTypes(by, { eventId: recital, types: ['standing', floor.ticketType] })
+    await events.addPrice(by, add)
+    expect((await events.addPrice(by, add)).prices).toHaveLength(3)
+    await events.orderTicketTypes(by, { eventId: recital, types: ['standing', floor.ticketType] })
     await till.caughtUp()
     const wanted = [
       { pick: 'any' as const, eventId: recital, count: 2, ticketType: 'standing', priceType: 'student' },
@@ -229,58 +229,60 @@ describe('editing an event', () => {
 
   it('removes what nobody has a place of, and nothing else', async () => {
     await using till = await start()
-    const { parts } = till.events
+    const { events } = till
     await till.selling.hold(till.seller, { ...newSale(), wanted: standing(2) })
     const ofFloor = { eventId: recital, type: floor.ticketType }
-    await expect(parts.removeTicketType(by, ofFloor)).rejects.toMatchObject({ data: { claimed: 2 } })
+    await expect(events.removeTicketType(by, ofFloor)).rejects.toMatchObject({ data: { claimed: 2 } })
     const kept = await house.keys.get(keyspace.ticketType.key(recital, floor.ticketType))
     expect(kept && keyspace.ticketType.read(kept).state).toBe('on-sale')
-    await expect(parts.removeArea(by, { eventId: recital, areaId: floor.areaId })).rejects.toMatchObject({
+    await expect(events.removeArea(by, { eventId: recital, areaId: floor.areaId })).rejects.toMatchObject({
       code: 'STILL_SOLD_BY',
       data: { ticketNames: ['Standing'] },
     })
-    await expect(till.events.remove(by, recital)).rejects.toMatchObject({ code: 'STILL_CLAIMED' })
+    await expect(till.events.remove(by, { eventId: recital })).rejects.toMatchObject({
+      code: 'STILL_CLAIMED',
+    })
 
-    await parts.removeTicketType(by, { eventId: recital, type: hall.ticketType })
-    await parts.removeArea(by, { eventId: recital, areaId: hall.areaId })
+    await events.removeTicketType(by, { eventId: recital, type: hall.ticketType })
+    await events.removeArea(by, { eventId: recital, areaId: hall.areaId })
     await till.caughtUp()
     const shown = till.replica.state.houses.get(recital)
     expect([...(shown?.areas.keys() ?? [])]).toEqual([floor.areaId])
     expect([...(shown?.ticketTypes.keys() ?? [])]).toEqual([floor.ticketType])
     const [adult] = shown?.ticketTypes.get(floor.ticketType)?.value.prices ?? []
     const last = { ...ofFloor, priceType: adult?.priceType ?? '', seenMinor: floor.adultMinor }
-    await expect(parts.removePrice(by, last)).rejects.toMatchObject({ code: 'NOT_FOUND' })
+    await expect(events.removePrice(by, last)).rejects.toMatchObject({ code: 'NOT_FOUND' })
   })
 
   it('takes it for done where what is to be removed is gone, as after a lost answer', async () => {
     await using till = await start()
-    const { parts } = till.events
+    const { events } = till
     for (let times = 0; times < 2; times++) {
-      await parts.removeTicketType(by, { eventId: recital, type: hall.ticketType })
-      await parts.removeArea(by, { eventId: recital, areaId: hall.areaId })
+      await events.removeTicketType(by, { eventId: recital, type: hall.ticketType })
+      await events.removeArea(by, { eventId: recital, areaId: hall.areaId })
     }
     await till.caughtUp()
-    for (let times = 0; times < 2; times++) await till.events.remove(by, recital)
+    for (let times = 0; times < 2; times++) await till.events.remove(by, { eventId: recital })
     expect(await house.keys.get(keyspace.event.key(recital))).toBeUndefined()
   })
 
   it('takes no price away that somebody changed since it was seen, and renames no area that was renamed', async () => {
     await using till = await start()
-    const { parts } = till.events
+    const { events } = till
     const child = { eventId: recital, type: hall.ticketType, priceType: 'child' }
     const seenMinor = hall.childMinor
     await till.events.setPrice(by, { ...child, priceMinor: 18_00, seenMinor })
-    await expect(parts.removePrice(by, { ...child, seenMinor })).rejects.toMatchObject({
+    await expect(events.removePrice(by, { ...child, seenMinor })).rejects.toMatchObject({
       code: 'EDITED_MEANWHILE',
       data: { what: 'Hall seat, Child' },
     })
-    await parts.removePrice(by, { ...child, seenMinor: 18_00 })
-    await parts.removePrice(by, { ...child, seenMinor: 18_00 })
+    await events.removePrice(by, { ...child, seenMinor: 18_00 })
+    await events.removePrice(by, { ...child, seenMinor: 18_00 })
 
     const pit = { eventId: recital, areaId: floor.areaId, seen: 'Floor' }
-    await parts.renameArea(by, { ...pit, wanted: 'Pit' })
-    expect(await parts.renameArea(by, { ...pit, wanted: 'Pit' })).toMatchObject({ name: 'Pit' })
-    const other = parts.renameArea(by, { ...pit, wanted: 'Stalls' })
+    await events.renameArea(by, { ...pit, wanted: 'Pit' })
+    expect(await events.renameArea(by, { ...pit, wanted: 'Pit' })).toMatchObject({ name: 'Pit' })
+    const other = events.renameArea(by, { ...pit, wanted: 'Stalls' })
     await expect(other).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
   })
 
@@ -294,7 +296,7 @@ describe('editing an event', () => {
       await Promise.all([north.caughtUp(), south.caughtUp()])
       const wanted = [{ pick: 'any' as const, eventId, count: 1, ticketType: 'standing', priceType: 'adult' }]
       const [removed, held] = await Promise.allSettled([
-        north.events.remove(by, eventId),
+        north.events.remove(by, { eventId }),
         south.selling.hold(south.seller, { ...newSale(), wanted }),
       ])
       const claims = await house.keys.range(keyspace.claim.prefix(eventId), `claim:${eventId};`)

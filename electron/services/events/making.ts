@@ -1,4 +1,5 @@
 import type { NewArea, NewTicketType } from '#shared/contract/make-events'
+import type { Input } from '#shared/contract/service'
 import type { Area, Event, TicketType } from '#shared/domain/event'
 import { detailsOf, type EventDetails, withDetails } from '#shared/domain/event-details'
 import type { Section } from '#shared/domain/venue'
@@ -14,15 +15,7 @@ import { editRecord } from '../edit-record'
 import { nothingClaimed, requireNothingClaimed } from './claimed'
 import { editEvent, eventEdit } from './edits'
 
-export interface NewEvent {
-  operationId: string
-  eventId: string
-  slug: string
-  status: 'draft' | 'on-sale'
-  details: EventDetails
-  areas: NewArea[]
-  ticketTypes: NewTicketType[]
-}
+export type NewEvent = Input<'events', 'create'>
 
 export interface MakingOptions {
   connection: Connection
@@ -70,7 +63,7 @@ export async function createEvent(options: MakingOptions, by: Actor, step: NewEv
 export function editDetails(
   options: MakingOptions,
   by: Actor,
-  { eventId, seen, wanted }: { eventId: string; seen: EventDetails; wanted: EventDetails },
+  { eventId, seen, wanted }: Input<'events', 'edit'>,
 ): Promise<Event> {
   const { connection, clock } = options
   return editEvent(options, by, eventId, async event => {

@@ -1,5 +1,6 @@
-import type { NewArea, NewPrice, NewTicketType, TicketTypeWords } from '#shared/contract/make-events'
-import { type Area, type Event, type TicketType, ticketTypesAtMost } from '#shared/domain/event'
+import { pricesAtMost } from '#shared/contract/make-events'
+import type { Service } from '#shared/contract/service'
+import { type Event, type TicketType, ticketTypesAtMost } from '#shared/domain/event'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
@@ -11,32 +12,14 @@ import { claimedOf, nothingClaimed, requireNothingClaimed } from './claimed'
 import { editType, eventEdit, isToSet, readTypes, rewritten } from './edits'
 import { areaOf, type MadeArea, type MakingOptions, requireSells, ticketTypeOf } from './making'
 
-/** How many prices a ticket type may have: one a key of the counter. */
-const pricesAtMost = 8
-
-/** What an event is made of, part by part, while it is on sale. */
-export interface EventParts {
-  addArea(by: Actor, step: { eventId: string; area: NewArea }): Promise<Area>
-  renameArea(
-    by: Actor,
-    step: { eventId: string; areaId: string; seen: string; wanted: string },
-  ): Promise<Area>
-  /** What is to be removed and is gone already was removed by an earlier try, or by somebody else: as wanted. */
-  removeArea(by: Actor, step: { eventId: string; areaId: string }): Promise<void>
-  addTicketType(by: Actor, step: { eventId: string; ticketType: NewTicketType }): Promise<TicketType>
-  editTicketType(
-    by: Actor,
-    step: { eventId: string; type: string; seen: TicketTypeWords; wanted: TicketTypeWords },
-  ): Promise<TicketType>
-  orderTicketTypes(by: Actor, step: { eventId: string; types: string[] }): Promise<TicketType[]>
-  removeTicketType(by: Actor, step: { eventId: string; type: string }): Promise<void>
-  addPrice(by: Actor, step: { eventId: string; type: string; price: NewPrice }): Promise<TicketType>
-  /** @throws Refusal `EDITED_MEANWHILE` when it costs something else than `seenMinor` */
-  removePrice(
-    by: Actor,
-    step: { eventId: string; type: string; priceType: string; seenMinor: number },
-  ): Promise<TicketType>
-}
+/** What an event is made of, part by part, while it is on sale. To remove a part that is gone already does nothing. */
+type EventParts = Service<
+  'events',
+  | `${'add' | 'remove'}${'Area' | 'TicketType' | 'Price'}`
+  | 'renameArea'
+  | 'editTicketType'
+  | 'orderTicketTypes'
+>
 
 export function createEventParts(options: MakingOptions): EventParts {
   const { connection, book } = options

@@ -54,7 +54,7 @@ const holdBoth = async (others = 1) => {
 
 /** Both terminals carry the cancellation out, and both go on with what the other began. */
 const cancelled = async () => {
-  await north.events.cancel(by, eventId)
+  await north.events.cancel(by, { eventId })
   await south.caughtUp()
   const isDone = async () => {
     await Promise.all([north, south].map(till => till.events.cancellations.look()))
@@ -184,7 +184,7 @@ describe('an order for two events, of which one is cancelled', () => {
     const sale = await holdBoth()
     const amountMinor = 2 * hall.adultMinor + hallTicket.priceMinor
     await north.selling.beginPayment(north.seller, { ...sale, payments: [{ method: 'card', amountMinor }] })
-    await north.events.cancel(by, eventId)
+    await north.events.cancel(by, { eventId })
     await north.events.cancellations.look()
     expect(await keysOf('claim:')).toHaveLength(3)
     await south.selling.settlePayment(south.seller, {

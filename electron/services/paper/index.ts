@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import type { PaperDesk, PrinterView, TicketKeysOf } from '#shared/contract/paper'
+import type { Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
 import { newId } from '#shared/domain/ids'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
@@ -24,7 +25,9 @@ import { createSpool } from './spool'
 import { linesAt, stepPaper } from './step-paper'
 
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
-export interface Paper extends Pick<Documents, 'pdf'> {
+export interface Paper
+  extends Pick<Documents, 'pdf'>,
+    Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PaperDesk, PaperDesk>
   /**
    * Prints the tickets and the receipt of a sale or a step, as the settings say, and opens the drawer for cash. Nobody waits
@@ -47,23 +50,9 @@ export interface Paper extends Pick<Documents, 'pdf'> {
   look(): Promise<PrinterView>
   /** @throws Refusal `NO_PRINTER` */
   testPage(): void
-  /** @throws Refusal `NO_PRINTER` */
-  openDrawer(by: SessionUser, step: { operationId: string; reason: string }): Promise<{ opened: boolean }>
-  /** @throws Refusal `EDITED_MEANWHILE` */
-  setPrinter(
-    by: SessionUser,
-    step: { operationId: string; printer: PrinterSettings | null },
-  ): Promise<PrinterView>
   ticketKeys(): TicketKeysOf[]
   /** Makes what this terminal signs good at the door. Call it before anything is printed. @throws ClusterFailure */
   listTicketKey(): Promise<void>
-  /** @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE` */
-  revokeTicketKey(
-    by: SessionUser,
-    step: { operationId: string; terminalId: string; publicKey: string; reason: string },
-  ): Promise<void>
-  /** @throws Refusal `EDITED_MEANWHILE` */
-  renewTicketKey(by: SessionUser, step: { operationId: string }): Promise<void>
   close(): Promise<void>
 }
 

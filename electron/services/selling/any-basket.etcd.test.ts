@@ -291,8 +291,8 @@ it.each([1, 2, fresh])(
         if (!isRefusal(error)) faults.push(`${name}: ${String(error)}`)
       }
     }
-    await till.events.cancel(till.seller, evening)
-    await till.events.cancel(till.seller, fair)
+    await till.events.cancel(till.seller, { eventId: evening })
+    await till.events.cancel(till.seller, { eventId: fair })
     await expect
       .poll(() => till.events.cancellations.look().then(() => isCancelled(till)), { timeout: 60_000 })
       .toBe(true)

@@ -1,19 +1,13 @@
 import type { ActionName } from '#shared/contract/actions'
-import {
-  type BlockKind,
-  blockedAtOnce,
-  rangesOf,
-  type SlotRange,
-  slotCount,
-  slotsOf,
-} from '#shared/domain/block'
+import type { Service } from '#shared/contract/service'
+import { blockedAtOnce, rangesOf, type SlotRange, slotCount, slotsOf } from '#shared/domain/block'
 import { slotState } from '#shared/domain/occupancy'
 import type { Place } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { claimKey, keyspace } from '../../keyspace'
 import { type Replica, stateOf } from '../../replica'
-import type { Actor, Book, Entry } from '../book'
+import type { Book, Entry } from '../book'
 import type { Clock } from '../clock'
 import {
   areasAtOnce,
@@ -42,24 +36,11 @@ export interface DueBlock {
   releaseAt: string
 }
 
-/** Keeping places from sale. A step sent again with its `operationId` is the same step. */
-export interface Blocks {
-  /** All of the places or none. */
-  block(
-    by: Actor,
-    step: BlockStep & { kind: BlockKind; reason: string; releaseAt?: string | undefined },
-  ): Promise<{ count: number }>
-  /** In parts of a hundred places, each whole. */
-  change(
-    by: Actor,
-    step: BlockStep & {
-      kind?: BlockKind | undefined
-      reason?: string | undefined
-      releaseAt?: string | null | undefined
-    },
-  ): Promise<{ count: number }>
-  /** In parts of a hundred places, each whole; none when one of the places is not blocked to begin with. */
-  unblock(by: Actor, step: BlockStep): Promise<{ count: number }>
+/**
+ * Keeping places from sale. A step sent again with its `operationId` is the same step.
+ * Places are blocked all at once, and changed or freed in parts of a hundred, each part whole.
+ */
+export interface Blocks extends Service<'blocks', 'block' | 'change' | 'unblock'> {
   /**
    * Frees blocks whose time is over, at most a hundred of an event, if all of them still are the ones that were seen.
    * @returns how many.

@@ -124,7 +124,7 @@ describe('a house with a fee', () => {
 
   it('gives it back for an event that the house cancels', async () => {
     const { orderId } = await sold([0, 1])
-    await till.events.cancel({ username: 'ines' }, eventId)
+    await till.events.cancel({ username: 'ines' }, { eventId })
     await till.events.cancellations.look()
     const kv = await house.keys.get(keyspace.order.key(orderId))
     expect(kv && keyspace.order.read(kv)).toMatchObject({

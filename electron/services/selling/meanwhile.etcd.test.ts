@@ -54,7 +54,7 @@ it('frees the baskets of a cancelled event, though one of them moves each time w
     basketId = (await south.selling.baskets.putAside(south.seller, move)).stored.basketId
   }
   await north.caughtUp()
-  await north.events.cancel({ username: 'mira' }, eventId)
+  await north.events.cancel({ username: 'mira' }, { eventId })
   await expect
     .poll(() => north.replica.state.houses.get(eventId)?.event?.value.cancellation?.done, { timeout: 10_000 })
     .toBe(true)

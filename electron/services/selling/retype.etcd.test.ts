@@ -81,7 +81,13 @@ describe('a ticket of a basket', () => {
   it('costs what it costs by now when the price changed at the same moment', async () => {
     const { basketId } = await held(0)
     beforeNext = () =>
-      south.events.setPrice(manager, { eventId, type: ticketType, priceType: 'child', priceMinor: 23_00 })
+      south.events.setPrice(manager, {
+        eventId,
+        type: ticketType,
+        priceType: 'child',
+        seenMinor: 20_00,
+        priceMinor: 23_00,
+      })
     const { stored } = await toChild({ basketId }, 0)
     expect(stored.lines).toMatchObject([{ priceType: 'child', priceMinor: 23_00 }])
   })

@@ -215,8 +215,14 @@ describe('edits between hold and Pay', () => {
     await using north = await start()
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(0) })
-    await north.events.setPrice(by, { eventId, type: hall.ticketType, priceType: 'adult', priceMinor: 99_00 })
-    await north.events.setTicketTypeState(by, eventId, hall.ticketType, 'closed')
+    await north.events.setPrice(by, {
+      eventId,
+      type: hall.ticketType,
+      priceType: 'adult',
+      seenMinor: 40_00,
+      priceMinor: 99_00,
+    })
+    await north.events.setTicketTypeState(by, { eventId, type: hall.ticketType, state: 'closed' })
     const { order } = await north.selling.commit(north.seller, { ...sale, payments: cash(40_00) })
     expect(order.totalMinor).toBe(40_00)
     await north.caughtUp()
@@ -226,7 +232,13 @@ describe('edits between hold and Pay', () => {
   it('are noticed by a till whose picture is old: it never holds past them', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
-    await south.events.setPrice(by, { eventId, type: hall.ticketType, priceType: 'adult', priceMinor: 50_00 })
+    await south.events.setPrice(by, {
+      eventId,
+      type: hall.ticketType,
+      priceType: 'adult',
+      seenMinor: 40_00,
+      priceMinor: 50_00,
+    })
     const basket = await north.selling.hold(north.seller, { ...newSale(), wanted: seats(0) })
     expect(basket.stored.lines[0]?.priceMinor).toBe(50_00)
   })
@@ -237,6 +249,7 @@ describe('edits between hold and Pay', () => {
       eventId,
       type: floor.ticketType,
       priceType: 'adult',
+      seenMinor: 15_00,
       priceMinor: 18_00,
     })
     await north.caughtUp()
@@ -250,7 +263,7 @@ describe('edits between hold and Pay', () => {
     await using south = await start('T02')
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(0, 1) })
-    await south.events.cancel(by, eventId)
+    await south.events.cancel(by, { eventId })
     expect(await all('claim:')).toEqual([])
     await north.caughtUp()
     const data = await refusedWith(

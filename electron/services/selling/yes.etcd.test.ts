@@ -24,7 +24,7 @@ beforeEach(async () => {
     ['comp', 'Comp'],
     ['carer', 'Carer'],
   ] as const)
-    await till.events.parts.addPrice(approved, {
+    await till.events.addPrice(approved, {
       eventId,
       type: hall.ticketType,
       price: { priceType, name: price, priceMinor: 0 },

@@ -1,38 +1,22 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { Service } from '#shared/contract/service'
 import type { HouseSettings, SellingSettings } from '#shared/contract/settings'
 import { usualDayStart } from '#shared/domain/business-day'
-import type { CardDeviceKind } from '#shared/domain/card-device'
 import type { Venue } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { type Replica, type ReplicaState, venueOf } from '../../replica'
-import type { Actor, Book } from '../book'
+import type { Book } from '../book'
 import { withChangedFields } from '../changed-fields'
 import { editRecord } from '../edit-record'
 import { editTill } from '../till-record'
 
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
-export interface Settings {
-  read(): Promise<{ house?: HouseSettings; selling: SellingSettings }>
-  /** @throws Refusal `EDITED_MEANWHILE` */
-  setHouse(
-    by: Actor,
-    step: { seen?: HouseSettings | undefined; wanted: HouseSettings },
-  ): Promise<HouseSettings>
-  /** What this terminal's card payments ask. @throws Refusal `EDITED_MEANWHILE` */
-  setCardDevice(by: Actor, step: { operationId: string; kind: CardDeviceKind }): Promise<void>
-  /** Where this terminal writes its summaries; `null`: nowhere. @throws Refusal `EDITED_MEANWHILE` */
-  setSummaryFolder(by: Actor, step: { operationId: string; folder: string | null }): Promise<void>
-  /** Where this terminal keeps its backups; `null`: where they are unless said. @throws Refusal `EDITED_MEANWHILE` */
-  setBackupFolder(by: Actor, step: { operationId: string; folder: string | null }): Promise<void>
-  /** What people call a till, this one or another. @throws Refusal `EDITED_MEANWHILE`, `NOT_FOUND` */
-  renameTill(by: Actor, step: { operationId: string; terminalId: string; name: string }): Promise<void>
-  /** Nobody waits for a till any more to compare what it sold. @throws Refusal `EDITED_MEANWHILE`, `NOT_FOUND` */
-  giveUpTill(by: Actor, step: { operationId: string; terminalId: string }): Promise<void>
-  /** @throws Refusal `EDITED_MEANWHILE` */
-  setSelling(by: Actor, step: { seen: SellingSettings; wanted: SellingSettings }): Promise<SellingSettings>
+export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill'> {
+  setSummaryFolder: Service<'summaries'>['setFolder']
+  setBackupFolder: Service<'backups'>['setFolder']
 }
 
 /** What stands for what nobody has set: as the parts of selling read it, which each know their own. */

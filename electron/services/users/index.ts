@@ -1,3 +1,4 @@
+import type { Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
 import type { UserSummary } from '#shared/contract/users'
 import type { Role } from '#shared/domain/roles'
@@ -13,7 +14,7 @@ import { editUser, whileAdmin } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 import { createSessions, type Sessions } from './sessions'
 import { createSignInPauses } from './sign-in-pauses'
-import { changeStaff, type StaffChange } from './staff'
+import { changeStaff } from './staff'
 
 /** `operationId`: asked for again with it, it is the same user. */
 export interface NewUser {
@@ -25,14 +26,12 @@ export interface NewUser {
 }
 
 /** Who may use this terminal, and who does. */
-export interface Users extends Pick<Sessions, 'whoIs' | 'standing' | 'signOut'> {
+export interface Users
+  extends Pick<Sessions, 'whoIs' | 'standing' | 'signOut'>,
+    Service<'users', 'create' | 'change', SessionUser> {
   /** @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED` */
   signIn(username: string, password: string): Promise<{ token: string; user: SessionUser }>
   list(): UserSummary[]
-  /** @throws Refusal `USERNAME_TAKEN`, and as `change` for an admin who is none any more */
-  create(by: SessionUser, user: NewUser): Promise<UserSummary>
-  /** What an admin changes of somebody: @see changeStaff */
-  change(by: SessionUser, change: StaffChange): Promise<UserSummary>
   /** Whether whoever sits here is who signed in. @throws Refusal `PASSWORD_WRONG`, `SIGN_IN_PAUSED` */
   confirm(user: SessionUser, password: string): Promise<void>
   /** One's own, from the session that goes on with it; every other one ends. @throws Refusal as `confirm`, `EDITED_MEANWHILE` */

@@ -1,3 +1,4 @@
+import type { Input } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
 import type { StaffRecord, UserSummary } from '#shared/contract/users'
 import { Refusal } from '#shared/errors/refusals'
@@ -8,23 +9,14 @@ import { withChangedFields } from '../changed-fields'
 import { editUser } from './edit-user'
 import { hashPassword } from './passwords'
 
-/** What an admin changes of somebody who works here. `operationId`: asked for again with it, it is the same step. */
-export interface StaffChange {
-  operationId: string
-  username: string
-  seen: StaffRecord
-  wanted: StaffRecord
-  password?: string | undefined
-}
-
 /**
- * Carries it out, as an admin.
+ * An admin changes the name, the rights or the password of somebody who works here.
  * @throws Refusal `OWN_ACCOUNT` for one's own rights and password, `NOT_FOUND`, `EDITED_MEANWHILE`, `ACCOUNT_DISABLED`, `FORBIDDEN`
  */
 export async function changeStaff(
   options: { connection: Connection; book: Book },
   by: SessionUser,
-  { operationId, username, seen, wanted, password }: StaffChange,
+  { operationId, username, seen, wanted, password }: Input<'users', 'change'>,
 ): Promise<UserSummary> {
   const takesRights = wanted.role !== seen.role || wanted.state !== seen.state
   if (username === by.username && (takesRights || password !== undefined))

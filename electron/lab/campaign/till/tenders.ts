@@ -1,8 +1,11 @@
+import type { Input } from '#shared/contract/service'
 import { keyspace } from '../../../keyspace'
-import type { RefundMethod, Tender } from '../../../services/selling/changes'
+import type { RefundMethod } from '../../../services/selling/changes'
 import { cash } from '../../../testing/terminal'
 import { house } from '../house'
 import type { Window } from './window'
+
+type Tender = Input<'selling', 'commit'>['payments'][number]
 
 /** How often somebody comes with a gift card, and how often one wants money back on one. */
 const giftShare = 0.15

@@ -1,5 +1,6 @@
 import type { OpenInvoice } from '#shared/contract/invoices'
-import type { Order, PaymentMethod, Place } from '#shared/domain/order'
+import type { ProcedureName, Service } from '#shared/contract/service'
+import type { Order, Place } from '#shared/domain/order'
 import type { Connection } from '../../../cluster/model'
 import type { Log } from '../../../logging/log'
 import type { Replica } from '../../../replica'
@@ -13,7 +14,7 @@ import { unlessIllegible } from '../recovering'
 import type { Approved, Seller } from '../seller'
 import { askCardPlan } from './asked-cards'
 import { cancelledEventPlan } from './cancelled-events'
-import { type LastWord, payInsteadPlan, settlePaymentPlan } from './card-payments'
+import { payInsteadPlan, settlePaymentPlan } from './card-payments'
 import { type AgoMs, changeLimits } from './change-limits'
 import { createOrderChanger, type OrderChanger, type StepId } from './change-order'
 import { correctPaymentPlan, correctTenderedPlan } from './corrections'
@@ -23,60 +24,20 @@ import type { PlanStep } from './order-step'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
 import { collectPlan, extendPlan, paidBackPlan, type ReleaseReason, releasePlan } from './reservations'
-import type { RefundMethod, Tender } from './tenders'
 
 export type { StepId } from './change-order'
 export type { RefundMethod, Tender } from './tenders'
 
+type ServedOtherwise = 'get' | 'find' | 'view' | 'openInvoices' | 'releaseReservation' | 'settleStep'
+
 /** Everything that can happen to an order after it was made. Each is one transaction, carried out once. */
-export interface OrderChanges {
-  void(by: Approved, step: StepId & { reason?: string | undefined }): Promise<Order>
-  refund(
-    by: Approved,
-    step: StepId & {
-      places: readonly Place[]
-      amountMinor: number
-      to: RefundMethod
-      reason?: string | undefined
-    },
-  ): Promise<Order>
+export interface OrderChanges
+  extends Service<'orders', Exclude<ProcedureName<'orders'>, ServedOtherwise>, Approved> {
   /** Gives back everything that an order has of a cancelled event. Whoever cancelled it has said yes to that. */
   refundEvent(by: Seller, step: StepId & { eventId: string }): Promise<Order>
-  /** `basketId` holds the new tickets; nothing of it is left after. */
-  exchange(
-    by: Approved,
-    step: StepId & {
-      from: readonly Place[]
-      basketId: string
-      payments: readonly Tender[]
-      to: RefundMethod
-    },
-  ): Promise<Order>
-  /** Writes down that a card is asked for what an exchange costs more, before its device is. */
-  askCard(by: Approved, step: StepId & { amountMinor: number }): Promise<Order>
-  swap(by: Approved, step: StepId & { place: Place; with: { orderId: string; place: Place } }): Promise<Order>
-  correctPayment(
-    by: Approved,
-    step: StepId & { paymentId: string; method: Extract<PaymentMethod, 'cash' | 'card'> },
-  ): Promise<Order>
-  /** What was handed over in cash was another sum than the one typed. */
-  correctTendered(
-    by: Approved,
-    step: StepId & { paymentId: string; tenderedMinor: number; reason?: string | undefined },
-  ): Promise<Order>
-  /** Pays what was reserved, or is on an invoice; a card among the payments is waited for. */
-  collect(by: Approved, step: StepId & { payments: readonly Tender[] }): Promise<Order>
-  extendReservation(by: Approved, step: StepId & { until: string }): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
-  /** Lets go of what is on an invoice that nobody pays. */
-  cancelInvoice(by: Approved, step: StepId & { reason: string }): Promise<Order>
   /** What is on invoices that are not paid. */
   openInvoices(): Promise<OpenInvoice[]>
-  /** Takes the last word on the card that an order waits for. */
-  settlePayment(by: Approved, step: StepId & LastWord): Promise<Order>
-  /** Pays another way what a card was to pay whose device took nothing. */
-  payInstead(by: Approved, step: StepId & { paymentId: string; payments: readonly Tender[] }): Promise<Order>
-  paidBack(by: Approved, step: StepId): Promise<Order>
   /** Raises the issue of tickets that are printed again. */
   reissue(by: Approved, step: StepId & { places: readonly Place[] }): Promise<Order>
   /** What became of a step, as a certainty: the order after it, or undefined once it can never be carried out. */

@@ -157,7 +157,7 @@ describe('an invoice', () => {
 
   it('ends when its event is cancelled, and its number stays given', async () => {
     const { orderId } = await issue([0, 1])
-    await north.events.cancel(chief, eventId)
+    await north.events.cancel(chief, { eventId })
     await north.events.cancellations.look()
     const kv = await house.keys.get(keyspace.order.key(orderId))
     expect(kv && keyspace.order.read(kv)).toMatchObject({

@@ -1,19 +1,13 @@
+import type { z } from 'zod'
+import type { collectTender, refundMethod } from '#shared/contract/tender'
 import type { Payment } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 
 /** How a customer pays a part. `amountMinor` is what it settles; more cash than that is handed over, and given back. */
-export type Tender =
-  | { method: 'cash'; amountMinor: number; tenderedMinor: number }
-  | { method: 'card'; amountMinor: number; reference?: string | undefined; cardLastFour?: string | undefined }
-  | { method: 'gift'; amountMinor: number; code: string }
-  | { method: 'transfer'; amountMinor: number; reference?: string | undefined }
+export type Tender = z.infer<typeof collectTender>
 
 /** How money is given back. A gift card is credited. */
-export type RefundMethod =
-  | { method: 'cash' }
-  | { method: 'card'; reference?: string | undefined }
-  | { method: 'gift'; code: string }
-  | { method: 'transfer'; reference?: string | undefined }
+export type RefundMethod = z.infer<typeof refundMethod>
 
 /** How money goes back the way it came. */
 export function wayBack({ method, reference }: Payment): RefundMethod {

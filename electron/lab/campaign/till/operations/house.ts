@@ -20,7 +20,9 @@ export const houseOperations: readonly Operation[] = [
     async run({ terminal, recorder, random }) {
       const eventId = random.pick([house.eventId, house.second.eventId])
       const type = eventId === house.eventId ? random.pick([...house.hall.ticketTypes, 'floor']) : 'floor'
-      const step = { eventId, type, priceType: 'adult', priceMinor: random.pick(pricesMinor) }
+      const shown = terminal.replica.state.houses.get(eventId)?.ticketTypes.get(type)?.value.prices
+      const seenMinor = shown?.find(({ priceType }) => priceType === 'adult')?.priceMinor ?? 0
+      const step = { eventId, type, priceType: 'adult', seenMinor, priceMinor: random.pick(pricesMinor) }
       await recorder.attempt('edit a price', { does: 'nothing-checked' }, () =>
         terminal.events.setPrice(manager, step),
       )
@@ -53,6 +55,6 @@ export const houseOperations: readonly Operation[] = [
 
 async function cancel({ terminal, recorder }: Window, operation: string): Promise<void> {
   await recorder.attempt(operation, { does: 'nothing-checked' }, () =>
-    terminal.events.cancel(manager, house.calledOff.eventId),
+    terminal.events.cancel(manager, { eventId: house.calledOff.eventId }),
   )
 }

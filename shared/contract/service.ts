@@ -1,0 +1,31 @@
+import type { AnyContractProcedure, InferSchemaOutput } from '@orpc/contract'
+import type { contract } from '.'
+
+type Contract = typeof contract
+export type Domain = keyof Contract
+export type ProcedureName<D extends Domain> = keyof Contract[D]
+
+type Part<P, Name extends 'inputSchema' | 'outputSchema'> = P extends AnyContractProcedure
+  ? InferSchemaOutput<NonNullable<P['~orpc'][Name]>>
+  : never
+
+/** What a procedure is called with, after its schema has checked it. */
+export type Input<D extends Domain, Name extends ProcedureName<D>> = Part<Contract[D][Name], 'inputSchema'>
+
+/** A service answers nothing where the contract's answer has no fields. */
+// biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
+type Answer<P> = Record<string, never> extends Part<P, 'outputSchema'> ? void : Part<P, 'outputSchema'>
+
+/** A procedure that writes is one whose outcome may be unknown. */
+type Method<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: unknown } } }
+  ? (by: By, input: Part<P, 'inputSchema'>) => Promise<Answer<P>>
+  : (input: Part<P, 'inputSchema'>) => Promise<Answer<P>>
+
+/** The methods that serve these procedures, under the same names. A method that writes is told first who asks. */
+export type Service<
+  D extends Domain,
+  Names extends ProcedureName<D> = ProcedureName<D>,
+  By = { username: string },
+> = {
+  [Name in Names]: Method<Contract[D][Name], By>
+}

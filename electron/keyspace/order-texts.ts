@@ -1,5 +1,6 @@
 import type { Order, Place } from '#shared/domain/order'
 import { keptLines } from '#shared/domain/order-rules'
+import { stateOf } from '#shared/domain/order-states'
 import { claimTextsOf } from './claim-texts'
 import { claim, slotPart } from './inventory'
 import { purchase } from './people'
@@ -9,19 +10,10 @@ export function claimKey({ eventId, areaId, slot }: Place): string {
   return claim.key(eventId, areaId, slotPart(slot))
 }
 
-/** In which state an order's claims are, or undefined when it keeps no places. */
-const claimStates = {
-  paying: 'reservation',
-  reserved: 'reservation',
-  sold: 'sale',
-  released: undefined,
-  void: undefined,
-} as const
-
 /** The claims that belong to an order as it stands: key and text of each. */
 export function claimsOf(order: Order): Map<string, string> {
-  const state = claimStates[order.status]
-  if (!state) return new Map()
+  const state = stateOf(order).keepsPlacesAs
+  if (state === 'none') return new Map()
   const { orderId, terminalId, sellerName } = order
   const text = claimTextsOf({ state, orderId, terminalId, sellerName })
   return new Map(keptLines(order).map(line => [claimKey(line), text(line)]))

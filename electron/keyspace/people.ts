@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { instant } from '#shared/domain/event'
 import { id, nameId } from '#shared/domain/ids'
-import { orderStatus } from '#shared/domain/order'
+import { orderState } from '#shared/domain/order-states'
 import { role } from '#shared/domain/roles'
 import { aggregate } from './aggregate'
 
@@ -40,7 +40,7 @@ export const purchase = aggregate(
   z.looseObject({
     orderId: id,
     number: z.string(),
-    status: orderStatus,
+    status: orderState,
     at: instant,
     totalMinor: z.number().int(),
     currency: z.string(),

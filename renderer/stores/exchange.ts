@@ -5,6 +5,7 @@ import { id, newId } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
 import { type Order, paymentMethod, place, type TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
+import { hasValidTickets } from '#shared/domain/order-states'
 import { terminal } from '../transport'
 import { followFeed } from './follow-feed'
 import { feedRefused } from './session'
@@ -170,7 +171,7 @@ export function withOrder(state: ExchangeState, order: Order): Partial<ExchangeS
   if (exchange?.orderId !== order.orderId) return {}
   // While it is sent or checked, they may be gone by its own doing.
   if (!mayLeave(exchange)) return { exchange: { ...exchange, order } }
-  const left = order.status === 'sold' ? givenLines({ ...exchange, order }) : []
+  const left = hasValidTickets(order) ? givenLines({ ...exchange, order }) : []
   if (left.length === 0) return { exchange: undefined, overtaken: { number: order.number } }
   const places = exchange.places.filter(own => left.some(line => isSamePlace(line, own)))
   return { exchange: { ...exchange, order, places } }

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { id } from '../domain/ids'
-import { order, orderStatus } from '../domain/order'
+import { order } from '../domain/order'
+import { orderState } from '../domain/order-states'
 
 /** A buyer, as a till names them. */
 export const buyerName = z.looseObject({
@@ -28,7 +29,8 @@ const eventInShort = z.looseObject({
 export const orderRow = z.looseObject({
   orderId: z.string(),
   number: z.string(),
-  status: orderStatus.exclude(['abandoned']),
+  status: orderState,
+  isInvoiced: z.boolean(),
   matched,
   startedAt: z.string(),
   terminalId: z.string(),

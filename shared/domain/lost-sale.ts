@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { instant } from './event'
 import { id, nameId } from './ids'
 import { amountMinor, currency } from './money'
-import { orderStatus } from './order'
+import { orderState } from './order-states'
 
 /**
  * A sale, or a step on one, that a terminal's journal says was carried out, and the cluster does not know: it was restored
@@ -18,7 +18,7 @@ export const lostSale = z.looseObject({
   /** What was done to an order that is still there, as the audit trail calls it. Absent: the order itself is gone. */
   action: z.string().max(60).optional(),
   /** How the order stood, as far as any terminal knows. */
-  status: orderStatus,
+  status: orderState,
   at: instant,
   currency,
   /** What the customer has paid, or owes where it is only reserved. */

@@ -1,4 +1,5 @@
 import type { Order, Payment, PaymentMethod, Place, TicketLine } from './order'
+import { stateOf } from './order-states'
 
 type PlaceId = Pick<Place, 'eventId' | 'areaId' | 'slot'>
 
@@ -12,7 +13,7 @@ export function isSamePlace(a: PlaceId, b: PlaceId): boolean {
  * that was given back and bought again by an exchange is there twice and was returned once: the later one is kept.
  */
 export function keptLines(order: Pick<Order, 'status' | 'lines' | 'refunds'>): TicketLine[] {
-  if (order.status === 'void' || order.status === 'released') return []
+  if (stateOf(order).keepsPlacesAs === 'none') return []
   const kept = [...order.lines]
   for (const place of order.refunds.flatMap(refund => refund.lines)) {
     const at = kept.findIndex(line => isSamePlace(line, place))
@@ -42,6 +43,13 @@ export function capturedMinor({ payments }: Pick<Order, 'payments'>): number {
 /** What was given back, in minor units. */
 export function returnedMinor({ refunds }: Pick<Order, 'refunds'>): number {
   return refunds.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
+}
+
+/** What has to go back to somebody and has not, in minor units. */
+export function dueBackMinor({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number {
+  return sumMinor(
+    [...payments, ...refunds].filter(({ status }) => status === 'refund-due' || status === 'due'),
+  )
 }
 
 /** Tickets at their prices, and what is taken off them together. */

@@ -3,6 +3,7 @@ import { instant } from './event'
 import { id, nameId } from './ids'
 import { invoice } from './invoice'
 import { amountMinor, currency } from './money'
+import { orderState } from './order-states'
 import { seatKind } from './venue'
 
 /** One place of an event: the key of a claim without its prefix. */
@@ -36,11 +37,17 @@ export const ticketLine = place.extend({
 })
 export type TicketLine = z.infer<typeof ticketLine>
 
-export const orderStatus = z.enum(['paying', 'reserved', 'sold', 'released', 'void', 'abandoned'])
-export type OrderStatus = z.infer<typeof orderStatus>
-
-export const paymentMethod = z.enum(['cash', 'card', 'voucher', 'gift', 'invoice', 'transfer'])
-export type PaymentMethod = z.infer<typeof paymentMethod>
+/** The ways to pay, as screens, papers and exports call them. */
+export const methodWords = {
+  cash: 'Cash',
+  card: 'Card',
+  voucher: 'Voucher',
+  gift: 'Gift card',
+  invoice: 'Invoice',
+  transfer: 'Transfer',
+}
+export type PaymentMethod = keyof typeof methodWords
+export const paymentMethod = z.enum(Object.keys(methodWords) as PaymentMethod[])
 
 /** `amountMinor` is what the payment settles; for cash `tenderedMinor` was handed over and the difference given back. */
 export const payment = z.looseObject({
@@ -144,7 +151,7 @@ const adjustment = z.looseObject({
 export const order = z.looseObject({
   orderId: id,
   number: z.string().max(40),
-  status: orderStatus.exclude(['abandoned']),
+  status: orderState,
   terminalId: id,
   seller: nameId,
   sellerName: z.string(),

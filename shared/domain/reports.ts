@@ -1,4 +1,5 @@
 import type { PaymentMethod } from './order'
+import { methodWords } from './order'
 import { saleRanges } from './sale-ranges'
 
 /**
@@ -272,12 +273,7 @@ type AbandonedAt = 'put-back' | 'ran-out' | 'not-paid' | 'not-collected'
 
 /** What the reports have by its id, in words; every other text is a name. */
 export const reportWords: Record<string, string | undefined> = {
-  cash: 'Cash',
-  card: 'Card',
-  voucher: 'Voucher',
-  gift: 'Gift card',
-  invoice: 'Invoice',
-  transfer: 'Transfer',
+  ...methodWords,
   'put-back': 'Put back by the seller',
   'ran-out': 'Time ran out',
   'not-paid': 'Not paid',

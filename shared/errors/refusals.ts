@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { notBroughtBack } from '../domain/lost-sale'
-import { orderStatus } from '../domain/order'
+import { orderState } from '../domain/order-states'
 import { role } from '../domain/roles'
 import { runBy } from '../domain/run-by'
 
@@ -133,7 +133,7 @@ export const refusals = {
 
   // After the sale
   /** The order stands so that this cannot be done with it: it is not sold, not reserved, void… */
-  ORDER_IS: { status: 409, data: z.looseObject({ number: z.string(), status: orderStatus }) },
+  ORDER_IS: { status: 409, data: z.looseObject({ number: z.string(), status: orderState }) },
   /** What is on an invoice ends when that is paid or cancelled, and not like a reservation. */
   INVOICED: { status: 409, data: z.looseObject({ number: z.string(), invoice: z.string() }) },
   /** Tickets that are not the order's, or not any more. */

@@ -1,6 +1,6 @@
 import type { BuyerName, OrderRow } from '#shared/contract/find-orders'
 import type { Order } from '#shared/domain/order'
-import { keptLines, returnedMinor } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, returnedMinor } from '#shared/domain/order-rules'
 
 /** How many places of an event a list names. */
 const namedPlaces = 8
@@ -8,11 +8,11 @@ const namedPlaces = 8
 /** An order as it stands in a list. */
 export function orderRow(order: Order, matched: OrderRow['matched'], buyer: BuyerName | undefined): OrderRow {
   const { orderId, number, status, startedAt, terminalId, sellerName, totalMinor, currency } = order
-  const due = dueBackMinor(order)
   return {
     orderId,
     number,
     status,
+    isInvoiced: order.invoice !== undefined,
     matched,
     startedAt,
     terminalId,
@@ -22,18 +22,8 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     ...(buyer && { buyer }),
     ...(order.customerName && { customerName: order.customerName }),
     events: eventsOf(order),
-    returnedMinor: returnedMinor(order) - due.ofRefunds,
-    dueBackMinor: due.ofRefunds + due.ofPayments,
-  }
-}
-
-/** Money that has to go back and has not, in minor units. */
-function dueBackMinor({ refunds, payments }: Order) {
-  const sum = (parts: readonly { amountMinor: number }[]) =>
-    parts.reduce((total, { amountMinor }) => total + amountMinor, 0)
-  return {
-    ofRefunds: sum(refunds.filter(({ status }) => status === 'due')),
-    ofPayments: sum(payments.filter(({ status }) => status === 'refund-due')),
+    returnedMinor: returnedMinor({ refunds: order.refunds.filter(refund => refund.status !== 'due') }),
+    dueBackMinor: dueBackMinor(order),
   }
 }
 

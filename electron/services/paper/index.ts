@@ -6,6 +6,7 @@ import type { SessionUser } from '#shared/contract/session'
 import { newId } from '#shared/domain/ids'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
+import { hasValidTickets } from '#shared/domain/order-states'
 import type { PrinterSettings } from '#shared/domain/printer'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../cluster/model'
@@ -153,7 +154,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     Promise.resolve(work).catch((error: unknown) => notPrinted(order, error))
   }
   const sold = (order: Order) => {
-    if (order.status !== 'sold') return
+    if (!hasValidTickets(order)) return
     byItself(order, {
       jobId: `${order.orderId}.sale`,
       lines: keptLines(order),
@@ -184,7 +185,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     },
     async recovered(order) {
       const printing = settings.current
-      if (!printing || order.status !== 'sold') return
+      if (!printing || !hasValidTickets(order)) return
       const job = saleOf(order, printing)
       if (!journal.jobs.has(job.jobId)) await spool.ask(job)
     },

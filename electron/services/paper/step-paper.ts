@@ -1,6 +1,7 @@
 import { isAction } from '#shared/contract/actions'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
+import { hasValidTickets } from '#shared/domain/order-states'
 
 /** What a step that was carried out on an order means for paper and drawer. */
 export interface StepPaper {
@@ -31,7 +32,7 @@ export function stepPaper(order: Order, operationId: string): StepPaper {
   )
   const money = [...payments.filter(({ status }) => status === 'captured'), ...refunds]
   return {
-    isSale: isAction(mark?.action, 'sale') && order.status === 'sold',
+    isSale: isAction(mark?.action, 'sale') && hasValidTickets(order),
     lines: linesAt(order, order.exchanges?.find(exchange => exchange.operationId === operationId)?.to ?? []),
     hasReceipt: money.length > 0,
     movesCash: money.some(({ method }) => method === 'cash'),

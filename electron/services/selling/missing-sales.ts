@@ -1,5 +1,6 @@
 import type { Order, TicketLine } from '#shared/domain/order'
 import { keptLines } from '#shared/domain/order-rules'
+import { orderStates } from '#shared/domain/order-states'
 import type { Connection } from '../../cluster/model'
 import { keyspace, type StoredLostSale } from '../../keyspace'
 import { type Done, doneIn } from './journal'
@@ -97,7 +98,7 @@ function summaryOf(order: Order, lines: readonly TicketLine[]) {
 
 /** What a customer paid and has not got back in the hand, or is to pay. */
 function atStakeMinor({ status, totalMinor, payments, refunds }: Order): number {
-  if (status === 'reserved' || status === 'paying') return totalMinor
+  if (orderStates[status].owes) return totalMinor
   const sum = (all: readonly { amountMinor: number }[]) => all.reduce((sum, one) => sum + one.amountMinor, 0)
   const taken = payments.filter(one => one.status === 'captured' || one.status === 'refund-due')
   return sum(taken) - sum(refunds.filter(one => one.status !== 'due'))

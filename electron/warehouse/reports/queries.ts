@@ -1,6 +1,10 @@
 import type { ReportFilter } from '#shared/contract/reports'
+import { orderState, orderStates } from '#shared/domain/order-states'
 import type { ReportName } from '#shared/domain/reports'
 import { houseQueries } from './house-queries'
+
+const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
+const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(', ')})`
 
 /** What each part of a filter asks of tickets and of payments. */
 const conditions = {
@@ -43,7 +47,7 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
       SELECT * FROM payments ${where(...period, ...ofBoth, ...ofPayment, ...among('tickets', ofTicket))}),
     chosen_orders AS NOT MATERIALIZED (
       SELECT * FROM orders
-      ${where("status IN ('sold', 'void')", ...period, ...ofBoth, ...among('payments', ofPayment), ...among('tickets', ofTicket))}),
+      ${where(isRevenue, ...period, ...ofBoth, ...among('payments', ofPayment), ...among('tickets', ofTicket))}),
     chosen_events AS (SELECT * FROM events ${where(...ofEvent)}),
     house AS (SELECT event_id, sum(capacity) AS capacity FROM areas GROUP BY event_id),
     sold AS (SELECT event_id, sum(quantity) AS sold FROM tickets ${where(...ofEvent)} GROUP BY event_id),

@@ -1,6 +1,7 @@
 import { Ban, CircleCheck, Clock, CornerUpLeft, CreditCard, FileText, TriangleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Order } from '#shared/domain/order'
+import { orderStates } from '#shared/domain/order-states'
 import { Tag, type Tone } from '../../ui/chip'
 import { ordersText } from './text'
 
@@ -17,12 +18,12 @@ const looks: Record<Status, { tone: Tone; icon: ReactNode }> = {
 /** How an order stands, in words with a shape; the colour supports them. */
 export function StatusTag(props: {
   status: Status
-  invoiced?: boolean
+  invoiced: boolean
   /** Money came back: some of what it cost, or all. */
   refunded?: 'partly' | 'all' | undefined
   dueBack?: boolean
 }) {
-  const { status, invoiced = false, refunded, dueBack = false } = props
+  const { status, invoiced, refunded, dueBack = false } = props
   const { tone, icon } = looks[status]
   const words =
     status === 'reserved' && invoiced
@@ -31,7 +32,7 @@ export function StatusTag(props: {
         ? refunded === 'all'
           ? ordersText.refunded
           : ordersText.partly
-        : ordersText.status[status]
+        : orderStates[status].word
   return (
     <span className="inline-flex flex-wrap gap-1">
       <Tag tone={status === 'sold' && refunded ? 'neutral' : tone}>

@@ -1,21 +1,13 @@
 import type { OrderActionName } from '#shared/contract/actions'
 import { formatMoney } from '#shared/domain/money'
-import type { OrderStatus, PaymentMethod } from '#shared/domain/order'
+import type { PaymentMethod } from '#shared/domain/order'
+import { methodWords } from '#shared/domain/order'
 import { count } from '../../ui/text/common'
 import type { ActName } from './rules/acts'
 import { inRuns, type RowSeats } from './rules/row-seats'
 import type { Beginning } from './rules/timeline'
 
 const tickets = (n: number) => (n === 1 ? '1 ticket' : `${count(n)} tickets`)
-
-const methods: Record<PaymentMethod, string> = {
-  cash: 'Cash',
-  card: 'Card',
-  voucher: 'Voucher',
-  gift: 'Gift card',
-  invoice: 'Invoice',
-  transfer: 'Transfer',
-}
 
 const inMethod: Record<PaymentMethod, string> = {
   cash: 'in cash',
@@ -29,7 +21,7 @@ const inMethod: Record<PaymentMethod, string> = {
 /** The strings of the orders' screen. */
 export const ordersText = {
   tickets,
-  methods,
+  methods: methodWords,
   inMethod,
 
   // The list
@@ -76,14 +68,6 @@ export const ordersText = {
   },
   keys: { slash: '/', enter: 'Enter', escape: 'Esc' },
 
-  status: {
-    paying: 'Waiting for payment',
-    reserved: 'Reserved',
-    sold: 'Sold',
-    released: 'Released',
-    void: 'Void',
-    abandoned: 'Abandoned',
-  } satisfies Record<OrderStatus, string>,
   invoiced: 'On invoice',
   partly: 'Partly refunded',
   refunded: 'Refunded',
@@ -316,7 +300,7 @@ export const ordersText = {
     collect: (minor: number, currency: string, method: PaymentMethod) =>
       method === 'cash'
         ? `Take ${formatMoney(minor, currency)} in cash`
-        : `Take ${formatMoney(minor, currency)}, ${methods[method].toLowerCase()}`,
+        : `Take ${formatMoney(minor, currency)}, ${methodWords[method].toLowerCase()}`,
     thenCard: (minor: number, currency: string) => `Card terminal, ${formatMoney(minor, currency)}`,
     correct: (to: string) => `Book as ${to.toLowerCase()}`,
     tendered: (minor: number, currency: string) => `${formatMoney(minor, currency)} was received`,
@@ -352,7 +336,7 @@ export const ordersText = {
   partsSoFar: 'Paid so far',
   stillOpen: 'Still to pay',
   takePartBack: (name: string) => `Remove ${name}`,
-  amountOfPart: (method: PaymentMethod) => `Amount, ${methods[method].toLowerCase()}`,
+  amountOfPart: (method: PaymentMethod) => `Amount, ${methodWords[method].toLowerCase()}`,
   tooMuch: (mostMinor: number, currency: string) =>
     `Only ${formatMoney(mostMinor, currency)} is still to pay.`,
   noAmount: 'Type an amount, such as 20 or 12.50.',

@@ -1,4 +1,5 @@
 import { formatMoney } from '#shared/domain/money'
+import { orderStates } from '#shared/domain/order-states'
 import type {
   BasketEnd,
   PlacesLeft,
@@ -85,15 +86,6 @@ const notBroughtBack: Record<
     what: 'The till that made this sale has not been started since the cluster lost it.',
     next: 'Start that till, then try again.',
   }),
-}
-
-const orderStatusText: Record<RefusalData<'ORDER_IS'>['status'], string> = {
-  paying: 'waiting for payment',
-  reserved: 'reserved but not paid',
-  sold: 'already sold',
-  released: 'released',
-  void: 'void',
-  abandoned: 'abandoned',
 }
 
 const basketEndText: Record<BasketEnd, string> = {
@@ -252,7 +244,7 @@ const sentences: Sentences = {
   }),
 
   ORDER_IS: ({ number, status }) => ({
-    what: `Order ${number} is ${orderStatusText[status]}.`,
+    what: `Order ${number} is ${orderStates[status].word.toLowerCase()}.`,
     next: 'Nothing was changed. Check the order as it is now.',
   }),
   INVOICED: ({ number, invoice }) => ({

@@ -1,6 +1,7 @@
 import { formatMoney } from '#shared/domain/money'
 import type { Order, Payment, TicketLine } from '#shared/domain/order'
-import { ticketsMinor } from '#shared/domain/order'
+import { methodWords, ticketsMinor } from '#shared/domain/order'
+import { orderStates, stateOf } from '#shared/domain/order-states'
 import { longDate, shortDate, timeOfDay } from './dates'
 import type { PaperHouse } from './house'
 import { whereabouts } from './places'
@@ -49,7 +50,7 @@ export function receiptPaper(order: Order, house: PaperHouse): AccountPaper {
   const at = order.settledAt ?? order.startedAt
   return {
     ...common(order, house),
-    title: text.titles[order.status],
+    title: text.title(order.status),
     number: receiptNumbers(order) || order.number,
     facts: [
       { label: text.order, value: order.number },
@@ -83,7 +84,7 @@ export function invoicePaper(order: Order, house: PaperHouse): AccountPaper | un
       ...[buyer.name, buyer.street, `${buyer.postalCode} ${buyer.city}`, countryName(buyer.country)],
       ...(buyer.taxId ? [text.taxId(buyer.taxId)] : []),
     ],
-    closing: order.status === 'reserved' ? text.payBy(dueDate) : (house.note ?? text.thanks),
+    closing: stateOf(order).owes ? text.payBy(dueDate) : (house.note ?? text.thanks),
   }
 }
 
@@ -144,7 +145,7 @@ function settlementOf({ payments, refunds, currency, status, totalMinor }: Order
     (sum, { tenderedMinor, amountMinor }) => sum + (tenderedMinor ?? amountMinor) - amountMinor,
     0,
   )
-  const isOpen = status === 'reserved' || status === 'paying'
+  const isOpen = orderStates[status].owes
   return [
     ...taken.map(payment => ({
       name: paymentName(payment),
@@ -165,13 +166,13 @@ function settlementOf({ payments, refunds, currency, status, totalMinor }: Order
 }
 
 const refundName = (method: Payment['method'], isDue: boolean) =>
-  (isDue ? text.refundDue : text.refunded)(text.methods[method])
+  (isDue ? text.refundDue : text.refunded)(methodWords[method])
 
 /** A gift card's code is money: no more of it than tells two cards apart. */
 function paymentName({ method, cardLastFour, reference }: Payment): string {
   const tail = method === 'gift' ? reference?.slice(-4) : cardLastFour
-  if (method === 'transfer' && reference) return `${text.methods[method]} ${reference}`
-  return tail ? `${text.methods[method]} ···· ${tail}` : text.methods[method]
+  if (method === 'transfer' && reference) return `${methodWords[method]} ${reference}`
+  return tail ? `${methodWords[method]} ···· ${tail}` : methodWords[method]
 }
 
 /** Receipts of the money that was taken, each once. */

@@ -1,6 +1,7 @@
 import type { DocumentKind } from '#shared/contract/paper'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
+import { hasValidTickets } from '#shared/domain/order-states'
 import { Refusal } from '#shared/errors/refusals'
 import type { Replica } from '../../../replica'
 import type { Signer } from '../code/signature'
@@ -44,7 +45,7 @@ export function documentsOf(options: {
     return ticketPaper(order, line, { house, event: event ?? {}, signer: signer() })
   }
   const ticketsOf = (order: Order, places?: readonly Place[]): TicketLine[] => {
-    if (order.status !== 'sold') throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
+    if (!hasValidTickets(order)) throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
     const kept = keptLines(order)
     if (!places) return kept
     const found = places.map(place => kept.find(line => isSamePlace(line, place)))

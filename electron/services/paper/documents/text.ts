@@ -1,4 +1,5 @@
-import type { Order, PaymentMethod } from '#shared/domain/order'
+import type { Order } from '#shared/domain/order'
+import { hasValidTickets, orderStates } from '#shared/domain/order-states'
 
 /** Every word that stands on paper beside what the house, the order and the customer say. */
 export const paperText = {
@@ -44,21 +45,7 @@ export const paperText = {
   payBy: (date: string) => `Please pay by ${date} and quote the invoice number.`,
   thanks: 'Thank you, and enjoy the show.',
   page: (page: number, of: number) => `Page ${page} of ${of}`,
-  methods: {
-    cash: 'Cash',
-    card: 'Card',
-    voucher: 'Voucher',
-    gift: 'Gift card',
-    invoice: 'Invoice',
-    transfer: 'Bank transfer',
-  } satisfies Record<PaymentMethod, string>,
-  titles: {
-    sold: 'Receipt',
-    paying: 'Not paid yet',
-    reserved: 'Reservation',
-    released: 'Released',
-    void: 'Void sale',
-  } satisfies Record<Order['status'], string>,
+  title: (status: Order['status']) => (hasValidTickets({ status }) ? 'Receipt' : orderStates[status].word),
   test: {
     title: 'Printer test',
     letters: 'Letters: Ää Öö Üü Çç Éé Ññ € £ “quoted” – done',

@@ -1,6 +1,7 @@
 import { useCallback, useState } from 'react'
 import { Link } from 'wouter'
 import type { LostSale } from '#shared/domain/lost-sale'
+import { orderStates } from '#shared/domain/order-states'
 import { isRefusal } from '#shared/errors/refusals'
 import { useTimeZone } from '../../../stores/terminal'
 import { createTryIds } from '../../../stores/try-ids'
@@ -135,7 +136,7 @@ function OrderNumber({ number, orderId, action, settled }: LostSale) {
 /** Its places, and what is to be known of them. */
 function Places({ sale, why }: { sale: LostSale; why: string | undefined }) {
   const { tickets, action, status } = sale
-  const isOwed = status === 'reserved' || status === 'paying'
+  const isOwed = orderStates[status].owes
   const note = action
     ? `${text.step(action)}. ${text.stepNext}`
     : (why ?? (tickets === 0 ? text.noTickets : isOwed ? text.notPaid : undefined))

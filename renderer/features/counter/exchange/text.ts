@@ -1,5 +1,6 @@
 import { formatMoney } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
+import { methodWords } from '#shared/domain/order'
 import { count } from '../../../ui/text/common'
 
 const tickets = (n: number) => (n === 1 ? '1 ticket' : `${count(n)} tickets`)
@@ -45,7 +46,7 @@ export const exchangeText = {
     `exchanges and gives ${money(minor, currency)} back ${way[method]}`,
   forCash: (minor: number, currency: string) => `exchanges for exact cash, ${money(minor, currency)}`,
   waysBack: 'Where the money goes back',
-  inWay: { cash: 'Cash', card: 'Card', gift: 'Gift card', transfer: 'Transfer' },
+  inWay: methodWords,
   wayKeys: { cash: undefined, card: 'F9', gift: 'G', transfer: undefined },
 
   fewer: (given: number, taken: number) => ({

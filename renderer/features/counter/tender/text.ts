@@ -1,5 +1,6 @@
 import { formatMoney } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
+import { methodWords } from '#shared/domain/order'
 import type { PartRefused } from '../rules/split'
 import type { Way } from '../till/sale'
 
@@ -117,7 +118,7 @@ export const tenderText = {
   // Split and gift cards
   split: {
     title: 'Split payment',
-    part: { cash: 'Cash', card: 'Card', gift: 'Gift card' },
+    part: methodWords,
     amount: 'Amount of this part',
     all: 'all of it',
     takeBack: (name: string) => `Remove ${name}`,

@@ -1,4 +1,5 @@
 import type { Order } from '#shared/domain/order'
+import { hasValidTickets, stateOf } from '#shared/domain/order-states'
 import { followFeed } from '../../../stores/follow-feed'
 import { feedRefused, useSession } from '../../../stores/session'
 import { terminal } from '../../../transport'
@@ -12,7 +13,7 @@ import type { Till } from './till-store'
 export function lastSaleNow(last: LastSale, order: Order): LastSale | undefined {
   // A card is being asked for it: what comes of that is told then.
   if (order.status === 'paying') return last
-  const isWhole = order.status === 'sold' || order.status === 'reserved'
+  const isWhole = hasValidTickets(order) || stateOf(order).owes
   if (!isWhole || order.refunds.length > 0 || order.exchanges?.length) return undefined
   return lastSaleOf({ order, changeMinor: changeMinorOf(order) }, last.checked)
 }

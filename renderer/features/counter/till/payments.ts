@@ -2,6 +2,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Basket, SaleReceipt } from '#shared/contract/selling'
 import type { TicketType } from '#shared/domain/event'
 import { newId } from '#shared/domain/ids'
+import { stateOf } from '#shared/domain/order-states'
 import { isRefusal } from '#shared/errors/refusals'
 import { isCertain } from '../../../transport/failures'
 import { untilAnswered } from '../../../transport/until-answered'
@@ -172,7 +173,7 @@ export function createPayments(options: PaymentsOptions) {
   /** The order is there: sold, kept for somebody, or waiting for a device. */
   function made(receipt: SaleReceipt, checked: boolean) {
     const { order } = receipt
-    const isOver = order.status === 'released' || order.status === 'void'
+    const isOver = stateOf(order).keepsPlacesAs === 'none'
     const next = {
       basketId: undefined,
       orderId: undefined,

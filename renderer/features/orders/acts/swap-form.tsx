@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useState } from 'react'
 import type { Order, TicketLine } from '#shared/domain/order'
 import { keptLines } from '#shared/domain/order-rules'
+import { hasValidTickets } from '#shared/domain/order-states'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
 import { Notice } from '../../../ui/banner'
@@ -96,7 +97,7 @@ const ticketChoice = (line: TicketLine) => ({
 
 /** What of another order a ticket can be swapped with. */
 const fittingTo = (mine: TicketLine, other: Order) =>
-  other.status === 'sold'
+  hasValidTickets(other)
     ? keptLines(other).filter(line => line.eventId === mine.eventId && line.ticketType === mine.ticketType)
     : []
 

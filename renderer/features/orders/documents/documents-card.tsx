@@ -2,6 +2,7 @@ import { FileText } from 'lucide-react'
 import { useCallback } from 'react'
 import type { DocumentKind } from '#shared/contract/paper'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
+import { hasValidTickets } from '#shared/domain/order-states'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -23,10 +24,10 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
   const places = chosen.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   const hasReceipt = payments.some(payment => payment.receipt) || (status === 'reserved' && !invoice)
   const offers: { what: DocumentKind; name: string; places?: Place[] }[] = [
-    ...(status === 'sold' && places.length > 0
+    ...(hasValidTickets(order) && places.length > 0
       ? [{ what: 'tickets' as const, name: text.tickets(places.length), places }]
       : []),
-    ...(status === 'sold' && places.length > 1
+    ...(hasValidTickets(order) && places.length > 1
       ? [{ what: 'sheets' as const, name: text.sheets, places }]
       : []),
     ...(hasReceipt ? [{ what: 'receipt' as const, name: receiptName(order) }] : []),

@@ -116,7 +116,12 @@ function Row({ row }: { row: OrderRow }) {
         <time dateTime={startedAt}>{dayAndTime(startedAt, now, timeZone)}</time>
       </td>
       <td className={cell}>
-        <StatusTag status={status} refunded={refunded} dueBack={row.dueBackMinor > 0} />
+        <StatusTag
+          status={status}
+          invoiced={row.isInvoiced}
+          refunded={refunded}
+          dueBack={row.dueBackMinor > 0}
+        />
       </td>
       <td className={cell}>
         {event && (

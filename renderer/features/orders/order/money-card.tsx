@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 import { formatMoney } from '#shared/domain/money'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/domain/order'
-import { capturedMinor, returnedMinor } from '#shared/domain/order-rules'
+import { capturedMinor, dueBackMinor, returnedMinor } from '#shared/domain/order-rules'
+import { orderStates } from '#shared/domain/order-states'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { useNow } from '../../../ui/use-now'
-import { dueBackMinor } from '../rules/acts'
 import { ordersText } from '../text'
 
 const minuteMs = 60_000
@@ -16,7 +16,7 @@ const minuteMs = 60_000
 /** What it costs, what was paid and how, what went back, and what is open either way. */
 export function MoneyCard({ order }: { order: Order }) {
   const { currency, discounts, fees, taxes, payments, refunds, lines, totalMinor, invoice, status } = order
-  const isOpen = status === 'reserved' || status === 'paying'
+  const isOpen = orderStates[status].owes
   const returned = returnedMinor(order)
   const due = dueBackMinor(order)
   return (

@@ -1,5 +1,6 @@
 import type { Order, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
+import { hasValidTickets } from '#shared/domain/order-states'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
@@ -31,7 +32,7 @@ export function TicketsCard({
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
   const kept = keptLines(order)
-  const hasBoxes = order.status === 'sold' && kept.length > 1
+  const hasBoxes = hasValidTickets(order) && kept.length > 1
   const all = kept.map(ticketKey)
   return (
     <Card

@@ -1,6 +1,6 @@
 import type { OrderView } from '#shared/contract/find-orders'
 import type { Order, Payment } from '#shared/domain/order'
-import { keptLines, openCard } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, openCard } from '#shared/domain/order-rules'
 
 /** What can be done with an order after it was made. */
 export type ActName =
@@ -123,13 +123,4 @@ export function correctable({ payments }: Order): Payment[] {
 /** Payments in cash: what was handed over may have been typed wrong. */
 export function tenderedOf(order: Order): Payment[] {
   return correctable(order).filter(({ method }) => method === 'cash')
-}
-
-/** What has to go back to somebody and has not, in minor units. */
-export function dueBackMinor({ payments, refunds }: Order): number {
-  const parts = [
-    ...payments.filter(({ status }) => status === 'refund-due'),
-    ...refunds.filter(({ status }) => status === 'due'),
-  ]
-  return parts.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
 }

@@ -1,0 +1,30 @@
+import { z } from 'zod'
+
+interface OrderState {
+  /** What screens, papers and exports call it. */
+  word: string
+  /** The state of the order's claims; `none` where its places are free again. */
+  keepsPlacesAs: 'reservation' | 'sale' | 'none'
+  /** The customer has yet to pay its total. */
+  owes: boolean
+  /** Reports count its payments and refunds. */
+  isRevenue: boolean
+}
+
+/** What each state of an order means. The audit has a table of its own, so that it finds a mistake in this one. */
+export const orderStates = {
+  paying: { word: 'Waiting for payment', keepsPlacesAs: 'reservation', owes: true, isRevenue: false },
+  reserved: { word: 'Reserved', keepsPlacesAs: 'reservation', owes: true, isRevenue: false },
+  sold: { word: 'Sold', keepsPlacesAs: 'sale', owes: false, isRevenue: true },
+  released: { word: 'Released', keepsPlacesAs: 'none', owes: false, isRevenue: false },
+  void: { word: 'Void', keepsPlacesAs: 'none', owes: false, isRevenue: true },
+} as const satisfies Record<string, OrderState>
+
+export type OrderStateName = keyof typeof orderStates
+export const orderState = z.enum(Object.keys(orderStates) as OrderStateName[])
+
+export const stateOf = ({ status }: { status: OrderStateName }): OrderState => orderStates[status]
+
+/** Whether the tickets of an order are good at the door, and so may be printed. */
+export const hasValidTickets = (order: { status: OrderStateName }): boolean =>
+  stateOf(order).keepsPlacesAs === 'sale'

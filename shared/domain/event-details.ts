@@ -31,6 +31,8 @@ export const eventDetails = z
     },
   )
 export type EventDetails = z.infer<typeof eventDetails>
+export type EventField = keyof EventDetails
+export const eventFields = eventDetails.keyof().options
 
 /** What a form would say of this event. */
 export function detailsOf(event: Event): EventDetails {

@@ -1,3 +1,5 @@
+import type { Event } from '#shared/domain/event'
+import type { EventField } from '#shared/domain/event-details'
 import { formatMoney } from '#shared/domain/money'
 import type { Order, TicketLine } from '#shared/domain/order'
 import type { Signer } from '../code/signature'
@@ -9,7 +11,8 @@ import { seatOf } from './places'
 export interface TicketPaper {
   house: PaperHouse
   eventName: string
-  presenter: string | undefined
+  /** The line above the event's name; may be empty. */
+  byline: string
   date: string
   /** Date and time in few letters, for the stub. */
   shortDate: string
@@ -32,9 +35,23 @@ export interface TicketPaper {
 }
 
 /** What an event says that an order does not keep. */
-export interface EventFacts {
-  presenter?: string | undefined
-  doors?: string | undefined
+type EventFacts = Partial<Pick<Event, EventField>>
+
+/** How each field of an event comes onto its tickets. A function gives the field's words in the byline. */
+const onTicket: Record<
+  EventField,
+  'own-place' | 'not-printed' | ((event: EventFacts) => string | undefined)
+> = {
+  name: 'own-place',
+  presenter: ({ presenter }) => presenter,
+  type: 'not-printed',
+  location: 'not-printed',
+  description: 'not-printed',
+  start: 'own-place',
+  doors: 'own-place',
+  salesFrom: 'not-printed',
+  salesUntil: 'not-printed',
+  currency: 'own-place',
 }
 
 /** The ticket of one line of an order. `signer` is the terminal's that prints it. */
@@ -48,7 +65,9 @@ export function ticketPaper(
   return {
     house,
     eventName: line.eventName,
-    presenter: event.presenter,
+    byline: Object.values(onTicket)
+      .flatMap(how => (typeof how === 'function' && how(event)) || [])
+      .join(' · '),
     date: longDate(line.eventStart, timeZone),
     time: timeOfDay(line.eventStart, timeZone),
     shortDate: `${shortDate(line.eventStart, timeZone)} · ${timeOfDay(line.eventStart, timeZone)}`,

@@ -68,10 +68,10 @@ function inkOn(color: string): string {
 
 const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.9 }
 
-function drawHead(pen: Pen, { eventName, presenter, date, time, doors }: TicketPaper): void {
+function drawHead(pen: Pen, { eventName, byline, date, time, doors }: TicketPaper): void {
   const width = stub - left - 20
-  if (presenter) pen.line(presenter, left, 36, width, { size: 10, weight: 600, color: ink.soft })
-  const at = { x: left, y: presenter ? 64 : 56, width, most: 2, lead: 28 }
+  if (byline) pen.line(byline, left, 36, width, { size: 10, weight: 600, color: ink.soft })
+  const at = { x: left, y: byline ? 64 : 56, width, most: 2, lead: 28 }
   pen.lines(eventName, at, { size: 26, weight: 800, spacing: -0.5 })
   const facts = [
     // As wide as a Wednesday in September.

@@ -12,7 +12,7 @@ export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<
   const { house, seat, areaName, placeLabel, issue } = paper
   await roll.banner(house.name.toUpperCase())
   roll.space()
-  if (paper.presenter) await roll.text(paper.presenter, { align: 'center' })
+  if (paper.byline) await roll.text(paper.byline, { align: 'center' })
   roll.space()
   await roll.text(paper.eventName, { size: 2, bold: true, align: 'center' }, 3)
   roll.space()

@@ -1,5 +1,7 @@
 import { ChevronRight } from 'lucide-react'
+import { Fragment, type ReactNode } from 'react'
 import type { EventChoices } from '#shared/contract/make-events'
+import type { EventField } from '#shared/domain/event-details'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { CurrencySelect } from '../../../ui/currency-select'
@@ -12,6 +14,8 @@ import type { EventDraft } from './draft'
 import type { Problems } from './problems'
 
 const text = eventsText.details
+
+const inSight: readonly EventField[] = ['name', 'type', 'location', 'start', 'doors']
 
 type Details = EventDraft['details']
 
@@ -34,18 +38,41 @@ export function DetailsFields({ details, choices, problems, currencyFixed, onDet
     error: problems[name],
     onValue: (value: string) => onDetails({ ...details, [name]: value }),
   })
-  const hidden = ['presenter', 'description', 'salesUntil'] as const
+  const controls: Record<EventField, ReactNode> = {
+    name: (
+      <div className="col-span-2">
+        <TextField {...field('name')} autoComplete="off" dir="auto" />
+      </div>
+    ),
+    type: <SuggestField {...field('type')} offers={choices.types} hint={text.typeHint} />,
+    location: <SuggestField {...field('location')} offers={choices.locations} hint={text.locationHint} />,
+    start: <DateTimeField {...field('start')} timeZone={timeZone} />,
+    doors: <DateTimeField {...field('doors')} timeZone={timeZone} hint={text.doorsHint} />,
+    presenter: <TextField {...field('presenter')} autoComplete="off" dir="auto" />,
+    currency: (
+      <div className="grid content-start gap-1">
+        <CurrencySelect
+          label={text.currency}
+          value={details.currency}
+          disabled={currencyFixed}
+          onValue={currency => onDetails({ ...details, currency })}
+        />
+        {currencyFixed && <p className="text-ink-faint text-meta">{text.currencyFixed}</p>}
+      </div>
+    ),
+    salesFrom: <DateTimeField {...field('salesFrom')} timeZone={timeZone} hint={text.salesFromHint} />,
+    salesUntil: <DateTimeField {...field('salesUntil')} timeZone={timeZone} hint={text.salesUntilHint} />,
+    description: (
+      <div className="col-span-2">
+        <TextArea {...field('description')} />
+      </div>
+    ),
+  }
+  const hidden = (Object.keys(controls) as EventField[]).filter(name => !inSight.includes(name))
+  const control = (name: EventField) => <Fragment key={name}>{controls[name]}</Fragment>
   return (
     <Card title={text.title}>
-      <div className="grid grid-cols-2 gap-x-3 gap-y-3 p-4">
-        <div className="col-span-2">
-          <TextField {...field('name')} autoComplete="off" dir="auto" />
-        </div>
-        <SuggestField {...field('type')} offers={choices.types} hint={text.typeHint} />
-        <SuggestField {...field('location')} offers={choices.locations} hint={text.locationHint} />
-        <DateTimeField {...field('start')} timeZone={timeZone} />
-        <DateTimeField {...field('doors')} timeZone={timeZone} hint={text.doorsHint} />
-      </div>
+      <div className="grid grid-cols-2 gap-x-3 gap-y-3 p-4">{inSight.map(control)}</div>
       <details
         className="group border-line border-t"
         // What is wrong is never behind a closed line.
@@ -55,23 +82,7 @@ export function DetailsFields({ details, choices, problems, currencyFixed, onDet
           <ChevronRight size={14} aria-hidden className="transition-transform group-open:rotate-90" />
           {text.more}
         </summary>
-        <div className="grid grid-cols-2 gap-x-3 gap-y-3 px-4 pb-4">
-          <TextField {...field('presenter')} autoComplete="off" dir="auto" />
-          <div className="grid content-start gap-1">
-            <CurrencySelect
-              label={text.currency}
-              value={details.currency}
-              disabled={currencyFixed}
-              onValue={currency => onDetails({ ...details, currency })}
-            />
-            {currencyFixed && <p className="text-ink-faint text-meta">{text.currencyFixed}</p>}
-          </div>
-          <DateTimeField {...field('salesFrom')} timeZone={timeZone} hint={text.salesFromHint} />
-          <DateTimeField {...field('salesUntil')} timeZone={timeZone} hint={text.salesUntilHint} />
-          <div className="col-span-2">
-            <TextArea {...field('description')} />
-          </div>
-        </div>
+        <div className="grid grid-cols-2 gap-x-3 gap-y-3 px-4 pb-4">{hidden.map(control)}</div>
       </details>
     </Card>
   )

@@ -1,8 +1,8 @@
 import type { House } from '#shared/contract/events'
 import type { EventChoices } from '#shared/contract/make-events'
-import { detailsOf } from '#shared/domain/event-details'
-import { localAt } from '#shared/domain/local-time'
+import { detailsOf, type EventField } from '#shared/domain/event-details'
 import { amountText } from '#shared/domain/money'
+import { byField, fieldKinds } from './field-kinds'
 
 /** What an event's form says of an area. Of a seated one the section says the rest. */
 export interface AreaDraft {
@@ -34,18 +34,7 @@ export interface TicketDraft {
 
 /** An event's form: every value as it is typed, times as a clock in the venue shows them. */
 export interface EventDraft {
-  details: {
-    name: string
-    presenter: string
-    type: string
-    location: string
-    description: string
-    start: string
-    doors: string
-    salesFrom: string
-    salesUntil: string
-    currency: string
-  }
+  details: Record<EventField, string>
   areas: AreaDraft[]
   columns: PriceColumn[]
   tickets: TicketDraft[]
@@ -59,18 +48,7 @@ export function emptyDraft(choices: EventChoices): EventDraft {
   const columns = choices.priceTypes.slice(0, columnsAtFirst)
   const area = { areaId: 'floor', kind: 'general-admission' as const, name: 'Floor', capacity: '' }
   return {
-    details: {
-      name: '',
-      presenter: '',
-      type: '',
-      location: '',
-      description: '',
-      start: '',
-      doors: '',
-      salesFrom: '',
-      salesUntil: '',
-      currency: choices.currency,
-    },
+    details: { ...byField(() => ''), currency: choices.currency },
     areas: [area],
     columns,
     tickets: [
@@ -81,20 +59,13 @@ export function emptyDraft(choices: EventChoices): EventDraft {
 
 /** The form of an event as it stands. */
 export function draftOf({ event, areas, ticketTypes }: House, timeZone: string): EventDraft {
-  const local = (instant: string | null) => (instant ? localAt(Date.parse(instant), timeZone) : '')
-  const { start, doors, salesFrom, salesUntil, ...words } = detailsOf(event)
+  const details = detailsOf(event)
   const columns = new Map<string, PriceColumn>()
   for (const { prices } of ticketTypes)
     for (const { priceType, name } of prices)
       if (!columns.has(priceType)) columns.set(priceType, { priceType, name })
   return {
-    details: {
-      ...words,
-      start: local(start),
-      doors: local(doors),
-      salesFrom: local(salesFrom),
-      salesUntil: local(salesUntil),
-    },
+    details: byField(field => fieldKinds[field].typed(details[field], timeZone)),
     areas: areas.map(({ area }) => ({
       areaId: area.areaId,
       kind: area.kind,

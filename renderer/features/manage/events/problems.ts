@@ -1,12 +1,12 @@
 import { newStandingArea, newTicketType, pricesAtMost } from '#shared/contract/make-events'
-import { eventDetails } from '#shared/domain/event-details'
+import { eventFields } from '#shared/domain/event-details'
 import { instantAt } from '#shared/domain/local-time'
 import { typedMinor, typedPrice } from '#shared/domain/money'
-import { momentProblem } from '../../../ui/moment-problem'
 import { typedCount } from '../../../ui/number-field'
 import { textProblem } from '../../../ui/text-problem'
 import { eventsText } from '../text/events'
 import type { EventDraft, TicketDraft } from './draft'
+import { fieldKinds } from './field-kinds'
 
 /** What is wrong with an event's form, by the name of the field. */
 export type Problems = Partial<Record<string, string>>
@@ -30,8 +30,6 @@ export function draftProblems(
   const say = (field: string, sentence: string | undefined) => {
     if (sentence) problems[field] = sentence
   }
-  for (const field of ['name', 'type', 'location', 'presenter', 'description'] as const)
-    say(field, textProblem(eventDetails.shape[field], details[field], text))
 
   const at = (local: string) => instantAt(local, timeZone)
   const start = at(details.start)
@@ -40,8 +38,7 @@ export function draftProblems(
   else if (start <= nowMs && details.start !== standing.start) say('start', text.past)
   if (start !== undefined && doors !== undefined && doors > start) say('doors', text.doors)
   if (from !== undefined && until !== undefined && until <= from) say('salesUntil', text.window)
-  for (const field of ['start', 'doors', 'salesFrom', 'salesUntil'] as const)
-    say(field, momentProblem(details[field], timeZone))
+  for (const field of eventFields) say(field, fieldKinds[field].problem(details[field], timeZone))
 
   for (const [n, { areaId, kind, name, capacity }] of areas.entries()) {
     if (kind === 'seated') continue

@@ -1,24 +1,13 @@
 import type { NewArea, NewTicketType } from '#shared/contract/make-events'
 import { type EventDetails, eventDetails } from '#shared/domain/event-details'
-import { instantAt } from '#shared/domain/local-time'
 import { typedMinor } from '#shared/domain/money'
 import { typedCount } from '../../../ui/number-field'
 import type { AreaDraft, EventDraft, TicketDraft } from './draft'
+import { byField, fieldKinds } from './field-kinds'
 
 /** What a draft says, where `draftProblems` finds nothing wrong with it. */
 export function detailsFrom({ details }: EventDraft, timeZone: string): EventDetails {
-  const at = (local: string) => {
-    const instant = instantAt(local, timeZone)
-    return instant === undefined ? null : new Date(instant).toISOString()
-  }
-  const { start, doors, salesFrom, salesUntil, ...words } = details
-  return eventDetails.parse({
-    ...words,
-    start: at(start),
-    doors: at(doors),
-    salesFrom: at(salesFrom),
-    salesUntil: at(salesUntil),
-  })
+  return eventDetails.parse(byField<unknown>(field => fieldKinds[field].read(details[field], timeZone)))
 }
 
 export function areaFrom({ kind, areaId, name, capacity }: AreaDraft): NewArea {

@@ -121,7 +121,8 @@ function forever(): Promise<never> {
 
 try {
   const args = process.argv.slice(2)
-  await (args.includes('--help') ? print(USAGE) : run(parseFlags(args)))
+  if (args.includes('--version')) await print(version)
+  else await (args.includes('--help') ? print(USAGE) : run(parseFlags(args)))
   process.exit(0)
 } catch (error) {
   say(error instanceof Error ? error.message : String(error))

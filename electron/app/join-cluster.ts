@@ -11,6 +11,7 @@ import type { Clock } from '../services/clock'
 import { answerProofs } from '../services/proof/answering'
 import { enrol, stayEnrolled } from '../services/terminal/enrol'
 import { keepPresence } from '../services/terminal/presence'
+import { backUpBeforeUpdate } from './back-up-before-update'
 import { loadClient } from './find-cluster'
 import { unlessAborted, untilReached } from './patience'
 import type { Running } from './running'
@@ -43,6 +44,7 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
   const { connect } = await loadClient()
   const way = cluster.nodes ? { ...access.inUse(), endpoints: cluster.endpoints } : access.inUse()
   const connection = running.add(connect({ ...way, seed: (await id.read()) ?? ownDir, log }))
+  if (cluster.nodes) await unlessAborted(backUpBeforeUpdate(connection, options), signal)
   const replica = running.add(createReplica({ connection, log, now: () => clock.now() }))
 
   const folder = `${hostname()}:${ownDir}`
@@ -53,7 +55,14 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
   const terminalId = await untilReached(() => enrol(connection, { ...dataFolder, id }, clock), options)
   const own = { connection, replica, terminalId, folder, clock, log }
   const runsNodes = cluster.nodes !== undefined
-  const presence = { ...own, runsNodes, life: newId(), lastLife, onBeat: status.beat }
+  const presence = {
+    ...own,
+    runsNodes,
+    version: options.version,
+    life: newId(),
+    lastLife,
+    onBeat: status.beat,
+  }
   running.add(await untilReached(() => keepPresence(presence), options))
   running.atEnd(answerProofs(own))
   await unlessAborted(replica.ready, signal)

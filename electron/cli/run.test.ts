@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { version } from '../../package.json'
 import { answerOf } from './testing'
 
 const run = (...args: string[]) => answerOf(args)
@@ -40,4 +41,8 @@ describe('the command line', () => {
     expect(err).toEqual([expect.stringContaining(sentence)])
     expect({ status, out }).toEqual({ status: 2, out: [] })
   })
+})
+
+it.each([['--version'], ['audit', '--version']])('prints its version for %s', async (...args) => {
+  expect(await answerOf(args)).toEqual({ status: 0, out: [version], err: [] })
 })

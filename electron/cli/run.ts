@@ -1,4 +1,5 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
+import { version } from '../../package.json'
 import { accessHelp, accessOptions, givenAccess } from '../cluster/access/given'
 import { AccessFailure } from '../cluster/access/model'
 import { BackupFailure } from '../cluster/backup/failure'
@@ -60,6 +61,7 @@ const commonHelp = `On every command:
                      started temporarily if it is not running
   --json             the last line of the output is one JSON value
   --help             shows this help
+  --version          prints the version
 ${accessHelp}`
 
 /** Runs `args` as typed after `npm run cli --`. @returns the exit status. */
@@ -75,6 +77,10 @@ export async function runCli(args: readonly string[], io: Io, signal: AbortSigna
 }
 
 async function dispatch(args: readonly string[], io: Io, signal: AbortSignal): Promise<number> {
+  if (args.includes('--version')) {
+    io.out(version)
+    return 0
+  }
   const [name, ...rest] = args
   if (name === undefined || name === 'help' || name.startsWith('-')) {
     io.out(overview())

@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { identify, isRunning, type ProcessIdentity } from '../cluster/local/processes'
 import { ClaimFiles } from './claim-files'
 import { dataFolderFailure } from './failure'
+import { refuseNewerFolder } from './newer-release'
 import { type RunRecord, readRunning, removeRunRecord, writeRunRecord } from './run-record'
 
 export {
@@ -46,6 +47,7 @@ export interface TakenFolder {
  * @throws DataFolderFailure with a sentence when the folder cannot be used.
  */
 export async function claimDataFolder(dataDir: string, host: RunRecord['host']): Promise<ClaimOutcome> {
+  await refuseNewerFolder(dataDir)
   try {
     return await claim(dataDir, host)
   } catch (error) {

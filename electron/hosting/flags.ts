@@ -28,6 +28,7 @@ export const USAGE = `npm start -- [flags]
   --port N           the port on 127.0.0.1; a free one unless told
   --demo             fills an empty cluster with the demonstration house
   --nodes N          nodes of the embedded cluster: 1, 3 or 5; 3 unless told
+  --version          prints the version
 
 ${accessHelp}`
 

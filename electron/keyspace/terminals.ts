@@ -60,6 +60,8 @@ export const presence = aggregate(
     life: id.optional(),
     /** The nodes of the cluster run with it, and end with it. */
     runsNodes: z.boolean().optional(),
+    /** Of the application. Releases up to 0.3.0 do not say it. */
+    version: z.string().optional(),
     clock: instant,
     beat: z.number().int().min(0),
   }),

@@ -195,7 +195,7 @@ const projections: Partial<Record<string, Projection>> = {
   },
   [keyspace.presence.name]: record(
     (s, [terminalId = '']) => ({ map: s.presences, at: terminalId }),
-    ({ clock, beat, runsNodes }: StoredPresence) => ({ clock, beat, runsNodes }),
+    ({ clock, beat, runsNodes, version }: StoredPresence) => ({ clock, beat, runsNodes, version }),
     (_, [terminalId = ''], touched) => touched.presences.add(terminalId),
   ),
   // Not in a snapshot: a picture that is made anew does not know what was shown when the proof asked.

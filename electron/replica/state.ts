@@ -2,7 +2,7 @@ import type { UnreadableValue } from '#shared/contract/admin'
 import type { UserSummary } from '#shared/contract/users'
 import type { Area, Event, TicketType } from '#shared/domain/event'
 import type { Section, Venue } from '#shared/domain/venue'
-import type { StoredBasket, StoredLostSale, StoredTerminal } from '../keyspace'
+import type { StoredBasket, StoredLostSale, StoredPresence, StoredTerminal } from '../keyspace'
 import type { BasketEndDetail } from './basket-ends'
 import type { PackedClaims } from './packed-claims'
 
@@ -61,7 +61,7 @@ export interface ReplicaState {
   /** `config:*` by key, as parsed JSON. */
   settings: Map<string, unknown>
   /** When each running terminal last said it is there: its own clock, and its count; and whether the nodes run with it. */
-  presences: Map<string, { clock: string; beat: number; runsNodes?: boolean | undefined }>
+  presences: Map<string, Pick<StoredPresence, 'clock' | 'beat' | 'runsNodes' | 'version'>>
   /** What is kept of every terminal that was ever enrolled, by its id. */
   terminals: Map<string, StoredTerminal>
   /** What tills sold and a restored cluster has forgotten, by key. */

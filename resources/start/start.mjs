@@ -28,7 +28,7 @@ await runScript(async () => {
   await ensurePackages()
   await ensureBuilt()
   const args = process.argv.slice(2)
-  const needsNoWindow = args.includes('--headless') || args.includes('--help')
+  const needsNoWindow = ['--headless', '--help', '--version'].some(flag => args.includes(flag))
   const electron = needsNoWindow ? undefined : await findElectron()
   if (electron) {
     const status = await handOver(electron.command, [

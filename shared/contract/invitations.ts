@@ -11,6 +11,8 @@ const sellingTill = z.looseObject({
   name: z.string().optional(),
   computer: z.string(),
   running: z.boolean(),
+  /** Of the application, while it runs. */
+  version: z.string().optional(),
   /** The one that is asked. */
   isOwn: z.boolean(),
   /** It came by an invitation, which `revoke` takes back. */

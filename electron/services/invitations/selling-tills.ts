@@ -27,6 +27,7 @@ export function sellingTills(
       terminalId,
       computer: computerOf(folder),
       running: presences.has(terminalId),
+      version: presences.get(terminalId)?.version,
       isOwn,
       ...(name !== terminalId && { name }),
       ...(invited && invitation(invited)),

@@ -151,15 +151,15 @@ export async function untilNobodyElse(
  */
 export async function claimPresence(
   connection: Connection,
-  presence: Pick<StoredPresence, 'terminalId' | 'folder' | 'runsNodes'> & { leaseId: string },
+  presence: Pick<StoredPresence, 'terminalId' | 'folder' | 'runsNodes' | 'version'> & { leaseId: string },
   lives: Lives,
   clock: Clock,
 ): Promise<number> {
-  const { terminalId, folder, runsNodes, leaseId } = presence
-  const key = keyspace.presence.key(terminalId)
+  const { leaseId, ...who } = presence
+  const key = keyspace.presence.key(who.terminalId)
   for (;;) {
     const before = await untilNobodyElse(connection, presence, lives, clock)
-    const sign = { terminalId, folder, runsNodes, life: lives.now, clock: instantOf(clock), beat: 0 }
+    const sign = { ...who, life: lives.now, clock: instantOf(clock), beat: 0 }
     const { succeeded, revision } = await connection.txn({
       compare: [unchanged(key, before?.modRevision ?? 0)],
       success: [put(key, keyspace.presence.encode(sign), { leaseId })],

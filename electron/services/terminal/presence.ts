@@ -38,12 +38,14 @@ export async function keepPresence(options: {
   lastLife: Kept<string>
   /** This application runs the nodes. */
   runsNodes?: boolean
+  version?: string
   clock: Clock
   log: Log
   onBeat(beat: Beat): void
 }): Promise<Presence> {
   const { connection, terminalId, folder, runsNodes, life = newId(), lastLife, clock, log, onBeat } = options
   const key = keyspace.presence.key(terminalId)
+  const who = { terminalId, folder, runsNodes, version: options.version }
   const lives = { now: life, last: await lastLife.read() }
   let closed = false
   let beat = 0
@@ -60,7 +62,7 @@ export async function keepPresence(options: {
       },
     })
     try {
-      const claim = { terminalId, folder, runsNodes, leaseId: kept.leaseId }
+      const claim = { ...who, leaseId: kept.leaseId }
       revision = await claimPresence(connection, claim, lives, clock)
     } catch (error) {
       // Renewed on, it would keep up for ever a sign whose answer was lost.
@@ -75,7 +77,7 @@ export async function keepPresence(options: {
     try {
       if (!lease) await stand()
       else {
-        const sign = { terminalId, folder, runsNodes, life, clock: instantOf(clock), beat: ++beat }
+        const sign = { ...who, life, clock: instantOf(clock), beat: ++beat }
         const value = keyspace.presence.encode(sign)
         const { leaseId } = lease
         const result = await connection.txn({

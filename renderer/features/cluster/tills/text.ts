@@ -4,6 +4,7 @@ export const tillsText = {
   list: 'Tills of this cluster',
   own: 'this till',
   running: 'running',
+  version: (version = '0.3.0 or older') => `version ${version}`,
   stopped: 'not running',
   waiting: 'invited, not started yet',
   invited: (when: string) => `invited ${when}`,

@@ -1,0 +1,41 @@
+import { mkdir, readdir, rm, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { saveSnapshot } from '../cluster/backup/snapshot-file'
+import type { Connection } from '../cluster/model'
+import { keptIn } from '../data-folder'
+import type { TerminalOptions } from './start-terminal'
+
+/** One for an update, and one for the way back from it. */
+const backupsKept = 2
+
+/**
+ * Saves the till's own cluster before another version than the last one writes to it. Where that fails, the till sells all the
+ * same, and its next start tries again.
+ */
+export async function backUpBeforeUpdate(
+  connection: Connection,
+  { dataDir, version, status, log }: TerminalOptions,
+): Promise<void> {
+  const { lastVersion, terminalId } = keptIn(dataDir)
+  if ((await lastVersion.read()) === version) return
+  try {
+    if (await terminalId.read()) {
+      status.starting(`Backing up before the first start of version ${version}`)
+      const folder = join(dataDir, 'updates')
+      await mkdir(folder, { recursive: true, mode: 0o700 })
+      await saveSnapshot(connection, join(folder, `before-${version}.db`))
+      await removeOldest(folder)
+    }
+    await lastVersion.write(version)
+  } catch (error) {
+    log.error({ 'event.action': 'update-backup-failed', err: error }, 'could not back up before an update')
+  }
+}
+
+async function removeOldest(folder: string): Promise<void> {
+  const paths = (await readdir(folder))
+    .filter(name => /^before-.*\.db$/.test(name))
+    .map(name => join(folder, name))
+  const backups = await Promise.all(paths.map(async path => ({ path, atMs: (await stat(path)).mtimeMs })))
+  for (const { path } of backups.sort((a, b) => b.atMs - a.atMs).slice(backupsKept)) await rm(path)
+}

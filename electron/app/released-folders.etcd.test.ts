@@ -1,0 +1,74 @@
+import { execFileSync } from 'node:child_process'
+import { readdirSync } from 'node:fs'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createRouterClient } from '@orpc/server'
+import { expect, it, onTestFinished } from 'vitest'
+import type { TerminalClient } from '#shared/contract/index'
+import { auditKeyspace } from '../audit/audit-keyspace'
+import { checkBackup } from '../audit/check-backup'
+import { connect } from '../cluster/connection'
+import { obtainEtcd } from '../cluster/local'
+import { defaultCacheDir } from '../data-folder'
+import { defaultNamespace as namespace } from '../keyspace'
+import { systemClock } from '../services/clock'
+import { launchApp } from '../testing/launched-app'
+import { quietLog as log } from '../testing/log'
+import { admin, sellSeats } from '../testing/printing-till'
+import type { Expected } from '../testing/released/make-folder'
+import { createApp } from '.'
+
+const released = join(import.meta.dirname, '..', 'testing', 'released')
+
+async function unpacked(name: string): Promise<string> {
+  const dataDir = await mkdtemp(join(tmpdir(), 'box-office-released-'))
+  onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
+  execFileSync('tar', ['-xzf', join(released, name), '-C', dataDir])
+  return dataDir
+}
+
+it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
+  'opens the data folder %s whole, backs it up first, and sells on',
+  async name => {
+    const dataDir = await unpacked(name)
+    const { atMs, values, orders, kept }: Expected = JSON.parse(
+      await readFile(join(dataDir, 'expected.json'), 'utf8'),
+    )
+    // The clock goes on from when the folder was made, so that its event is never over.
+    const agoMs = Date.now() - atMs
+    const clock = { ...systemClock, now: () => Date.now() - agoMs }
+    const app = createApp({ dataDir, nodes: 1, version: '99.0.0', clock, log })
+    onTestFinished(app.close)
+    await app.ready
+    const keys = connect({ endpoints: await app.endpoints, namespace, seed: 'test', log })
+    onTestFinished(() => keys.close())
+
+    for (const [key, value] of Object.entries(values))
+      expect(JSON.parse((await keys.get(key))?.value ?? '{}'), key).toMatchObject(JSON.parse(value))
+    expect(await auditKeyspace(keys)).toMatchObject({ orders, kept, violations: [] })
+
+    const page: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
+    await page.session.signIn({ username: admin.username, password: admin.password })
+    for await (const { phase } of await page.reports.state()) if (phase === 'live') break
+    const sql = 'SELECT sum(amount_minor)::INTEGER FROM payments'
+    await expect.poll(async () => (await page.reports.query({ sql })).rows).toEqual([[kept.EUR]])
+    expect((await sellSeats(page, 19)).order.number).toBe(`T01-${String(orders + 1).padStart(6, '0')}`)
+
+    const path = join(dataDir, 'updates', 'before-99.0.0.db')
+    const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
+    expect(await checkBackup({ path, binary, namespace }, log)).toMatchObject({ orders, violations: [] })
+  },
+)
+
+it.each(['terminal.json', 'cluster.json', 'ticket-key.json'])(
+  'refuses a folder whose %s a newer release wrote, leaves the file alone, and says to update',
+  async file => {
+    const dataDir = await unpacked('0.1.0.tgz')
+    await writeFile(join(dataDir, file), '{"v":2}')
+    await expect(launchApp(dataDir)).rejects.toThrow(
+      /newer version.*Install that version.*Do not delete or move/,
+    )
+    expect(await readFile(join(dataDir, file), 'utf8')).toBe('{"v":2}')
+  },
+)

@@ -1,0 +1,95 @@
+/** Sells in a new data folder with this release, and packs the folder for released-folders.etcd.test.ts. */
+import { execFileSync } from 'node:child_process'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createRouterClient } from '@orpc/server'
+import type { TerminalClient } from '#shared/contract/index'
+import { newId } from '#shared/domain/ids'
+import { version } from '../../../package.json'
+import { createApp } from '../../app'
+import { auditKeyspace } from '../../audit/audit-keyspace'
+import { connect } from '../../cluster/connection'
+import { defaultNamespace } from '../../keyspace'
+import { openSmallHouse, smallHouse } from '../house'
+import { quietLog as log } from '../log'
+import { admin, sellSeats } from '../printing-till'
+import { cash, newSale, seats } from '../terminal'
+
+/** What the release itself read in its folder. */
+export interface Expected {
+  atMs: number
+  values: Record<string, string>
+  orders: number
+  kept: Record<string, number>
+}
+
+async function sellInEveryWay(page: TerminalClient): Promise<void> {
+  const { eventId, hall } = smallHouse
+  const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
+  const on = ({ order }: { order: { orderId: string } }) => ({ orderId: order.orderId, operationId: newId() })
+  const held = async (slot: number) => {
+    const sale = newSale()
+    await page.selling.hold({ ...sale, wanted: seats(slot) })
+    return sale
+  }
+  const tomorrow = new Date(Date.now() + 86_400_000).toISOString()
+  const to = { method: 'cash' } as const
+
+  await page.orders.refund({ ...on(await sellSeats(page, 0, 1)), places: [place(1)], amountMinor: 40_00, to })
+  await page.orders.void(on(await sellSeats(page, 2)))
+  const exchanged = on(await sellSeats(page, 3))
+  await page.orders.exchange({
+    ...exchanged,
+    from: [place(3)],
+    basketId: (await held(4)).basketId,
+    payments: [],
+    to,
+  })
+  await page.selling.reserve({ ...(await held(5)), until: tomorrow, customerName: 'Ní Bhriain' })
+  const school = {
+    name: 'Scoil Bhríde',
+    street: 'Main Street 1',
+    postalCode: 'D02',
+    city: 'Dublin',
+    country: 'IE',
+  }
+  await page.selling.invoice({ ...(await held(6)), to: school, dueAt: tomorrow })
+  await page.selling.beginPayment({ ...(await held(7)), payments: [{ method: 'card', amountMinor: 40_00 }] })
+  await page.codes.issueGift({ operationId: newId(), code: 'GIFT', amountMinor: 25_00, currency: 'EUR' })
+  const discount = { kind: 'percentage', basisPoints: 5_000 } as const
+  await page.codes.setVoucher({
+    operationId: newId(),
+    code: 'HALF',
+    wanted: { name: 'Half', discount, maxUses: 3 },
+  })
+  const gift = { method: 'gift', amountMinor: 8_00, code: 'GIFT' } as const
+  await page.selling.commit({ ...(await held(8)), vouchers: ['HALF'], payments: [gift, ...cash(12_00)] })
+}
+
+const dataDir = await mkdtemp(join(tmpdir(), 'box-office-release-'))
+const app = createApp({ dataDir, nodes: 1, version, log })
+await app.ready
+const keys = connect({ endpoints: await app.endpoints, namespace: defaultNamespace, seed: 'release', log })
+await openSmallHouse(keys)
+const page: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
+await page.session.setUp({ ...admin, operationId: newId() })
+await sellInEveryWay(page)
+for await (const { phase } of await page.reports.state()) if (phase === 'live') break
+
+const { orders, kept } = await auditKeyspace(keys)
+const expected: Expected = { atMs: Date.now(), values: {}, orders, kept }
+for await (const { kvs } of keys.pages(''))
+  for (const { key, value, leaseId } of kvs) if (leaseId === undefined) expected.values[key] = value
+keys.close()
+await app.close()
+await writeFile(join(dataDir, 'expected.json'), JSON.stringify(expected))
+execFileSync('tar', [
+  '--exclude=*.log',
+  '-czf',
+  join(import.meta.dirname, `${version}.tgz`),
+  '-C',
+  dataDir,
+  '.',
+])
+await rm(dataDir, { recursive: true })

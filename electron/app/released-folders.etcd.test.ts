@@ -57,7 +57,10 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
 
     const path = join(dataDir, 'updates', 'before-99.0.0.db')
     const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
-    expect(await checkBackup({ path, binary, namespace }, log)).toMatchObject({ orders, violations: [] })
+    expect(await checkBackup({ path, binary, namespace, credentials: undefined }, log)).toMatchObject({
+      orders,
+      violations: [],
+    })
   },
 )
 

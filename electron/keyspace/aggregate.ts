@@ -3,10 +3,6 @@ import { decodeIdPart, encodeIdPart } from '#shared/domain/ids'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../cluster/model'
 
-/** The version this build writes. A higher one is read where its shape still fits, and never written over. */
-const writtenVersion = 1
-const wholeStart = `{"v":${writtenVersion},`
-
 export type Problem = 'not-json' | 'wrong-shape' | 'newer-version' | 'unknown-key'
 
 /** A value as it was found. `readOnly`: a newer build wrote it, so this one must not write it back. */
@@ -37,38 +33,34 @@ export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly s
   edit(kv: KeyValue): z.output<S>
 }
 
-/**
- * Defines a kind of key; `parts` names what follows the name, in order.
- * @param shorten what is stored of a value, where that is not all of it as it is; `schema` reads both
- */
+type Json = Record<string, unknown>
+
+interface Format<Value> {
+  /** The `v` that this release writes, 1 unless said. A higher one is read where its shape fits, and never written over. */
+  version?: number
+  /** Makes a value of the next version out of one of version `from`. Reading calls it once for each version in between. */
+  upgrade?(stored: Json, from: number): Json
+  /** A field to which later releases add values. An unknown value is read as `other`, and never written over. */
+  openField?: string
+  /** What is stored of a value, where that is not all of it as it is; the schema reads both. */
+  shorten?(value: Value): unknown
+}
+
+/** Defines a kind of key; `parts` names what follows the name, in order. */
 export function aggregate<S extends z.ZodType, const N extends readonly string[]>(
   name: string,
   parts: N,
   schema: S,
-  shorten: (value: z.output<S>) => unknown = value => value,
+  format: Format<z.output<S>> = {},
 ): Aggregate<S, { [K in keyof N]: string }> {
+  const { version = 1, shorten = value => value } = format
+  const wholeStart = `{"v":${version},`
   const start = `${name}:`
   // The claims of one order say the same, and come one after another.
   let last: { text: string; decoded: Decoded<z.output<S>> } | undefined
   const decode = (text: string): Decoded<z.output<S>> => {
-    if (last?.text !== text) last = { text, decoded: decodeAnew(text) }
+    if (last?.text !== text) last = { text, decoded: decodeText(text, schema, format) }
     return last.decoded
-  }
-  const decodeAnew = (text: string): Decoded<z.output<S>> => {
-    let json: unknown
-    try {
-      json = JSON.parse(text)
-    } catch {
-      return { ok: false, problem: 'not-json', detail: text.slice(0, 120) }
-    }
-    const version = versionOf(json)
-    if (version === undefined)
-      return { ok: false, problem: 'wrong-shape', detail: 'v: missing or not a number' }
-    const parsed = schema.safeParse(json)
-    if (parsed.success) return { ok: true, value: parsed.data, readOnly: version > writtenVersion }
-    if (version > writtenVersion) return { ok: false, problem: 'newer-version', detail: `v: ${version}` }
-    const issue = parsed.error.issues[0]
-    return { ok: false, problem: 'wrong-shape', detail: `${issue?.path.join('.')}: ${issue?.message}` }
   }
   const open = (kv: KeyValue) => {
     const decoded = decode(kv.value)
@@ -88,7 +80,7 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
         return undefined
       }
     },
-    encode: value => JSON.stringify({ v: writtenVersion, ...(shorten(schema.parse(value)) as object) }),
+    encode: value => JSON.stringify({ v: version, ...(shorten(schema.parse(value)) as object) }),
     decode,
     isWhole: text => text.startsWith(wholeStart) && text.endsWith('}'),
     read: kv => open(kv).value,
@@ -100,8 +92,28 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
   }
 }
 
-function versionOf(json: unknown): number | undefined {
-  return typeof json === 'object' && json !== null && 'v' in json && typeof json.v === 'number'
-    ? json.v
-    : undefined
+function decodeText<S extends z.ZodType>(
+  text: string,
+  schema: S,
+  { version = 1, upgrade = stored => stored, openField }: Format<z.output<S>>,
+): Decoded<z.output<S>> {
+  let json: Json
+  try {
+    json = JSON.parse(text) ?? {}
+  } catch {
+    return { ok: false, problem: 'not-json', detail: text.slice(0, 120) }
+  }
+  const { v } = json
+  if (typeof v !== 'number')
+    return { ok: false, problem: 'wrong-shape', detail: 'v: missing or not a number' }
+  for (let from = Math.max(v, 1); from < version; from++) json = { ...upgrade(json, from), v: from + 1 }
+  const parsed = schema.safeParse(json)
+  if (parsed.success) return { ok: true, value: parsed.data, readOnly: v > version }
+  if (openField && typeof json[openField] === 'string') {
+    const other = schema.safeParse({ ...json, [openField]: 'other' })
+    if (other.success) return { ok: true, value: other.data, readOnly: true }
+  }
+  if (v > version) return { ok: false, problem: 'newer-version', detail: `v: ${v}` }
+  const issue = parsed.error.issues[0]
+  return { ok: false, problem: 'wrong-shape', detail: `${issue?.path.join('.')}: ${issue?.message}` }
 }

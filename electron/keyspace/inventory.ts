@@ -86,7 +86,7 @@ export const basket = aggregate(
       })
       .optional(),
   }),
-  value => ({ ...value, lines: packLines(value.lines) }),
+  { shorten: value => ({ ...value, lines: packLines(value.lines) }) },
 )
 export type StoredBasket = ReturnType<typeof basket.read>
 
@@ -118,7 +118,7 @@ export const order = aggregate(
   'order',
   ['orderId'],
   z.discriminatedUnion('status', [tombstone, storedOrder]),
-  value => (value.status === 'abandoned' ? value : shortOrder(value)),
+  { openField: 'status', shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)) },
 )
 export type StoredOrder = ReturnType<typeof order.read>
 

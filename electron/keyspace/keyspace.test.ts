@@ -1,6 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { z } from 'zod'
 import { newId } from '#shared/domain/ids'
+import { aggregate } from './aggregate'
 import { chainHash } from './audit-chain'
 import { keyspace, kindOf, problemWith, slotPart } from './index'
 
@@ -64,6 +66,17 @@ describe('values', () => {
     ['a newer version of another shape', '{"v":2,"titel":"x"}', 'newer-version'],
   ])('name what is wrong with %s', (_, text, problem) => {
     expect(problemWith('event:e1', text)).toMatchObject({ problem })
+  })
+
+  it('of an older version of their kind are upgraded step by step, and written in the present one', () => {
+    const kind = aggregate('note', ['id'], z.looseObject({ steps: z.string() }), {
+      version: 3,
+      upgrade: ({ steps = '', ...rest }, from) => ({ ...rest, steps: `${steps}${from}` }),
+    })
+    const decoded = kind.decode('{"v":1,"kept":true}')
+    expect(decoded.ok && kind.encode(decoded.value)).toBe('{"v":3,"steps":"12","kept":true}')
+    expect(kind.decode('{"v":3,"steps":""}')).toMatchObject({ value: { steps: '' }, readOnly: false })
+    expect(kind.decode('{"v":4,"steps":""}')).toMatchObject({ readOnly: true })
   })
 
   it('of a newer version are read but not edited', () => {

@@ -120,7 +120,7 @@ export const lost = aggregate(
     /** Its places are kept from sale: their claims name it, and whoever writes one of them writes this record, too. */
     keepsPlaces: z.boolean().optional(),
   }),
-  value => ({ ...value, ...(value.order && { order: shortOrder(value.order) }) }),
+  { shorten: value => ({ ...value, ...(value.order && { order: shortOrder(value.order) }) }) },
 )
 export type StoredLostSale = ReturnType<typeof lost.read>
 

@@ -18,6 +18,8 @@ export const orderStates = {
   sold: { word: 'Sold', keepsPlacesAs: 'sale', owes: false, isRevenue: true },
   released: { word: 'Released', keepsPlacesAs: 'none', owes: false, isRevenue: false },
   void: { word: 'Void', keepsPlacesAs: 'none', owes: false, isRevenue: true },
+  /** A state of a later release. This release shows such an order, and never changes it. */
+  other: { word: 'Other', keepsPlacesAs: 'reservation', owes: false, isRevenue: false },
 } as const satisfies Record<string, OrderState>
 
 export type OrderStateName = keyof typeof orderStates

@@ -63,6 +63,7 @@ const claimStates: Record<StoredOrder['status'], Owner['claimState'] | undefined
   sold: 'sale',
   released: undefined,
   void: undefined,
+  other: 'sale',
 }
 
 function orderOf({ key, value }: Read<StoredOrder>, book: Notebook): Order {

@@ -35,6 +35,8 @@ function whyNotPaid(order: Order, captured: number, returned: number): string | 
     case 'paying':
     case 'reserved':
       return captured - returned <= totalMinor ? undefined : `${captured} taken, and ${totalMinor} due`
+    case 'other':
+      return 'is in a state that this release does not know: audit it with the release that wrote it'
     case 'released':
     case 'void':
       return captured === returned ? undefined : `${status}, and ${captured - returned} was kept`

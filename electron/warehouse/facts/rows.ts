@@ -1,5 +1,6 @@
 import type { HouseMoment } from '#shared/domain/business-day'
 import type { Area, Event, TicketType } from '#shared/domain/event'
+import { orderStates } from '#shared/domain/order-states'
 import type { Venue } from '#shared/domain/venue'
 import {
   type Aggregate,
@@ -41,7 +42,8 @@ const all: readonly Telling[] = [
     readWhole(text) {
       // The tickets of a group are stored in short, which its schema undoes.
       const isShort = text.includes('"kinds":[') || text.includes('"slots":[')
-      return keyspace.order.isWhole(text) && !isShort ? JSON.parse(text) : undefined
+      const order = keyspace.order.isWhole(text) && !isShort ? JSON.parse(text) : undefined
+      return Object.hasOwn(orderStates, order?.status) ? order : undefined
     },
     rows(value, momentOf) {
       const order = value as StoredOrder

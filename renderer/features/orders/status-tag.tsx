@@ -1,4 +1,13 @@
-import { Ban, CircleCheck, Clock, CornerUpLeft, CreditCard, FileText, TriangleAlert } from 'lucide-react'
+import {
+  Ban,
+  CircleCheck,
+  CircleHelp,
+  Clock,
+  CornerUpLeft,
+  CreditCard,
+  FileText,
+  TriangleAlert,
+} from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Order } from '#shared/domain/order'
 import { orderStates } from '#shared/domain/order-states'
@@ -12,6 +21,7 @@ const looks: Record<Status, { tone: Tone; icon: ReactNode }> = {
   reserved: { tone: 'accent', icon: <Clock size={12} aria-hidden /> },
   paying: { tone: 'warn', icon: <CreditCard size={12} aria-hidden /> },
   released: { tone: 'neutral', icon: <CornerUpLeft size={12} aria-hidden /> },
+  other: { tone: 'neutral', icon: <CircleHelp size={12} aria-hidden /> },
   void: { tone: 'neutral', icon: <Ban size={12} aria-hidden /> },
 }
 

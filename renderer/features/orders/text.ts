@@ -173,6 +173,8 @@ export const ordersText = {
 
   // Acts
   actsTitle: 'What can be done',
+  ofLaterRelease:
+    'A newer version of this application has changed this order. Update this till to work on it.',
   noActs: 'Nothing more can be done with this order.',
   acts: {
     collect: 'Take payment and hand over',

@@ -93,7 +93,9 @@ export function ActsPanel({
         <>
           <h2 className="mb-2 text-panel">{ordersText.actsTitle}</h2>
           {acts.length === 0 ? (
-            <p className="text-ink-faint">{ordersText.noActs}</p>
+            <p className="text-ink-faint">
+              {view.order.status === 'other' ? ordersText.ofLaterRelease : ordersText.noActs}
+            </p>
           ) : (
             <ul className="grid gap-1.5">
               {acts.map((act, n) => (

@@ -85,6 +85,8 @@ function namesFor(order: Order): ActName[] {
     case 'released':
     case 'void':
       return [...settle, ...due]
+    case 'other':
+      return []
   }
 }
 

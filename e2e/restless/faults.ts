@@ -20,7 +20,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     foundAs: /nothing is wrong with the cluster/,
     edits: [
       {
-        file: 'electron/services/selling/best-transaction.ts',
+        file: 'electron/services/selling/places/best-transaction.ts',
         now: 'places: sets.map(lines => lines.length - common.length)',
         was: 'places: sets.map(() => first.length - common.length)',
       },
@@ -44,7 +44,7 @@ export const faults: Readonly<Record<string, Fault>> = {
         was: 'Y: yes, N: devicePayments.declined',
       },
       {
-        file: 'renderer/features/counter/one-press.ts',
+        file: 'renderer/features/counter/keys/one-press.ts',
         now: 'const onePressMs = 500',
         was: 'const onePressMs = 0',
       },
@@ -56,7 +56,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     foundAs: /(field|made|card) is|was typed/,
     edits: [
       {
-        file: 'renderer/features/counter/in-turn.ts',
+        file: 'renderer/features/counter/keys/in-turn.ts',
         now: 'const awaitedAll = () => awaitedBefore() ?? awaitedBasket()',
         was: 'const awaitedAll = awaitedBefore',
       },

@@ -11,7 +11,7 @@ import { quietLog as log } from '../../testing/log'
 import { cash, newSale } from '../../testing/terminal'
 import { systemClock as clock } from '../clock'
 import { journalName } from '../selling/journal'
-import { keepLostSales } from '../selling/lost-sales'
+import { keepLostSales } from '../selling/journal/lost-sales'
 import { createLostSales } from './lost-sales'
 import { recoverLost } from './recover-lost'
 

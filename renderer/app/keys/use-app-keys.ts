@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { carryOut } from '../../features/counter/commands'
+import { carryOut } from '../../features/counter/keys/commands'
 import { commandOf, focusPlace, isKeptFromBrowser, rowOf } from '../../features/counter/rules/keys'
 import { hearKeys } from '../../ui/heard-keys'
 import { closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'

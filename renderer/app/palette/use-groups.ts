@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { useLocation } from 'wouter'
-import { possibleNow } from '../../features/counter/commands'
+import { possibleNow } from '../../features/counter/keys/commands'
 import { capsOf } from '../../features/counter/rules/keys'
 import { closeOverlay } from '../../ui/overlay'
 import type { Screen } from '../screens'

@@ -4,14 +4,14 @@ import { showHouse } from '../../stores/house'
 import { counterPath } from '../../ui/paths'
 import { BasketPanel } from './basket/basket-panel'
 import { EventsPanel } from './events/events-panel'
+import { useEventInFront } from './events/use-event-in-front'
 import { ExchangeStrip } from './exchange/parts'
-import { finder } from './find-seats'
 import { HousePanel } from './house/house-panel'
+import { useCounterKeys } from './keys/use-counter-keys'
 import { MissingStrip } from './missing/missing-strip'
-import { leaveEvent } from './seat-keys'
+import { finder } from './seating/find-seats'
+import { leaveEvent } from './seating/seat-keys'
 import { resumeTill } from './till'
-import { useCounterKeys } from './use-counter-keys'
-import { useEventInFront } from './use-event-in-front'
 
 /** The screen a cashier lives in. The event on it stands in the address, so that a reload finds it again. */
 export function CounterScreen() {

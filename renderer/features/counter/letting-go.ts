@@ -1,6 +1,6 @@
 import { chooseUsual } from './choice'
 import { notify, useDesk } from './desk'
-import { answersQuestion } from './one-press'
+import { answersQuestion } from './keys/one-press'
 import { letGoNotice } from './rules/notices'
 import { currentBasket, places, useTill } from './till'
 

@@ -6,7 +6,7 @@ import { CountdownRing, formatCountdown, useCountdown } from '../../../ui/countd
 import { failureSentence } from '../../../ui/text/failures'
 import { useAction } from '../../../ui/use-action'
 import { notify } from '../desk'
-import { inTurn } from '../in-turn'
+import { inTurn } from '../keys/in-turn'
 import { letGo } from '../letting-go'
 import { type Account, isNumbered } from '../rules/account'
 import { counterText } from '../text'

@@ -4,11 +4,11 @@ import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { approvalText } from '../../../ui/text/approval'
 import { failureSentence } from '../../../ui/text/failures'
+import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
 import { useAccount } from '../till'
 import { type AskedYes, askYes } from '../till/asked-yes'
-import { useFormAction } from '../use-form-action'
 import { basketText } from './text'
 
 const text = basketText.yes

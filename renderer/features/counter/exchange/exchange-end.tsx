@@ -8,7 +8,7 @@ import { classes } from '../../../ui/classes'
 import { clockTime } from '../../../ui/dates'
 import { orderPath } from '../../../ui/paths'
 import { useNow } from '../../../ui/use-now'
-import { useIsKeyPressed } from '../use-is-key-pressed'
+import { useIsKeyPressed } from '../keys/use-is-key-pressed'
 import { exchangeText } from './text'
 
 /** What the exchange before left to be done with the money, until the next sale. */

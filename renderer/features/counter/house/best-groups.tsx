@@ -9,8 +9,8 @@ import type { Offer } from '../rules/offers'
 import { mostAtOnce } from '../rules/picks'
 import { seatedParts } from '../rules/seat-parts'
 import { groupInWords, pieceInWords, reasonsInWords } from '../rules/seating-words'
-import { seatingIn } from '../seat-group'
-import { groupSize, holdSeats } from '../seat-keys'
+import { seatingIn } from '../seating/seat-group'
+import { groupSize, holdSeats } from '../seating/seat-keys'
 import { counterText } from '../text'
 
 /** So many groups are offered: more to choose from takes longer than to look at the map. */

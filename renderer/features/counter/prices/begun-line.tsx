@@ -3,8 +3,8 @@ import type { HouseFacts } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
-import { openNextPerformance } from '../commands'
-import { nextPerformance } from '../next-performance'
+import { nextPerformance } from '../events/next-performance'
+import { openNextPerformance } from '../keys/commands'
 import { counterText } from '../text'
 
 /** Before the first ticket for a performance that has begun: that it has, and what is on next. Its keys sell all the same. */

@@ -1,6 +1,6 @@
 import { QuickNotes as Notes } from '../../../ui/quick-notes'
 import { payCash } from '../acts'
-import { inTurn } from '../in-turn'
+import { inTurn } from '../keys/in-turn'
 import type { Account } from '../rules/account'
 
 /** The exact sum and what people hand over for it: a press sells. */

@@ -1,6 +1,6 @@
 import { classes } from '../../../ui/classes'
 import { useExchangeNow } from '../exchange'
-import { inTurn } from '../in-turn'
+import { inTurn } from '../keys/in-turn'
 import { useTill } from '../till'
 import { payByCard, togglePanel } from './acts'
 import { useTender } from './tender-store'

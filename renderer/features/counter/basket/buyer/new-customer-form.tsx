@@ -6,8 +6,8 @@ import { terminal } from '../../../../transport'
 import { Button } from '../../../../ui/button'
 import { FailureNotice } from '../../../../ui/failure-notice'
 import { TextField } from '../../../../ui/field'
+import { useFormAction } from '../../keys/use-form-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
-import { useFormAction } from '../../use-form-action'
 import { buyerText } from './text'
 
 /** A name and perhaps an address: enough to find somebody by, and to write to them. */

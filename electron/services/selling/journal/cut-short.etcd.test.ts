@@ -1,0 +1,139 @@
+import { appendFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { beforeEach, expect, it } from 'vitest'
+import type { Till } from '#shared/contract/selling'
+import { newId } from '#shared/domain/ids'
+import type { TestCluster } from '../../../testing/cluster'
+import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+
+/*
+ * A terminal dies while a sale, or a step on an order, is on its way to the cluster. What it tells when it starts again is
+ * all that its cashier ever hears of it.
+ */
+
+const house = houseForEachTest()
+let till: TestTerminal
+/** What becomes of the next transaction: it never arrives, or it is carried out; its answer never comes. */
+let nextIs: 'lost' | 'unanswered' | undefined
+let hasHappened: () => void
+
+beforeEach(async () => {
+  nextIs = undefined
+  till = await house.start('T01', { connection: dyingInTheMiddle })
+})
+
+const dyingInTheMiddle: TestCluster['connection'] = (...wanted) => {
+  const connection = house.cluster.connection(...wanted)
+  return {
+    ...connection,
+    async txn(...sent) {
+      const is = nextIs
+      if (is !== 'lost') {
+        const result = await connection.txn(...sent)
+        if (is === undefined) return result
+      }
+      hasHappened()
+      return new Promise(() => {})
+    },
+  }
+}
+
+/** Lets the terminal die in the middle of `work`, before or after the cluster has carried it out. */
+async function dieIn(work: () => Promise<unknown>, is: 'lost' | 'unanswered'): Promise<void> {
+  const happened = new Promise<void>(resolve => {
+    hasHappened = resolve
+  })
+  nextIs = is
+  work().catch(() => {})
+  await happened
+  till.crash()
+}
+
+const startAgain = () => house.start('T01', { dataDir: till.dataDir })
+
+/** What its windows are told. */
+async function told({ selling }: TestTerminal): Promise<Till> {
+  for await (const { value } of selling.till.follow(undefined, undefined)) return value
+  throw new Error('the feed ended')
+}
+
+async function sell({ selling, seller }: TestTerminal, tenderedMinor = 40_00) {
+  const sale = newSale()
+  await selling.hold(seller, { ...sale, wanted: seats(0) })
+  return {
+    ...sale,
+    commit: () => selling.commit(seller, { ...sale, payments: cash(40_00, tenderedMinor) }),
+  }
+}
+
+it('tells of a sale that was not made what the customer had paid, at every start until the next one is served', async () => {
+  const { orderId, commit } = await sell(till, 50_00)
+  await dieIn(commit, 'lost')
+
+  const paid = [{ method: 'cash', amountMinor: 40_00, tenderedMinor: 50_00 }]
+  const deal = { action: 'sale', eventNames: ['A Recital'], tickets: 1, currency: 'EUR', paid, back: [] }
+  const cutShort = [{ id: orderId, orderId, isDone: false, deal }]
+  const second = await startAgain()
+  expect(await told(second)).toMatchObject({ recovered: [], cutShort })
+  second.crash()
+  const third = await startAgain()
+  expect(await told(third)).toMatchObject({ recovered: [], cutShort })
+  expect(third.selling.wasCutShort(orderId)).toBe(true)
+  const next = await sell(third)
+  await next.commit()
+  expect(await told(third)).toMatchObject({ recovered: [], cutShort: [] })
+})
+
+it('tells of a sale that was made its number, also when it dies again before anybody has read it', async () => {
+  const { orderId, commit } = await sell(till)
+  await dieIn(commit, 'unanswered')
+
+  const recovered = [{ order: { orderId, number: 'T01-000001' } }]
+  const second = await startAgain()
+  expect(await told(second)).toMatchObject({ recovered, cutShort: [] })
+  second.crash()
+  const third = await startAgain()
+  expect(await told(third)).toMatchObject({ recovered, cutShort: [] })
+  third.selling.told([orderId])
+  expect(await told(third)).toMatchObject({ recovered: [] })
+})
+
+it('tells of its last sale where it may have died before it showed that', async () => {
+  const { orderId, commit } = await sell(till)
+  await commit()
+  till.crash()
+  const recovered = [{ order: { orderId } }]
+  expect(await told(await startAgain())).toMatchObject({ recovered, cutShort: [] })
+})
+
+it.each([
+  ['was not carried out', 'lost'],
+  ['was carried out', 'unanswered'],
+] as const)('tells of a refund that %s, and of its money', async (_, is) => {
+  const { order } = await (await sell(till)).commit()
+  const { orderId, number, lines: places } = order
+  const id = newId()
+  const refund = { orderId, operationId: id, places, amountMinor: 40_00, to: { method: 'cash' as const } }
+  await dieIn(() => till.selling.refund(till.seller, refund), is)
+
+  const deal = { action: 'refund', number, paid: [], back: [{ method: 'cash', amountMinor: 40_00 }] }
+  expect(await told(await startAgain())).toMatchObject({
+    cutShort: [{ id, orderId, isDone: is === 'unanswered', deal }],
+  })
+})
+
+it('tells of a sale that release 0.1.0 had begun when that was', async () => {
+  const begun = { orderId: newId(), at: '2026-12-01T19:30:00.000Z' }
+  till.crash()
+  await appendFile(join(till.dataDir, 'journal.ndjson'), `${JSON.stringify({ t: 'begin', ...begun })}\n`)
+  const { cutShort } = await told(await startAgain())
+  expect(cutShort).toEqual([{ ...begun, id: begun.orderId, isDone: false, deal: undefined }])
+})
+
+it('tells nobody of a step that moves no money', async () => {
+  const { order } = await (await sell(till)).commit()
+  const { orderId, lines: places } = order
+  await dieIn(() => till.selling.reissue(till.seller, { orderId, operationId: newId(), places }), 'lost')
+  expect(await told(await startAgain())).toMatchObject({ recovered: [], cutShort: [] })
+})

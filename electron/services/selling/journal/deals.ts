@@ -1,0 +1,34 @@
+import type { Deal, DealPart } from '#shared/domain/deal'
+import type { Order, TicketLine } from '#shared/domain/order'
+import { keptLines } from '#shared/domain/order-rules'
+import { actionOf, type Making } from '../sales/order-transactions'
+
+/** What changes hands when these tickets become an order. */
+export function dealOfSale(
+  lines: readonly TicketLine[],
+  { currency, making }: { currency: string; making: Making },
+): Deal {
+  const paid = making.status === 'reserved' ? [] : making.payments.map(partOf)
+  return { action: actionOf(making), ...ticketsOf(lines), currency, paid, back: [] }
+}
+
+/**
+ * What changes hands when a step makes `after` of an order.
+ * @returns nothing where no money does
+ */
+export function dealOfStep(before: Order, after: Order, action: string): Deal | undefined {
+  const { number, currency } = before
+  const known = new Set(before.payments.map(({ paymentId }) => paymentId))
+  const paid = after.payments.filter(({ paymentId }) => !known.has(paymentId)).map(partOf)
+  const back = after.refunds.filter(refund => !before.refunds.includes(refund)).map(partOf)
+  if (paid.length + back.length === 0) return undefined
+  return { action, number, ...ticketsOf(keptLines(before)), currency, paid, back }
+}
+
+function ticketsOf(lines: readonly TicketLine[]) {
+  return { eventNames: [...new Set(lines.map(({ eventName }) => eventName))], tickets: lines.length }
+}
+
+function partOf({ method, amountMinor, tenderedMinor }: DealPart): DealPart {
+  return { method, amountMinor, ...(tenderedMinor !== undefined && { tenderedMinor }) }
+}

@@ -1,0 +1,23 @@
+import type { Connection } from '../../../cluster/model'
+import { packed } from '../../../cluster/txn'
+import { keyspace, type StoredLostSale } from '../../../keyspace'
+import type { Replica } from '../../../replica'
+import { freeingTxn, keepingTxn } from '../../lost-places'
+
+/**
+ * Terminals of release 0.1.0 list what is missing without keeping its places, and free none when somebody has decided.
+ * Whoever sees such a record does that for them; of several terminals one is first.
+ */
+export async function finishForOlder(connection: Connection, replica: Replica): Promise<void> {
+  for (const [key, shown] of replica.state.lostSales) {
+    const kv = isUnfinished(shown) ? await connection.get(key) : undefined
+    const lost = kv && keyspace.lost.edit(kv)
+    if (!lost || !isUnfinished(lost)) continue
+    await connection.txn(
+      lost.settled ? packed(await freeingTxn(connection, kv, lost)) : keepingTxn(replica.state, lost, kv, []),
+    )
+  }
+}
+
+const isUnfinished = ({ settled, keepsPlaces, order }: StoredLostSale) =>
+  settled ? keepsPlaces : order && !keepsPlaces

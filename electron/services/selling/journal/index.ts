@@ -1,0 +1,136 @@
+import type { Order } from '#shared/domain/order'
+import { openCard } from '#shared/domain/order-rules'
+import { cutTornLine, linesOf, openJournalFile } from '../../../files/journal-file'
+import type { Log } from '../../../logging/log'
+import type { LastNumbers, TrailMark } from '../../book'
+import {
+  type Begun,
+  type BegunStep,
+  createJournalMemory,
+  type Line,
+  type NotSold,
+  rememberedSales,
+  type Untold,
+} from './journal-memory'
+
+/** The journal's file in the terminal's data folder. */
+export const journalName = 'journal.ndjson'
+
+/**
+ * The terminal's own memory of its sales, one JSON line each, beside the cluster's. An id is on disk before its first
+ * message leaves, so that a crash in between is settled at the next start; an order that was acknowledged is on disk
+ * before it prints, so that a restored cluster can be told what it lost.
+ */
+export interface Journal {
+  /** Sales that were begun and have no end, by `orderId`: what a restart has to settle. */
+  readonly open: ReadonlyMap<string, Begun>
+  /** Steps on orders that were begun and have no end, by `operationId`. */
+  readonly openSteps: ReadonlyMap<string, BegunStep>
+  /** What an earlier life had begun and a later one found the end of, by the same ids, until a cashier was told. */
+  readonly untold: ReadonlyMap<string, Untold>
+  /** The ids of all that was ever untold: every window has told of it, or does. */
+  readonly cutShort: ReadonlySet<string>
+  /** The last orders that were made here, by id. */
+  readonly sold: ReadonlyMap<string, Order>
+  /** The last numbers that a terminal gave, as far as they stand here. */
+  lastNumbersOf(terminalId: string): LastNumbers
+  /** How far the terminal's audit trail had come with the last sale or step that says so. */
+  readonly lastMark: TrailMark | undefined
+  /** Resolves when the sale's id is safely on disk. */
+  begin(sale: Begun): Promise<void>
+  /**
+   * Written at once; safely on disk with the next `begin`.
+   * @param mark how far the terminal's audit trail has come with it, where that is known
+   */
+  ended(orderId: string, how: Order | NotSold, mark?: TrailMark): Promise<void>
+  /** Resolves when the step's id is safely on disk. */
+  beginStep(step: BegunStep): Promise<void>
+  /** How the step ended: the order after it, or nothing when it can never be carried out. */
+  endedStep(operationId: string, order: Order | undefined, mark?: TrailMark): Promise<void>
+  /** A cashier knows what became of these. */
+  told(ids: readonly string[]): void
+  close(): Promise<void>
+}
+
+/** Opens (or makes) the journal at `path`. A line torn by a crash is cut off: its message was never sent. */
+export async function openJournal(path: string, log: Log): Promise<Journal> {
+  const memory = createJournalMemory()
+  await cutTornLine(path, log)
+  for await (const line of linesOf<Line>(path, log)) memory.take(line)
+  // The terminal may have died between writing this down and showing it.
+  const latest = memory.latest === undefined ? undefined : memory.sold.get(memory.latest)
+  if (latest && !openCard(latest))
+    memory.untold.set(latest.orderId, { orderId: latest.orderId, at: latest.startedAt, isDone: true })
+  const leftOpen = new Set([...memory.open.keys(), ...memory.openSteps.keys()])
+
+  const file = await openJournalFile<Line>(path)
+  const append = (line: Line) => {
+    file.append(line)
+    memory.take(line)
+  }
+  /** Of an order that waits for a card the cashier is asked, which tells it. */
+  const untoldOf = (id: string, order?: Order) =>
+    leftOpen.delete(id) && !(order && openCard(order)) ? { untold: true } : {}
+  return {
+    ...memory,
+    get lastMark() {
+      return memory.lastMark
+    },
+    async begin(sale) {
+      append({ t: 'begin', ...sale })
+      await file.sync()
+    },
+    async ended(orderId, how, mark) {
+      append(
+        typeof how === 'string'
+          ? { t: 'not-sold', orderId, why: how, ...untoldOf(orderId) }
+          : { t: 'sold', orderId, order: how, mark, ...untoldOf(orderId, how) },
+      )
+    },
+    async beginStep(step) {
+      append({ t: 'step', ...step })
+      await file.sync()
+    },
+    async endedStep(operationId, order, mark) {
+      // Of a step that moved no money nobody waits to hear.
+      const untold = memory.openSteps.get(operationId)?.deal && untoldOf(operationId, order)
+      append(
+        order
+          ? { t: 'step-done', operationId, order, mark, ...untold }
+          : { t: 'step-not-done', operationId, ...untold },
+      )
+    },
+    told(ids) {
+      if (ids.length > 0) append({ t: 'told', ids })
+    },
+    async close() {
+      // Whoever closes the till has seen its last sale.
+      if (memory.latest !== undefined && !memory.untold.has(memory.latest))
+        append({ t: 'told', ids: [memory.latest] })
+      await file.close()
+    },
+  }
+}
+
+/** A sale that was acknowledged, or with an `operationId` a step; the order as it was then. */
+export interface Done {
+  order: Order
+  operationId?: string
+}
+
+/** Everything that the journal at `path` has as done, from its first day on. It may be written meanwhile. */
+export async function* doneIn(path: string): AsyncGenerator<Done> {
+  for await (const line of linesOf<Line>(path)) {
+    if (line.t === 'sold') yield { order: line.order }
+    if (line.t === 'step-done') yield { order: line.order, operationId: line.operationId }
+  }
+}
+
+/** The last sales that the journal at `path` has, the newest at the end. */
+export async function lastSalesIn(path: string): Promise<{ orderId: string; at: string }[]> {
+  const sales: { orderId: string; at: string }[] = []
+  for await (const { order, operationId } of doneIn(path))
+    if (operationId === undefined)
+      sales.push({ orderId: order.orderId, at: order.settledAt ?? order.startedAt })
+  return sales.slice(-rememberedSales)
+}

@@ -1,0 +1,170 @@
+import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import type { Order } from '#shared/domain/order'
+import { quietLog } from '../../../testing/log'
+import { openJournal } from './index'
+
+let folder: string
+let path: string
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'box-office-journal-'))
+  path = join(folder, 'journal.ndjson')
+})
+afterEach(() => rm(folder, { recursive: true }))
+
+const order = (orderId: string): Order => ({
+  orderId,
+  number: 'T01-000001',
+  status: 'sold',
+  terminalId: 'T01',
+  seller: 's',
+  sellerName: 'S',
+  startedAt: '2026-11-20T12:00:00Z',
+  currency: 'EUR',
+  lines: [],
+  discounts: [],
+  fees: [],
+  taxes: [],
+  totalMinor: 0,
+  payments: [],
+  refunds: [],
+  operations: [],
+})
+
+it('remembers what was begun and has no end, and what was sold', async () => {
+  const first = await openJournal(path, quietLog)
+  for (const id of ['a', 'b', 'c']) await first.begin({ orderId: id, at: '' })
+  await first.ended('a', order('a'))
+  await first.ended('b', 'refused')
+  await first.close()
+
+  const second = await openJournal(path, quietLog)
+  expect([...second.open.keys()]).toEqual(['c'])
+  expect(second.sold.get('a')?.number).toBe('T01-000001')
+  await second.close()
+})
+
+it('remembers a sale as the last step on it left it', async () => {
+  const journal = await openJournal(path, quietLog)
+  await journal.begin({ orderId: 'a', at: '' })
+  await journal.ended('a', order('a'))
+  await journal.beginStep({ operationId: 's1', orderId: 'a', at: '' })
+  await journal.endedStep('s1', { ...order('a'), status: 'void' })
+  await journal.endedStep('s2', { ...order('b'), status: 'void' })
+  expect([...journal.sold].map(([id, { status }]) => [id, status])).toEqual([['a', 'void']])
+  await journal.close()
+})
+
+it('cuts off a line that a crash tore, and goes on after it', async () => {
+  const first = await openJournal(path, quietLog)
+  await first.begin({ orderId: 'a', at: '' })
+  await first.close()
+  await appendFile(path, '{"t":"begin","orderId":"tor')
+
+  const second = await openJournal(path, quietLog)
+  expect([...second.open.keys()]).toEqual(['a'])
+  await second.begin({ orderId: 'b', at: '' })
+  await second.close()
+  const lines = (await readFile(path, 'utf8')).trimEnd().split('\n')
+  expect(lines.map(line => (JSON.parse(line) as { orderId: string }).orderId)).toEqual(['a', 'b'])
+})
+
+it('skips a line that is no JSON and keeps the others', async () => {
+  const first = await openJournal(path, quietLog)
+  await first.begin({ orderId: 'a', at: '' })
+  await first.close()
+  await appendFile(path, 'not json\n{"t":"begin","orderId":"b","at":""}\n')
+  const second = await openJournal(path, quietLog)
+  expect([...second.open.keys()]).toEqual(['a', 'b'])
+  await second.close()
+})
+
+it('knows the last numbers that a terminal gave, also on orders of others', async () => {
+  const journal = await openJournal(path, quietLog)
+  const payment = { paymentId: 'p', method: 'cash', status: 'captured', amountMinor: 1, at: '' } as const
+  const paid = { ...order('a'), payments: [{ ...payment, receipt: 'T01-R000007' }] }
+  await journal.ended('a', { ...paid, number: 'T01-000012' })
+  await journal.ended('b', order('b'))
+  await journal.endedStep('s', { ...paid, number: 'T02-000090' })
+  expect(journal.lastNumbersOf('T01')).toEqual({ lastOrder: 12, lastReceipt: 7, lastInvoice: 0 })
+  await journal.close()
+})
+
+it('remembers how far the audit trail had come with the last sale that says so', async () => {
+  const first = await openJournal(path, quietLog)
+  expect(first.lastMark).toBeUndefined()
+  await first.ended('a', order('a'), { lastAudit: 7, auditHash: 'seven' })
+  await first.endedStep('b', order('a'), { lastAudit: 8, auditHash: 'eight' })
+  await first.ended('c', order('c'))
+  await first.close()
+  expect((await openJournal(path, quietLog)).lastMark).toEqual({ lastAudit: 8, auditHash: 'eight' })
+})
+
+describe('what an earlier life was in the middle of', () => {
+  const deal = { action: 'sale', eventNames: ['X'], tickets: 2, currency: 'EUR', paid: [], back: [] }
+  const step = { orderId: 'a', at: '' }
+
+  it('is untold once its end is found, through any further start, until a cashier was told', async () => {
+    const first = await openJournal(path, quietLog)
+    for (const id of ['made', 'buried', 'seen']) await first.begin({ orderId: id, at: 'noon', deal })
+    await first.ended('seen', 'refused')
+    await first.beginStep({ ...step, operationId: 'refund', deal })
+    await first.beginStep({ ...step, operationId: 'reprint' })
+    await first.close()
+
+    const second = await openJournal(path, quietLog)
+    expect([...second.untold]).toEqual([])
+    await second.ended('made', order('made'))
+    await second.ended('buried', 'tombstone')
+    await second.endedStep('refund', undefined)
+    await second.endedStep('reprint', undefined)
+    await second.begin({ orderId: 'new', at: '' })
+    await second.ended('new', 'refused')
+    const untold = [
+      ['made', { orderId: 'made', at: 'noon', deal, isDone: true }],
+      ['buried', { orderId: 'buried', at: 'noon', deal, isDone: false }],
+      ['refund', { ...step, operationId: 'refund', deal, isDone: false }],
+    ]
+    expect([...second.untold]).toEqual(untold)
+    await second.close()
+
+    const third = await openJournal(path, quietLog)
+    expect([...third.untold]).toEqual(untold)
+    third.told(['made', 'buried', 'refund'])
+    await third.close()
+
+    const fourth = await openJournal(path, quietLog)
+    expect([...fourth.untold]).toEqual([])
+    expect([...fourth.cutShort]).toEqual(['made', 'buried', 'refund'])
+    await fourth.close()
+  })
+
+  it('may be showing the last sale: that is untold too, unless the terminal was closed or went on', async () => {
+    const first = await openJournal(path, quietLog)
+    await first.begin({ orderId: 'a', at: '' })
+    await first.ended('a', order('a'))
+    // It dies: nothing more is written.
+    const second = await openJournal(path, quietLog)
+    expect([...second.untold.keys()]).toEqual(['a'])
+    await second.begin({ orderId: 'b', at: '' })
+    await second.ended('b', order('b'))
+    await second.close()
+    const third = await openJournal(path, quietLog)
+    expect([...third.untold.keys()]).toEqual([])
+    await third.close()
+    await first.close()
+  })
+
+  it('is not told of an order that waits for a card: the cashier is asked about that', async () => {
+    const first = await openJournal(path, quietLog)
+    await first.begin({ orderId: 'a', at: '', deal })
+    await first.close()
+    const second = await openJournal(path, quietLog)
+    const card = { paymentId: 'p', method: 'card', status: 'pending', amountMinor: 1, at: '' } as const
+    await second.ended('a', { ...order('a'), status: 'paying', payments: [card] })
+    expect([...second.untold]).toEqual([])
+    await second.close()
+  })
+})

@@ -1,0 +1,194 @@
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import type { Connection } from '../../../cluster/model'
+import { put } from '../../../cluster/txn'
+import { claimKey, keyspace } from '../../../keyspace'
+import { forgetfulFromNow } from '../../../testing/forgetting'
+import { smallHouse } from '../../../testing/house'
+import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { keptInMemory } from '../../../testing/kept'
+import { quietLog as log } from '../../../testing/log'
+import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { systemClock as clock } from '../../clock'
+import { journalName } from './index'
+import { keepLostSales } from './lost-sales'
+
+const house = houseForEachTest()
+
+const terminalKey = (terminalId: string) => keyspace.terminal.key(terminalId)
+/** As a terminal stands in the cluster that has run there. */
+async function enrol(...ids: string[]) {
+  const tills = ids.map(terminalId =>
+    keyspace.terminal.encode({
+      terminalId,
+      name: terminalId,
+      enrolledAt: new Date().toISOString(),
+      folder: '',
+    }),
+  )
+  await house.keys.txn({ compare: [], success: ids.map((id, n) => put(terminalKey(id), tills[n] ?? '')) })
+}
+const comparedWith = async (id: string) => {
+  const kv = await house.keys.get(terminalKey(id))
+  return kv && keyspace.terminal.read(kv).comparedWith
+}
+
+function keep(till: TestTerminal, connection: Connection = till.connection) {
+  const journalPath = join(till.dataDir, journalName)
+  const seen = keptInMemory<string>()
+  return keepLostSales({ ...till, connection, terminalId: till.id, clock, journalPath, seen, log })
+}
+/** Settles when the terminal has compared its journal with the cluster. */
+const compared = ({ id, replica }: TestTerminal) => expect.poll(() => comparedWith(id)).toBe(replica.epoch)
+
+async function sell({ selling, seller }: TestTerminal, ...slots: number[]) {
+  const price = slots.length * smallHouse.hall.adultMinor
+  const sale = { orderId: newId(), wanted: seats(...slots), expectedMinor: price, payments: cash(price) }
+  return (await selling.sellAtOnce(seller, sale)).order
+}
+const lostOf = ({ replica }: TestTerminal) => [...replica.state.lostSales.values()]
+const claimOn = async (slot: number) => {
+  const kv = await house.keys.get(claimKey({ eventId: 'recital', areaId: 'hall', slot }))
+  return kv && keyspace.claim.read(kv)
+}
+
+it('keeps the places of what the cluster has forgotten, at a terminal that runs on', async () => {
+  await enrol('T01', 'T02')
+  const [till, other] = [await house.start('T01'), await house.start('T02')]
+  await sell(till, 0)
+  const keeping = keep(till)
+  await compared(till)
+  const resting = keep(other)
+  await compared(other)
+  await resting.close()
+
+  const forget = await forgetfulFromNow(house.keys)
+  const order = await sell(till, 1, 2)
+  await forget()
+  await Promise.all([till.caughtUp(), other.caughtUp()])
+  // Somebody else was faster with one of them.
+  await sell(other, 2)
+  const next = await sell(till, 3)
+  expect(next.number).toBe('T01-000003')
+
+  await expect.poll(() => lostOf(other)).toMatchObject([{ lostId: order.orderId, number: 'T01-000002' }])
+  await compared(till)
+  expect(await claimOn(1)).toMatchObject({ state: 'block', reason: expect.stringContaining('T01-000002') })
+  expect(await claimOn(2)).toMatchObject({ state: 'sale', terminalId: 'T02' })
+  await expect(other.selling.hold(other.seller, { ...newSale(), wanted: seats(1) })).rejects.toMatchObject({
+    code: 'SEAT_TAKEN',
+    data: { taken: [{ reason: 'kept for T01-000002, a sale that is missing' }] },
+  })
+  // The one that is off may have lost sales, too: it is waited for.
+  expect(await comparedWith('T02')).toBe('')
+  await keeping.close()
+})
+
+it('finds them after a crash between the first new sale and the comparison', async () => {
+  await enrol('T01')
+  const till = await house.start()
+  const forget = await forgetfulFromNow(house.keys)
+  const { orderId } = await sell(till, 1)
+  await forget()
+  await till.caughtUp()
+  await sell(till, 2)
+  const { dataDir } = till
+  const again = await house.start('T01', { dataDir })
+  const keeping = keep(again)
+  await expect.poll(() => lostOf(again)).toMatchObject([{ lostId: orderId }])
+  await keeping.close()
+})
+
+it('keeps the place that an exchange was for, where the cluster has forgotten the exchange', async () => {
+  await enrol('T01')
+  const till = await house.start()
+  const { orderId } = await sell(till, 1)
+  const forget = await forgetfulFromNow(house.keys)
+  await exchange(till, orderId, 1, 5)
+  await exchange(till, orderId, 5, 6)
+  await forget()
+  await till.caughtUp()
+  const keeping = keep(till)
+  await expect.poll(() => lostOf(till).map(({ action }) => action)).toEqual(['exchange', 'exchange'])
+  await compared(till)
+  expect(await claimOn(1)).toMatchObject({ state: 'sale', orderId })
+  expect(await claimOn(5)).toBeUndefined()
+  expect(await claimOn(6)).toMatchObject({ state: 'block' })
+  await keeping.close()
+})
+
+async function exchange({ selling, seller }: TestTerminal, orderId: string, from: number, to: number) {
+  const basket = newSale()
+  await selling.hold(seller, { ...basket, wanted: seats(to) })
+  const places = [{ eventId: 'recital', areaId: 'hall', slot: from }]
+  const step = { orderId, operationId: newId(), from: places, basketId: basket.basketId }
+  await selling.exchange(seller, { ...step, payments: [], to: { method: 'cash' } })
+}
+
+it('keeps the places of what a terminal of an older release lists, and frees them when that says that it is settled', async () => {
+  await enrol('T01')
+  const till = await house.start()
+  const forget = await forgetfulFromNow(house.keys)
+  const order = await sell(till, 1)
+  await forget()
+  await till.caughtUp()
+  const keeping = keep(till)
+  await compared(till)
+  const [lost] = lostOf(till)
+  if (!lost) throw new Error('one is listed')
+  const { keepsPlaces: _later, ...older } = lost
+  const write = (value: typeof lost) =>
+    house.keys.txn({
+      compare: [],
+      success: [put(keyspace.lost.key('T01', order.orderId), keyspace.lost.encode(value))],
+    })
+  // It writes back what it read, with one field more.
+  const settled = { at: new Date().toISOString(), by: 'ada' }
+  await write({ ...lost, settled })
+  await expect.poll(() => claimOn(1)).toBeUndefined()
+  await write(older)
+  await expect.poll(() => claimOn(1)).toMatchObject({ state: 'block' })
+  await keeping.close()
+})
+
+it('asks as little of the cluster at a start, however long the journal is', async () => {
+  await enrol('T01')
+  const till = await house.start()
+  for (let slot = 0; slot < 12; slot++) await sell(till, slot)
+  const first = keep(till)
+  await compared(till)
+  await first.close()
+  let reads = 0
+  const counting: Connection = {
+    ...till.connection,
+    get(...asked) {
+      reads++
+      return till.connection.get(...asked)
+    },
+  }
+  const again = await house.start('T01', { dataDir: till.dataDir, connection: () => counting })
+  await again.book.latest()
+  const atStart = reads
+  const seen = keptInMemory<string>()
+  const journalPath = join(till.dataDir, journalName)
+  const keeping = keepLostSales({ ...again, terminalId: 'T01', clock, journalPath, seen, log })
+  await expect.poll(() => reads).toBe(atStart + 2)
+  // Time enough to begin with the orders of the journal.
+  for (let n = 0; n < 3; n++) await again.caughtUp()
+  expect(reads).toBe(atStart + 2)
+  await keeping.close()
+})
+
+it('lists every sale where the cluster was restored by hand to before the first of them', async () => {
+  const forget = await forgetfulFromNow(house.keys)
+  const till = await house.start()
+  const { orderId } = await sell(till, 1)
+  await forget()
+  // The same house, of which nothing but the event is known.
+  await enrol('T01')
+  const again = await house.start('T01', { dataDir: till.dataDir })
+  const keeping = keep(again)
+  await expect.poll(() => lostOf(again)).toMatchObject([{ lostId: orderId }])
+  await keeping.close()
+})

@@ -1,0 +1,152 @@
+import type { Connection } from '../../../cluster/model'
+import { put, unchanged } from '../../../cluster/txn'
+import { untilAnswered } from '../../../cluster/until-answered'
+import { keyspace, type StoredLostSale } from '../../../keyspace'
+import type { Log } from '../../../logging/log'
+import type { Replica } from '../../../replica'
+import type { Book } from '../../book'
+import type { Clock } from '../../clock'
+import type { Kept } from '../../kept'
+import { keepingTxn, keptFor } from '../../lost-places'
+import { finishForOlder } from './finish-for-older'
+import { missingSales } from './missing-sales'
+
+const againMs = 5_000
+/** A watch that goes on does not always see that the cluster went back under it: the ledger does. */
+const lookEveryMs = 60_000
+
+/**
+ * A cluster may forget what it had confirmed: it was restored from a backup, or its nodes lost data. The book notices it by
+ * this terminal's ledger, another cluster by its id. Then everything that the terminal's journal has as done is looked for;
+ * what is missing is written into the cluster for people to decide about, and its places are kept from sale until then.
+ * When that is done the terminal says so in its permanent record: as long as it does not, others know whom to wait for.
+ */
+export function keepLostSales(options: {
+  connection: Connection
+  replica: Replica
+  terminalId: string
+  book: Book
+  clock: Clock
+  journalPath: string
+  /** The cluster that this terminal was in last. */
+  seen: Kept<string>
+  log: Log
+}): { close(): Promise<void> } {
+  const { connection, replica, terminalId, book, clock, journalPath, seen, log } = options
+  const closing = new AbortController()
+  const { signal } = closing
+  const ownKey = keyspace.terminal.key(terminalId)
+  let noted = Promise.resolve()
+  /** A cluster that knows nothing of what was sold here, and so may be another house's. */
+  let stranger: string | undefined
+
+  /** Which cluster this terminal says it has compared; undefined while it has no record there. */
+  const compared = () => {
+    const own = replica.state.terminals.get(terminalId)
+    return own && (own.comparedWith ?? '')
+  }
+
+  const wasRestored = () => replica.state.settings.has(keyspace.config.restored.key())
+
+  /** Another terminal may know more of an order, since it changed it later. */
+  async function write(lost: StoredLostSale): Promise<void> {
+    const key = keyspace.lost.key(lost.terminalId, lost.lostId)
+    for (;;) {
+      const kv = await connection.get(key)
+      const there = kv && keyspace.lost.edit(kv)
+      if (there?.settled) return
+      const isNews = !there || (lost.order?.operations.length ?? 0) > (there.order?.operations.length ?? 0)
+      const given = there && isNews ? await keptFor(connection, there) : []
+      const { succeeded, revision } = await connection.txn(
+        keepingTxn(replica.state, isNews ? lost : there, kv, given),
+      )
+      if (succeeded) return
+      await replica.reached(revision)
+    }
+  }
+
+  async function compare(): Promise<void> {
+    // Where the cluster has forgotten something, whoever reads the ledger anew asks for the comparison.
+    await book.inTurn(() => {
+      book.forget()
+      return book.latest()
+    })
+    const kv = await connection.get(ownKey)
+    const clusterId = replica.epoch
+    if (!kv || clusterId === stranger || keyspace.terminal.edit(kv).comparedWith === clusterId) return
+    const missing = await missingSales({
+      connection,
+      path: journalPath,
+      terminalId,
+      isOurs: wasRestored,
+      hasEvent: eventId => replica.state.houses.get(eventId)?.event !== undefined,
+      signal,
+    })
+    if (!missing) {
+      stranger = clusterId
+      return
+    }
+    for (const lost of missing) await write(lost)
+    if (missing.length > 0)
+      log.warn(
+        { 'event.action': 'sales-lost', count: missing.length },
+        'the cluster lacks sales that this till has made',
+      )
+    signal.throwIfAborted()
+    noted = seen.write(clusterId)
+    await noted
+    const done = keyspace.terminal.encode({ ...keyspace.terminal.edit(kv), comparedWith: clusterId })
+    const { succeeded } = await connection.txn({
+      compare: [unchanged(ownKey, kv.modRevision)],
+      success: [put(ownKey, done)],
+    })
+    // It may have been asked to compare again meanwhile.
+    if (!succeeded) await compare()
+  }
+
+  let turn = Promise.resolve()
+  const begin = (work: () => Promise<unknown>) => {
+    turn = turn
+      .then(() => untilAnswered(work, { signal, againMs, evenRefused: true }))
+      .then(
+        () => {},
+        (error: unknown) => {
+          if (!signal.aborted)
+            log.error(
+              { 'event.action': 'lost-sales-failed', err: error },
+              'could not compare the journal with the cluster',
+            )
+        },
+      )
+  }
+  let last = compared()
+  const stopListening = replica.onChange(({ anew, lostSales }) => {
+    const now = compared()
+    const isAsked = now !== last && now !== replica.epoch
+    last = now
+    // That it was restored, and so is this house's, is said in it a moment after it answers again.
+    if (anew || isAsked || (stranger !== undefined && wasRestored())) {
+      stranger = undefined
+      begin(compare)
+    }
+    if (anew || lostSales) begin(() => finishForOlder(connection, replica))
+  })
+  let stop = () => {}
+  const next = () => {
+    stop = clock.after(lookEveryMs, () => {
+      begin(compare)
+      next()
+    })
+  }
+  begin(compare)
+  next()
+  return {
+    /** Nothing is written into the data folder after it. */
+    async close() {
+      stopListening()
+      stop()
+      closing.abort()
+      await noted.catch(() => {})
+    },
+  }
+}

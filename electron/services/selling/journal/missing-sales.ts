@@ -1,0 +1,105 @@
+import type { Order, TicketLine } from '#shared/domain/order'
+import { keptLines } from '#shared/domain/order-rules'
+import { orderStates } from '#shared/domain/order-states'
+import type { Connection } from '../../../cluster/model'
+import { keyspace, type StoredLostSale } from '../../../keyspace'
+import { type Done, doneIn } from './index'
+
+/** So many orders are asked for at a time. */
+const batch = 50
+/** So many places are named. */
+const namedPlaces = 12
+
+/**
+ * Looks in the cluster for everything that the journal at `path` has as done.
+ * @param options.isOurs whether the cluster is surely this house's: else it must know an order, or an event of one
+ * @returns what it does not know; undefined where it knows nothing at all, and so may be another house's
+ */
+export async function missingSales(options: {
+  connection: Connection
+  path: string
+  terminalId: string
+  isOurs(): boolean
+  hasEvent(eventId: string): boolean
+  signal: AbortSignal
+}): Promise<StoredLostSale[] | undefined> {
+  const { connection, path, terminalId, hasEvent, signal } = options
+  let knowsUs = false
+  /** As the last line about each leaves it: what was sold and given back is nobody's any more. */
+  const orders = new Map<string, Order>()
+  /** Those that are there without a step that was carried out on them; the last step says how the order was by then. */
+  const steps = new Map<string, StoredLostSale[]>()
+  const look = async (all: readonly Done[]) => {
+    const kvs = await Promise.all(all.map(({ order }) => connection.get(keyspace.order.key(order.orderId))))
+    for (const [at, { order, operationId }] of all.entries()) {
+      const kv = kvs[at]
+      const known = kv && keyspace.order.read(kv)
+      if (!known || known.status === 'abandoned') {
+        orders.set(order.orderId, order)
+        // A backup of before this terminal's first sale has none of its orders.
+        knowsUs ||= order.lines.some(({ eventId }) => hasEvent(eventId))
+        continue
+      }
+      knowsUs = true
+      if (operationId === undefined || known.operations.includes(operationId)) continue
+      const before = (steps.get(order.orderId) ?? []).map(({ order: _then, ...step }) => step)
+      steps.set(order.orderId, [...before, lostStep(order, operationId, terminalId)])
+    }
+  }
+  let next: Done[] = []
+  for await (const done of doneIn(path)) {
+    signal.throwIfAborted()
+    next.push(done)
+    if (next.length < batch) continue
+    await look(next)
+    next = []
+  }
+  await look(next)
+  const missing = [...[...orders.values()].map(lostOrder), ...[...steps.values()].flat()]
+  // Asked last: it may have been told only now.
+  return knowsUs || missing.length === 0 || options.isOurs() ? missing : undefined
+}
+
+const lostOrder = (order: Order): StoredLostSale => ({
+  lostId: order.orderId,
+  terminalId: order.terminalId,
+  order,
+  at: order.settledAt ?? order.startedAt,
+  ...summaryOf(order, keptLines(order)),
+})
+
+/** A step is missing in an order that is there. */
+function lostStep(order: Order, operationId: string, terminalId: string): StoredLostSale {
+  const step = order.steps?.find(one => one.operationId === operationId)
+  return {
+    lostId: operationId,
+    terminalId,
+    order,
+    action: step?.action ?? 'changed',
+    at: step?.at ?? order.startedAt,
+    ...summaryOf(order, order.lines),
+  }
+}
+
+function summaryOf(order: Order, lines: readonly TicketLine[]) {
+  const { orderId, number, status, currency, buyer, customerName } = order
+  return {
+    orderId,
+    number,
+    status,
+    currency,
+    totalMinor: atStakeMinor(order),
+    places: lines.slice(0, namedPlaces).map(line => `${line.eventName}, ${line.placeLabel}`),
+    tickets: lines.length,
+    ...(buyer !== undefined && { buyer }),
+    ...(customerName !== undefined && { customerName }),
+  }
+}
+
+/** What a customer paid and has not got back in the hand, or is to pay. */
+function atStakeMinor({ status, totalMinor, payments, refunds }: Order): number {
+  if (orderStates[status].owes) return totalMinor
+  const sum = (all: readonly { amountMinor: number }[]) => all.reduce((sum, one) => sum + one.amountMinor, 0)
+  const taken = payments.filter(one => one.status === 'captured' || one.status === 'refund-due')
+  return sum(taken) - sum(refunds.filter(one => one.status !== 'due'))
+}

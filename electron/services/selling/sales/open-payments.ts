@@ -1,0 +1,70 @@
+import type { Order } from '#shared/domain/order'
+import { openCard } from '#shared/domain/order-rules'
+import type { Connection } from '../../../cluster/model'
+import { keyspace } from '../../../keyspace'
+import type { Replica } from '../../../replica'
+import type { Book } from '../../book'
+
+/** Orders that wait for the last word on a card which this terminal's device is asked for. */
+export interface OpenPayments {
+  list(): Order[]
+  /** How an order stands after a step that this terminal carried out. */
+  note(order: Order): void
+  /** Finds those of an earlier life: the ledger names them, and the cluster says how they stand by now. */
+  find(): Promise<void>
+  close(): void
+}
+
+/** How many orders are read at the same time. */
+const readAtOnce = 32
+
+/** @param onChange called when the list is another one */
+export function createOpenPayments(options: {
+  connection: Connection
+  replica: Replica
+  book: Book
+  terminalId: string
+  onChange: () => void
+}): OpenPayments {
+  const { connection, replica, book, terminalId, onChange } = options
+  const open = new Map<string, Order>()
+
+  const keep = (order: Order): boolean => {
+    if (openCard(order)?.askedAt !== terminalId) return open.delete(order.orderId)
+    open.set(order.orderId, order)
+    return true
+  }
+
+  const read = async (orderId: string) => {
+    const kv = await connection.get(keyspace.order.key(orderId))
+    const decoded = kv && keyspace.order.decode(kv.value)
+    return decoded?.ok && decoded.value.status !== 'abandoned' ? decoded.value : undefined
+  }
+
+  const lookAgain = async (orderId: string) => {
+    const order = await read(orderId)
+    if (order && open.has(orderId) && keep(order)) onChange()
+  }
+
+  // A supervisor elsewhere may have given the word, or another till exchanged the order.
+  const stopWatching = replica.onChange(({ anew, orders }) => {
+    for (const orderId of open.keys())
+      if (anew || orders.has(keyspace.order.key(orderId)))
+        // One that cannot be had now is asked about, and what the order says then counts.
+        lookAgain(orderId).catch(() => {})
+  })
+
+  return {
+    list: () => [...open.values()].sort((one, other) => one.startedAt.localeCompare(other.startedAt)),
+    note(order) {
+      if (keep(order)) onChange()
+    },
+    async find() {
+      const { asked = [] } = (await book.latest()).ledger
+      for (let from = 0; from < asked.length; from += readAtOnce)
+        for (const order of await Promise.all(asked.slice(from, from + readAtOnce).map(read)))
+          if (order) keep(order)
+    },
+    close: stopWatching,
+  }
+}

@@ -1,0 +1,92 @@
+import { isListed } from '#shared/domain/event'
+import { isRefusal } from '#shared/errors/refusals'
+import { ClusterFailure } from '../../../cluster/model'
+import type { Log } from '../../../logging/log'
+import type { Replica } from '../../../replica'
+import type { Clock } from '../../clock'
+import type { Blocks } from '../blocks'
+import { slowestClockMs } from './house-clock'
+import type { Overdue } from './overdue'
+
+/**
+ * Lets go of what nobody can want any more: blocks whose time is over, and reservations for events that are. Any other
+ * reservation is kept until a till needs its places (`overdue.ts`).
+ */
+export interface Expiry {
+  /** Looks once, now. The timer does it again and again by itself. */
+  look(): Promise<void>
+  close(): void
+}
+
+/** How often a terminal looks; drawn anew each time, so that not all of them act in the same moment. */
+const lookEveryMs = { least: 1_000, most: 3_000 }
+
+/**
+ * Any terminal may let go of what has ended, and only one does: `selling` compares the revision of the block or the order,
+ * and refuses when it is another one by now.
+ */
+export function keepTime(options: {
+  replica: Replica
+  clock: Clock
+  random: () => number
+  terminalId: string
+  selling: {
+    blocks: Pick<Blocks, 'releaseDue'>
+    overdue: Pick<Overdue, 'list' | 'release'>
+  }
+  log: Log
+}): Expiry {
+  const { replica, clock, random, terminalId, selling, log } = options
+  let closed = false
+  let stop = () => {}
+
+  const attempt = async (work: () => Promise<unknown>) => {
+    try {
+      await work()
+    } catch (error) {
+      // Somebody else was faster, or it is another one by now; the next look sees it as it is.
+      if (!isRefusal(error) && !(error instanceof ClusterFailure)) throw error
+      log.debug(
+        { 'event.action': 'expiry-not-done', err: error },
+        'could not release an expired reservation yet; will try again',
+      )
+    }
+  }
+
+  const look = async () => {
+    const { timedBlocks, presences } = replica.state
+    const nowMs = slowestClockMs(presences, clock.now())
+    const blocks = [...timedBlocks].filter(([, { releaseAt }]) => Date.parse(releaseAt) <= nowMs)
+    if (blocks.length > 0)
+      await attempt(() => selling.blocks.releaseDue(blocks.map(([key, block]) => ({ key, ...block }))))
+    await attempt(async () => {
+      // Of events that nobody sells any more: until then somebody may still come for it.
+      for (const order of await selling.overdue.list())
+        if (order.lines.every(({ eventStart }) => !isListed({ start: eventStart }, nowMs)))
+          await selling.overdue.release({ username: terminalId, name: terminalId }, order)
+    })
+  }
+
+  const next = () => {
+    const { least, most } = lookEveryMs
+    stop = clock.after(least + random() * (most - least), () => {
+      look()
+        .catch((error: unknown) => {
+          log.error(
+            { 'event.action': 'expiry-failed', err: error },
+            'could not look for expired reservations; will try again',
+          )
+        })
+        .finally(() => closed || next())
+    })
+  }
+  next()
+
+  return {
+    look,
+    close() {
+      closed = true
+      stop()
+    },
+  }
+}

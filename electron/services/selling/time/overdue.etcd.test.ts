@@ -1,0 +1,97 @@
+import { beforeEach, expect, it } from 'vitest'
+import type { Released, Wanted } from '#shared/contract/selling'
+import { newId } from '#shared/domain/ids'
+import { isRefusal } from '#shared/errors/refusals'
+import { smallHouse } from '../../../testing/house'
+import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { newSale, seats, standing, type TestTerminal } from '../../../testing/terminal'
+import { systemClock } from '../../clock'
+
+const hourMs = 3_600_000
+const house = houseForEachTest({ floor: 6 })
+/** How much later it is, on every clock, than when the test began. */
+let passedMs: number
+
+beforeEach(() => {
+  passedMs = 0
+})
+
+const start = (id: string) => house.start(id, { clock: { ...systemClock, now: () => Date.now() + passedMs } })
+
+async function reserve(till: TestTerminal, customerName: string, wanted: Wanted[]) {
+  const sale = newSale()
+  const until = new Date(Date.now() + hourMs).toISOString()
+  await till.selling.hold(till.seller, { ...sale, wanted })
+  await till.selling.reserve(till.seller, { ...sale, until, customerName })
+  return { orderId: sale.orderId, until, customerName }
+}
+
+/** Holds it, and says whose reservations were let go for it. */
+async function hold(till: TestTerminal, wanted: Wanted[]) {
+  const released: Released[] = []
+  await till.caughtUp()
+  const held = await till.selling
+    .hold(till.seller, { ...newSale(), wanted }, own => released.push(own))
+    .then(({ stored }) => stored.lines.length)
+    .catch((error: unknown) => (isRefusal(error) ? error.code : Promise.reject(error)))
+  return { held, released: released.map(({ name }) => name) }
+}
+
+const best = (count: number): Wanted[] => {
+  const { eventId, hall } = smallHouse
+  return [{ pick: 'best', eventId, count, ticketType: hall.ticketType, priceType: 'adult' }]
+}
+
+it('keeps a seat for who reserved it until its time is over, and then until somebody clicks it', async () => {
+  const north = await start('T01')
+  const south = await start('T02')
+  const { until } = await reserve(north, 'Brennan', seats(3, 4))
+  expect(await hold(south, seats(3))).toEqual({ held: 'SEAT_TAKEN', released: [] })
+
+  passedMs = 2 * hourMs
+  // Others are free: nobody needs hers.
+  expect(await hold(south, best(2))).toEqual({ held: 2, released: [] })
+  const released: Released[] = []
+  await south.selling.hold(south.seller, { ...newSale(), wanted: seats(3) }, own => released.push(own))
+  expect(released).toMatchObject([{ name: 'Brennan', until }])
+})
+
+it('can still be picked up as long as nobody needed its places', async () => {
+  const north = await start('T01')
+  const { orderId } = await reserve(north, 'Brennan', seats(3))
+  passedMs = 2 * hourMs
+  await north.expiry.look()
+  const payments = [{ method: 'cash' as const, amountMinor: 40_00, tenderedMinor: 40_00 }]
+  const order = await north.selling.collect(north.seller, { orderId, operationId: newId(), payments })
+  expect(order.status).toBe('sold')
+  expect(await hold(north, seats(3))).toEqual({ held: 'SEAT_TAKEN', released: [] })
+})
+
+it('lets no more go than the last places that are asked for, the one that ended first', async () => {
+  const north = await start('T01')
+  await reserve(north, 'Adeyemi', standing(2))
+  await reserve(north, 'Brennan', standing(2))
+  passedMs = 2 * hourMs
+  expect(await hold(north, standing(2))).toEqual({ held: 2, released: [] })
+  // Not even all of them would do: nobody loses anything for it.
+  expect(await hold(north, standing(5))).toEqual({ held: 'SOLD_OUT', released: [] })
+  expect(await hold(north, standing(1))).toEqual({ held: 1, released: ['Adeyemi'] })
+  expect(await hold(north, standing(3))).toEqual({ held: 3, released: ['Brennan'] })
+})
+
+it('gives the best seats of a hall that is full but for overdue reservations', async () => {
+  const north = await start('T01')
+  await reserve(north, 'Brennan', seats(3, 4, 5))
+  expect(await hold(north, best(17))).toMatchObject({ held: 17 })
+  expect(await hold(north, best(2))).toEqual({ held: 'SOLD_OUT', released: [] })
+  passedMs = 2 * hourMs
+  expect(await hold(north, best(2))).toEqual({ held: 2, released: ['Brennan'] })
+})
+
+it('is let go once when two tills need it in the same moment', async () => {
+  const [north, south] = [await start('T01'), await start('T02')]
+  await reserve(north, 'Brennan', seats(3))
+  passedMs = 2 * hourMs
+  const both = await Promise.all([hold(north, seats(3)), hold(south, seats(3))])
+  expect(both.map(({ held }) => held).sort()).toEqual([1, 'SEAT_TAKEN'])
+})

@@ -1,0 +1,169 @@
+import type { Released, Wanted } from '#shared/contract/selling'
+import type { Order, Place } from '#shared/domain/order'
+import { isSamePlace } from '#shared/domain/order-rules'
+import { isRefusal, type Refusal } from '#shared/errors/refusals'
+import type { Connection } from '../../../cluster/model'
+import { keyspace } from '../../../keyspace'
+import type { Replica } from '../../../replica'
+import type { Clock } from '../../clock'
+import type { OrderChanges } from '../changes'
+import { placeAt } from '../places/places'
+import type { Seller } from '../seller'
+import { slowestClockMs } from './house-clock'
+
+/** A reservation whose time is over. It can still be picked up: its places are kept until a till needs them. */
+export type OverdueOrder = Order & { reservedUntil: string }
+
+export interface Overdue {
+  /** Those whose time is over on every clock, the one that ended first at the head. */
+  list(): Promise<OverdueOrder[]>
+  /** Lets one go. @returns whether it was still there to be let go */
+  release(by: Seller, order: OverdueOrder): Promise<boolean>
+  /**
+   * Runs `hold`. Where that fails only for want of places that overdue reservations have, those are let go, each is told,
+   * and it runs again.
+   */
+  makingRoom<T>(
+    by: Seller,
+    wanted: readonly Wanted[],
+    hold: () => Promise<T>,
+    onReleased: (released: Released) => void,
+  ): Promise<T>
+}
+
+/** So often others may be faster with the places that were let go. */
+const triesAtMost = 3
+const readAtOnce = 20
+
+export function createOverdue(options: {
+  connection: Connection
+  replica: Replica
+  clock: Clock
+  releaseReservation: OrderChanges['releaseReservation']
+}): Overdue {
+  const { connection, replica, clock, releaseReservation } = options
+  /** Orders as they were read, by key; each is read again when the replica has heard of another revision. */
+  const read = new Map<string, { modRevision: number | undefined; order: Order | undefined }>()
+
+  const readOrder = async (key: string, modRevision: number | undefined): Promise<void> => {
+    const kv = await connection.get(key)
+    const decoded = kv && keyspace.order.decode(kv.value)
+    read.set(key, { modRevision, order: decoded?.ok ? (decoded.value as Order) : undefined })
+  }
+
+  const list = async (): Promise<OverdueOrder[]> => {
+    const { reservations, presences } = replica.state
+    const nowMs = slowestClockMs(presences, clock.now())
+    for (const key of read.keys()) if (!reservations.has(key)) read.delete(key)
+    const isOver = (until: string) => Date.parse(until) <= nowMs
+    // Of some only their claims are known, and so no end.
+    const perhaps = [...reservations].filter(([, known]) => !known || isOver(known.until))
+    const unread = perhaps.filter(
+      ([key, known]) => read.get(key)?.modRevision !== known?.modRevision || !read.has(key),
+    )
+    for (let from = 0; from < unread.length; from += readAtOnce)
+      await Promise.all(
+        unread.slice(from, from + readAtOnce).map(([key, known]) => readOrder(key, known?.modRevision)),
+      )
+    return perhaps
+      .flatMap(([key]) => {
+        const order = read.get(key)?.order
+        const until = order?.status === 'reserved' ? order.reservedUntil : undefined
+        return order && until && isOver(until) ? [{ ...order, reservedUntil: until }] : []
+      })
+      .sort((a, b) => Date.parse(a.reservedUntil) - Date.parse(b.reservedUntil))
+  }
+
+  const release = async (by: Seller, { orderId, reservedUntil: until }: OverdueOrder): Promise<boolean> => {
+    // The same step at every terminal: the second one finds it done.
+    const operationId = `expired.${orderId}.${Date.parse(until)}`
+    try {
+      await releaseReservation(
+        { ...by, approvedBy: undefined },
+        { orderId, operationId, why: 'expired', until },
+      )
+      return true
+    } catch (error) {
+      // Picked up, extended or let go in the meantime.
+      if (isRefusal(error)) return false
+      throw error
+    }
+  }
+
+  /** Whose places a hold that was refused needs; none where they would not be enough, or others stand in its way, too. */
+  const neededBy = async (wanted: readonly Wanted[], refusal: unknown): Promise<OverdueOrder[]> => {
+    if (isRefusal(refusal, 'SEAT_TAKEN')) {
+      const { taken } = refusal.data
+      if (taken.length === 0 || taken.some(({ state }) => state !== 'reservation')) return []
+      const overdue = await list()
+      const owners = taken.map(place =>
+        overdue.find(({ lines }) => lines.some(own => isSamePlace(own, place))),
+      )
+      return owners.includes(undefined) ? [] : [...new Set(owners.flatMap(owner => owner ?? []))]
+    }
+    if (!isRefusal(refusal, 'SOLD_OUT')) return []
+    const isWanted = placesWanted(replica, wanted, refusal)
+    let missing = countOf(wanted, refusal) - refusal.data.left
+    const needed: OverdueOrder[] = []
+    for (const order of isWanted ? await list() : []) {
+      const count = order.lines.filter(line => isWanted?.(line)).length
+      if (count === 0) continue
+      needed.push(order)
+      missing -= count
+      if (missing <= 0) return needed
+    }
+    return []
+  }
+
+  return {
+    list,
+    release,
+    async makingRoom(by, wanted, hold, onReleased) {
+      for (let tries = 1; ; tries++) {
+        try {
+          return await hold()
+        } catch (error) {
+          const needed = tries <= triesAtMost ? await neededBy(wanted, error) : []
+          if (needed.length === 0) throw error
+          for (const order of needed)
+            if (await release(by, order)) {
+              const { number, customerName, buyer, reservedUntil: until } = order
+              const name = customerName ?? buyer
+              onReleased({ number, until, ...(name && { name }) })
+            }
+        }
+      }
+    },
+  }
+}
+
+/** Whether a place would do for a wish of which there are too few; undefined where that is for several kinds. */
+function placesWanted(
+  { state }: Replica,
+  wanted: readonly Wanted[],
+  { data: { wheelchairPlaces = false } }: Refusal<'SOLD_OUT'>,
+): ((place: Place) => boolean) | undefined {
+  const [first] = wanted
+  const isOneKind = wanted.every(
+    want => want.pick !== 'slot' && want.eventId === first?.eventId && want.ticketType === first.ticketType,
+  )
+  const house = first && isOneKind ? state.houses.get(first.eventId) : undefined
+  const sells = house?.ticketTypes.get(first?.ticketType ?? '')?.value.sells
+  if (!first || !house || !sells) return undefined
+  return place => {
+    const found = place.eventId === first.eventId ? placeAt(state, house, place) : undefined
+    if (!found) return false
+    if (sells.by === 'area') return place.areaId === sells.areaId
+    const isForWheelchairs = found.kind === 'wheelchair'
+    return (
+      found.zone !== undefined && sells.zones.includes(found.zone) && isForWheelchairs === wheelchairPlaces
+    )
+  }
+}
+
+function countOf(wanted: readonly Wanted[], { data }: Refusal<'SOLD_OUT'>): number {
+  return wanted.reduce((sum, want) => {
+    if (want.pick === 'slot') return sum
+    return sum + (data.wheelchairPlaces && want.pick === 'best' ? (want.accessible ?? 0) : want.count)
+  }, 0)
+}

@@ -1,0 +1,16 @@
+import type { EventSummary } from '#shared/contract/events'
+import { useEvents } from '../../../stores/events'
+import { useHouse } from '../../../stores/house'
+import { hasBegun, nextInstead } from '../rules/begun'
+
+/** What this counter offers instead of the event on the screen, once that has begun. */
+export function nextPerformance(nowMs: number): EventSummary | undefined {
+  const state = useHouse.getState()
+  if (state.status !== 'shown' || !hasBegun(state.house.event, nowMs)) return undefined
+  const { ids, byId } = useEvents.getState()
+  return nextInstead(
+    ids.flatMap(id => byId.get(id) ?? []),
+    state.house.event,
+    nowMs,
+  )
+}

@@ -1,0 +1,111 @@
+import { expect, it, vi } from 'vitest'
+import { type PlannedHouse, useHouse } from '../../../stores/house'
+import { createTypeAhead } from '../../../ui/type-ahead'
+import { memoryStorage } from '../testing/memory'
+import { settled } from '../testing/scripted-selling'
+import type { Attempt, LastSale } from '../till/sale'
+import { openSale } from '../till/sale'
+import { createTill } from '../till/till-store'
+import { awaitedHouse, awaitedSale } from './awaited'
+
+/** A hand at a counter where `awaited` says what is waited for; `done` is what was carried out, in order. */
+function hand(awaited: () => Promise<boolean> | undefined, longestMs?: number) {
+  const done: string[] = []
+  const onForgotten = vi.fn()
+  const shown = () => Promise.resolve()
+  const typeAhead = createTypeAhead({ shown, onForgotten, ...(longestMs !== undefined && { longestMs }) })
+  const press = (...keys: string[]) => {
+    for (const key of keys) {
+      const act = { awaited, carryOut: () => void done.push(key) }
+      if (!typeAhead.keep(act)) act.carryOut()
+    }
+  }
+  return { done, press, onForgotten, typeAhead }
+}
+
+/** A till whose sale is being confirmed. */
+function paying() {
+  const till = createTill(memoryStorage())
+  till.setState({ sale: { step: 'paying', attempt: {} as Attempt } })
+  const sold = async () => {
+    // As the till does it: open first, then with its last sale.
+    till.setState({ sale: openSale })
+    till.setState({ lastSale: {} as LastSale })
+    await settled()
+  }
+  return { till, sold, ...hand(() => awaitedSale(till)) }
+}
+
+it('keeps what is done for the next customer until the sale before is confirmed, and then does it in order', async () => {
+  const { done, press, sold } = paying()
+  press('F1', 'F1', 'Ctrl+Enter', ...'Zimmermann')
+  expect(done).toEqual([])
+  await sold()
+  expect(done.join(' ')).toBe('F1 F1 Ctrl+Enter Z i m m e r m a n n')
+  press('F1')
+  expect(done).toHaveLength(14)
+})
+
+it('forgets it and says so when the sale was not made', async () => {
+  const { till, done, press, onForgotten } = paying()
+  press('F1', 'Enter')
+  till.setState({ sale: openSale })
+  await settled()
+  expect(done).toEqual([])
+  expect(onForgotten).toHaveBeenCalledOnce()
+})
+
+it('waits again where one act leads to another answer', async () => {
+  const answers: ((isMeant: boolean) => void)[] = []
+  let asked: Promise<boolean> | undefined
+  const ask = () => {
+    asked = new Promise(resolve => answers.push(resolve))
+  }
+  const { done, press, typeAhead } = hand(() => asked)
+  const answer = async () => {
+    asked = undefined
+    answers.shift()?.(true)
+    await settled()
+  }
+  ask()
+  typeAhead.keep({ awaited: () => asked, carryOut: ask })
+  press('F1')
+  await answer()
+  expect(done).toEqual([])
+  await answer()
+  expect(done).toEqual(['F1'])
+})
+
+it('does not carry out what came much later than it was meant', async () => {
+  const { done, press, onForgotten } = hand(() => new Promise(() => {}), 5)
+  press('F1')
+  await vi.waitFor(() => expect(onForgotten).toHaveBeenCalledOnce())
+  expect(done).toEqual([])
+})
+
+it('lets what comes in one turn wait until the screen shows what was done before it', async () => {
+  const { done, press } = hand(() => undefined)
+  press('I', 'a', 'b')
+  expect(done).toEqual(['I'])
+  await settled()
+  expect(done).toEqual(['I', 'a', 'b'])
+})
+
+it('keeps the keys for an event that was just chosen until its places are there', async () => {
+  const { done, press, onForgotten } = hand(awaitedHouse)
+  useHouse.setState({ status: 'loading', eventId: 'salt-road' }, true)
+  press('F1', 'F1', 'Enter')
+  expect(done).toEqual([])
+  useHouse.setState({ status: 'shown', eventId: 'salt-road', house: {} as PlannedHouse, revision: 1 }, true)
+  await settled()
+  expect(done).toEqual(['F1', 'F1', 'Enter'])
+
+  useHouse.setState({ status: 'loading', eventId: 'night-freight' }, true)
+  press('F1')
+  // Another one was chosen meanwhile.
+  useHouse.setState({ status: 'loading', eventId: 'butter-road' }, true)
+  await settled()
+  expect(done).toHaveLength(3)
+  expect(onForgotten).toHaveBeenCalledOnce()
+  useHouse.setState({ status: 'none' }, true)
+})

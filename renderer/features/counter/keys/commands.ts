@@ -1,0 +1,138 @@
+import { navigate } from 'wouter/use-hash-location'
+import { useHouse } from '../../../stores/house'
+import { toggleOverlay } from '../../../ui/overlay'
+import { counterPath, orderPath } from '../../../ui/paths'
+import {
+  back,
+  bestSeats,
+  confirm,
+  dropLine,
+  erase,
+  moveLine,
+  moveOffer,
+  pressPrice,
+  takeOther,
+  typeKey,
+} from '../acts'
+import { extendBasket } from '../basket/basket-head'
+import { toggleTool } from '../basket/basket-tool'
+import { correctCash } from '../basket/correcting'
+import { currentChoice } from '../choice'
+import { useDesk } from '../desk'
+import { nextPerformance } from '../events/next-performance'
+import { searchFieldId } from '../events/search-field'
+import { exchangeNow } from '../exchange'
+import { lastPapers, openLastDocument } from '../paper/documents'
+import { printAgain, unprinted } from '../paper/print-again'
+import { toggleMorePrices } from '../prices/more-prices'
+import { accountOf } from '../rules/account'
+import { type CommandName, type KeyRow, keyTable } from '../rules/key-table'
+import { type Command, rowOf } from '../rules/keys'
+import { priceKeyCount } from '../rules/offers'
+import type { Situation } from '../rules/situation'
+import { zoomMap } from '../seat-map/current-map'
+import { seatMapId } from '../seat-map/seat-map'
+import { otherSeats } from '../seating/seat-keys'
+import { payByCard, togglePanel } from '../tender/acts'
+import { currentBasket, undoing, useTill } from '../till'
+import { sellingNow } from '../use-selling'
+
+/** What each command of the table does. */
+const acts: Record<CommandName, (given: Command) => void> = {
+  price: ({ at }) => pressPrice(at, false),
+  takeAway: ({ at }) => pressPrice(at, true),
+  morePrices: toggleMorePrices,
+  type: ({ key }) => typeKey(key),
+  erase,
+  confirm,
+  back,
+  search: () => document.getElementById(searchFieldId)?.focus(),
+  move: ({ key }) => move(key),
+  offer: ({ key }) => moveOffer(key === 'PageDown' ? 1 : -1),
+  next: openNextPerformance,
+  best: () => bestSeats(0),
+  bestBefore: () => otherSeats(-1),
+  accessible: () => bestSeats(1),
+  other: ({ at }) => takeOther(at),
+  zoom: ({ key }) => zoomMap(key),
+  line: ({ key }) => moveLine(key === 'ArrowDown' ? 1 : -1),
+  dropLine,
+  palette: () => toggleOverlay('palette'),
+  keys: () => toggleOverlay('keys'),
+  extend: () => void extendBasket(),
+  voucher: () => toggleTool('voucher'),
+  reprice: () => toggleTool('price'),
+  putAside: () => toggleTool('aside'),
+  recall: () => toggleTool('recall'),
+  card: payByCard,
+  split: () => togglePanel('split'),
+  gift: () => togglePanel('gift'),
+  reserve: () => togglePanel('reserve'),
+  invoice: () => togglePanel('invoice'),
+  undo: undoing.ask,
+  lastOrder: correctLastSale,
+  printAgain: () => void printAgain(),
+  document: () => openLastDocument(),
+  receipt: () => openLastDocument('receipt'),
+}
+
+/** Whether the table lets `command` be given now. */
+export const isPossible = ({ does }: Command): boolean => rowOf(does).when(situationNow())
+
+/** Does what the table says of `command`, if that can be done now. */
+export function carryOut(command: Command): void {
+  if (isPossible(command)) acts[command.does](command)
+}
+
+/** The commands of the palette that can be given now. */
+export function possibleNow(): { row: KeyRow; run: () => void }[] {
+  const situation = situationNow()
+  const rows: readonly (KeyRow & { does: CommandName })[] = keyTable
+  return rows.flatMap(row =>
+    row.inPalette && row.when(situation)
+      ? [{ row, run: () => carryOut({ does: row.does, key: '', at: 0 }) }]
+      : [],
+  )
+}
+
+/** What decides which commands can be given, as the stores are at this moment. */
+export function situationNow(): Situation {
+  const { sale, picks, lastSale } = useTill.getState()
+  const house = useHouse.getState()
+  const basket = currentBasket()
+  return {
+    canSell: sellingNow().is === 'possible',
+    sale: sale.step,
+    ticketCount: accountOf(basket, picks).ticketCount,
+    hasBasket: basket !== undefined,
+    hasLastSale: lastSale !== undefined,
+    hasPapers: lastPapers() !== undefined,
+    isUnprinted: unprinted() !== undefined,
+    isExchanging: exchangeNow() !== undefined,
+    lineIsChosen: useDesk.getState().line !== undefined,
+    hasMorePrices: (currentChoice()?.keys.length ?? 0) > priceKeyCount,
+    hasNext: nextPerformance(Date.now()) !== undefined,
+    house: house.status !== 'shown' ? 'none' : house.house.plan.count > 0 ? 'seated' : 'standing',
+  }
+}
+
+/** The cash of the last sale is corrected where it was taken; anything else on its order's page. */
+function correctLastSale(): void {
+  const { lastSale } = useTill.getState()
+  if (lastSale?.as === 'cash') correctCash(lastSale.orderId)
+  else if (lastSale) navigate(orderPath(lastSale.orderId))
+}
+
+/** What is on next, in place of an event that has begun. */
+export function openNextPerformance(): void {
+  const next = nextPerformance(Date.now())
+  if (next) navigate(counterPath(next.eventId), { replace: true })
+}
+
+/** Arrow keys that belong to nothing else: to another ticket type, or into the seat map. */
+function move(key: string) {
+  const map = document.getElementById(seatMapId)
+  if (map) map.focus()
+  else if (key === 'ArrowDown') moveOffer(1)
+  else if (key === 'ArrowUp') moveOffer(-1)
+}

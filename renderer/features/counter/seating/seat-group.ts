@@ -1,0 +1,86 @@
+import type { Wanted } from '#shared/contract/selling'
+import type { TicketLine } from '#shared/domain/order'
+import { isSamePlace } from '#shared/domain/order-rules'
+import { type Seating, seatingOf } from '#shared/domain/why-best'
+import type { PlannedHouse } from '../../../stores/house'
+import type { Choice } from '../choice'
+import { type Gathering, type Group, useDesk } from '../desk'
+import { isNumbered } from '../rules/account'
+import { type PlaceId, placeOf } from '../rules/places'
+import { seatedParts } from '../rules/seat-parts'
+import { currentBasket } from '../till'
+import { finder } from './find-seats'
+
+/*
+ * The seats that the price keys chose together, as they stand in the basket and in the house.
+ */
+
+/** The group that these seats are, with how they sit now. */
+export function groupOf(
+  house: PlannedHouse,
+  ticketType: string,
+  accessible: number,
+  seats: readonly PlaceId[],
+  passed: Group['passed'] = [],
+): Group {
+  const own = seats.map(placeOf)
+  const seating = seatingIn(house, own)
+  return { eventId: house.event.eventId, ticketType, accessible, places: own, passed, seating }
+}
+
+/** How `seats` sit. `own`: what else is free for who asks. */
+export function seatingIn(house: PlannedHouse, own: readonly PlaceId[], seats = own): Seating {
+  const areas = new Set(seats.map(({ areaId }) => areaId))
+  const parts = seatedParts(house, own).filter(({ areaId }) => areas.has(areaId))
+  return seatingOf(parts, seats)
+}
+
+/** The tickets of the group that are still in the basket: a seat may have been dropped by hand. */
+export function groupLines(group: Group | undefined): TicketLine[] {
+  if (!group) return []
+  return (currentBasket()?.lines ?? []).filter(line => group.places.some(place => isSamePlace(place, line)))
+}
+
+/** The seats of the basket that were chosen by hand, of the kind that a wish is for: whoever joins them sits beside. */
+export function chosenByHand({
+  eventId,
+  ticketType,
+}: Pick<Gathering, 'eventId' | 'ticketType'>): TicketLine[] {
+  const group = useDesk.getState().group
+  return (currentBasket()?.lines ?? []).filter(
+    line =>
+      line.eventId === eventId &&
+      line.ticketType === ticketType &&
+      isNumbered(line) &&
+      !group?.places.some(place => isSamePlace(place, line)),
+  )
+}
+
+/** Seats for who joins those that were chosen by hand, and how many of them are beside. */
+export async function seatsBeside(
+  { house, offers }: Choice,
+  { eventId, ticketType, priceTypes }: Gathering,
+): Promise<{ wanted: Wanted[]; beside: number } | undefined> {
+  const sells = offers.find(({ type }) => type.type === ticketType)?.type.sells
+  const own = (currentBasket()?.lines ?? []).filter(line => line.eventId === eventId && isNumbered(line))
+  if (sells?.by !== 'zones') return undefined
+  const { besideOf } = await finder()
+  const found = besideOf(seatedParts(house, []), own, { count: priceTypes.length, zones: sells.zones })
+  return (
+    found && {
+      beside: found.beside,
+      wanted: found.seats.map(({ areaId, slot }, n) => {
+        const priceType = priceTypes[n] ?? ''
+        return { pick: 'slot', eventId, areaId, slot, ticketType, priceType }
+      }),
+    }
+  )
+}
+
+/** Whether two wishes are for the same kind of seat: then they go together. */
+export function sameWish(
+  a: Pick<Gathering, 'eventId' | 'ticketType'>,
+  b: Pick<Gathering, 'eventId' | 'ticketType'>,
+) {
+  return a.eventId === b.eventId && a.ticketType === b.ticketType
+}

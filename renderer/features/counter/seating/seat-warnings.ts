@@ -1,0 +1,60 @@
+import type { TicketLine } from '#shared/domain/order'
+import type { Choice } from '../choice'
+import { notify, useDesk } from '../desk'
+import { besideNotice, noOtherSeatsNotice, ordinarySeatsNotice, partedNotice } from '../rules/notices'
+import { counterText } from '../text'
+import { finder } from './find-seats'
+import { groupLines } from './seat-group'
+
+/** What the price keys have just held. */
+export interface Seated {
+  /** Wheelchair places that were asked for before and could not be had. */
+  lacking?: number | undefined
+  /** Seats that others joined: so many of `count` found a place beside them. */
+  byHand?: readonly TicketLine[]
+  beside?: number
+  count?: number
+}
+
+/** Tells the cashier at once what the customer would only notice in the hall. A refusal has the word before it. */
+export async function warnOfSeats(
+  choice: Choice,
+  { lacking = 0, byHand, beside = 0, count = 0 }: Seated,
+): Promise<void> {
+  const { notice, group } = useDesk.getState()
+  if (notice) return
+  if (byHand) {
+    if (beside < count) notify(besideNotice(byHand, beside, count))
+    return
+  }
+  const lines = groupLines(group)
+  if (!group || lines.length === 0) return
+  const { ticketType, accessible, seating } = group
+  const wish = { ticketType, accessible, priceTypes: pricesOf(lines) }
+  const isLacking = lacking > 0 && accessible === 0
+  if (!isLacking && seating.patches === 1) return
+  const { elsewhere } = await finder()
+  if (isLacking) {
+    const wheelchairs = Math.min(lacking, lines.length)
+    notify(ordinarySeatsNotice(lacking, elsewhere(choice, { ...wish, accessible: wheelchairs }, lines)))
+  } else {
+    const together = elsewhere(choice, wish, lines, true)
+    notify(partedNotice(lines.length, seating.patches, together))
+  }
+}
+
+/** There are no other seats for the party in its zone, or it has had none before. */
+export async function warnOfNoOther(choice: Choice, by: 1 | -1): Promise<void> {
+  const group = useDesk.getState().group
+  const lines = groupLines(group)
+  if (!group || lines.length === 0) return
+  if (by < 0) {
+    notify({ tone: 'warn', ...counterText.noSeatsBefore })
+    return
+  }
+  const { elsewhere } = await finder()
+  const wish = { ticketType: group.ticketType, accessible: group.accessible, priceTypes: pricesOf(lines) }
+  notify(noOtherSeatsNotice(lines, elsewhere(choice, wish, lines, true)))
+}
+
+const pricesOf = (lines: readonly TicketLine[]) => lines.map(line => line.priceType)

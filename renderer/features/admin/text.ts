@@ -1,5 +1,5 @@
 import type { UnreadableValue } from '#shared/contract/admin'
-import { count } from '../../ui/text/common'
+import { count, counted } from '../../ui/text/common'
 
 export const adminText = {
   pages: {
@@ -57,7 +57,7 @@ ORDER BY paid DESC`,
     run: 'Run',
     answer: 'Answer',
     rows: (rows: number, more: boolean, revision: number) =>
-      `${more ? 'The first ' : ''}${count(rows)} ${rows === 1 ? 'row' : 'rows'} at revision ${count(revision)}${more ? '; there are more' : ''}`,
+      `${more ? 'The first ' : ''}${counted(rows, 'row')} at revision ${count(revision)}${more ? '; there are more' : ''}`,
     none: 'The answer has no rows.',
     schema: 'What you can ask about',
     tables: 'Tables and their columns',
@@ -82,7 +82,7 @@ ORDER BY paid DESC`,
     copied: 'Copied',
     shortcuts: 'Common prefixes',
     result: (rows: number, revision: number, more: boolean) =>
-      `${more ? 'The first ' : ''}${count(rows)} ${rows === 1 ? 'key' : 'keys'} at revision ${count(revision)}${more ? '; there are more' : ''}`,
+      `${more ? 'The first ' : ''}${counted(rows, 'key')} at revision ${count(revision)}${more ? '; there are more' : ''}`,
     nothing: (revision: number) => `No key matches at revision ${count(revision)}.`,
     notRun: 'Choose what to read. The answer shows the cluster at one revision.',
     columns: { key: 'Key', revision: 'Revision', value: 'Value' },

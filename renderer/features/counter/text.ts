@@ -1,9 +1,9 @@
 import { formatMoney } from '#shared/domain/money'
 import { cashText } from '../../ui/text/cash'
-import { commonText, count } from '../../ui/text/common'
+import { commonText, count, counted } from '../../ui/text/common'
 
-const tickets = (n: number) => (n === 1 ? '1 ticket' : `${count(n)} tickets`)
-const seats = (n: number) => (n === 1 ? '1 seat' : `${count(n)} seats`)
+const tickets = (n: number) => counted(n, 'ticket')
+const seats = (n: number) => counted(n, 'seat')
 
 /** The strings of the counter. Names of keys stand here too: they are printed on keyboards in a language. */
 export const counterText = {

@@ -1,4 +1,4 @@
-import { count } from '../../ui/text/common'
+import { counted } from '../../ui/text/common'
 
 export const firstStartText = {
   title: 'Welcome to your new box office',
@@ -15,7 +15,5 @@ export const firstStartText = {
   demoSubmit: 'Load the demonstration house',
   demoLoading: 'Loading the demonstration house',
   demoProgress: (events: number) =>
-    events === 0
-      ? 'Creating the hall and its seats.'
-      : `${count(events)} ${events === 1 ? 'event' : 'events'} on sale so far.`,
+    events === 0 ? 'Creating the hall and its seats.' : `${counted(events, 'event')} on sale so far.`,
 }

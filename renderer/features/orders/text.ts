@@ -2,12 +2,12 @@ import type { OrderActionName } from '#shared/contract/actions'
 import { formatMoney } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
 import { methodWords } from '#shared/domain/order'
-import { count } from '../../ui/text/common'
+import { count, counted } from '../../ui/text/common'
 import type { ActName } from './rules/acts'
 import { inRuns, type RowSeats } from './rules/row-seats'
 import type { Beginning } from './rules/timeline'
 
-const tickets = (n: number) => (n === 1 ? '1 ticket' : `${count(n)} tickets`)
+const tickets = (n: number) => counted(n, 'ticket')
 
 const inMethod: Record<PaymentMethod, string> = {
   cash: 'in cash',

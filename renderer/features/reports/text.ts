@@ -1,5 +1,5 @@
 import { weekdays } from '#shared/domain/reports'
-import { count } from '../../ui/text/common'
+import { count, counted } from '../../ui/text/common'
 import type { ReportPage } from './pages'
 import type { NamedPeriod } from './rules/days'
 
@@ -85,7 +85,7 @@ export const reportsText = {
   },
 
   table: {
-    rows: (rows: number) => (rows === 1 ? '1 row' : `${count(rows)} rows`),
+    rows: (rows: number) => counted(rows, 'row'),
     open: (question: string) => `Open: ${question}`,
   },
 

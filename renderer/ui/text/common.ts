@@ -26,4 +26,11 @@ export function count(value: number): string {
   return counts.format(value)
 }
 
+const plurals = new Intl.PluralRules('en')
+
+/** A number with its noun: `1 ticket`, `1,200 tickets`. */
+export function counted(value: number, one: string, other = `${one}s`): string {
+  return `${count(value)} ${plurals.select(value) === 'one' ? one : other}`
+}
+
 const counts = new Intl.NumberFormat('en-GB')

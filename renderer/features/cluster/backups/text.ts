@@ -1,9 +1,8 @@
 import type { BackupTask } from '#shared/contract/backups'
 import type { BackupProblem } from '#shared/domain/backups'
 import { formatMoney } from '#shared/domain/money'
-import { count } from '../../../ui/text/common'
+import { count, counted } from '../../../ui/text/common'
 
-const counted = (n: number, one: string, many = `${one}s`) => `${count(n)} ${n === 1 ? one : many}`
 const size = (bytes: number) => `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`
 
 /** What the page of the backups says. */

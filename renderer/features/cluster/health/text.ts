@@ -1,10 +1,10 @@
 import type { ClusterEvent, ClusterNode } from '#shared/contract/cluster'
-import { count } from '../../../ui/text/common'
+import { count, counted } from '../../../ui/text/common'
 import { bytes, duration } from '../../../ui/text/units'
 import { findingSentence } from './finding-text'
 
-const nodes = (howMany: number) => `${count(howMany)} ${howMany === 1 ? 'node' : 'nodes'}`
-const computers = (howMany: number) => `${count(howMany)} ${howMany === 1 ? 'computer' : 'computers'}`
+const nodes = (howMany: number) => counted(howMany, 'node')
+const computers = (howMany: number) => counted(howMany, 'computer')
 const lasted = (ms: number | undefined) => (ms === undefined ? '' : ` after ${duration(ms)}`)
 
 export const healthText = {
@@ -68,7 +68,7 @@ export const healthText = {
     free: (share: number) => `${Math.floor(share * 100)} % free`,
     none: 'None is left',
     steady: 'For years',
-    days: (days: number) => (days < 1 ? 'Less than a day' : days === 1 ? '1 day' : `${count(days)} days`),
+    days: (days: number) => (days < 1 ? 'Less than a day' : counted(days, 'day')),
     used: (used: number) => `${bytes(used)} used; the limit is not known.`,
     usedOf: (used: number, quota: number) => `${bytes(used)} of ${bytes(quota)} used.`,
     file: (file: number, quota: number, used: number) =>
@@ -110,7 +110,7 @@ export const healthText = {
     next: 'Look at their disks: one may be failing, or something else keeps it busy. Once they save again, selling resumes by itself.',
   },
   missing: {
-    says: (n: number) => `${count(n)} ${n === 1 ? 'sale is' : 'sales are'} missing from the cluster`,
+    says: (n: number) => `${counted(n, 'sale is', 'sales are')} missing from the cluster`,
     next: 'Customers hold these tickets. Their places are kept until you have decided.',
   },
   notCompared: {

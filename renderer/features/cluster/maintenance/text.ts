@@ -1,5 +1,5 @@
 import type { ClusterTask, TaskState, TaskStep } from '#shared/contract/cluster'
-import { count } from '../../../ui/text/common'
+import { counted } from '../../../ui/text/common'
 import { duration } from '../../../ui/text/units'
 
 /** A cashier waits so long for the others to choose a leader, and not longer. */
@@ -22,7 +22,7 @@ export const maintenanceText = {
   atInviter:
     'The nodes run on the till that invited this one. Go there to change their number, or to replace, stop or start one.',
   groups: { practice: 'Drill and space', nodes: 'Manage nodes', advanced: 'Advanced' },
-  selling: (baskets: number) => `${baskets === 1 ? '1 sale is' : `${count(baskets)} sales are`} in progress`,
+  selling: (baskets: number) => `${counted(baskets, 'sale is', 'sales are')} in progress`,
   sellingWaits:
     'The tills may pause for some seconds at each node. It is better to wait until nobody is selling.',
   noneFits: 'No node can be chosen for this right now.',

@@ -1,9 +1,6 @@
 import type { ProofResult, ProofState, ProofTopic } from '#shared/contract/proof'
 import { formatMoney } from '#shared/domain/money'
-import { count } from '../../../ui/text/common'
-
-const counted = (many: number, one: string, others = `${one}s`) =>
-  `${count(many)} ${many === 1 ? one : others}`
+import { count, counted } from '../../../ui/text/common'
 
 const moneyText = (kept: ProofResult['kept']) =>
   Object.entries(kept)

@@ -1,5 +1,5 @@
 import type { ReadinessCheck, ReadinessFinding } from '#shared/contract/readiness'
-import { count } from '../../../ui/text/common'
+import { count, counted } from '../../../ui/text/common'
 import { duration } from '../../../ui/text/units'
 
 /** What is found, and what to do about it. */
@@ -157,7 +157,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
   },
   values: {
     ready: () => 'Everything in the cluster can be read',
-    wrong: ({ figure = 0 }) => `${count(figure)} ${figure === 1 ? 'value' : 'values'} cannot be read`,
+    wrong: ({ figure = 0 }) => `${counted(figure, 'value')} cannot be read`,
     next: 'An admin finds them under Admin → Unreadable values.',
     unanswered: 'The values could not be checked',
   },

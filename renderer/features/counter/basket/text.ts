@@ -1,4 +1,4 @@
-import { count } from '../../../ui/text/common'
+import { counted } from '../../../ui/text/common'
 
 /** The strings of what is done with a basket before it is paid. */
 export const basketText = {
@@ -56,6 +56,6 @@ export const basketText = {
   recallNone: 'Nothing is put aside.',
   recallOne: (name: string) => `Recall the basket of ${name}`,
   at: (terminalId: string, until: string) => `${terminalId} · until ${until}`,
-  waiting: (n: number) => (n === 1 ? '1 basket is put aside' : `${count(n)} baskets are put aside`),
+  waiting: (n: number) => counted(n, 'basket is put aside', 'baskets are put aside'),
   cancel: 'Cancel',
 }

@@ -1,9 +1,9 @@
 import { formatMoney } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
 import { methodWords } from '#shared/domain/order'
-import { count } from '../../../ui/text/common'
+import { count, counted } from '../../../ui/text/common'
 
-const tickets = (n: number) => (n === 1 ? '1 ticket' : `${count(n)} tickets`)
+const tickets = (n: number) => counted(n, 'ticket')
 const their = (n: number) => (n === 1 ? 'its new seat' : 'their new seats')
 const money = formatMoney
 
@@ -33,8 +33,8 @@ export const exchangeText = {
     n === 1 ? 'Click one, or B for the best.' : `Click them, or B for the best ${count(n)} together.`,
   noneStandingHint: 'F1 adds an adult, or press + beside a price.',
 
-  newTickets: (n: number) => (n === 1 ? '1 new ticket' : `${count(n)} new tickets`),
-  oldTickets: (n: number) => (n === 1 ? '1 ticket back' : `${count(n)} tickets back`),
+  newTickets: (n: number) => counted(n, 'new ticket'),
+  oldTickets: (n: number) => counted(n, 'ticket back', 'tickets back'),
   besides: 'Fees and discounts',
   due: 'To pay',
   nothingDue: 'Nothing to pay',
@@ -85,7 +85,7 @@ export const exchangeText = {
     next: 'Look at the order as it is now.',
   }),
 
-  done: (n: number) => (n === 1 ? '1 ticket exchanged' : `${count(n)} tickets exchanged`),
+  done: (n: number) => counted(n, 'ticket exchanged', 'tickets exchanged'),
   doneChecked: (n: number) => `The answer was lost, but it went through: ${tickets(n)} exchanged`,
   changeDue: 'Change due',
   handBack: (method: PaymentMethod) => (method === 'cash' ? 'Hand out' : `Refunded ${way[method]}`),

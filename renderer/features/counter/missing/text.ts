@@ -1,11 +1,11 @@
-import { count } from '../../../ui/text/common'
+import { counted } from '../../../ui/text/common'
 
 const listed = new Intl.ListFormat('en-GB')
 
 /** The strings of what is missing, for whoever sells. */
 export const missingText = {
   title: 'Missing sales',
-  sales: (n: number) => (n === 1 ? '1 sale is missing' : `${count(n)} sales are missing`),
+  sales: (n: number) => counted(n, 'sale is missing', 'sales are missing'),
   kept: 'These customers have good tickets, and keep their places until an admin has decided.',
   tills: (names: readonly string[]) => `Places sold at ${listed.format(names)} may look free`,
   tillsWhy: (n: number) =>

@@ -1,9 +1,9 @@
 import type { PaperJob } from '#shared/contract/paper'
-import { count } from '../../../ui/text/common'
+import { count, counted } from '../../../ui/text/common'
 import type { LastDocument } from './documents'
 
 const papers = (job: PaperJob) => {
-  const tickets = job.tickets === 1 ? '1 ticket' : `${count(job.tickets)} tickets`
+  const tickets = counted(job.tickets, 'ticket')
   return job.tickets === 0 ? 'Receipt' : job.receipt ? `${tickets} and receipt` : tickets
 }
 const all = (job: PaperJob) => job.tickets + (job.receipt ? 1 : 0)

@@ -1,6 +1,6 @@
-import { count } from '../../../ui/text/common'
+import { count, counted } from '../../../ui/text/common'
 
-const seats = (n: number) => (n === 1 ? '1 seat' : `${count(n)} seats`)
+const seats = (n: number) => counted(n, 'seat')
 
 /** The strings of the seat map. */
 export const mapText = {

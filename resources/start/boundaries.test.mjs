@@ -70,7 +70,7 @@ describe('the import rules', () => {
     [
       'electron/app/index.ts',
       'electron/testing/cluster.ts',
-      'only tests and commands import the testing tools',
+      'only tests and the laboratory import the testing tools',
     ],
     ['electron/app/index.ts', 'electron/app/app.test.ts', 'nothing imports a test'],
     ['electron/novelty/index.ts', 'shared/domain/money.ts', 'every part has its row in the table'],

@@ -28,8 +28,9 @@ export function draftProblems(
   const problems: Problems = {}
   const { details, areas, tickets } = draft
   const say = (field: string, sentence: string | undefined) => {
-    if (sentence) problems[field] = sentence
+    if (sentence) problems[field] ??= sentence
   }
+  for (const field of eventFields) say(field, fieldKinds[field].problem(details[field], timeZone))
 
   const at = (local: string) => instantAt(local, timeZone)
   const start = at(details.start)
@@ -38,7 +39,6 @@ export function draftProblems(
   else if (start <= nowMs && details.start !== standing.start) say('start', text.past)
   if (start !== undefined && doors !== undefined && doors > start) say('doors', text.doors)
   if (from !== undefined && until !== undefined && until <= from) say('salesUntil', text.window)
-  for (const field of eventFields) say(field, fieldKinds[field].problem(details[field], timeZone))
 
   for (const [n, { areaId, kind, name, capacity }] of areas.entries()) {
     if (kind === 'seated') continue

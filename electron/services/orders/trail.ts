@@ -1,5 +1,4 @@
-import { type ActionName } from '#shared/contract/actions'
-import { isAction } from '#shared/contract/actions'
+import { type ActionName, isAction } from '#shared/contract/actions'
 import type { Connection } from '../../cluster/model'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
@@ -14,7 +13,12 @@ export function numberText(terminalId: string, kind: NumberKind, n: number): str
   return `${terminalId}-${letters[kind]}${String(n).padStart(6, '0')}`
 }
 
-const creations: ReadonlySet<string> = new Set<ActionName>(['sale', 'payment-begun', 'reservation', 'invoice-issued'])
+const creations: ReadonlySet<string> = new Set<ActionName>([
+  'sale',
+  'payment-begun',
+  'reservation',
+  'invoice-issued',
+])
 /** How many records are read at once from the end of a trail: most of a counter's are sales. */
 const readAtOnce = 32
 

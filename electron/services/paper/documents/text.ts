@@ -18,7 +18,6 @@ export const paperText = {
   invoice: 'Invoice',
   cancelledInvoice: 'Invoice (cancelled)',
   reservation: 'Reservation',
-  void: 'Void sale',
   number: 'Number',
   date: 'Date',
   issued: 'Issued',

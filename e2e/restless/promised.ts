@@ -22,6 +22,9 @@ const palette = 'Find an event, an order or a customer, or do something'
 /** More tickets than these are asked about. */
 const mostUnasked = 10
 
+/** The field of a PIN takes no more characters. */
+const longestPin = 8
+
 const none = { byKey: {}, tickets: 0, totalMinor: 0 }
 
 /** What a price key on the screen says it costs; undefined where nothing can be bought with it. */
@@ -66,7 +69,8 @@ export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | unde
 
 function typedInto(desk: Desk, text: string): Desk | undefined {
   const { field } = desk
-  return field && { ...desk, field: { ...field, value: field.value + text } }
+  const most = field?.label === 'PIN' ? longestPin : undefined
+  return field && { ...desk, field: { ...field, value: (field.value + text).slice(0, most) } }
 }
 
 /** A hand that presses a key twice means what it said the first time: it never answers the next question with it. */

@@ -20,11 +20,13 @@ const UserMenu = lazy(async () => ({ default: (await import('./user-menu')).User
 export function TopBar({ user, screens }: { user: SessionUser; screens: readonly Screen[] }) {
   const welcome = useTerminal(state => state.welcome)
   return (
-    <header className="grid h-12 shrink-0 grid-cols-[var(--list-width)_minmax(0,1fr)_var(--basket-width)] items-center border-line border-b bg-surface print:hidden">
+    <header className="grid h-12 shrink-0 grid-cols-[var(--list-width)_minmax(0,1fr)_var(--basket-width)] narrow:grid-cols-[auto_minmax(0,1fr)_auto] items-center border-line border-b bg-surface print:hidden">
       <p className="flex min-w-0 items-center gap-2.5 pl-4">
         <BrandMark />
         <span className="text-panel">{commonText.product}</span>
-        <span className="truncate text-ink-faint">{welcome?.venueName ?? commonText.productTail}</span>
+        <span className="narrow:hidden truncate text-ink-faint">
+          {welcome?.venueName ?? commonText.productTail}
+        </span>
       </p>
       <div className="flex items-center justify-between gap-3 px-3">
         <nav aria-label={appText.navigation} className="flex shrink-0 gap-0.5">

@@ -48,13 +48,15 @@ export const bookNotes: NamedNote[] = [
 
   // Keys come in the order of the records' numbers.
   noteOf(keyspace.audit, function* (record, { facts, shared }) {
-    const { key, parts, value } = record
+    const { key, parts, value, createRevision } = record
     const terminalId = shared(parts[0] ?? '')
-    yield* violationsOf(linkRules, { record, before: facts.chains.get(terminalId) })
+    const { evidence } = facts
+    evidence.note(value, createRevision)
+    yield* violationsOf(linkRules, { evidence, record, before: facts.chains.get(terminalId) })
     const n = numberOf(record)
     const before = facts.chains.get(terminalId)?.given ?? nothingGiven
     const given = givenBy(value)
-    facts.chains.set(terminalId, { key, n, hash: value.hash, given })
+    facts.chains.set(terminalId, { key, createRevision, n, hash: value.hash, given })
     const subject = shared(value.subject)
     const skipped = facts.skipped.get(terminalId) ?? []
     facts.skipped.set(terminalId, skipped)

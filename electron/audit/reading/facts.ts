@@ -1,4 +1,5 @@
 import { keyspace, type StoredShown, slotPart } from '../../keyspace'
+import { Evidence } from '../evidence'
 
 /** What a line says of the place it is for. */
 export interface Line {
@@ -40,6 +41,7 @@ export interface Basket extends Owner {
 }
 
 export interface Order extends Owner {
+  createRevision: number
   orderId: string
   number: string
   status: string
@@ -133,6 +135,7 @@ export interface Facts {
     string,
     { lastOrder: number; lastReceipt: number; lastInvoice: number; lastAudit: number; auditHash: string }
   >
+  evidence: Evidence
   /** Where each terminal's chain of audit records ends. */
   chains: Map<string, ChainEnd>
   /** By the key of the order that was sold. */
@@ -166,6 +169,7 @@ export interface Facts {
 /** The last record of a chain so far. */
 export interface ChainEnd {
   key: string
+  createRevision: number
   n: number
   hash: string
   given: Given
@@ -197,6 +201,7 @@ export function noFacts(): Facts {
     tombstones: new Set(),
     undecided: new Set(),
     ledgers: new Map(),
+    evidence: new Evidence(),
     chains: new Map(),
     sales: new Map(),
     numberRecords: new Map(),

@@ -16,13 +16,13 @@ const notes = new Map([...houseNotes, ...sellingNotes, ...bookNotes])
  */
 export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<Violation> {
   const book = createNotebook(facts)
-  return function* ({ key, value: text, leaseId }) {
+  return function* ({ key, value: text, leaseId, createRevision }) {
     const kind = kindOf(key)
     const decoded = kind?.decode(text)
     yield* violationsOf(rawRules, { key, decoded })
     if (kind?.name === keyspace.claim.name) noteTaken(facts, key, decoded as Decoded<Claim>)
     if (!kind || !decoded?.ok) return
-    const read = { key, parts: kind.parts(key) ?? [], text, value: decoded.value, leaseId }
+    const read = { key, parts: kind.parts(key) ?? [], text, value: decoded.value, leaseId, createRevision }
     const wrong = [...violationsOf(valueRules, { ...read, kind })]
     yield* wrong
     // Nobody looks for a claim at another key than its own: there it is no claim.

@@ -6,5 +6,6 @@ export interface Read<Value> {
   /** The value as it is stored. */
   text: string
   value: Value
+  createRevision: number
   leaseId: string | undefined
 }

@@ -66,7 +66,7 @@ const claimStates: Record<StoredOrder['status'], Owner['claimState'] | undefined
   other: 'sale',
 }
 
-function orderOf({ key, value }: Read<StoredOrder>, book: Notebook): Order {
+function orderOf({ key, value, createRevision }: Read<StoredOrder>, book: Notebook): Order {
   const { orderId, number, status, terminalId, buyer, startedAt, currency, totalMinor } = value
   const exchangedMinor = (value.exchanges ?? []).reduce(
     (sum, { differenceMinor }) => sum + differenceMinor,
@@ -76,6 +76,7 @@ function orderOf({ key, value }: Read<StoredOrder>, book: Notebook): Order {
   const claimState = claimStates[status]
   return {
     key,
+    createRevision,
     orderId,
     number,
     status,
@@ -105,7 +106,7 @@ function orderOf({ key, value }: Read<StoredOrder>, book: Notebook): Order {
 }
 
 function keptMinorOf({ status, payments, refunds }: StoredOrder): number {
-  if (status !== 'sold' && status !== 'void') return 0
+  if (status !== 'sold' && status !== 'void' && status !== 'other') return 0
   const taken = payments.map(own => (own.status === 'captured' ? own.amountMinor : 0))
   const returned = refunds.map(own => (own.status === 'due' ? 0 : -own.amountMinor))
   return [...taken, ...returned].reduce((sum, minor) => sum + minor, 0)

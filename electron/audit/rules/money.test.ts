@@ -27,6 +27,7 @@ const order = (fields: Partial<Order>): Read<Order> => ({
   key: 'order:1',
   parts: ['1'],
   text: '',
+  createRevision: 1,
   leaseId: undefined,
   value: {
     orderId: '1',

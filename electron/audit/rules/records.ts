@@ -6,17 +6,18 @@ const numberRecord: Rule<Facts> = {
   name: 'number-record',
   sentence:
     'A number is found: the first audit record that has it tells of its order. The last ones are those of the ledger.',
-  *findings({ orders, numberRecords, chains, ledgers }) {
-    for (const { key, number, receipts, invoice } of orders.values())
+  *findings({ orders, numberRecords, chains, ledgers, evidence }) {
+    for (const { key, number, receipts, invoice, createRevision } of orders.values())
       for (const text of [number, ...receipts, ...(invoice === undefined ? [] : [invoice])]) {
+        if (!evidence.isDue('numbers', text.slice(0, text.lastIndexOf('-')), createRevision)) continue
         const record = numberRecords.get(text)
         if (!record) yield { keys: [key], detail: `no audit record gave ${text}` }
         else if (record.subject !== key)
           yield { keys: [key, record.key], detail: `${text} is found by a record of ${record.subject}` }
       }
-    for (const [terminalId, { key, given }] of chains) {
+    for (const [terminalId, { key, given, createRevision }] of chains) {
       const ledger = ledgers.get(terminalId)
-      if (!ledger) continue
+      if (!ledger || !evidence.isDue('numbers', terminalId, createRevision)) continue
       const inLedger = [ledger.lastOrder, ledger.lastReceipt, ledger.lastInvoice].join(', ')
       const inRecord = [given.order, given.receipt, given.invoice].join(', ')
       if (inLedger !== inRecord)

@@ -7,13 +7,14 @@ import { recordHash } from './record-hash'
 
 /** An audit record and the one before it in its terminal's chain. */
 export interface Link {
+  evidence: Facts['evidence']
   record: Read<AuditRecord>
   /** Undefined for the first that there is. */
   before: ChainEnd | undefined
 }
 
 /** What stands before a chain's first record. */
-const noRecord: ChainEnd = { key: '', n: 0, hash: '', given: nothingGiven }
+const noRecord: ChainEnd = { key: '', createRevision: 0, n: 0, hash: '', given: nothingGiven }
 
 /** The number that a record has in its key. */
 export const numberOf = ({ parts }: Read<AuditRecord>) => Number(parts[1])
@@ -39,8 +40,9 @@ const auditNumbers: Rule<Link> = {
   sentence:
     'An audit record has the last numbers that its terminal had given: each is that of the record before, or the next, ' +
     'unless it says that some are left out after a restore.',
-  *findings({ record, before = noRecord }) {
+  *findings({ evidence, record, before = noRecord }) {
     const { key, value } = record
+    if (!evidence.isDue('numbers', value.terminalId, before.createRevision)) return
     if (!value.numbers) yield { keys: [key], detail: 'does not say which numbers were given' }
     // Without the one before it nobody can say which are the next.
     else if (numberOf(record) === before.n + 1) {

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest'
+import { put } from '../cluster/txn'
+import { keyspace } from '../keyspace'
+import { auditPart, chainHash } from '../keyspace/audit-chain'
+import { smallHouse } from '../testing/house'
+import { houseForEachTest } from '../testing/house-for-each-test'
+import { cash, newSale, seats, type TestTerminal } from '../testing/terminal'
+import { auditKeyspace } from './audit-keyspace'
+
+const house = houseForEachTest({ audited: false })
+const brokenRules = async () => new Set((await auditKeyspace(house.keys)).violations.map(({ rule }) => rule))
+
+async function sell({ selling, seller }: TestTerminal, slot: number) {
+  const sale = newSale()
+  await selling.hold(seller, { ...sale, wanted: seats(slot) })
+  await selling.commit(seller, { ...sale, payments: cash(smallHouse.hall.adultMinor) })
+}
+
+/** Sells as the first builds did, whose audit records had no numbers. */
+async function sellWithoutNumbers(till: TestTerminal, slot: number) {
+  const { book } = till
+  const { record: today } = book
+  book.record = (moved, entry) => {
+    const planned = today(moved, entry)
+    const unsealed = { ...planned.record, numbers: undefined }
+    const record = { ...unsealed, hash: chainHash(unsealed) }
+    const ledger = { ...planned.ledger, auditHash: record.hash }
+    const key = keyspace.audit.key(till.id, auditPart(record.n))
+    return {
+      record,
+      ledger,
+      ops: [put(key, keyspace.audit.encode(record)), put(book.key, keyspace.ledger.encode(ledger))],
+    }
+  }
+  await sell(till, slot)
+  book.record = today
+}
+
+it('holds a rule for each till from the revision at which that till first wrote its evidence', async () => {
+  const [updated, older] = [await house.start('T01'), await house.start('T02')]
+  await sellWithoutNumbers(updated, 0)
+  await sellWithoutNumbers(updated, 1)
+  await sell(updated, 2)
+  await sellWithoutNumbers(older, 3)
+  expect(await brokenRules()).toEqual(new Set())
+
+  await sellWithoutNumbers(updated, 4)
+  expect(await brokenRules()).toEqual(new Set(['audit-numbers', 'number-record']))
+})

@@ -4,6 +4,7 @@ import { answerOf } from '../../cli/testing'
 import { type CampaignResult, runCampaign } from './campaign'
 import { hunt } from './hunt'
 import { mutants } from './mutants'
+import { hasCommit } from './other-release'
 import { wholeRun } from './profile'
 import { reportLines } from './report'
 
@@ -20,9 +21,15 @@ const short = {
 } as const
 const shortMs = 240_000
 
+/** The last release but one in docs/FORMATS.md. */
+const releaseBefore = 'e2ec563'
+
 async function toldRun(seed: number): Promise<CampaignResult> {
-  console.log(`A campaign with seed ${seed}`)
-  const result = await runCampaign({ ...short, seed })
+  const beside = hasCommit(releaseBefore) ? releaseBefore : undefined
+  console.log(
+    `A campaign with seed ${seed}, beside ${beside ?? 'no other release: this clone has no history'}`,
+  )
+  const result = await runCampaign({ ...short, seed, beside })
   console.log(reportLines(result).join('\n'))
   return result
 }

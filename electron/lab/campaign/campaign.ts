@@ -13,6 +13,7 @@ import type { Attempt } from './history'
 import { openHouse } from './house'
 import { observe } from './observer'
 import type { CampaignOptions } from './options'
+import { unpackRelease } from './other-release'
 import { copyViolations } from './reporting-copy'
 import { type CampaignTerminal, createTerminal } from './terminals'
 import type { LateMessage } from './till/network'
@@ -108,6 +109,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   const thinkMs =
     options.thinkMs ??
     Math.max(0, (windows * sellingShare * options.leastMs) / (orders * operationsPerOrder) - operationMs)
+  const other = options.beside === undefined ? undefined : stack.use(await unpackRelease(options.beside))
   const terminals: CampaignTerminal[] = []
   for (let n = 1; n <= options.terminals; n++) {
     const id = `T${String(n).padStart(2, '0')}`
@@ -120,6 +122,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
           ...settings,
           windows: perTerminal,
           nodes: cluster.endpoints,
+          tillScript: n % 2 === 0 ? other?.tillScript : undefined,
           onLate: deliver,
         }),
       ),

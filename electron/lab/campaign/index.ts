@@ -4,12 +4,13 @@ import { runCampaign } from './campaign'
 import { runFull } from './full'
 import { controlRow, huntEach, huntRow } from './hunt'
 import { mutants } from './mutants'
+import { hasCommit } from './other-release'
 import { wholeRun } from './profile'
 import { reportLines } from './report'
 
 /** `cli campaign`: sells under faults, and checks the history. */
 export const campaignCommand: Command = {
-  usage: '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--mutant NAME] [--full]',
+  usage: '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT] [--mutant NAME] [--full]',
   help: `Terminals, each a process of its own, sell at random on real etcd nodes through a network that loses, cuts and
 delays, while nodes and terminals are killed and frozen, the store is compacted, filled and taken apart. An observer
 reads every revision; what was told is checked against it, and against the audit at the end. It uses clusters of its own.
@@ -18,6 +19,7 @@ reads every revision; what was told is checked against it, and against the audit
   --nodes 3|5      how many nodes (3)
   --terminals N    how many terminals (4)
   --seed N         repeats what was drawn; the processes' timing is never the same (drawn)
+  --beside COMMIT  every second terminal runs the release of that commit
   --mutant NAME    lets a wrong engine loose until it is caught, after the right one under the same faults;
                    \`list\` names them, \`all\` takes each in turn
   --full           20 seeds from --seed on (1), each on 3 and on 5 nodes: 40 runs of 250 orders by 8 terminals, 10,000
@@ -30,6 +32,7 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
     nodes: { type: 'string' },
     terminals: { type: 'string' },
     seed: { type: 'string' },
+    beside: { type: 'string' },
     mutant: { type: 'string' },
     full: { type: 'boolean' },
   },
@@ -46,7 +49,11 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
     if (mutant) return huntMutants(mutant === 'all' ? Object.keys(mutants) : [mutant], invocation)
     if (values.full) return runFull(invocation)
     const seed = countOf(values, 'seed', Math.floor(Math.random() * 1_000_000), 0)
+    const beside = values.beside?.toString()
+    if (beside !== undefined && !hasCommit(beside))
+      throw new CommandFailure(`This repository has no commit ${beside}.`, 2)
     const result = await runCampaign({
+      beside,
       ...wholeRun,
       seed,
       signal,

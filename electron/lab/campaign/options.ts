@@ -6,6 +6,8 @@ export interface CampaignOptions {
   terminals: number
   seed: number
   mutant?: string | undefined
+  /** The commit of another release, which every second terminal runs. */
+  beside?: string | undefined
   /** It goes on for at least so long, and with so many faults. */
   leastMs: number
   leastFaults: number

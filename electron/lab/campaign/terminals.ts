@@ -31,11 +31,13 @@ export interface TerminalSettings
   extends Omit<StartInput, 'id' | 'endpoints' | 'dataDir' | 'recordPath' | 'life'> {
   /** The nodes themselves. */
   nodes: readonly string[]
+  /** Of another release. */
+  tillScript: string | undefined
   onLate(message: LateMessage): void
 }
 
 export async function createTerminal(id: string, settings: TerminalSettings): Promise<CampaignTerminal> {
-  const { nodes, onLate, ...rest } = settings
+  const { nodes, onLate, tillScript, ...rest } = settings
   const dataDir = await mkdtemp(join(tmpdir(), `box-office-campaign-${id}-`))
   const recordPath = join(dataDir, 'attempts.ndjson')
   const proxies = await Promise.all(nodes.map(startFaultProxy))
@@ -51,7 +53,7 @@ export async function createTerminal(id: string, settings: TerminalSettings): Pr
     proxies,
     async start() {
       const started = startProcess<TerminalTasks>(
-        join(import.meta.dirname, 'till', 'terminal-process.ts'),
+        tillScript ?? join(import.meta.dirname, 'till', 'terminal-process.ts'),
         note => onLate(note as LateMessage),
       )
       running = started

@@ -6,12 +6,14 @@ import { useTerminal } from '../stores/terminal'
 import { BrandMark } from '../ui/brand'
 import { classes } from '../ui/classes'
 import { Kbd } from '../ui/kbd'
+import { loadedLater } from '../ui/loaded-later'
 import { toggleOverlay } from '../ui/overlay'
 import { commonText } from '../ui/text/common'
 import type { Screen } from './screens'
-import { StatusChip } from './status-chip'
 import { appText } from './text'
 import { UserName, userLook } from './user-name'
+
+const StatusChip = loadedLater(async () => (await import('./status-chip')).StatusChip)
 
 /** It comes a moment after the counter, which nobody keeps waiting for a menu. */
 const UserMenu = lazy(async () => ({ default: (await import('./user-menu')).UserMenu }))

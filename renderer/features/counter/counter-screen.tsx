@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { useLocation, useRoute } from 'wouter'
 import { showHouse } from '../../stores/house'
+import { loadedLater } from '../../ui/loaded-later'
 import { counterPath } from '../../ui/paths'
 import { BasketPanel } from './basket/basket-panel'
 import { EventsPanel } from './events/events-panel'
@@ -8,10 +9,11 @@ import { useEventInFront } from './events/use-event-in-front'
 import { ExchangeStrip } from './exchange/parts'
 import { HousePanel } from './house/house-panel'
 import { useCounterKeys } from './keys/use-counter-keys'
-import { MissingStrip } from './missing/missing-strip'
 import { finder } from './seating/find-seats'
 import { leaveEvent } from './seating/seat-keys'
 import { resumeTill } from './till'
+
+const MissingStrip = loadedLater(async () => (await import('./missing/missing-strip')).MissingStrip)
 
 /** The screen a cashier lives in. The event on it stands in the address, so that a reload finds it again. */
 export function CounterScreen() {

@@ -1,5 +1,6 @@
-import { type ComponentType, lazy, Suspense } from 'react'
+import type { ComponentType } from 'react'
 import { useExchange } from '../../../stores/exchange'
+import { loadedLater } from '../../../ui/loaded-later'
 
 /*
  * What the screen shows of an exchange. Most customers have none: it is loaded behind the counter, and is there long before
@@ -13,14 +14,8 @@ const load = () => import('./screens')
 const loadAfterMs = 1_500
 setTimeout(() => void load(), loadAfterMs)
 
-function part<Props extends object>(choose: (screens: Screens) => ComponentType<Props>) {
-  const Part = lazy(async () => ({ default: choose(await load()) })) as unknown as ComponentType<Props>
-  return (props: Props) => (
-    <Suspense>
-      <Part {...props} />
-    </Suspense>
-  )
-}
+const part = <Props extends object>(choose: (screens: Screens) => ComponentType<Props>) =>
+  loadedLater(() => load().then(choose))
 
 export const ExchangeTender = part(screens => screens.ExchangeTender)
 export const ExchangeSums = part(screens => screens.ExchangeSums)

@@ -1,6 +1,6 @@
 import { Popover } from '@base-ui/react/popover'
 import { Armchair } from 'lucide-react'
-import { lazy, Suspense, useState } from 'react'
+import { useState } from 'react'
 import type { HouseFacts } from '../../../stores/house'
 import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
@@ -9,8 +9,7 @@ import type { Choice } from '../choice'
 import { counterText } from '../text'
 import { useTill } from '../till'
 import { useSelling } from '../use-selling'
-
-const BestGroups = lazy(async () => ({ default: (await import('./best-groups')).BestGroups }))
+import { BestGroups } from './best-groups'
 
 /** Offers the best groups of the chosen price zone, with the reasons for each; one click holds it. */
 export function BestSeats({ choice }: { choice: Choice<HouseFacts> }) {
@@ -38,9 +37,7 @@ export function BestSeats({ choice }: { choice: Choice<HouseFacts> }) {
             finalFocus={false}
             className={classes(floatingLook, 'w-88 overflow-hidden')}
           >
-            <Suspense>
-              <BestGroups chosen={choice.chosen} onTaken={() => setOpen(false)} />
-            </Suspense>
+            <BestGroups chosen={choice.chosen} onTaken={() => setOpen(false)} />
           </Popover.Popup>
         </Popover.Positioner>
       </Popover.Portal>

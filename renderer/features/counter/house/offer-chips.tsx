@@ -4,6 +4,7 @@ import { zoneColour } from '../../../seat-map/palette'
 import type { HouseFacts } from '../../../stores/house'
 import { classes } from '../../../ui/classes'
 import { LiveText } from '../../../ui/live-text'
+import { loadedLater } from '../../../ui/loaded-later'
 import type { Choice } from '../choice'
 import { useDesk } from '../desk'
 import { placesStanding } from '../rules/availability'
@@ -13,8 +14,9 @@ import type { Board } from '../seat-map/board'
 import { toggleFilter } from '../seat-map/filter'
 import { useBoard } from '../seat-map/use-board'
 import { counterText } from '../text'
-import { BestSeats } from './best-seats'
 import { usePlacesOf } from './use-places-of'
+
+const BestSeats = loadedLater(async () => (await import('./best-seats')).BestSeats)
 
 const swatches = [
   'bg-zone-a border-zone-a-line',

@@ -8,6 +8,7 @@ import type { Log } from '../logging/log'
 import { createReplica, type Replica } from '../replica'
 import { type Book, createBook } from '../services/book'
 import type { Clock } from '../services/clock'
+import { withinLevel } from '../services/house-level'
 import { answerProofs } from '../services/proof/answering'
 import { enrol, stayEnrolled } from '../services/terminal/enrol'
 import { keepPresence } from '../services/terminal/presence'
@@ -67,6 +68,7 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
   running.atEnd(answerProofs(own))
   await unlessAborted(replica.ready, signal)
   running.atEnd(stayEnrolled({ ...own, folder: dataFolder }))
-  const book = createBook({ connection, terminalId, clock })
-  return { terminalId, connection, replica, book, clock, log, ownDir }
+  const guarded = withinLevel(connection, replica)
+  const book = createBook({ connection: guarded, terminalId, clock })
+  return { terminalId, connection: guarded, replica, book, clock, log, ownDir }
 }

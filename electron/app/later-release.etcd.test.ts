@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
+import { auditKeyspace } from '../audit/audit-keyspace'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import { seatMinor, sellSeats, startPrintingTill } from '../testing/printing-till'
@@ -15,7 +16,13 @@ it.each([1, 9])(
     const { order } = await sellSeats(page, 1)
     const { orderId, number } = order
     const key = keyspace.order.key(orderId)
-    const text = JSON.stringify({ v, ...order, status: 'disputed' })
+    const text = JSON.stringify({
+      v,
+      ...order,
+      status: 'disputed',
+      lines: order.lines.map(line => ({ ...line, seatKind: 'sofa' })),
+      payments: order.payments.map(payment => ({ ...payment, method: 'cheque' })),
+    })
     await keys.txn({ compare: [], success: [put(key, text)] })
 
     const { rows } = await page.orders.find({ of: { by: 'text', text: number } })
@@ -29,6 +36,17 @@ it.each([1, 9])(
     for await (const { phase } of await page.reports.state()) if (phase === 'live') break
     const copied = await page.reports.query({ sql: 'SELECT status FROM orders ORDER BY number' })
     expect(copied.rows).toEqual([['sold'], ['other']])
+    const paid = await page.reports.query({
+      sql: 'SELECT method, amount_minor::INTEGER FROM payments ORDER BY 1',
+    })
+    expect(paid.rows).toEqual([
+      ['cash', seatMinor],
+      ['other', seatMinor],
+    ])
+    expect(await auditKeyspace(keys)).toMatchObject({
+      kept: { EUR: 2 * seatMinor },
+      violations: [{ keys: [key], detail: expect.stringContaining('this release does not know') }],
+    })
     expect((await keys.get(key))?.value).toBe(text)
   },
 )

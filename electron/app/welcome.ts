@@ -1,12 +1,10 @@
 import type { Welcome } from '#shared/contract/system'
-import { keyspace } from '../keyspace'
-import { houseCharges, type ReplicaState, venueOf } from '../replica'
+import { houseCharges, type ReplicaState, settingOf, venueOf } from '../replica'
 
 /** What a page is told before anybody signed in. Passwords stand here only for a cluster of demonstration data. */
 export function welcomeOf(state: ReplicaState, terminal: { version: string; terminalId: string }): Welcome {
-  const setting = <T>(key: string) => state.settings.get(key) as T | undefined
   const venue = venueOf(state)
-  const demo = setting<{ users: { username: string; password: string }[] }>(keyspace.config.demo.key())
+  const demo = settingOf(state, 'demo')
   return {
     ...terminal,
     venueName: venue?.name,

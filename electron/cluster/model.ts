@@ -91,6 +91,9 @@ export class ClusterFailure extends Error {
       /** The request itself is wrong, whatever the cluster holds: a fault of ours. */
       | 'malformed'
       | 'permission-denied'
+      /** Never sent: the house is at a higher level than this release knows, or at a lower one than the value needs. */
+      | 'house-newer'
+      | 'house-older'
       | 'closed',
     options?: ErrorOptions,
   ) {

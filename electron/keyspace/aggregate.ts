@@ -2,6 +2,7 @@ import type { z } from 'zod'
 import { decodeIdPart, encodeIdPart } from '#shared/domain/ids'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../cluster/model'
+import { parseWithOthers } from './others'
 
 export type Problem = 'not-json' | 'wrong-shape' | 'newer-version' | 'unknown-key'
 
@@ -19,7 +20,10 @@ export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly s
   key(...parts: P): string
   /** The parts of `key`, decoded; undefined when it is not one of this kind. */
   parts(key: string): string[] | undefined
-  /** The text to store. A value that does not fit its schema is a bug here, and throws. */
+  /**
+   * The text to store, in the oldest version that holds the value, so that older tills can go on changing it; but never in an
+   * older one than its own `v`. A value that does not fit its schema is a bug here, and throws.
+   */
   encode(value: z.input<S>): string
   decode(text: string): Decoded<z.output<S>>
   /**
@@ -35,13 +39,16 @@ export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly s
 
 type Json = Record<string, unknown>
 
-interface Format<Value> {
-  /** The `v` that this release writes, 1 unless said. A higher one is read where its shape fits, and never written over. */
+export interface Format<Value> {
+  /**
+   * The highest `v` that this release knows, 1 unless said: the level that brought the kind's present shape. A higher one is read
+   * where its shape fits, and never written over.
+   */
   version?: number
   /** Makes a value of the next version out of one of version `from`. Reading calls it once for each version in between. */
   upgrade?(stored: Json, from: number): Json
-  /** A field to which later releases add values. An unknown value is read as `other`, and never written over. */
-  openField?: string
+  /** The way back, to version `to`. Undefined where that version cannot hold the value. */
+  downgrade?(stored: Json, to: number): Json | undefined
   /** What is stored of a value, where that is not all of it as it is; the schema reads both. */
   shorten?(value: Value): unknown
 }
@@ -54,7 +61,6 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
   format: Format<z.output<S>> = {},
 ): Aggregate<S, { [K in keyof N]: string }> {
   const { version = 1, shorten = value => value } = format
-  const wholeStart = `{"v":${version},`
   const start = `${name}:`
   // The claims of one order say the same, and come one after another.
   let last: { text: string; decoded: Decoded<z.output<S>> } | undefined
@@ -80,9 +86,9 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
         return undefined
       }
     },
-    encode: value => JSON.stringify({ v: version, ...(shorten(schema.parse(value)) as object) }),
+    encode: value => encodeJson(shorten(schema.parse(value)) as Json, format),
     decode,
-    isWhole: text => text.startsWith(wholeStart) && text.endsWith('}'),
+    isWhole: text => versionOf(text) <= version && text.endsWith('}'),
     read: kv => open(kv).value,
     edit(kv) {
       const decoded = open(kv)
@@ -92,10 +98,24 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
   }
 }
 
+/** The `v` that a stored text begins with; NaN where it begins otherwise. */
+export const versionOf = (text: string): number => Number(/^\{"v":(\d+),/.exec(text)?.[1])
+
+function encodeJson(newest: Json, { version = 1, downgrade }: Format<never>): string {
+  let json = newest
+  let v = version
+  for (; v > Number(newest.v ?? 1); v--) {
+    const older = downgrade?.(json, v - 1)
+    if (!older) break
+    json = older
+  }
+  return JSON.stringify(Object.assign({ v }, json, { v }))
+}
+
 function decodeText<S extends z.ZodType>(
   text: string,
   schema: S,
-  { version = 1, upgrade = stored => stored, openField }: Format<z.output<S>>,
+  { version = 1, upgrade = stored => stored }: Format<z.output<S>>,
 ): Decoded<z.output<S>> {
   let json: Json
   try {
@@ -106,13 +126,11 @@ function decodeText<S extends z.ZodType>(
   const { v } = json
   if (typeof v !== 'number')
     return { ok: false, problem: 'wrong-shape', detail: 'v: missing or not a number' }
-  for (let from = Math.max(v, 1); from < version; from++) json = { ...upgrade(json, from), v: from + 1 }
+  for (let from = Math.max(v, 1); from < version; from++) json = { ...upgrade(json, from), v }
   const parsed = schema.safeParse(json)
   if (parsed.success) return { ok: true, value: parsed.data, readOnly: v > version }
-  if (openField && typeof json[openField] === 'string') {
-    const other = schema.safeParse({ ...json, [openField]: 'other' })
-    if (other.success) return { ok: true, value: other.data, readOnly: true }
-  }
+  const other = parseWithOthers(schema, json, parsed.error.issues)
+  if (other) return { ok: true, value: other, readOnly: true }
   if (v > version) return { ok: false, problem: 'newer-version', detail: `v: ${v}` }
   const issue = parsed.error.issues[0]
   return { ok: false, problem: 'wrong-shape', detail: `${issue?.path.join('.')}: ${issue?.message}` }

@@ -4,7 +4,7 @@ import { fee, tax } from '#shared/domain/charges'
 import { instant } from '#shared/domain/event'
 import { id } from '#shared/domain/ids'
 import { currency } from '#shared/domain/money'
-import { type Aggregate, aggregate } from './aggregate'
+import { type Aggregate, aggregate, type Format } from './aggregate'
 
 const names = z.array(z.string().min(1).max(120))
 
@@ -13,8 +13,8 @@ export interface Setting<S extends z.ZodType> extends Omit<Aggregate<S, [string]
   key(): string
 }
 
-const setting = <S extends z.ZodType>(name: string, schema: S): Setting<S> => {
-  const kind = aggregate('config', ['name'], schema)
+const setting = <S extends z.ZodType>(name: string, schema: S, format?: Format<z.output<S>>): Setting<S> => {
+  const kind = aggregate('config', ['name'], schema, format)
   return { ...kind, key: () => kind.key(name) }
 }
 
@@ -30,6 +30,8 @@ export const config = {
     'price-types',
     z.looseObject({ types: z.array(z.looseObject({ priceType: id, name: z.string() })) }),
   ),
+  /** The highest `v` that may be written. Absent until an admin raises the house: then it is 1. */
+  level: setting('level', z.looseObject({ level: z.number().int().min(1) })),
   /** The house this cluster sells for. */
   venue: setting(
     'venue',

@@ -5,9 +5,10 @@ import { basket, checkin, claim, gift, ledger, order, voucher } from './inventor
 import { email, favourite, inbox, notification, purchase, user } from './people'
 import { audit, lost, presence, proof, shift, shown, step, task, terminal } from './terminals'
 
-export type { Aggregate, Decoded, Problem } from './aggregate'
+export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
 export { claimTextsOf } from './claim-texts'
 export { type Claim, type Ledger, type StoredBasket, type StoredOrder, slotPart } from './inventory'
+export { levels, releaseLevel } from './level'
 export { claimKey, claimsOf, purchasesOf } from './order-texts'
 export { passwordMark, type User } from './people'
 export { printable } from './printable'

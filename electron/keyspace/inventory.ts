@@ -8,6 +8,7 @@ import { order as settledOrder } from '#shared/domain/order'
 import { basketEnd } from '#shared/errors/refusals'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
+import { risesWithHouse } from './level'
 
 /** Digits of a slot in its key, so that keys sort as numbers do. */
 const slotDigits = 6
@@ -118,7 +119,7 @@ export const order = aggregate(
   'order',
   ['orderId'],
   z.discriminatedUnion('status', [tombstone, storedOrder]),
-  { openField: 'status', shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)) },
+  { shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)) },
 )
 export type StoredOrder = ReturnType<typeof order.read>
 
@@ -137,6 +138,7 @@ export const ledger = aggregate(
     /** Orders that wait for a card which this terminal's device is asked for; see `openCard`. */
     asked: z.array(id).optional(),
   }),
+  risesWithHouse,
 )
 export type Ledger = ReturnType<typeof ledger.read>
 

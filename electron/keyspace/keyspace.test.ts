@@ -79,6 +79,32 @@ describe('values', () => {
     expect(kind.decode('{"v":4,"steps":""}')).toMatchObject({ readOnly: true })
   })
 
+  it('are written in the oldest version that holds them, and never fall below their own', () => {
+    const kind = aggregate('note', ['id'], z.looseObject({ tags: z.array(z.string()) }), {
+      version: 2,
+      upgrade: ({ tag, ...rest }) => ({ ...rest, tags: [tag] }),
+      downgrade: ({ tags, ...rest }) =>
+        Array.isArray(tags) && tags.length === 1 ? { ...rest, tag: tags[0] } : undefined,
+    })
+    expect(kind.encode({ tags: ['a'] })).toBe('{"v":1,"tag":"a"}')
+    expect(kind.encode({ v: 1, tags: ['a', 'b'] })).toBe('{"v":2,"tags":["a","b"]}')
+    for (const text of ['{"v":1,"tag":"a"}', '{"v":2,"tags":["a"]}']) {
+      const decoded = kind.decode(text)
+      expect(decoded.ok && kind.encode(decoded.value)).toBe(text)
+    }
+  })
+
+  it('with an unknown word have "other" there, where their list has that, and are not edited', () => {
+    const block = { v: 1, state: 'block', kind: 'sponsor', reason: '', by: 'ines' }
+    expect(keyspace.claim.decode(JSON.stringify(block))).toMatchObject({
+      value: { kind: 'other' },
+      readOnly: true,
+    })
+    const postponed = JSON.stringify({ v: 1, ...event, status: 'postponed' })
+    expect(keyspace.event.decode(postponed)).toMatchObject({ value: { status: 'other' }, readOnly: true })
+    expect(keyspace.claim.decode(JSON.stringify({ ...block, state: 'lent' }))).toMatchObject({ ok: false })
+  })
+
   it('of a newer version are read but not edited', () => {
     const value = JSON.stringify({ ...event, v: 2 })
     const kv = { key: 'event:e1', value, createRevision: 1, modRevision: 1, version: 1, leaseId: undefined }

@@ -46,7 +46,6 @@ export const purchase = aggregate(
     currency: z.string(),
     tickets: z.array(z.looseObject({ ticketType: id, priceType: id, quantity: z.number().int().min(1) })),
   }),
-  { openField: 'status' },
 )
 
 export const favourite = aggregate('favourite', ['username', 'eventId'], z.looseObject({ at: instant }))

@@ -9,6 +9,7 @@ import { printerSettings } from '#shared/domain/printer'
 import { summaryFolder } from '#shared/domain/summaries'
 import { aggregate } from './aggregate'
 import { shortOrder, storedOrder } from './inventory'
+import { risesWithHouse } from './level'
 
 /** A till that was once enrolled; its id is never given again. `folder` tells a cloned data folder from the real one. */
 export const terminal = aggregate(
@@ -46,6 +47,7 @@ export const terminal = aggregate(
      */
     comparedWith: z.string().optional(),
   }),
+  risesWithHouse,
 )
 export type StoredTerminal = ReturnType<typeof terminal.read>
 
@@ -62,6 +64,8 @@ export const presence = aggregate(
     runsNodes: z.boolean().optional(),
     /** Of the application. Releases up to 0.3.0 do not say it. */
     version: z.string().optional(),
+    /** The highest level of a house that it knows; 1 unless said. */
+    level: z.number().int().optional(),
     clock: instant,
     beat: z.number().int().min(0),
   }),

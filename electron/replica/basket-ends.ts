@@ -1,9 +1,10 @@
 import type { z } from 'zod'
 import { basketEnded } from '#shared/contract/actions'
 import { keyspace, type StoredBasket } from '../keyspace'
+import type { ReplicaState } from './state'
 
 /** What the audit record of a move or a freeing says in its `detail`. `terminalId`: where the basket is, or who freed it. */
-export type BasketEndDetail = z.infer<typeof basketEnded>
+export type BasketEndDetail = z.infer<typeof basketEnded> & { byName: string }
 
 /** How many are remembered, for a till that asks late. */
 const remembered = 500
@@ -11,11 +12,13 @@ const remembered = 500
 const aboutBasket = `"subject":"${keyspace.basket.prefix()}`
 
 /** Keeps who ended a basket, by its key, if `text` is the audit record of that. */
-export function noteBasketEnd(ends: Map<string, BasketEndDetail>, text: string): void {
+export function noteBasketEnd({ basketEnds, staff }: ReplicaState, text: string): void {
   if (!text.includes(aboutBasket)) return
   const record = keyspace.audit.decode(text)
   const detail = record.ok ? basketEnded.safeParse(record.value.detail) : undefined
-  if (record.ok && detail?.success) note(ends, record.value.subject, detail.data)
+  if (!record.ok || !detail?.success) return
+  const { subject, actor } = record.value
+  note(basketEnds, subject, { ...detail.data, byName: detail.data.byName ?? staff.get(actor)?.name ?? actor })
 }
 
 /**

@@ -57,7 +57,7 @@ export function apply(state: ReplicaState, change: Change, touched: Touched): vo
     noteOrder(state, change.kv)
     touched.orders.add(change.key)
   }
-  if (kind === keyspace.audit) noteBasketEnd(state.basketEnds, change.kv.value)
+  if (kind === keyspace.audit) noteBasketEnd(state, change.kv.value)
   if (kind && !projection && kind.isWhole(change.kv.value)) return
   const decoded = kind?.decode(change.kv.value) ?? {
     ok: false as const,
@@ -195,7 +195,13 @@ const projections: Partial<Record<string, Projection>> = {
   },
   [keyspace.presence.name]: record(
     (s, [terminalId = '']) => ({ map: s.presences, at: terminalId }),
-    ({ clock, beat, runsNodes, version }: StoredPresence) => ({ clock, beat, runsNodes, version }),
+    ({ clock, beat, runsNodes, version, level }: StoredPresence) => ({
+      clock,
+      beat,
+      runsNodes,
+      version,
+      level,
+    }),
     (_, [terminalId = ''], touched) => touched.presences.add(terminalId),
   ),
   // Not in a snapshot: a picture that is made anew does not know what was shown when the proof asked.

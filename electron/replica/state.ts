@@ -61,7 +61,7 @@ export interface ReplicaState {
   /** `config:*` by key, as parsed JSON. */
   settings: Map<string, unknown>
   /** When each running terminal last said it is there: its own clock, and its count; and whether the nodes run with it. */
-  presences: Map<string, Pick<StoredPresence, 'clock' | 'beat' | 'runsNodes' | 'version'>>
+  presences: Map<string, Pick<StoredPresence, 'clock' | 'beat' | 'runsNodes' | 'version' | 'level'>>
   /** What is kept of every terminal that was ever enrolled, by its id. */
   terminals: Map<string, StoredTerminal>
   /** What tills sold and a restored cluster has forgotten, by key. */

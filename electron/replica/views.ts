@@ -2,6 +2,7 @@ import type { EventSummary, House, HouseChange } from '#shared/contract/events'
 import { isListed } from '#shared/domain/event'
 import type { Venue } from '#shared/domain/venue'
 import { keyspace } from '../keyspace'
+import { settingOf } from './house-settings'
 import { holderOf, packedText, stateOf } from './packed-claims'
 import type { HouseState, ReplicaState, Touched } from './state'
 
@@ -113,7 +114,7 @@ export function houseChange(state: ReplicaState, eventId: string, touched: Touch
 
 /** The house this cluster sells for: the one its settings name, or the first there is. */
 export function venueOf(state: ReplicaState): Venue | undefined {
-  const chosen = state.settings.get(keyspace.config.venue.key()) as { venueId: string } | undefined
+  const chosen = settingOf(state, 'venue')
   const named = chosen && state.venues.get(chosen.venueId)
   return (named ?? [...state.venues.values()][0])?.value
 }

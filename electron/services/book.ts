@@ -84,6 +84,8 @@ export interface AdministrativeStep {
   /** More of it, which says the number of the audit record that tells of the step. */
   recorded?(record: number): readonly Op[]
   failure?: readonly Op[]
+  /** What else changes in this terminal's ledger. */
+  ledger?: Partial<Ledger>
   entry: Entry
 }
 
@@ -96,6 +98,9 @@ interface Planned {
   /** As the transaction leaves it. */
   ledger: Ledger
 }
+
+/** Of a terminal that has written nothing yet. */
+export const emptyLedger: Ledger = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart }
 
 /** How often an administrative step is sent before its outcome is called unknown. */
 const sendTries = 4
@@ -119,9 +124,7 @@ export function createBook(options: { connection: Connection; terminalId: string
     async latest() {
       while (!current) {
         const kv = await connection.get(key)
-        const ledger = kv
-          ? keyspace.ledger.edit(kv)
-          : { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart }
+        const ledger = kv ? keyspace.ledger.edit(kv) : emptyLedger
         const modRevision = kv?.modRevision ?? 0
         const numbers = highest(given, ledger)
         const isWhole = isDeepStrictEqual(numbers, highest(ledger)) && !(await hasForgotten(ledger))
@@ -224,7 +227,7 @@ export function createBook(options: { connection: Connection; terminalId: string
 
   function planned(latest: LedgerSnapshot, step: AdministrativeStep): Planned {
     const { operationId, compare, success, failure = [], entry } = step
-    const { ops, ledger, record } = book.record(latest.ledger, entry)
+    const { ops, ledger, record } = book.record({ ...latest.ledger, ...step.ledger }, entry)
     const stepKey = operationId === undefined ? [] : [keyspace.step.key(operationId)]
     const text = keyspace.step.encode({ terminalId, n: record.n })
     const txn = packed({

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../cluster/model'
+import { keyspace } from '../keyspace'
 
 /** A call to the cluster that did not come back with a result, in the words a page understands. */
 export function refusalOf(failure: ClusterFailure): Refusal {
@@ -9,6 +10,9 @@ export function refusalOf(failure: ClusterFailure): Refusal {
   // Even "no space" may come after the write was applied: what is unknown stays unknown.
   if (failure.kind === 'outcome-unknown') return new Refusal('OUTCOME_UNKNOWN', {}, because)
   if (failure.reason === 'no-space') return new Refusal('STORAGE_FULL', {}, because)
+  if (failure.reason === 'house-newer')
+    return new Refusal('UPDATE_NEEDED', { key: keyspace.config.level.key() }, because)
+  if (failure.reason === 'house-older') return new Refusal('HOUSE_NOT_RAISED', {}, because)
   if (failure.kind === 'unavailable') return new Refusal('NO_QUORUM', {}, because)
   const mayNot = failure.reason === 'permission-denied'
   return new Refusal('CLUSTER_REFUSED', { why: mayNot ? 'not-allowed' : 'not-accepted' }, because)

@@ -23,8 +23,7 @@ export async function startApp(
   const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'box-office-app-')))
   const { namespace, endpoints = cluster.endpoints, clock } = options
   const app = createApp({ dataDir, endpoints, namespace, clock, log: quietLog, version: '0.0.0-test' })
-  await app.ready
-  return {
+  const started: TestApp = {
     app,
     dataDir,
     page: () => createRouterClient(app.router, { context: app.openPage() }),
@@ -33,4 +32,9 @@ export async function startApp(
       if (!options.dataDir) await rm(dataDir, { recursive: true, force: true })
     },
   }
+  await app.ready.catch(async (failure: unknown) => {
+    await started[Symbol.asyncDispose]()
+    throw failure
+  })
+  return started
 }

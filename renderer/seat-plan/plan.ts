@@ -1,5 +1,6 @@
 import type { House } from '#shared/contract/events'
 import type { Seat, SeatKind, Section, Stage } from '#shared/domain/venue'
+import { seatKind } from '#shared/domain/venue'
 
 /** A seated area of the house with its geometry. */
 export interface SeatedArea {
@@ -67,7 +68,7 @@ export interface Plan {
 /** Half a turn either way fits into 16 bits so, and a tenth of a thousandth is not to be seen. */
 const turnsPerRadian = 10_000
 
-export const seatKinds: readonly SeatKind[] = ['seat', 'wheelchair', 'companion', 'restricted-view']
+export const seatKinds: readonly SeatKind[] = seatKind.options
 
 /** The plan of a house that the terminal told of; areas without numbered seats are not on it. */
 export function planOfHouse({ areas, stages }: Pick<House, 'areas' | 'stages'>): Plan {

@@ -79,8 +79,8 @@ const repriced = z.object({
   fromMinor: number,
   toMinor: number,
 })
-/** `byName` is the one name in the trail: tills of release 0.3.0 need it to tell their cashier who took the basket. */
-export const basketEnded = z.object({ how: basketEnd, byName: text, terminalId: text })
+/** `byName` is written at level 1 only: tills up to release 0.3.0 need it to tell their cashier who took the basket. */
+export const basketEnded = z.object({ how: basketEnd, byName: text.optional(), terminalId: text })
 const basketMoved = basketEnded.extend({ basketId: text, places: number })
 /** `places` has the slots of each area, such as `0–19 25`. */
 const ofPlaces = z.object({ operationId: text.optional(), count: number, places: z.record(text, text) })
@@ -150,6 +150,7 @@ const folder = z.object({ folder: text.nullable() })
 
 const houseActions = {
   'house-set': z.object({ from: houseSettings.nullable(), to: houseSettings }),
+  'house-raised': fromTo(number),
   'selling-set': fromTo(sellingSettings),
   'gift-issued': z.object({ amountMinor: number, currency: text }),
   'voucher-set': z.object(voucherSettings.shape),

@@ -33,6 +33,8 @@ export type SellingTill = z.infer<typeof sellingTill>
 
 const invitationsState = z.looseObject({
   tills: z.array(sellingTill),
+  /** The house's level, the highest that this release knows, and the running tills that know less than that. */
+  level: z.looseObject({ house: z.number(), release: z.number(), olderTills: z.array(z.string()) }),
   /** Where others could reach this computer; absent where it does not run the nodes, and so cannot invite. */
   addresses: z.array(z.string()).optional(),
   /** The command that starts another till on this computer; absent where it does not run the nodes. */

@@ -28,7 +28,9 @@ export const reads = (needs: RequiredRole) => base.meta({ needs, writes: false }
 
 /** A procedure that changes the cluster, and so may end without a known outcome. */
 export const writes = (needs: RequiredRole) =>
-  base.meta({ needs, writes: true }).errors(refusing('OUTCOME_UNKNOWN', 'STORAGE_FULL', 'UPDATE_NEEDED'))
+  base
+    .meta({ needs, writes: true })
+    .errors(refusing('OUTCOME_UNKNOWN', 'STORAGE_FULL', 'UPDATE_NEEDED', 'HOUSE_NOT_RAISED'))
 
 /**
  * A feed: first what is known now, then each change, each with the etcd revision it is true at. A page that

@@ -80,6 +80,11 @@ export const settingsContract = {
     .input(z.strictObject({ operationId: id, terminalId: id, name: z.string().trim().min(1).max(80) }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND')),
+  /** Raises the house to the level of this release, for good: no older till starts or sells in it afterwards. */
+  raiseLevel: writes('admin')
+    .input(z.strictObject({}))
+    .output(z.looseObject({}))
+    .errors(refusing('OLDER_TILLS', 'EDITED_MEANWHILE')),
   setSelling: writes('manager')
     .input(z.strictObject({ seen: sellingSettings, wanted: sellingSettings }))
     .output(z.looseObject(sellingSettings.shape))

@@ -6,7 +6,7 @@ export const blockKind = z.enum(['house', 'kill', 'press', 'companion', 'technic
 export type BlockKind = z.infer<typeof blockKind>
 
 /** `withdrawn`: a number that a standing area was made smaller by; it comes back when the area grows. */
-export const storedBlockKind = z.enum([...blockKind.options, 'withdrawn'])
+export const storedBlockKind = z.enum([...blockKind.options, 'withdrawn', 'other'])
 
 export const blockReason = z.string().max(300)
 

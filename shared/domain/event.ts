@@ -4,7 +4,7 @@ import { amountMinor, currency } from './money'
 
 export const instant = z.iso.datetime()
 
-export const eventStatus = z.enum(['draft', 'on-sale', 'closed', 'cancelled', 'archived'])
+export const eventStatus = z.enum(['draft', 'on-sale', 'closed', 'cancelled', 'archived', 'other'])
 export type EventStatus = z.infer<typeof eventStatus>
 
 /**

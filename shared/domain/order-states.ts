@@ -19,7 +19,7 @@ export const orderStates = {
   released: { word: 'Released', keepsPlacesAs: 'none', owes: false, isRevenue: false },
   void: { word: 'Void', keepsPlacesAs: 'none', owes: false, isRevenue: true },
   /** A state of a later release. This release shows such an order, and never changes it. */
-  other: { word: 'Other', keepsPlacesAs: 'reservation', owes: false, isRevenue: false },
+  other: { word: 'Other', keepsPlacesAs: 'reservation', owes: false, isRevenue: true },
 } as const satisfies Record<string, OrderState>
 
 export type OrderStateName = keyof typeof orderStates
@@ -30,3 +30,11 @@ export const stateOf = ({ status }: { status: OrderStateName }): OrderState => o
 /** Whether the tickets of an order are good at the door, and so may be printed. */
 export const hasValidTickets = (order: { status: OrderStateName }): boolean =>
   stateOf(order).keepsPlacesAs === 'sale'
+
+/** Whether reports count an order. One in an unknown state counts once money was taken for it, so that the takings stay whole. */
+export const countsAsRevenue = (order: {
+  status: OrderStateName
+  payments: readonly { status: string }[]
+}): boolean =>
+  stateOf(order).isRevenue &&
+  (order.status !== 'other' || order.payments.some(({ status }) => status === 'captured'))

@@ -45,6 +45,8 @@ export const methodWords = {
   gift: 'Gift card',
   invoice: 'Invoice',
   transfer: 'Transfer',
+  /** A way of a later release. */
+  other: 'Other',
 }
 export type PaymentMethod = keyof typeof methodWords
 export const paymentMethod = z.enum(Object.keys(methodWords) as PaymentMethod[])

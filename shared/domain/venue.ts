@@ -3,7 +3,7 @@ import { usualDayStart } from './business-day'
 import { id } from './ids'
 
 /** What a place in a section is. A companion seat names the wheelchair place it stands beside. */
-export const seatKind = z.enum(['seat', 'wheelchair', 'companion', 'restricted-view'])
+export const seatKind = z.enum(['seat', 'wheelchair', 'companion', 'restricted-view', 'other'])
 export type SeatKind = z.infer<typeof seatKind>
 
 /** A point of the house's plan; 1 is the width of one seat, y grows away from the stage. */

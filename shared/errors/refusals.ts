@@ -229,6 +229,9 @@ export const refusals = {
   /** With one node less, too few would answer for a sale. */
   QUORUM_AT_RISK: { status: 409, data: z.looseObject({ answering: z.number(), needed: z.number() }) },
   UPDATE_NEEDED: { status: 409, data: z.looseObject({ key: z.string() }) },
+  /** What was to be stored needs a higher level of the house. */
+  HOUSE_NOT_RAISED: { status: 409, data: z.looseObject({}) },
+  OLDER_TILLS: { status: 409, data: z.looseObject({ terminalIds: z.array(z.string()) }) },
   UNREADABLE: { status: 500, data: z.looseObject({ key: z.string() }) },
 } as const
 

@@ -6,8 +6,7 @@ import type { MissingSales } from '#shared/domain/lost-sale'
 import type { RunBy } from '#shared/domain/run-by'
 import { Refusal } from '#shared/errors/refusals'
 import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
-import { keyspace } from '../../keyspace'
-import { lostSalesIn, type Told, toldState } from '../../replica'
+import { lostSalesIn, settingOf, type Told, toldState } from '../../replica'
 import { instantOf } from '../clock'
 import { takeTurn } from '../cluster-turn'
 import { type ActsOptions, createActs, type OwnCluster, type Way } from './acts'
@@ -85,7 +84,6 @@ export function createBackups(
     const last = lastOwn && Date.parse(lastOwn.takenAt)
     return Math.max(dueAt(startedAt, last, dayOf), problem ? Date.parse(problem.at) + againMs : 0)
   }
-  const setting = (kind: { key(): string }) => replica.state.settings.get(kind.key())
 
   const describe = (): BackupsState => {
     const next = nextAt()
@@ -97,8 +95,8 @@ export function createBackups(
       task,
       problem,
       nextAt: next === undefined ? undefined : new Date(next).toISOString(),
-      lastVerified: setting(keyspace.config.backup) as BackupsState['lastVerified'],
-      restored: setting(keyspace.config.restored) as BackupsState['restored'],
+      lastVerified: settingOf(replica.state, 'backup'),
+      restored: settingOf(replica.state, 'restored'),
       lostSales: lostSalesIn(replica.state),
     }
   }

@@ -5,13 +5,13 @@ import type { Connection, Op } from '../../cluster/model'
 import { absent, put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import type { Replica } from '../../replica'
+import { settingOf } from '../../replica'
 
 const setting = keyspace.config.backupOwner
 
 /** As far as it is known here; none before the cluster's first backup. */
 export function knownOwnerId({ state }: Replica): string | undefined {
-  const house = state.settings.get(setting.key()) as ReturnType<typeof setting.read> | undefined
-  return house?.ownerId
+  return settingOf(state, 'backupOwner')?.ownerId
 }
 
 /** Which house the cluster is, drawn once. @throws ClusterFailure */

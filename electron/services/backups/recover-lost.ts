@@ -1,9 +1,8 @@
-import type { BackupsState } from '#shared/contract/backups'
 import { newId } from '#shared/domain/ids'
 import { isRefusal } from '#shared/errors/refusals'
-import { keyspace } from '../../keyspace'
 import type { Log } from '../../logging/log'
 import type { Replica } from '../../replica'
+import { settingOf } from '../../replica'
 import type { LostSales } from './lost-sales'
 
 /**
@@ -36,7 +35,7 @@ export function recoverLost({
     }
   }
   const look = () => {
-    const restored = replica.state.settings.get(keyspace.config.restored.key()) as BackupsState['restored']
+    const restored = settingOf(replica.state, 'restored')
     if (!restored?.recovers) return
     for (const { lostId, order, action, ...lost } of replica.state.lostSales.values()) {
       const isOpen = order && !action && !lost.settled

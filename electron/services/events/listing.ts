@@ -1,8 +1,7 @@
 import type { EventChoices, ManagedEvent } from '#shared/contract/make-events'
 import { isListed } from '#shared/domain/event'
 import type { Section } from '#shared/domain/venue'
-import { keyspace } from '../../keyspace'
-import { eventRow, type ReplicaState, venueOf } from '../../replica'
+import { eventRow, type ReplicaState, settingOf, venueOf } from '../../replica'
 
 /** Drafts, the next first, or what is over, the latest first: a part of it. */
 export function listEvents(
@@ -22,17 +21,15 @@ export function listEvents(
 /** What an event of this house can be made of: its sections, and the words its other events use. */
 export function eventChoices(state: ReplicaState): EventChoices {
   const venue = venueOf(state)
-  const setting = <T>(key: string) => state.settings.get(key) as T | undefined
-  const names = (key: string) => setting<{ names: string[] }>(key)?.names ?? []
-  const { config } = keyspace
+  const names = (list: 'eventTypes' | 'locations') => settingOf(state, list)?.names ?? []
   const events = [...state.houses.values()].flatMap(house => house.event?.value ?? [])
   const sections = [...state.sections.values()].filter(({ value }) => value.venueId === venue?.venueId)
-  const priceTypes = setting<{ types: EventChoices['priceTypes'] }>(config.priceTypes.key())?.types
+  const priceTypes = settingOf(state, 'priceTypes')?.types
   return {
     ...(venue && { venueId: venue.venueId }),
-    currency: setting<{ currency?: string }>(config.venue.key())?.currency ?? events[0]?.currency ?? 'EUR',
-    types: sorted([...names(config.eventTypes.key()), ...events.map(({ type }) => type)]),
-    locations: sorted([...names(config.locations.key()), ...events.map(({ location }) => location)]),
+    currency: settingOf(state, 'venue')?.currency ?? events[0]?.currency ?? 'EUR',
+    types: sorted([...names('eventTypes'), ...events.map(({ type }) => type)]),
+    locations: sorted([...names('locations'), ...events.map(({ location }) => location)]),
     priceTypes: priceTypes?.map(({ priceType, name }) => ({ priceType, name })) ?? [
       { priceType: 'adult', name: 'Adult' },
       { priceType: 'child', name: 'Child' },

@@ -3,10 +3,12 @@ import type { InvitationsState } from '#shared/contract/invitations'
 import { Refusal } from '#shared/errors/refusals'
 import { openGateway } from '../../cluster/gateway'
 import type { InvitedRecord } from '../../cluster/gateway/invited-record'
+import { releaseLevel } from '../../keyspace'
 import type { Log } from '../../logging/log'
-import { type Replica, type Told, toldState } from '../../replica'
+import { houseLevel, type Replica, type Told, toldState } from '../../replica'
 import type { Actor, Book } from '../book'
 import type { Clock } from '../clock'
+import { olderTills } from '../house-level'
 import type { Kept } from '../kept'
 import { anotherTill } from './another-till'
 import { answerTills } from './answer-tills'
@@ -70,6 +72,11 @@ export function createInvitations(options: {
       terminalId,
       isOwn: isOwnAddress,
     }),
+    level: {
+      house: houseLevel(replica.state),
+      release: releaseLevel,
+      olderTills: olderTills(replica.state.presences),
+    },
     ...(nodes && {
       addresses: ownAddresses(),
       anotherTill: anotherTill(dataDir, { endpoints: nodes(), namespace }),

@@ -12,6 +12,7 @@ import type { Book } from '../book'
 import { withChangedFields } from '../changed-fields'
 import { editRecord } from '../edit-record'
 import { editTill } from '../till-record'
+import { raiseLevel } from './raise-level'
 
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
 export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill'> {
@@ -50,6 +51,7 @@ export function createSettings(options: {
   }
 
   return {
+    raiseLevel: by => raiseLevel(options, by),
     async setCardDevice(by, { operationId, kind }) {
       await editTill(options, by, { operationId, terminalId }, till => ({
         value: { ...till, cardDevice: kind },

@@ -1,10 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { type Connection, type KeyValue, needsMending } from '../../cluster/model'
 import { absent, put, unchanged } from '../../cluster/txn'
-import { keyspace, type StoredPresence, type StoredTerminal } from '../../keyspace'
+import { keyspace, releaseLevel, type StoredPresence, type StoredTerminal } from '../../keyspace'
 import type { Log } from '../../logging/log'
 import type { Replica } from '../../replica'
 import { type Clock, instantOf } from '../clock'
+import { readLevel } from '../house-level'
 import type { Kept } from '../kept'
 import { isUnanswered } from '../refusing'
 
@@ -24,20 +25,27 @@ export interface TerminalFolder extends DataFolder {
 /**
  * The id of this folder's terminal. A folder without one is enrolled under the next free number (`T01`, `T02`…);
  * two that enrol at once get two numbers, because the key is only made where it is absent.
+ * @throws EnrolmentFailure where the house was raised above this release, before anything is written
  */
 export async function enrol(
   connection: Connection,
   { id, ...folder }: TerminalFolder,
   clock: Clock,
 ): Promise<string> {
+  const v = await readLevel(connection)
+  if (v > releaseLevel)
+    throw new EnrolmentFailure(
+      'This house needs a newer version of the application. Install the version that its other tills have. ' +
+        'Keep the data folder as it is.',
+    )
   const known = await id.read()
   if (known) {
-    await ensureEnrolled(connection, newTerminal(known, folder, clock))
+    await ensureEnrolled(connection, { ...newTerminal(known, folder, clock), v })
     return known
   }
   for (let number = (await lastNumber(connection)) + 1; ; number++) {
     const terminalId = `T${String(number).padStart(2, '0')}`
-    if (!(await ensureEnrolled(connection, newTerminal(terminalId, folder, clock)))) continue
+    if (!(await ensureEnrolled(connection, { ...newTerminal(terminalId, folder, clock), v }))) continue
     await id.write(terminalId)
     return terminalId
   }
@@ -151,7 +159,9 @@ export async function untilNobodyElse(
  */
 export async function claimPresence(
   connection: Connection,
-  presence: Pick<StoredPresence, 'terminalId' | 'folder' | 'runsNodes' | 'version'> & { leaseId: string },
+  presence: Pick<StoredPresence, 'terminalId' | 'folder' | 'runsNodes' | 'version' | 'level'> & {
+    leaseId: string
+  },
   lives: Lives,
   clock: Clock,
 ): Promise<number> {

@@ -2,7 +2,7 @@ import { newId } from '#shared/domain/ids'
 import { type KeptLease, keepLease } from '../../cluster/lease'
 import { ClusterFailure, type Connection, needsMending } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
+import { keyspace, releaseLevel } from '../../keyspace'
 import type { Log } from '../../logging/log'
 import { type Clock, instantOf } from '../clock'
 import type { Kept } from '../kept'
@@ -45,7 +45,7 @@ export async function keepPresence(options: {
 }): Promise<Presence> {
   const { connection, terminalId, folder, runsNodes, life = newId(), lastLife, clock, log, onBeat } = options
   const key = keyspace.presence.key(terminalId)
-  const who = { terminalId, folder, runsNodes, version: options.version }
+  const who = { terminalId, folder, runsNodes, version: options.version, level: releaseLevel }
   const lives = { now: life, last: await lastLife.read() }
   let closed = false
   let beat = 0

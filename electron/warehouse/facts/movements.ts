@@ -1,6 +1,6 @@
 import type { Exchange, Order, Refund, TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
-import { stateOf } from '#shared/domain/order-states'
+import { countsAsRevenue } from '#shared/domain/order-states'
 import { givingBack, negative, nothing, sum, type Worth, worthOf } from './worth'
 
 /** Some of an order's tickets that came or went at one moment. */
@@ -26,7 +26,7 @@ interface Had {
  * movements add up to what was taken less what was given back.
  */
 export function movementsOf(order: Order): Movement[] {
-  if (!stateOf(order).isRevenue) return []
+  if (!countsAsRevenue(order)) return []
   const { first, taken } = beforeExchanges(order)
   const exchanges = order.exchanges ?? []
   const firstMinor = order.totalMinor - sum(exchanges.map(({ differenceMinor }) => differenceMinor))

@@ -1,7 +1,7 @@
 import type { HouseMoment } from '#shared/domain/business-day'
 import type { Order, OrderStep } from '#shared/domain/order'
 import { keptLines } from '#shared/domain/order-rules'
-import { stateOf } from '#shared/domain/order-states'
+import { countsAsRevenue, stateOf } from '#shared/domain/order-states'
 import type { OrderRow, PaymentRow, ReservationRow, TicketRow } from '../schema/tables'
 import { type Movement, movementsOf } from './movements'
 
@@ -20,13 +20,13 @@ type MomentOf = (at: number) => HouseMoment
  * of these rows: they are written out field by field, since putting them together from parts takes ten times as long.
  */
 export function factsOf(order: Order, momentOf: MomentOf): OrderFacts {
-  const { isRevenue, keepsPlacesAs } = stateOf(order)
+  const isRevenue = countsAsRevenue(order)
   const kept = keptLines(order)
   return {
     order: orderRow(order, kept.length, momentOf),
     tickets: isRevenue ? movementsOf(order).map(movement => ticketRow(order, movement, momentOf)) : [],
     payments: isRevenue ? paymentRows(order, momentOf) : [],
-    reservations: (keepsPlacesAs === 'reservation' ? kept : []).map(line => ({
+    reservations: (!isRevenue && stateOf(order).keepsPlacesAs === 'reservation' ? kept : []).map(line => ({
       order_id: order.orderId,
       currency: order.currency,
       event_id: line.eventId,

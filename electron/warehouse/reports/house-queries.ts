@@ -9,6 +9,7 @@ const heldFor: Record<BlockWhy['kind'], string> = {
   companion: 'companions',
   technical: 'technical',
   withdrawn: 'withdrawn',
+  other: 'Other',
 }
 const heldForInWords = `coalesce(MAP {${Object.entries(heldFor)
   .map(([kind, words]) => `'${kind}': '${words}'`)

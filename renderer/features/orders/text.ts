@@ -16,6 +16,7 @@ const inMethod: Record<PaymentMethod, string> = {
   gift: 'on a gift card',
   invoice: 'on an invoice',
   transfer: 'by transfer',
+  other: 'in another way',
 }
 
 /** The strings of the orders' screen. */

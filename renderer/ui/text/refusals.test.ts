@@ -85,6 +85,8 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   ADDRESS_UNUSABLE: { address: '10.0.0.7' },
   INVITATION_UNUSABLE: { reason: 'over' },
   QUORUM_AT_RISK: { answering: 1, needed: 2 },
+  HOUSE_NOT_RAISED: {},
+  OLDER_TILLS: { terminalIds: ['T02'] },
   UPDATE_NEEDED: { key: 'config:fees' },
   UNREADABLE: { key: 'event:e1' },
 }

@@ -406,6 +406,14 @@ const sentences: Sentences = {
     what: `“${key}” was saved by a newer version of this application.`,
     next: 'Update this till, or use one that is up to date.',
   }),
+  HOUSE_NOT_RAISED: () => ({
+    what: 'Tills of an older version could not read this, so it was not saved.',
+    next: 'Update all tills. An admin then raises the house’s level under Cluster → Tills.',
+  }),
+  OLDER_TILLS: ({ terminalIds }) => ({
+    what: `An older version is still running at ${terminalIds.join(', ')}.`,
+    next: 'Update or close it there, then try again.',
+  }),
   UNREADABLE: ({ key }) => ({
     what: `The value of “${key}” in the cluster cannot be read.`,
     next: 'Nothing was changed. Call an admin: the Admin page shows what is wrong with it.',

@@ -1,5 +1,4 @@
-import { keyspace } from '../../../keyspace'
-import { type ReplicaState, venueOf } from '../../../replica'
+import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 
 /** What stands on every paper of this house. */
 export interface PaperHouse {
@@ -18,9 +17,7 @@ const defaultAccent = '#1f4fd6'
 
 /** The house of an event, or the one this cluster sells for, as its papers show it. */
 export function paperHouse(state: ReplicaState, venueId?: string): PaperHouse {
-  const chosen = state.settings.get(keyspace.config.venue.key()) as
-    | { accent?: string; paperNote?: string }
-    | undefined
+  const chosen = settingOf(state, 'venue')
   const venue = (venueId ? state.venues.get(venueId)?.value : undefined) ?? venueOf(state)
   const address = venue && [venue.address, venue.city].filter(Boolean).join(', ')
   return {

@@ -1,4 +1,5 @@
 import type { Replica } from '../../../replica'
+import { settingOf } from '../../../replica'
 
 const defaultHoldTtlMs = 10 * 60_000
 const defaultAsideTtlMs = 2 * 3_600_000
@@ -15,7 +16,7 @@ export interface HoldLimits {
 }
 
 export function holdLimits(replica: Replica): HoldLimits {
-  const setting = replica.state.settings.get('config:selling') as Partial<HoldLimits> | undefined
+  const setting = settingOf(replica.state, 'selling')
   return {
     holdTtlMs: setting?.holdTtlMs ?? defaultHoldTtlMs,
     asideTtlMs: setting?.asideTtlMs ?? defaultAsideTtlMs,

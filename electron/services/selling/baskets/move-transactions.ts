@@ -1,7 +1,8 @@
 import type { Place } from '#shared/domain/order'
 import type { Op } from '../../../cluster/model'
 import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
-import { claimKey, claimTextsOf, keyspace, type StoredBasket } from '../../../keyspace'
+import { claimKey, claimTextsOf, keyspace, levels, type StoredBasket } from '../../../keyspace'
+import { houseLevel, type Replica } from '../../../replica'
 import type { AdministrativeStep } from '../../book'
 
 /** A step on a basket without its audit record, which `administer` puts beside it in the same transaction. */
@@ -49,3 +50,8 @@ export function freeStep(from: Found, kept: StoredBasket, freed: readonly Place[
     failure: [get(from.key)],
   }
 }
+
+/** For the audit record of a move or a freeing: the name of who did it, as long as tills may run that cannot look it up. */
+export const nameForOlderTills = ({ state }: Replica, { name }: { name: string }) => ({
+  byName: houseLevel(state) < levels.trailWithoutNames ? name : undefined,
+})

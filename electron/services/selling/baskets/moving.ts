@@ -10,7 +10,7 @@ import { isUnanswered } from '../../refusing'
 import type { Seller } from '../seller'
 import { adopt } from './arrivals'
 import type { HoldLeases } from './hold-lease'
-import { type Found, moveStep } from './move-transactions'
+import { type Found, moveStep, nameForOlderTills } from './move-transactions'
 import type { OpenBasket, OpenBaskets } from './open-baskets'
 
 /** Where a basket goes, and what is different about it there. */
@@ -98,7 +98,7 @@ export function createMoves(options: MovesOptions): Moves {
           actor: by.username,
           action: `basket-${how}`,
           subject: found.key,
-          detail: { ...detail, basketId: newBasketId, places },
+          detail: { ...detail, ...nameForOlderTills(options.replica, by), basketId: newBasketId, places },
         },
       })
       if (!succeeded) {

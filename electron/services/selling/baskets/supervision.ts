@@ -2,10 +2,11 @@ import { newId } from '#shared/domain/ids'
 import type { Place } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import { claimKey } from '../../../keyspace'
+import type { Replica } from '../../../replica'
 import type { Book } from '../../book'
 import { isUnanswered } from '../../refusing'
 import type { Seller } from '../seller'
-import { freeStep } from './move-transactions'
+import { freeStep, nameForOlderTills } from './move-transactions'
 import type { Moves } from './moving'
 import type { OpenBasket, OpenBaskets } from './open-baskets'
 import { orChanged } from './passing-on'
@@ -34,6 +35,7 @@ export interface Supervision {
 export function createSupervision(options: {
   terminalId: string
   book: Book
+  replica: Replica
   baskets: OpenBaskets
   moves: Moves
   holdTtlMs: () => number
@@ -52,7 +54,11 @@ export function createSupervision(options: {
             lines: found.stored.lines.filter(line => !freed.includes(line)),
             stepId: newId(),
           }
-          const detail = { byName: supervisor.name, terminalId: here, places: freed.length }
+          const detail = {
+            ...nameForOlderTills(options.replica, supervisor),
+            terminalId: here,
+            places: freed.length,
+          }
           const whole = kept.lines.length === 0
           try {
             const { succeeded, revision, results } = await book.administerInTurn({

@@ -1,5 +1,6 @@
 import type { Order } from '#shared/domain/order'
 import type { Replica } from '../../../replica'
+import { settingOf } from '../../../replica'
 
 const minuteMs = 60_000
 
@@ -15,7 +16,7 @@ export interface ChangeLimits {
 export type AgoMs = (order: Order, at: string) => number
 
 export function changeLimits(replica: Replica): ChangeLimits {
-  const setting = replica.state.settings.get('config:selling') as Partial<ChangeLimits> | undefined
+  const setting = settingOf(replica.state, 'selling')
   return {
     voidWithinMs: setting?.voidWithinMs ?? 15 * minuteMs,
     correctWithinMs: setting?.correctWithinMs ?? 24 * 60 * minuteMs,

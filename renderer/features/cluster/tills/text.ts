@@ -29,6 +29,20 @@ export const tillsText = {
   confirm: (till: string) => `Shut out ${till}`,
   keep: 'Cancel',
 
+  level: {
+    title: 'Level of the house',
+    below: (house: number, release: number) =>
+      `Level ${house}: tills store only what the previous version can read. When all are updated, raise the house to level ${release}.`,
+    reached: (house: number) => `Level ${house}, the highest that this version knows.`,
+    above: (house: number) =>
+      `Level ${house}, which this version does not know. Update this till: it cannot sell.`,
+    older: (tills: readonly string[]) => `Still on an older version: ${tills.join(', ')}.`,
+    ask: 'Raise the level…',
+    warning: 'Selling goes on. Afterwards no till can go back to an older version.',
+    stopped: (tills: readonly string[]) => `Not running now, and perhaps not updated: ${tills.join(', ')}.`,
+    confirm: (level: number) => `Raise to level ${level}`,
+  },
+
   anotherTill: {
     title: 'Another till on this computer',
     intro:

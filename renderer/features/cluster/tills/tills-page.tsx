@@ -4,6 +4,7 @@ import { Card } from '../../../ui/card'
 import { Page } from '../../../ui/page'
 import { AnotherTillCard } from './another-till-card'
 import { InviteCard } from './invite-card'
+import { LevelCard } from './level-card'
 import { tillsText as text } from './text'
 import { TillRow } from './till-row'
 
@@ -25,6 +26,7 @@ export function TillsPage() {
           </Card>
           <div className="grid max-h-full gap-2.5 overflow-auto">
             <InviteCard state={now} />
+            <LevelCard state={now} />
             {now.anotherTill && <AnotherTillCard command={now.anotherTill} />}
           </div>
         </div>

@@ -12,6 +12,7 @@ const way: Record<PaymentMethod, string> = {
   card: 'on the card',
   gift: 'on the gift card',
   transfer: 'by transfer',
+  other: 'in another way',
   voucher: 'as a voucher',
   invoice: 'on the invoice',
 }

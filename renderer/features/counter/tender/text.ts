@@ -185,6 +185,7 @@ export const tenderText = {
     voucher: 'voucher',
     invoice: 'invoice',
     transfer: 'by transfer',
+    other: 'in another way',
   } satisfies Record<PaymentMethod, string>,
 
   // After the sale

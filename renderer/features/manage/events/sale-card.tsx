@@ -21,6 +21,7 @@ export const statusTones: Record<House['event']['status'], Tone> = {
   closed: 'warn',
   cancelled: 'danger',
   archived: 'neutral',
+  other: 'neutral',
 }
 
 /** How an event's sale stands, live, and what can be done with it as a whole. */

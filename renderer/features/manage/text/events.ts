@@ -26,6 +26,7 @@ export const eventsText = {
     closed: 'closed',
     cancelled: 'cancelled',
     archived: 'archived',
+    other: 'Other',
   } satisfies Record<EventStatus, string>,
   back: 'All events',
 

@@ -1,0 +1,94 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import { auditKeyspace } from '../audit/audit-keyspace'
+import type { Connection } from '../cluster/model'
+import { nested, put, remove } from '../cluster/txn'
+import { keyspace, prefixEnd, releaseLevel, versionOf } from '../keyspace'
+import { createBook } from '../services/book'
+import { systemClock as clock } from '../services/clock'
+import { readLevel, withinLevel } from '../services/house-level'
+import { raiseLevel } from '../services/settings/raise-level'
+import { startApp } from '../testing/app'
+import { houseForEachTest } from '../testing/house-for-each-test'
+import { admin, sellSeats } from '../testing/printing-till'
+import { newSale, seats } from '../testing/terminal'
+
+const house = houseForEachTest({ audited: false })
+const { level } = keyspace.config
+const valuesOf = async (prefix: string) =>
+  (await house.keys.range(prefix, prefixEnd(prefix))).kvs.map(kv => kv.value)
+const versionsOf = async (prefix: string) => (await valuesOf(prefix)).map(versionOf)
+const write = (key: string, text: string) => house.keys.txn({ compare: [], success: [put(key, text)] })
+const startTill = () => startApp(house.cluster, { namespace: house.namespace })
+/** As release 0.3.0 says that it runs. */
+const olderTillStarts = () =>
+  write('presence:T09', '{"v":1,"terminalId":"T09","folder":"x","clock":"2026-12-01T19:00:00Z","beat":0}')
+
+it('writes version 1 until the house is raised; then every till has the new one, and sells on', async () => {
+  await using first = await startTill()
+  await using second = await startTill()
+  const [one, two] = [first.page(), second.page()]
+  await one.session.setUp({ ...admin, operationId: newId() })
+  await two.session.signIn({ username: admin.username, password: admin.password })
+  await sellSeats(two, 0)
+  expect([await versionsOf('terminal:'), await versionsOf('ledger:')].flat()).toEqual([1, 1, 1, 1])
+
+  await olderTillStarts()
+  await expect(one.settings.raiseLevel({})).rejects.toMatchObject({
+    code: 'OLDER_TILLS',
+    data: { terminalIds: ['T09'] },
+  })
+  await house.keys.txn({ compare: [], success: [remove('presence:T09')] })
+  await Promise.all([one.settings.raiseLevel({}), one.settings.raiseLevel({}), sellSeats(two, 1)])
+
+  await sellSeats(one, 2)
+  expect((await sellSeats(two, 3)).order.number).toBe('T02-000003')
+  expect(await versionsOf('ledger:')).toEqual([releaseLevel, releaseLevel])
+  await using _third = await startTill()
+  expect(await versionsOf('terminal:')).toEqual([releaseLevel, releaseLevel, releaseLevel])
+  expect(await auditKeyspace(house.keys)).toMatchObject({ orders: 4, violations: [] })
+
+  const sale = newSale()
+  await two.selling.hold({ ...sale, wanted: seats(4) })
+  await one.baskets.free({ terminalId: 'T02', basketId: sale.basketId })
+  await expect
+    .poll(() => two.selling.quote({ basketId: sale.basketId, vouchers: [] }).catch(error => error.data))
+    .toMatchObject({ byName: admin.name })
+  const trail = await valuesOf('audit:')
+  expect(trail.filter(text => text.includes('house-raised'))).toHaveLength(1)
+  expect(trail.join()).not.toContain(admin.name)
+})
+
+it('does not raise the house when an older till starts between the look and the step', async () => {
+  const txn: Connection['txn'] = sent => olderTillStarts().then(() => house.keys.txn(sent))
+  const connection = { ...house.keys, txn }
+  const book = createBook({ connection, terminalId: 'T01', clock })
+  await expect(raiseLevel({ connection, book }, admin)).rejects.toMatchObject({ code: 'OLDER_TILLS' })
+  expect(await readLevel(house.keys)).toBe(1)
+})
+
+it('sends no value above the level of the house', async () => {
+  const till = await house.start()
+  const guarded = withinLevel(till.connection, till.replica)
+  const txn = {
+    compare: [],
+    success: [nested({ compare: [], success: [put('gift:A', '{"v":2,"new":true}')] })],
+  }
+  await expect(guarded.txn(txn)).rejects.toMatchObject({ reason: 'house-older' })
+  await raiseLevel(till, admin)
+  await till.caughtUp()
+  expect(await guarded.txn(txn)).toMatchObject({ succeeded: true })
+})
+
+it('neither starts nor holds a seat in a house that a later release has raised', async () => {
+  await using running = await startTill()
+  const page = running.page()
+  await page.session.setUp({ ...admin, operationId: newId() })
+  await write(level.key(), level.encode({ level: releaseLevel + 1 }))
+  for await (const state of await page.invitations.state()) if (state.level.house > releaseLevel) break
+
+  await expect(sellSeats(page, 0)).rejects.toMatchObject({ code: 'UPDATE_NEEDED' })
+  await expect(startTill()).rejects.toThrow(/needs a newer version.*Keep the data folder/)
+  expect(await valuesOf('claim:')).toEqual([])
+  expect(await valuesOf('terminal:')).toHaveLength(1)
+})

@@ -1,0 +1,17 @@
+import type { Format } from './aggregate'
+
+/**
+ * What each level of a house allows. A release that stores something which the release before would misread adds a level here,
+ * and gives its number to the kinds concerned as their `version` (docs/FORMATS.md).
+ */
+export const levels = {
+  first: 1,
+  /** The audit trail names nobody but by username. */
+  trailWithoutNames: 2,
+}
+
+/** The highest level that this release knows. */
+export const releaseLevel = Math.max(...Object.values(levels))
+
+/** For a till's record and its ledger. Their shape stays and their `v` rises with the house, which stops every older till. */
+export const risesWithHouse: Format<unknown> = { version: releaseLevel, downgrade: stored => stored }

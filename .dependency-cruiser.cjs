@@ -80,7 +80,16 @@ const mayImport = {
   'renderer/seat-plan': [],
   'renderer/stores': ['renderer/seat-plan', 'renderer/transport'],
   'renderer/seat-map': ['renderer/seat-plan', 'renderer/stores', 'renderer/ui'],
+  // A till draws nothing: of `ui` it takes words only.
+  'renderer/till': [
+    'renderer/seat-plan',
+    'renderer/stores',
+    'renderer/transport',
+    'renderer/ui/dates.ts',
+    'renderer/ui/text',
+  ],
   'renderer/features': [
+    'renderer/till',
     'renderer/seat-map',
     'renderer/seat-plan',
     'renderer/stores',
@@ -88,7 +97,13 @@ const mayImport = {
     'renderer/ui',
   ],
   'renderer/app': ['renderer/features', 'renderer/stores', 'renderer/transport', 'renderer/ui'],
-  'renderer/main.tsx': ['renderer/app', 'renderer/stores', 'renderer/transport', 'renderer/ui'],
+  'renderer/main.tsx': [
+    'renderer/app',
+    'renderer/stores',
+    'renderer/till',
+    'renderer/transport',
+    'renderer/ui',
+  ],
   'renderer/testing': ['renderer/'],
 }
 

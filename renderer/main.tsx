@@ -6,9 +6,12 @@ import { createRoot } from 'react-dom/client'
 import { App } from './app/app'
 import { applyTheme } from './app/theme'
 import { startStores } from './stores/start'
-import { hasAccess } from './transport'
+import { followTerminal } from './till/follow'
+import { pageTill } from './till/page-till'
+import { hasAccess, terminal } from './transport'
 
 applyTheme()
+followTerminal(pageTill, terminal.orders)
 if (hasAccess()) startStores()
 
 const root = document.getElementById('root')

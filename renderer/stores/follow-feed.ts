@@ -83,3 +83,8 @@ function connected(signal: AbortSignal): Promise<void> {
     signal.addEventListener('abort', look)
   })
 }
+
+/** One way to stop several things that are followed. */
+export const allOf = (stops: readonly (() => void)[]) => (): void => {
+  for (const stop of stops) stop()
+}

@@ -3,7 +3,6 @@ import { startConnection, useConnection } from '../transport'
 import { followAside } from './aside'
 import { followBaskets } from './baskets'
 import { followEvents } from './events'
-import { followExchange } from './exchange'
 import { showHouse } from './house'
 import { followMissing } from './missing'
 import { followPaper } from './paper'
@@ -38,9 +37,7 @@ function feedsFor(role: Role | undefined): (() => void)[] {
   const stops: (() => void)[] = []
   if (role) stops.push(followStanding())
   if (mayCall('cashier', role))
-    stops.push(followBaskets(), followAside(), followPaper(), followExchange(), followMissing(), () =>
-      showHouse(undefined),
-    )
+    stops.push(followBaskets(), followAside(), followPaper(), followMissing(), () => showHouse(undefined))
   if (mayCall('admin', role)) stops.push(followUnreadable())
   return stops
 }

@@ -2,8 +2,23 @@ import type { Price, TicketType } from '#shared/domain/event'
 import { amountText } from '#shared/domain/money'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
+import {
+  currentAccount,
+  currentBasket,
+  notify,
+  payments,
+  places,
+  useNotice,
+  useTill,
+} from '../../till/page-till'
+import { isNumbered } from '../../till/rules/account'
+import type { Elsewhere } from '../../till/rules/elsewhere'
+import { type Adding, noSuchPriceNotice, noticeOf, type Remedy } from '../../till/rules/notices'
+import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
+import { mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
+import { type PlaceId, placeOf } from '../../till/rules/places'
 import { type Choice, currentChoice } from './choice'
-import { notify, useDesk } from './desk'
+import { useDesk } from './desk'
 import {
   exchangeAndGiveBack,
   exchangeForCash,
@@ -14,20 +29,13 @@ import {
 } from './exchange'
 import { answersQuestion } from './keys/one-press'
 import { letGo } from './letting-go'
-import { isNumbered } from './rules/account'
 import { typedNext, typedTender } from './rules/cash'
 import { countNotice } from './rules/count-notice'
-import type { Elsewhere } from './rules/elsewhere'
 import { focusPlace } from './rules/keys'
-import { type Adding, noSuchPriceNotice, noticeOf, type Remedy } from './rules/notices'
-import { type Offer, offerForZone, priceFor } from './rules/offers'
-import { mostAtOnce, pickedCount, pickedOf } from './rules/picks'
-import { type PlaceId, placeOf } from './rules/places'
 import { typedCount } from './rules/typed-count'
 import { finder } from './seating/find-seats'
 import { addSeats, groupSize, moveGroup, otherSeats, takeSeatAway } from './seating/seat-keys'
 import { counterText } from './text'
-import { currentAccount, currentBasket, payments, places, useTill } from './till'
 import { sellingNow } from './use-selling'
 
 /*
@@ -55,7 +63,8 @@ export function pressPrice(index: number, away: boolean): void {
 
 /** Adds as many tickets as the digits before the key said, once it is sure that they are no cash. */
 function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
-  const { typed, notice } = useDesk.getState()
+  const { typed } = useDesk.getState()
+  const { notice } = useNotice.getState()
   // How many of the ones before is to be settled first: they would be forgotten.
   if (notice?.isCount) return
   const { totalMinor, currency } = currentAccount()
@@ -200,7 +209,8 @@ export function erase(): void {
 /** Enter: gives the money back, follows the notice, or sells for what was typed; nothing when there is nothing to sell. */
 export function confirm(): void {
   answersQuestion()
-  const { notice, typed } = useDesk.getState()
+  const { typed } = useDesk.getState()
+  const { notice } = useNotice.getState()
   if (useTill.getState().sale.step === 'not-sold') payments.moneyReturned()
   else if (notice?.remedy) remedy(notice.remedy)
   else {
@@ -273,7 +283,7 @@ export function remedy(offered: Remedy): void {
 
 /** Takes the offer `at` of those that a notice makes beside its remedy. */
 export function takeOther(at: number): void {
-  const other = useDesk.getState().notice?.others?.[at]
+  const other = useNotice.getState().notice?.others?.[at]
   if (other) remedy(other)
 }
 
@@ -299,7 +309,8 @@ const cashField = '[inputmode="decimal"]'
 
 /** Escape: takes back the last thing first: a field's focus, what was typed, the notice, the exchange or the basket. */
 export function back(): void {
-  const { typed, notice, line } = useDesk.getState()
+  const { typed, line } = useDesk.getState()
+  const { notice } = useNotice.getState()
   const focused = document.activeElement
   const isElsewhere = focusPlace(focused) === 'text' && !focused?.matches(cashField)
   if (isElsewhere && focused instanceof HTMLElement) focused.blur()

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import type { Price } from '#shared/domain/event'
 import { type HouseFacts, type PlannedHouse, useHouse } from '../../stores/house'
+import { chosenOffer, type Offer, offersOf, priceKeys } from '../../till/rules/offers'
 import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
-import { chosenOffer, type Offer, offersOf, priceKeys } from './rules/offers'
 
 /**
  * What can be sold of the event on the screen, and what of it the price keys are for. Acts get the whole house; what

@@ -1,9 +1,12 @@
 import { useEffect, useRef } from 'react'
 import { useLocation, useRoute } from 'wouter'
 import { showHouse } from '../../stores/house'
+import { resumeTill } from '../../till/page-till'
 import { loadedLater } from '../../ui/loaded-later'
 import { counterPath } from '../../ui/paths'
 import { BasketPanel } from './basket/basket-panel'
+import { chooseUsual } from './choice'
+import { followTill } from './desk'
 import { EventsPanel } from './events/events-panel'
 import { useEventInFront } from './events/use-event-in-front'
 import { ExchangeStrip } from './exchange/parts'
@@ -11,7 +14,6 @@ import { HousePanel } from './house/house-panel'
 import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
 import { leaveEvent } from './seating/seat-keys'
-import { resumeTill } from './till'
 
 const MissingStrip = loadedLater(async () => (await import('./missing/missing-strip')).MissingStrip)
 
@@ -36,6 +38,7 @@ export function CounterScreen() {
     showHouse(eventId)
   }, [eventId])
   useEffect(resumeTill, [])
+  useEffect(() => followTill(chooseUsual), [])
   useEffect(() => void finder(), [])
 
   return (

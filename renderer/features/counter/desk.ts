@@ -1,7 +1,10 @@
 import { create } from 'zustand'
 import type { Seating } from '#shared/domain/why-best'
-import type { Notice } from './rules/notices'
-import type { PlaceId } from './rules/places'
+import { allOf } from '../../stores/follow-feed'
+import { exchangeInForce } from '../../till/exchange/exchange-store'
+import { notify, undoing, useExchange, useTill } from '../../till/page-till'
+import type { PlaceId } from '../../till/rules/places'
+import { isTillInUse } from '../../till/till-store'
 
 /** Seats that the price keys chose: the next key moves them to where one more is best. */
 export interface Group {
@@ -38,7 +41,6 @@ export interface DeskState {
   asking: readonly Gathering[]
   /** The seat of the basket that the next price key makes another ticket of. */
   line: PlaceId | undefined
-  notice: Notice | undefined
   /** The list of the price types that have no key of their own is open. */
   isMorePrices: boolean
   /** The keyboard is in the seat map: Enter takes seats instead of selling. */
@@ -52,20 +54,32 @@ const clearDesk: DeskState = {
   gathering: undefined,
   asking: [],
   line: undefined,
-  notice: undefined,
   isMorePrices: false,
   isWalking: false,
 }
 
 export const useDesk = create<DeskState>(() => clearDesk)
 
-/** Puts a notice in place of the key line, or takes it away. */
-export function notify(notice: Notice | undefined): void {
-  useDesk.setState({ notice })
-}
-
 /** Another event is in front of the cashier: what was chosen of the one before does not carry over. */
 export function clearChoice(): void {
   const { typed, asking, isWalking } = useDesk.getState()
   useDesk.setState({ ...clearDesk, typed, asking, isWalking })
+  notify(undefined)
+}
+
+/** Keeps the desk in step with the till. @returns how to stop it */
+export function followTill(onNextCustomer: () => void): () => void {
+  const stops = [
+    useTill.subscribe((now, before) => {
+      if (before.orderId !== undefined && now.orderId === undefined && !isTillInUse(now)) onNextCustomer()
+    }),
+    useExchange.subscribe((now, before) => {
+      if (exchangeInForce(now) && !exchangeInForce(before)) clearChoice()
+    }),
+    // A price key is for the customer in front: the question about the sale before goes.
+    useDesk.subscribe((now, before) => {
+      if (now.gathering !== before.gathering && now.gathering) undoing.goOn()
+    }),
+  ]
+  return allOf(stops)
 }

@@ -1,8 +1,8 @@
+import { currentBasket, notify, places, useNotice, useTill } from '../../till/page-till'
+import { letGoNotice } from '../../till/rules/notices'
 import { chooseUsual } from './choice'
-import { notify, useDesk } from './desk'
+import { useDesk } from './desk'
 import { answersQuestion } from './keys/one-press'
-import { letGoNotice } from './rules/notices'
-import { currentBasket, places, useTill } from './till'
 
 let isLetGo: Promise<boolean> | undefined
 
@@ -17,7 +17,7 @@ export function letGo(): void {
   useDesk.setState({ group: undefined })
   isLetGo = released.then(() => {
     isLetGo = undefined
-    if (useDesk.getState().notice) return false
+    if (useNotice.getState().notice) return false
     chooseUsual()
     notify(letGoNotice(lines, { picks, vouchers, buyer }))
     return true

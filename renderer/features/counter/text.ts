@@ -10,7 +10,6 @@ export const counterText = {
   tickets,
   seats,
   left: commonText.placesLeft,
-  seatsOfRow: (row: string, numbers: string) => `${row}, seats ${numbers}`,
 
   // Events
   events: 'Events',
@@ -282,66 +281,17 @@ export const counterText = {
 
   // Notices
   notice: 'Notice',
-  take: (seat: string) => `Take ${seat}`,
-  nearest: 'Nearest free:',
-  elsewhere: 'Instead:',
-  takeElsewhere: ({ ticketName, left }: { ticketName: string; left: number }) =>
-    `${ticketName} · ${count(left)} left`,
-  takeFewer: ({ ticketName, left }: { ticketName: string; left: number }) =>
-    `Take ${count(left)} · ${ticketName}`,
-  released: (whose: string, since: string, number: string) => ({
-    what: `Released ${whose === '' ? `reservation ${number}` : `${whose}’s reservation`}, over since ${since}.`,
-    next: whose === '' ? 'Its places were needed here.' : `${number} cannot be picked up any more.`,
-  }),
-  ordinarySeats: {
-    what: 'These are ordinary seats, not wheelchair places.',
-    next: 'Wheelchair places:',
-  },
-  parted: (n: number, patches: number) => ({
-    what: `${seats(n)} in ${count(patches)} separate groups.`,
-    next: 'Together:',
-    nowhere: 'No zone has room for all of them together.',
-  }),
-  noOtherSeats: (zoneName: string, n: number) => ({
-    what: `${zoneName} has no other ${seats(n)}${n === 1 ? '' : ' together'}.`,
-    next: 'Instead:',
-    nowhere: 'These stay in the basket.',
-  }),
   noSeatsBefore: { what: 'These are the first seats that were offered.', next: 'B offers the next ones.' },
-  notBeside: (place: string, beside: number, n: number) => ({
-    what:
-      beside === 0
-        ? `No seat is free beside ${place}.`
-        : `Only ${count(beside)} of ${count(n)} could sit beside ${place}.`,
-    next: n - beside === 1 ? 'The other seat is the nearest one.' : 'The other seats are the nearest ones.',
-  }),
   noSuchPrice: (ticketName: string, priceName: string) => ({
     what: `${ticketName} has no price for ${priceName}.`,
     next: 'Choose another price or ticket.',
   }),
-  holdAgain: (n: number) => (n === 1 ? 'Hold it again' : `Hold ${count(n)} again`),
-  takeAgain: (n: number) => (n === 1 ? 'Take it again' : `Take ${count(n)} again`),
-  letGo: (n: number) => ({ what: `The basket was emptied: ${tickets(n)}.`, next: '' }),
-  sellFor: (totalMinor: number, currency: string) => `Sell for ${formatMoney(totalMinor, currency)}`,
-  nothingSoldYet: 'Not sold yet.',
   keysForgotten: {
     what: 'The last keys did nothing: they came before the answer.',
     next: 'Look at the basket, then press them again.',
     /** Behind another message. */
     besides: 'Keys pressed since then did nothing.',
   },
-  holdEnded: {
-    what: 'The time to pay ran out: the places are on sale again.',
-    next: 'Hold them again, or choose others.',
-  },
-  isPutAside: (customerName: string) => ({
-    what: `The basket has been put aside for ${customerName}.`,
-    next: 'Ctrl ↑ recalls it at any till.',
-  }),
-  cancelledMeanwhile: (eventName: string) => ({
-    what: `${eventName} was cancelled.`,
-    next: 'Its places were taken out of the basket. Offer another event.',
-  }),
   atMost: (n: number) => ({
     what: `One sale can have at most ${tickets(n)}.`,
     next: 'Sell these first, then the rest.',

@@ -1,6 +1,6 @@
-import { type AccountLine, accountOf } from '../rules/account'
+import type { DevicePayment } from '../../../till/payment/device-payment'
+import { type AccountLine, accountOf } from '../../../till/rules/account'
 import { counterText } from '../text'
-import type { DevicePayment } from '../till/device-payment'
 import { EventHeading } from './event-heading'
 
 /** What is being paid at a device: an order already, so nothing of it can be changed. */

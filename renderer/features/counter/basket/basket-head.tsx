@@ -1,16 +1,15 @@
 import { Trash2 } from 'lucide-react'
 import type { OpenBasket } from '../../../stores/baskets'
+import { basketActs, notify, useTill } from '../../../till/page-till'
+import { type Account, isNumbered } from '../../../till/rules/account'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { CountdownRing, formatCountdown, useCountdown } from '../../../ui/countdown'
 import { failureSentence } from '../../../ui/text/failures'
 import { useAction } from '../../../ui/use-action'
-import { notify } from '../desk'
 import { inTurn } from '../keys/in-turn'
 import { letGo } from '../letting-go'
-import { type Account, isNumbered } from '../rules/account'
 import { counterText } from '../text'
-import { basketActs, useTill } from '../till'
 import { basketText } from './text'
 
 /** How many tickets, and how long they are held. */

@@ -1,5 +1,13 @@
 import { ShoppingBasket } from 'lucide-react'
-import { useExchange } from '../../../stores/exchange'
+import {
+  useAccount,
+  useAskedYes,
+  useAsking,
+  useCurrentBasket,
+  useExchange,
+  useLastSale,
+  useTill,
+} from '../../../till/page-till'
 import { useExchangeNow } from '../exchange'
 import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
 import { PaperLine } from '../paper/paper-line'
@@ -7,8 +15,6 @@ import { Tender } from '../tender/tender'
 import { useTender } from '../tender/tender-store'
 import { TrainingStrip } from '../tender/training-strip'
 import { counterText } from '../text'
-import { useAccount, useCurrentBasket, useLastSale, useTill } from '../till'
-import { useAskedYes } from '../till/asked-yes'
 import { AccountLines } from './account-lines'
 import { AtDevice } from './at-device'
 import { BasketHead } from './basket-head'
@@ -32,6 +38,7 @@ export function BasketPanel() {
   const basket = useCurrentBasket()
   const whole = useAccount()
   const exchange = useExchangeNow()
+  const asking = useAsking(exchange?.operationId)
   // An exchange with its old and its new tickets needs the room.
   const toldSale = exchange && whole.ticketCount > 0 ? undefined : lastSale
   const done = useExchange(state => state.done)
@@ -53,8 +60,8 @@ export function BasketPanel() {
       className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface"
     >
       <CutShortStrips isBrief={whole.ticketCount > 0} />
-      {exchange?.stands.is === 'checking' ? (
-        <ExchangeChecking stands={exchange.stands} />
+      {asking && exchange?.stands.is === 'sending' ? (
+        <ExchangeChecking id={exchange.operationId} sentAt={exchange.stands.sentAt} />
       ) : isLost ? (
         <LostAnswerCard sale={sale} canSellAgain={account.ticketCount > 0} />
       ) : undo ? (

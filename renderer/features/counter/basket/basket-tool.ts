@@ -1,6 +1,6 @@
 import { create } from 'zustand'
+import { currentAccount, useTill } from '../../../till/page-till'
 import { showPanel, useTender } from '../tender/tender-store'
-import { currentAccount, useTill } from '../till'
 import { sellingNow } from '../use-selling'
 
 /** Which tool of the basket is open. */

@@ -1,8 +1,8 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { newId } from '#shared/domain/ids'
 import { formatMoney, typedMinor } from '#shared/domain/money'
-import { untilNextTry } from '../../../stores/next-try'
-import { carryOut } from '../../../stores/order-steps'
+import { outcomes, useTill } from '../../../till/page-till'
+import { changeMinorOf, type LastSale, lastSaleOf } from '../../../till/payment/sale'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { MoneyField } from '../../../ui/money-field'
@@ -10,14 +10,11 @@ import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
-import { useTill } from '../till'
-import { changeMinorOf, type LastSale, lastSaleOf } from '../till/sale'
 import { correctCash } from './correcting'
 import { basketText } from './text'
 
 const text = basketText.cashCorrection
 const onLeave = () => correctCash(undefined)
-const asking = { orders: terminal.orders, now: Date.now, wait: untilNextTry }
 
 /** The customer found change, or another sum was typed than was handed over: the change that is due instead. */
 export function CashCorrection({ sale }: { sale: LastSale }) {
@@ -37,7 +34,7 @@ export function CashCorrection({ sale }: { sale: LastSale }) {
     const step = { orderId, operationId }
     const send = () =>
       terminal.orders.correctTendered({ ...step, paymentId: paid.paymentId, tenderedMinor: minor })
-    const end = await carryOut(send, step, asking)
+    const end = await outcomes.ofStep(step, send)
     if (end.how === 'not-done') throw end.refused
     const corrected = lastSaleOf({ order: end.order, changeMinor: changeMinorOf(end.order) }, false)
     useTill.setState(({ lastSale }) => (lastSale?.orderId === orderId ? { lastSale: corrected } : {}))

@@ -1,16 +1,12 @@
-import { Check, CircleAlert, Clock, LoaderCircle } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { CircleAlert, Clock } from 'lucide-react'
 import { formatMoney } from '#shared/domain/money'
-import { useTimeZone } from '../../../stores/terminal'
+import { payments } from '../../../till/page-till'
+import type { Attempt, Sale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
-import { classes } from '../../../ui/classes'
-import { clockTime } from '../../../ui/dates'
-import { useNow } from '../../../ui/use-now'
 import { sellAgain } from '../acts'
 import { tenderText } from '../tender/text'
 import { counterText } from '../text'
-import { payments } from '../till'
-import type { Attempt, Sale } from '../till/sale'
+import { LostCard, Questions } from './lost-card'
 
 type LostSale = Sale & { step: 'checking' | 'not-sold' }
 
@@ -19,7 +15,7 @@ export function LostAnswerCard({ sale, canSellAgain }: { sale: LostSale; canSell
   return (
     <div className="shrink-0 p-3">
       {sale.step === 'checking' ? (
-        <Checking sale={sale} />
+        <Checking attempt={sale.attempt} />
       ) : (
         <NotSold attempt={sale.attempt} canSellAgain={canSellAgain} />
       )}
@@ -27,36 +23,16 @@ export function LostAnswerCard({ sale, canSellAgain }: { sale: LostSale; canSell
   )
 }
 
-function Checking({ sale: { attempt, tries, nextTryAt, why } }: { sale: LostSale & { step: 'checking' } }) {
-  const now = useNow(1_000)
-  const seconds = nextTryAt === undefined ? undefined : Math.max(0, Math.ceil((nextTryAt - now) / 1_000))
+function Checking({ attempt }: { attempt: Attempt }) {
   return (
-    <Card
+    <LostCard
       tone="warn"
       icon={<Clock size={16} aria-hidden />}
       title={counterText.checkingTitle}
       why={counterText.checkingWhy}
-      attempt={attempt}
     >
-      <ol className="grid gap-1.5 border-line border-b px-3 py-2">
-        <li className="flex items-center gap-2">
-          <Check size={16} aria-hidden className="text-ok" />
-          {counterText.checkingSteps.sent}
-          <SentAt at={attempt.sentAt} />
-        </li>
-        <li className="flex items-center gap-2 text-label">
-          <LoaderCircle
-            size={16}
-            aria-hidden
-            className="animate-turn text-warn-fill motion-reduce:animate-none"
-          />
-          {counterText.checkingSteps.waiting}
-          <span className="ml-auto text-ink-faint text-meta">
-            {seconds === undefined ? counterText.tries(tries) : counterText.nextTry(tries, seconds)}
-          </span>
-        </li>
-      </ol>
-      {why && <p className="border-line border-b px-3 py-2">{why}</p>}
+      <Attempted attempt={attempt} />
+      <Questions id={attempt.orderId} sentAt={attempt.sentAt} />
       <p className="bg-sunken px-3 py-2">
         <strong className="font-semibold">
           {attempt.tenderedMinor > 0 ? counterText.keepMoney : tenderText.lost.wait}
@@ -65,26 +41,21 @@ function Checking({ sale: { attempt, tries, nextTryAt, why } }: { sale: LostSale
           ? counterText.keepMoneyWhy(attempt.tenderedMinor, attempt.currency)
           : tenderText.lost.whatFollows[attempt.way]}
       </p>
-    </Card>
+    </LostCard>
   )
-}
-
-function SentAt({ at }: { at: number }) {
-  const timeZone = useTimeZone()
-  return <span className="ml-auto text-ink-faint text-meta">{clockTime(at, timeZone)}</span>
 }
 
 function NotSold({ attempt, canSellAgain }: { attempt: Attempt; canSellAgain: boolean }) {
   // Parts are put together again: nobody sells for cash what a card was to pay.
   const isCash = attempt.way === 'cash'
   return (
-    <Card
+    <LostCard
       tone="danger"
       icon={<CircleAlert size={16} aria-hidden />}
       title={counterText.notSoldTitle}
       why={counterText.notSoldWhy}
-      attempt={attempt}
     >
+      <Attempted attempt={attempt} />
       <p className="px-3 py-2">
         <strong className="block text-title">
           {counterText.giveBack(attempt.tenderedMinor, attempt.currency)}
@@ -101,45 +72,17 @@ function NotSold({ attempt, canSellAgain }: { attempt: Attempt; canSellAgain: bo
           </Button>
         )}
       </div>
-    </Card>
+    </LostCard>
   )
 }
 
-const tones = {
-  warn: { line: 'border-warn-line', head: 'bg-warn-soft', icon: 'text-warn' },
-  danger: { line: 'border-danger-line', head: 'bg-danger-soft', icon: 'text-danger' },
-}
-
-function Card(props: {
-  tone: keyof typeof tones
-  icon: ReactNode
-  title: string
-  why: string
-  attempt: Attempt
-  children: ReactNode
-}) {
-  const { tone, icon, title, why, attempt, children } = props
-  const look = tones[tone]
+function Attempted({ attempt }: { attempt: Attempt }) {
   return (
-    <section
-      role={tone === 'danger' ? 'alert' : 'status'}
-      aria-label={title}
-      className={classes('overflow-hidden rounded-card border shadow-raised', look.line)}
-    >
-      <header className={classes('flex gap-2.5 px-3 py-2', look.head)}>
-        <span className={classes('mt-0.5', look.icon)}>{icon}</span>
-        <div>
-          <h2 className="text-label">{title}</h2>
-          <p className="text-ink-soft text-meta">{why}</p>
-        </div>
-      </header>
-      <p className="flex justify-between gap-3 border-line border-b px-3 py-2 font-semibold">
-        <span className="truncate">{attempt.label}</span>
-        <span className="shrink-0">
-          {tenderText.lost.of[attempt.way](formatMoney(attempt.totalMinor, attempt.currency))}
-        </span>
-      </p>
-      {children}
-    </section>
+    <p className="flex justify-between gap-3 border-line border-b px-3 py-2 font-semibold">
+      <span className="truncate">{attempt.label}</span>
+      <span className="shrink-0">
+        {tenderText.lost.of[attempt.way](formatMoney(attempt.totalMinor, attempt.currency))}
+      </span>
+    </p>
   )
 }

@@ -2,14 +2,13 @@ import { CreditCard } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { formatMoney } from '#shared/domain/money'
 import { useBaskets } from '../../../stores/baskets'
-import { useExchange } from '../../../stores/exchange'
 import { useTimeZone } from '../../../stores/terminal'
+import { devicePayments, useExchange, useTill } from '../../../till/page-till'
+import { devicePaymentOf } from '../../../till/payment/device-payment'
 import { Button } from '../../../ui/button'
 import { timeOfDay } from '../../../ui/dates'
 import { orderPath } from '../../../ui/paths'
 import { tenderText } from '../tender/text'
-import { devicePayments, useTill } from '../till'
-import { devicePaymentOf } from '../till/device-payment'
 
 /** Card payments of this till that wait for a word and are in nobody's hand here. */
 export function OpenPayments() {

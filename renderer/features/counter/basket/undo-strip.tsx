@@ -1,19 +1,20 @@
 import { LoaderCircle, Undo2 } from 'lucide-react'
 import type { ReactNode, RefObject } from 'react'
 import { formatMoney } from '#shared/domain/money'
+import type { Undo } from '../../../till/after-sale/undo'
+import { undoing, useAsking } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { tenderText } from '../tender/text'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
-import { undoing } from '../till'
-import type { Undo } from '../till/undo'
 
 /** The sale before, being taken back: one question, and then what goes back to the customer. */
 export function UndoStrip({ undo }: { undo: Undo }) {
+  const asking = useAsking(undo.operationId)
   if (undo.is === 'asking') return <Ask undo={undo} />
   if (undo.is === 'sending')
     return (
-      <Strip title={tenderText.undoing(undo.number)} detail={undo.why}>
+      <Strip title={tenderText.undoing(undo.number)} detail={asking?.why}>
         <LoaderCircle
           size={18}
           aria-hidden

@@ -1,5 +1,7 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { useSupervisor } from '../../../stores/approvals'
+import { askYes, useAccount } from '../../../till/page-till'
+import type { AskedYes } from '../../../till/prompts'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { approvalText } from '../../../ui/text/approval'
@@ -7,8 +9,6 @@ import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
-import { useAccount } from '../till'
-import { type AskedYes, askYes } from '../till/asked-yes'
 import { basketText } from './text'
 
 const text = basketText.yes

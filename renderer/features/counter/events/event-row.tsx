@@ -2,10 +2,10 @@ import { memo } from 'react'
 import type { EventSummary } from '#shared/contract/events'
 import { useEvent } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
+import { eventStanding, fullness, type Standing } from '../../../till/rules/availability'
 import { classes } from '../../../ui/classes'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { Meter } from '../../../ui/meter'
-import { eventStanding, fullness, type Standing } from '../rules/availability'
 import { counterText } from '../text'
 
 export interface EventRowProps {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
+import { notify } from '../../../till/page-till'
+import { noticeOf } from '../../../till/rules/notices'
 import { pause, terminal } from '../../../transport'
-import { notify } from '../desk'
-import { noticeOf } from '../rules/notices'
 
 const debounceMs = 120
 

@@ -1,13 +1,12 @@
-import { ArrowLeftRight, Check, Clock, LoaderCircle, X } from 'lucide-react'
+import { ArrowLeftRight, Clock, X } from 'lucide-react'
 import { Link } from 'wouter'
 import { formatMoney } from '#shared/domain/money'
-import { type Exchanged, type ExchangeStands, useExchange } from '../../../stores/exchange'
-import { useTimeZone } from '../../../stores/terminal'
+import type { Exchanged } from '../../../till/exchange/exchange-store'
+import { useExchange } from '../../../till/page-till'
 import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { clockTime } from '../../../ui/dates'
 import { orderPath } from '../../../ui/paths'
-import { useNow } from '../../../ui/use-now'
+import { LostCard, Questions } from '../basket/lost-card'
 import { useIsKeyPressed } from '../keys/use-is-key-pressed'
 import { exchangeText } from './text'
 
@@ -65,46 +64,20 @@ export function ExchangedStrip({ done }: { done: Exchanged }) {
 }
 
 /** An exchange whose answer was lost: what is known, what is being done, and the one thing to do meanwhile. */
-export function ExchangeChecking({ stands }: { stands: Extract<ExchangeStands, { is: 'checking' }> }) {
-  const now = useNow(1_000)
-  const timeZone = useTimeZone()
-  const { sentAt, tries, nextTryAt, why } = stands
-  const seconds = nextTryAt === undefined ? undefined : Math.max(0, Math.ceil((nextTryAt - now) / 1_000))
+export function ExchangeChecking(call: { id: string; sentAt: number }) {
   return (
     <div className="shrink-0 p-3">
-      <section
-        role="status"
-        aria-label={exchangeText.checking}
-        className="overflow-hidden rounded-card border border-warn-line shadow-raised"
+      <LostCard
+        tone="warn"
+        icon={<Clock size={16} aria-hidden />}
+        title={exchangeText.checking}
+        why={exchangeText.checkingWhy}
       >
-        <header className="flex gap-2.5 bg-warn-soft px-3 py-2">
-          <Clock size={16} aria-hidden className="mt-0.5 shrink-0 text-warn" />
-          <div>
-            <h2 className="text-label">{exchangeText.checking}</h2>
-            <p className="text-ink-soft text-meta">{exchangeText.checkingWhy}</p>
-          </div>
-        </header>
-        <ol className="grid gap-1.5 border-line border-b px-3 py-2">
-          <li className="flex items-center gap-2">
-            <Check size={16} aria-hidden className="text-ok" />
-            {exchangeText.sent}
-            <span className="ml-auto text-ink-faint text-meta">{clockTime(sentAt, timeZone)}</span>
-          </li>
-          <li className="flex items-center gap-2 text-label">
-            <LoaderCircle
-              size={16}
-              aria-hidden
-              className="animate-turn text-warn-fill motion-reduce:animate-none"
-            />
-            {exchangeText.waiting}
-            <span className="ml-auto text-ink-faint text-meta">{exchangeText.tries(tries, seconds)}</span>
-          </li>
-        </ol>
-        {why && <p className="border-line border-b px-3 py-2">{why}</p>}
+        <Questions {...call} />
         <p className="bg-sunken px-3 py-2">
           <strong className="font-semibold">{exchangeText.wait}</strong> {exchangeText.waitWhy}
         </p>
-      </section>
+      </LostCard>
     </div>
   )
 }

@@ -1,15 +1,13 @@
 import { ArrowLeftRight } from 'lucide-react'
-import { useEffect } from 'react'
-import { type Exchange, mayLeave, useExchange } from '../../../stores/exchange'
+import { type Exchange, mayLeave } from '../../../till/exchange/exchange-store'
+import { useAccount, useExchange } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
-import { useAccount } from '../till'
-import { exchanging, leaveExchange } from '.'
+import { leaveExchange } from '.'
 import { exchangeText } from './text'
 
 /** Across the counter while tickets of an order are being exchanged: which ones, how far it is, and the way out. */
 export function ExchangeStrip() {
   const exchange = useExchange(state => state.exchange)
-  useEffect(() => void exchanging.resume(), [])
   return exchange ? <Strip exchange={exchange} /> : null
 }
 

@@ -1,17 +1,16 @@
 import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
 import { formatMoney } from '#shared/domain/money'
 import { usualWayBack } from '#shared/domain/order-rules'
-import { type Exchange, type Settlement, useExchange } from '../../../stores/exchange'
 import { useTerminal } from '../../../stores/terminal'
+import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
+import { exchanging, useExchange, useNotice, useTill } from '../../../till/page-till'
+import type { DeviceWord } from '../../../till/payment/card-device'
+import type { Account } from '../../../till/rules/account'
 import { Button } from '../../../ui/button'
-import { useDesk } from '../desk'
-import type { Account } from '../rules/account'
 import { CardFrame, DeviceAnswers } from '../tender/device-answers'
 import { useOwnKeys } from '../tender/use-own-keys'
-import { useTill } from '../till'
-import type { DeviceWord } from '../till/card-device'
 import { useSelling } from '../use-selling'
-import { backTo, exchangeAndGiveBack, exchanging, settleExchange } from '.'
+import { backTo, exchangeAndGiveBack, settleExchange } from '.'
 import { exchangeText } from './text'
 
 type Way = Settlement['to']['method']
@@ -62,7 +61,7 @@ function GivesBack({ exchange, account }: { exchange: Exchange; account: Account
   const isFree = useTill(state => state.sale.step === 'open')
   const isHolding = useTill(state => state.underWay > 0)
   // Enter answers what a notice offers first.
-  const hasRemedy = useDesk(({ notice }) => notice?.remedy !== undefined)
+  const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const canSell = useSelling().is === 'possible'
   const { totalMinor, ticketCount, currency = '' } = account
   const usual = usualWayBack(exchange.order ?? { payments: [] })

@@ -1,32 +1,11 @@
 import { navigate } from 'wouter/use-hash-location'
 import { usualWayBack } from '#shared/domain/order-rules'
-import { needsYes } from '../../../stores/approvals'
-import { type Exchange, exchangeInForce, type Settlement, useExchange } from '../../../stores/exchange'
-import { untilNextTry } from '../../../stores/next-try'
-import { terminal } from '../../../transport'
+import { type Exchange, exchangeInForce, type Settlement } from '../../../till/exchange/exchange-store'
+import { currentAccount, exchanging, notify, useExchange, useTill } from '../../../till/page-till'
+import { stillWanted } from '../../../till/rules/exchange-account'
 import { orderPath } from '../../../ui/paths'
-import { clearChoice, notify, useDesk } from '../desk'
-import { stillWanted } from '../rules/exchange-account'
-import { basketActs, currentAccount, currentBasket, isTillInUse, places, useTill, whenHeld } from '../till'
-import { askYes } from '../till/asked-yes'
-import { createExchanging } from './exchanging'
+import { useDesk } from '../desk'
 import { exchangeText } from './text'
-
-/** Carries out the exchange of this page. */
-export const exchanging = createExchanging({
-  till: useTill,
-  exchanges: useExchange,
-  orders: terminal.orders,
-  selling: terminal.selling,
-  basket: currentBasket,
-  whenHeld,
-  extend: basketActs.extend,
-  notify,
-  needsYes: given => needsYes('exchange', given),
-  askYes,
-  now: () => Date.now(),
-  wait: untilNextTry,
-})
 
 /** The exchange that this counter works on at this moment. */
 export const exchangeNow = (): Exchange | undefined => exchangeInForce(useExchange.getState())
@@ -109,32 +88,3 @@ export function wantedNext(): string | undefined {
   const coming = asked.filter(({ doing, answered }) => doing === 'hold' && !answered)
   return stillWantedNow()[coming.length]
 }
-
-/** An exchange begins at the counter as soon as no other customer is there. */
-function takeUp() {
-  const { exchange } = useExchange.getState()
-  const till = useTill.getState()
-  if (exchange?.stands.is !== 'waiting' || isTillInUse(till)) return
-  if (till.sale.step !== 'open' || till.underWay > 0) return
-  clearChoice()
-  useExchange.setState({ exchange: { ...exchange, stands: { is: 'choosing' } } })
-}
-
-useTill.subscribe(takeUp)
-useExchange.subscribe((now, before) => {
-  const { exchange } = before
-  // What was held for one that is left is let go.
-  if (exchange?.stands.is === 'choosing' && now.exchange?.operationId !== exchange.operationId) {
-    const released = places.releaseAll()
-    const { overtaken } = now
-    if (overtaken)
-      void released.then(() => notify({ tone: 'warn', ...exchangeText.overtaken(overtaken.number) }))
-  }
-  takeUp()
-})
-
-// What is told of the exchange before goes with the next sale.
-useTill.subscribe((now, before) => {
-  if (now.lastSale && now.lastSale !== before.lastSale && useExchange.getState().done)
-    useExchange.setState({ done: undefined })
-})

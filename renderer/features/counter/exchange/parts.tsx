@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react'
-import { useExchange } from '../../../stores/exchange'
+import { useExchange } from '../../../till/page-till'
 import { loadedLater } from '../../../ui/loaded-later'
 
 /*

@@ -3,9 +3,9 @@ import { formatMoney } from '#shared/domain/money'
 import type { TicketLine } from '#shared/domain/order'
 import { useSeatPlan } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
+import type { Account } from '../../../till/rules/account'
 import { dayAndTime } from '../../../ui/dates'
 import { useNow } from '../../../ui/use-now'
-import type { Account } from '../rules/account'
 import { exchangeText } from './text'
 
 const minuteMs = 60_000

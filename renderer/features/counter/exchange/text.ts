@@ -67,24 +67,8 @@ export const exchangeText = {
   sending: 'Exchanging',
   checking: 'Checking what happened to the exchange',
   checkingWhy: 'The answer was lost. The exchange cannot be made twice.',
-  sent: 'Sent from this till',
-  waiting: 'Waiting for the answer',
-  tries: (n: number, seconds: number | undefined) =>
-    seconds === undefined ? `try ${count(n)}` : `try ${count(n)}, next in ${count(seconds)} s`,
   wait: 'Ask the customer to wait.',
   waitWhy: 'If it went through, the new tickets print and you are told here. If not, nothing has changed.',
-  notMade: {
-    what: 'The exchange did not go through: this is certain.',
-    next: 'The old tickets are still valid. Try again, or leave it.',
-  },
-  leftOpen: (number: string) => ({
-    what: `Order ${number} is waiting for its card payment: nothing is exchanged yet.`,
-    next: 'Check the card terminal, then answer on the order’s page.',
-  }),
-  overtaken: (number: string) => ({
-    what: `Order ${number} was changed elsewhere: there is nothing left to exchange.`,
-    next: 'Look at the order as it is now.',
-  }),
 
   done: (n: number) => counted(n, 'ticket exchanged', 'tickets exchanged'),
   doneChecked: (n: number) => `The answer was lost, but it went through: ${tickets(n)} exchanged`,

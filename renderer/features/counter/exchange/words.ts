@@ -1,5 +1,5 @@
 import { usualWayBack } from '#shared/domain/order-rules'
-import type { Account } from '../rules/account'
+import type { Account } from '../../../till/rules/account'
 import { exchangeNow } from '.'
 import { exchangeText } from './text'
 

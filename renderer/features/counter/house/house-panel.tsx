@@ -1,6 +1,7 @@
 import { CalendarDays } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { type HouseFacts, useHouse, useHouseFacts, useSeatPlan } from '../../../stores/house'
+import { useNotice } from '../../../till/page-till'
 import { useChoice } from '../choice'
 import { useDesk } from '../desk'
 import { KeyLine } from '../prices/key-line'
@@ -58,7 +59,7 @@ function usePinnedChoice(house: HouseFacts) {
 }
 
 function Empty({ title, children }: { title: string; children: ReactNode }) {
-  const notice = useDesk(state => state.notice)
+  const notice = useNotice(state => state.notice)
   return (
     <section aria-label={title} className="flex min-w-0 flex-col">
       <div className="grid grow place-content-center justify-items-center gap-1 p-6 text-center">

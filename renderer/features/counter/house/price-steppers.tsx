@@ -1,12 +1,12 @@
 import { Minus, Plus } from 'lucide-react'
 import { formatMoney } from '#shared/domain/money'
 import type { HouseFacts } from '../../../stores/house'
+import { useCurrentBasket, useTill } from '../../../till/page-till'
+import type { Offer } from '../../../till/rules/offers'
+import { sameKind } from '../../../till/rules/picks'
 import { addTickets, takeAway } from '../acts'
 import { behindKeys } from '../keys/in-turn'
-import type { Offer } from '../rules/offers'
-import { sameKind } from '../rules/picks'
 import { counterText } from '../text'
-import { useCurrentBasket, useTill } from '../till'
 import { useSelling } from '../use-selling'
 
 const buttonLook =

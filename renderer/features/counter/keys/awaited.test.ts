@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest'
 import { type PlannedHouse, useHouse } from '../../../stores/house'
+import { memoryStorage } from '../../../testing/memory'
+import { settled } from '../../../testing/scripted-selling'
+import type { Attempt, LastSale } from '../../../till/payment/sale'
+import { openSale } from '../../../till/payment/sale'
+import { createTillStore } from '../../../till/till-store'
 import { createTypeAhead } from '../../../ui/type-ahead'
-import { memoryStorage } from '../testing/memory'
-import { settled } from '../testing/scripted-selling'
-import type { Attempt, LastSale } from '../till/sale'
-import { openSale } from '../till/sale'
-import { createTill } from '../till/till-store'
 import { awaitedHouse, awaitedSale } from './awaited'
 
 /** A hand at a counter where `awaited` says what is waited for; `done` is what was carried out, in order. */
@@ -25,7 +25,7 @@ function hand(awaited: () => Promise<boolean> | undefined, longestMs?: number) {
 
 /** A till whose sale is being confirmed. */
 function paying() {
-  const till = createTill(memoryStorage())
+  const till = createTillStore(memoryStorage())
   till.setState({ sale: { step: 'paying', attempt: {} as Attempt } })
   const sold = async () => {
     // As the till does it: open first, then with its last sale.

@@ -1,5 +1,5 @@
 import { useHouse } from '../../../stores/house'
-import type { Till } from '../till/till-store'
+import type { TillStore } from '../../../till/till-store'
 
 /*
  * What the keys pressed next have to wait for, if anything: each settles when it is there, to whether those keys still mean
@@ -7,7 +7,7 @@ import type { Till } from '../till/till-store'
  */
 
 /** The word on the money of the sale before: keys after it are the next customer's. */
-export function awaitedSale(till: Pick<Till, 'getState' | 'subscribe'>): Promise<boolean> | undefined {
+export function awaitedSale(till: Pick<TillStore, 'getState' | 'subscribe'>): Promise<boolean> | undefined {
   const { lastSale: before } = till.getState()
   const isOnItsWay = () => ['paying', 'settling'].includes(till.getState().sale.step)
   if (!isOnItsWay()) return undefined

@@ -1,16 +1,14 @@
-import { useExchange } from '../../../stores/exchange'
+import { exchanging, notify, useExchange, useNotice, useTill } from '../../../till/page-till'
 import { hearKeys, isModifier, pressAgain } from '../../../ui/heard-keys'
 import { createTypeAhead } from '../../../ui/type-ahead'
-import { notify, useDesk } from '../desk'
+import { useDesk } from '../desk'
 import { awaitedChoice } from '../events/awaited-choice'
-import { exchanging } from '../exchange'
 import { lettingGo } from '../letting-go'
 import type { CommandName } from '../rules/key-table'
 import { commandOf, focusPlace, rowOf } from '../rules/keys'
 import { areSeatsUnderWay, seatsHeld } from '../seating/seat-keys'
 import { isInPart } from '../tender/use-own-keys'
 import { counterText } from '../text'
-import { useTill } from '../till'
 import { awaitedHouse, awaitedSale, until } from './awaited'
 import { carriesOut, isAnswerAgain } from './one-press'
 import { awaitedForm } from './use-form-action'
@@ -22,7 +20,7 @@ import { awaitedForm } from './use-form-action'
 
 const typeAhead = createTypeAhead({
   onForgotten() {
-    const { notice } = useDesk.getState()
+    const { notice } = useNotice.getState()
     const { keysForgotten } = counterText
     notify(
       notice
@@ -119,11 +117,11 @@ function awaitedExchange(): Promise<boolean> | undefined {
 /** The basket as the keys before asked for it: whatever is done with it is about those tickets, too. */
 function awaitedBasket(): Promise<boolean> | undefined {
   if (!areSeatsUnderWay()) return undefined
-  const { notice: before } = useDesk.getState()
+  const { notice: before } = useNotice.getState()
   return seatsHeld()
     .then(() => until(() => !areSeatsUnderWay(), useTill, useDesk))
     .then(() => {
-      const { notice } = useDesk.getState()
+      const { notice } = useNotice.getState()
       return notice === undefined || notice === before
     })
 }

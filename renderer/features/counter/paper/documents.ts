@@ -1,13 +1,11 @@
 import { create } from 'zustand'
 import type { DocumentKind } from '#shared/contract/paper'
-import { useExchange } from '../../../stores/exchange'
+import { notify, useExchange, useTill } from '../../../till/page-till'
+import type { LastSale } from '../../../till/payment/sale'
+import { noticeOf } from '../../../till/rules/notices'
 import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
 import { showDocument } from '../../../ui/documents'
-import { notify } from '../desk'
-import { noticeOf } from '../rules/notices'
-import { useTill } from '../till'
-import type { LastSale } from '../till/sale'
 
 /** What a sale has to be given away as a document. */
 export type LastDocument = Exclude<DocumentKind, 'sheets'>

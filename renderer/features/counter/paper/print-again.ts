@@ -1,9 +1,9 @@
 import type { PaperJob } from '#shared/contract/paper'
 import { usePaper } from '../../../stores/paper'
+import { notify } from '../../../till/page-till'
+import { noticeOf } from '../../../till/rules/notices'
 import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
-import { notify } from '../desk'
-import { noticeOf } from '../rules/notices'
 import { mayPrint, printedTogether } from './shown-job'
 
 /** The job that stands on the counter to be printed, if there is one. */

@@ -2,6 +2,10 @@ import type { ReactNode } from 'react'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { useEvent } from '../../../stores/events'
 import type { HouseFacts } from '../../../stores/house'
+import { useAccount, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
+import type { Account } from '../../../till/rules/account'
+import { eventStanding } from '../../../till/rules/availability'
+import type { PlaceId } from '../../../till/rules/places'
 import { Kbd } from '../../../ui/kbd'
 import { toggleOverlay } from '../../../ui/overlay'
 import { useNow } from '../../../ui/use-now'
@@ -9,14 +13,10 @@ import { useChoice } from '../choice'
 import { useDesk } from '../desk'
 import { exchangeText } from '../exchange/text'
 import { whatExchangeDoes } from '../exchange/words'
-import type { Account } from '../rules/account'
-import { eventStanding } from '../rules/availability'
 import { hasBegun } from '../rules/begun'
 import { typedTender } from '../rules/cash'
-import type { PlaceId } from '../rules/places'
 import { useIsEnterTaken } from '../tender/use-own-keys'
 import { counterText } from '../text'
-import { useAccount, useCurrentBasket, useTill } from '../till'
 import { useStaleSince } from '../use-selling'
 import { BegunLine } from './begun-line'
 import { GroupWords } from './group-words'
@@ -25,7 +25,7 @@ import { StaleLine } from './stale-line'
 
 /** What was typed and what Enter will do; a notice takes its place, so that nothing on the screen moves. */
 export function KeyLine({ house }: { house: HouseFacts }) {
-  const notice = useDesk(state => state.notice)
+  const notice = useNotice(state => state.notice)
   const staleSince = useStaleSince()
   const isBeforeFirst = useIsBeforeFirst()
   const now = useNow(minuteMs)

@@ -1,10 +1,10 @@
 import { CircleAlert, X } from 'lucide-react'
+import { notify } from '../../../till/page-till'
+import type { Notice } from '../../../till/rules/notices'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { remedy } from '../acts'
-import { notify } from '../desk'
 import { otherOfferKeys } from '../rules/key-table'
-import type { Notice } from '../rules/notices'
 import { useIsEnterTaken } from '../tender/use-own-keys'
 import { counterText } from '../text'
 

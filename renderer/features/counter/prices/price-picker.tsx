@@ -1,7 +1,7 @@
 import { lazy, Suspense } from 'react'
 import type { TicketLine } from '#shared/domain/order'
 import { useHouse } from '../../../stores/house'
-import { useTill } from '../till'
+import { useTill } from '../../../till/page-till'
 import { PriceName, priceLook } from './price-name'
 
 /** Until it is there, with the first seats, the price stands in its place. */

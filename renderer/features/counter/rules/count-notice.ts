@@ -1,7 +1,7 @@
 import { formatMoney, typedMinor } from '#shared/domain/money'
+import type { Adding, Notice } from '../../../till/rules/notices'
+import { mostAtOnce } from '../../../till/rules/picks'
 import { counterText } from '../text'
-import type { Adding, Notice } from './notices'
-import { mostAtOnce } from './picks'
 import type { DoubtfulCount } from './typed-count'
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { heldSeat } from '../testing/tickets'
+import { heldSeat } from '../../../testing/tickets'
 import { foldedLines } from './folded-lines'
 
 const seats = (count: number, priceType: string, from = 0) =>

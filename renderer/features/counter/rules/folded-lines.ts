@@ -1,5 +1,5 @@
 import type { TicketLine } from '#shared/domain/order'
-import type { AccountLine } from './account'
+import type { AccountLine } from '../../../till/rules/account'
 
 /** Seats of a large party that are tickets of one kind in one part of the house: one line, to be unfolded. */
 export interface FoldedLine {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Piece } from '#shared/domain/why-best'
-import { heldSeat } from '../testing/tickets'
+import { heldSeat } from '../../../testing/tickets'
 import { givenBack } from './give-back'
 
 const child = { priceType: 'child', priceName: 'Child' }

@@ -1,5 +1,5 @@
+import { priceKeyCount } from '../../../till/rules/offers'
 import { counterText } from '../text'
-import { priceKeyCount } from './offers'
 import type { Situation } from './situation'
 
 /**

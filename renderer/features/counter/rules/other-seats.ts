@@ -1,8 +1,8 @@
 import { type BestGroup, bestGroups } from '#shared/domain/best-available'
 import { isSamePlace } from '#shared/domain/order-rules'
 import type { PlannedHouse } from '../../../stores/house'
-import type { PlaceId } from './places'
-import { seatedParts } from './seat-parts'
+import type { PlaceId } from '../../../till/rules/places'
+import { seatedParts } from '../../../till/rules/seat-parts'
 
 /** A party that sits somewhere, and where it was shown seats before. */
 export interface Party {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Offer } from './offers'
+import type { Offer } from '../../../till/rules/offers'
 import { seatOffersOf } from './seat-offers'
 
 const offer = (type: string, zones: string[]): Offer => ({

@@ -1,4 +1,4 @@
-import { type Offer, offerForZone } from './offers'
+import { type Offer, offerForZone } from '../../../till/rules/offers'
 
 /** A ticket type and the zones of a plan whose seats are sold as it: they cost the same, and have one colour. */
 export interface SeatOffer {

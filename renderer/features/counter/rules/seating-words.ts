@@ -1,7 +1,7 @@
 import type { TicketLine } from '#shared/domain/order'
 import type { Seating } from '#shared/domain/why-best'
+import { numbersInWords } from '../../../till/rules/account'
 import { counterText } from '../text'
-import { numbersInWords } from './account'
 
 /** Where the seat of a ticket is, and as what it was sold: what it is stands first, where it is no ordinary one. */
 export function whereInWords({ seatKind, areaName, ticketName }: TicketLine): string {

@@ -1,4 +1,4 @@
-import type { Sale } from '../till/sale'
+import type { Sale } from '../../../till/payment/sale'
 
 /** What decides which commands can be given now. */
 export interface Situation {

@@ -1,5 +1,5 @@
 import { likelyTenders, typedMinor } from '#shared/domain/money'
-import { mostAtOnce } from './picks'
+import { mostAtOnce } from '../../../till/rules/picks'
 
 /**
  * What digits mean that were typed before a price key: so many tickets, or the cash that was handed over. `ask`: it may

@@ -4,16 +4,16 @@ import { isSamePlace } from '#shared/domain/order-rules'
 import { seatAt } from '../../../seat-plan/plan'
 import type { BasketsState } from '../../../stores/baskets'
 import type { PlannedHouse } from '../../../stores/house'
+import { basketShown, whenShown } from '../../../till/basket/when-shown'
+import { currentBasket, notify, places, useNotice, useTill } from '../../../till/page-till'
+import { isNumbered } from '../../../till/rules/account'
+import { offerForZone, priceFor } from '../../../till/rules/offers'
+import { type PlaceId, placeOf } from '../../../till/rules/places'
+import type { Wish } from '../../../till/rules/wishes'
 import { type Choice, currentChoice } from '../choice'
 import { clearChoice, type Gathering, type Group, useDesk } from '../desk'
-import { isNumbered } from '../rules/account'
 import { givenBack } from '../rules/give-back'
-import { offerForZone, priceFor } from '../rules/offers'
-import { type PlaceId, placeOf } from '../rules/places'
 import { sharedOut } from '../rules/shared-out'
-import type { Wish } from '../rules/wishes'
-import { currentBasket, places, useTill } from '../till'
-import { basketShown, whenShown } from '../till/when-shown'
 import { finder } from './find-seats'
 import { chosenByHand, groupLines, groupOf, sameWish, seatingIn, seatsBeside } from './seat-group'
 import { warnOfNoOther, warnOfSeats } from './seat-warnings'
@@ -48,11 +48,12 @@ export function leaveEvent(): void {
 export function addSeats({ house, chosen }: Choice, priceType: string, count: number, accessible = 0): void {
   if (!chosen) return
   const kind = { eventId: house.event.eventId, ticketType: chosen.type.type }
-  const { gathering, notice } = useDesk.getState()
+  const { gathering } = useDesk.getState()
+  const { notice } = useNotice.getState()
   if (gathering && !sameWish(gathering, kind)) holdNow()
   const lacking = accessible > 0 ? undefined : notice?.lacking
+  notify(undefined)
   useDesk.setState(({ gathering: own }) => ({
-    notice: undefined,
     gathering: {
       ...kind,
       priceTypes: [...(own?.priceTypes ?? []), ...Array<string>(count).fill(priceType)],

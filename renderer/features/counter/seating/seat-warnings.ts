@@ -1,7 +1,13 @@
 import type { TicketLine } from '#shared/domain/order'
+import { notify, useNotice } from '../../../till/page-till'
+import {
+  besideNotice,
+  noOtherSeatsNotice,
+  ordinarySeatsNotice,
+  partedNotice,
+} from '../../../till/rules/notices'
 import type { Choice } from '../choice'
-import { notify, useDesk } from '../desk'
-import { besideNotice, noOtherSeatsNotice, ordinarySeatsNotice, partedNotice } from '../rules/notices'
+import { useDesk } from '../desk'
 import { counterText } from '../text'
 import { finder } from './find-seats'
 import { groupLines } from './seat-group'
@@ -21,7 +27,8 @@ export async function warnOfSeats(
   choice: Choice,
   { lacking = 0, byHand, beside = 0, count = 0 }: Seated,
 ): Promise<void> {
-  const { notice, group } = useDesk.getState()
+  const { group } = useDesk.getState()
+  const { notice } = useNotice.getState()
   if (notice) return
   if (byHand) {
     if (beside < count) notify(besideNotice(byHand, beside, count))

@@ -1,7 +1,7 @@
+import { currentAccount, devicePayments, payments, useTill } from '../../../till/page-till'
 import { useDesk } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
 import { type Part, tendersOf } from '../rules/split'
-import { currentAccount, devicePayments, payments, useTill } from '../till'
 import { sellingNow } from '../use-selling'
 import { type Panel, showPanel, useTender } from './tender-store'
 

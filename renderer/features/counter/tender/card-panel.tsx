@@ -1,14 +1,14 @@
 import { Check, CircleAlert, CircleHelp, CreditCard } from 'lucide-react'
 import { formatMoney } from '#shared/domain/money'
 import { useTimeZone } from '../../../stores/terminal'
+import { cardDevice, devicePayments, useAsking } from '../../../till/page-till'
+import type { DevicePayment } from '../../../till/payment/device-payment'
+import type { DeviceStands, Sale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
 import { useDesk } from '../desk'
 import { typedNext, typedTender } from '../rules/cash'
 import { tendersOf } from '../rules/split'
-import { cardDevice, devicePayments } from '../till'
-import type { DevicePayment } from '../till/device-payment'
-import type { DeviceStands, Sale } from '../till/sale'
 import { CashReceived } from './cash-received'
 import { CardFrame, DeviceAnswers } from './device-answers'
 import { SplitPanel } from './split-panel'
@@ -21,7 +21,7 @@ const text = tenderText.card
 /** A card on its device: what to do there, what it said, and what follows from that. */
 export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling' } }) {
   const { payment } = sale
-  if (sale.step === 'settling') return <Settling payment={payment} why={sale.why} />
+  if (sale.step === 'settling') return <Settling payment={payment} operationId={sale.word.operationId} />
   if (sale.is === 'declined') return <Declined payment={payment} />
   if (sale.is === 'unanswered') return <WasItCharged payment={payment} />
   const { paymentId, number, cashMinor, currency } = payment
@@ -218,7 +218,8 @@ function Answer(props: {
   )
 }
 
-function Settling({ payment, why }: { payment: DevicePayment; why: string | undefined }) {
+function Settling({ payment, operationId }: { payment: DevicePayment; operationId: string }) {
+  const why = useAsking(operationId)?.why
   return (
     <CardFrame
       icon={<CreditCard size={18} aria-hidden className="text-accent" />}

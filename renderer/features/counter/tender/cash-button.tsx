@@ -1,16 +1,15 @@
 import { Banknote, Lock } from 'lucide-react'
 import { formatMoney } from '#shared/domain/money'
 import { useTimeZone } from '../../../stores/terminal'
+import { useNotice, useTill } from '../../../till/page-till'
+import type { Sale } from '../../../till/payment/sale'
+import type { Account } from '../../../till/rules/account'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
 import { payCash } from '../acts'
-import { useDesk } from '../desk'
 import { inTurn } from '../keys/in-turn'
-import type { Account } from '../rules/account'
 import type { TypedTender } from '../rules/cash'
 import { counterText } from '../text'
-import { useTill } from '../till'
-import type { Sale } from '../till/sale'
 import { useLasting } from '../use-lasting'
 import { type Selling, useSelling } from '../use-selling'
 import { useIsEnterTaken } from './use-own-keys'
@@ -31,7 +30,7 @@ export function CashButton({ account, currency, tender }: CashButtonProps) {
   const selling = useSelling()
   const timeZone = useTimeZone()
   // Enter answers a question first: what a notice offers, an open form, or whether a sale is to be taken back.
-  const hasRemedy = useDesk(({ notice }) => notice?.remedy !== undefined)
+  const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const isTaken = useIsEnterTaken()
   const isBusy = useLasting(isHolding || sale.step === 'paying' || sale.step === 'exchanging', unnoticedMs)
   const locked = whyLocked(account, sale, selling)

@@ -1,7 +1,7 @@
+import type { Account } from '../../../till/rules/account'
 import { QuickNotes as Notes } from '../../../ui/quick-notes'
 import { payCash } from '../acts'
 import { inTurn } from '../keys/in-turn'
-import type { Account } from '../rules/account'
 
 /** The exact sum and what people hand over for it: a press sells. */
 export function QuickNotes(props: { account: Account; currency: string; disabled: boolean }) {

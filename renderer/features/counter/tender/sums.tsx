@@ -1,5 +1,5 @@
 import { formatMoney } from '#shared/domain/money'
-import type { Account } from '../rules/account'
+import type { Account } from '../../../till/rules/account'
 import { counterText } from '../text'
 import { tenderText } from './text'
 

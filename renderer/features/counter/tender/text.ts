@@ -1,11 +1,7 @@
-import { formatMoney } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
 import { methodWords } from '#shared/domain/order'
+import type { Way } from '../../../till/payment/sale'
 import type { PartRefused } from '../rules/split'
-import type { Way } from '../till/sale'
-
-const money = formatMoney
-const handBack = (cash: string | undefined) => (cash ? `Give the ${cash} cash back. ` : '')
 
 /** The strings of the tender: ways to pay, what becomes of a card, and taking a sale back. */
 export const tenderText = {
@@ -94,26 +90,6 @@ export const tenderText = {
       invoice: (sum: string) => `${sum} on invoice`,
     } satisfies Record<Way, (sum: string) => string>,
   },
-  notMade: {
-    what: 'The answer was lost. It did not go through: this is certain.',
-    next: 'No money was taken, and the basket is still there. Try again.',
-  },
-  wordNotTaken: {
-    what: 'Your answer was not saved.',
-    next: 'Nothing has changed. Enter again what the card terminal did.',
-  },
-  letGo: (number: string, inHand?: string) => ({
-    what: `${number} was released: nothing was charged, and its places are on sale again.`,
-    next: `${handBack(inHand)}Hold them again, or serve the next customer.`,
-  }),
-  stillReserved: (number: string, inHand?: string) => ({
-    what: `${number} is not paid and stays reserved: nothing was charged.`,
-    next: `${handBack(inHand)}It can still be collected on its page.`,
-  }),
-  refundDue: (number: string, dueMinor: number, currency: string, inHand?: string) => ({
-    what: `${money(dueMinor, currency)} must be refunded to the card: ${number} is marked “refund due”.`,
-    next: `${handBack(inHand)}Refund it on the card terminal; a manager then records it as paid back.`,
-  }),
 
   // Split and gift cards
   split: {

@@ -1,7 +1,7 @@
+import { useTill } from '../../../till/page-till'
 import { classes } from '../../../ui/classes'
 import { useExchangeNow } from '../exchange'
 import { inTurn } from '../keys/in-turn'
-import { useTill } from '../till'
 import { payByCard, togglePanel } from './acts'
 import { useTender } from './tender-store'
 import { tenderText } from './text'

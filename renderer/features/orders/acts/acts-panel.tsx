@@ -4,7 +4,7 @@ import { useLocation } from 'wouter'
 import type { OrderView } from '#shared/contract/find-orders'
 import type { TicketLine } from '#shared/domain/order'
 import { keptLines } from '#shared/domain/order-rules'
-import { beginExchange } from '../../../stores/exchange'
+import { exchanging, useAsking } from '../../../till/page-till'
 import { classes } from '../../../ui/classes'
 import { Kbd } from '../../../ui/kbd'
 import { latinKey } from '../../../ui/latin-key'
@@ -37,7 +37,8 @@ export function ActsPanel({
   const acts = actsOf({ ...view, nowMs })
   const meant = chosen.length > 0 ? chosen : keptLines(view.order)
   const step = steps.store()
-  const isBusy = step.is === 'sending' || step.is === 'checking'
+  const isBusy = step.is === 'sending'
+  const asking = useAsking(isBusy ? step.step.operationId : undefined)
   // An act that the order is past closes: it was done, here or elsewhere.
   const opened = acts.find(({ name, whyNot }) => name === open && !whyNot)
 
@@ -72,14 +73,14 @@ export function ActsPanel({
   /** The counter's own seats and keys hold the new places. */
   function exchange() {
     const [first] = meant
-    if (first && beginExchange(view.order, meant)) navigate(counterPath(first.eventId))
+    if (first && exchanging.begin(view.order, meant)) navigate(counterPath(first.eventId))
     else navigate('/counter')
   }
 
   return (
     <section className="shrink-0 p-4">
       {'step' in step && step.step.orderId === view.order.orderId && <StepCard state={step} />}
-      {open && opened && step.is !== 'checking' ? (
+      {open && opened && !asking ? (
         <ActForm
           key={open}
           name={open}

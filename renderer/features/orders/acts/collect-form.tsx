@@ -2,7 +2,7 @@ import { X } from 'lucide-react'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { amountText, formatMoney, typedMinor } from '#shared/domain/money'
-import { useCardToAsk } from '../../../stores/card-to-ask'
+import { devicePayments } from '../../../till/page-till'
 import { terminal } from '../../../transport'
 import { IconButton } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
@@ -66,7 +66,7 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
   function askCard() {
     const step = steps.store.getState()
     if (step.is !== 'done' || step.order.status !== 'paying') return
-    useCardToAsk.setState({ order: step.order })
+    devicePayments.askWhenFree(step.order)
     steps.clear()
     navigate('/counter')
   }

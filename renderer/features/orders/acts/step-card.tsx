@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { useAsking } from '../../../till/page-till'
 import { Notice } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
@@ -9,19 +10,21 @@ import { steps } from './steps'
 
 /** What became of the step that was asked for: under way, done, refused, or being found out. */
 export function StepCard({ state }: { state: StepState }) {
+  const asking = useAsking(state.is === 'sending' ? state.step.operationId : undefined)
   switch (state.is) {
     case 'none':
-    case 'sending':
       return null
-    case 'checking':
+    case 'sending':
       return (
-        <Told tone="warn" title={ordersText.checking}>
-          <span className="flex items-center gap-2">
-            <Spinner size={14} />
-            {ordersText.checkingWhy} {ordersText.tries(state.tries)}
-          </span>
-          {state.why && <p className="mt-1">{state.why}</p>}
-        </Told>
+        asking && (
+          <Told tone="warn" title={ordersText.checking}>
+            <span className="flex items-center gap-2">
+              <Spinner size={14} />
+              {ordersText.checkingWhy} {ordersText.tries(asking.tries)}
+            </span>
+            {asking.why && <p className="mt-1">{asking.why}</p>}
+          </Told>
+        )
       )
     case 'done':
       return (

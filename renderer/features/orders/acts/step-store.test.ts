@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
 import { Refusal } from '#shared/errors/refusals'
+import { createOutcomes } from '../../../till/outcomes'
 import { Disconnected } from '../../../transport/failures'
 import { anOrder } from '../testing/order'
 import { createSteps } from './step-store'
@@ -19,13 +20,12 @@ function page(settled: Awaited<ReturnType<Settle>>[] = [], memory = new Map<stri
     setItem: (name: string, text: string) => void memory.set(name, text),
     removeItem: (name: string) => void memory.delete(name),
   }
-  const steps = createSteps({
+  const outcomes = createOutcomes({
     orders: { settleStep: settleStep as unknown as Settle },
-    storage,
     now: () => 0,
     wait: async () => {},
   })
-  return { ...steps, settleStep, memory }
+  return { ...createSteps({ outcomes, storage }), outcomes, settleStep, memory }
 }
 
 const order = anOrder()
@@ -63,9 +63,11 @@ describe('a step on an order', () => {
 
   it('says what somebody has to mend before there can be an answer', async () => {
     const whys: unknown[] = []
-    const { run, store, settleStep } = page([{ outcome: 'not-done' }])
+    const { run, store, settleStep, outcomes } = page([{ outcome: 'not-done' }])
     settleStep.mockRejectedValueOnce(new Refusal('UNREADABLE', { key: 'order:1' }))
-    store.subscribe(state => whys.push('why' in state && state.why))
+    outcomes.calls.subscribe(calls =>
+      whys.push(...Object.values(calls).map(call => call !== 'sent' && call.why)),
+    )
     await run(what, lost)
     expect(whys).toContain('The value of “order:1” in the cluster cannot be read. Call an admin.')
     expect(store.getState()).toMatchObject({ is: 'not-done' })

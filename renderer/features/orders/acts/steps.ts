@@ -1,14 +1,8 @@
-import { untilNextTry } from '../../../stores/next-try'
-import { terminal } from '../../../transport'
+import { outcomes } from '../../../till/page-till'
 import { createSteps } from './step-store'
 
 /** The steps of this page. */
-export const steps = createSteps({
-  orders: terminal.orders,
-  storage: sessionStorage,
-  now: () => Date.now(),
-  wait: untilNextTry,
-})
+export const steps = createSteps({ outcomes, storage: sessionStorage })
 
 /** A form stays open for another try, unless its step was done. */
 export const leaveWhenDone = (onLeave: () => void) => () => {

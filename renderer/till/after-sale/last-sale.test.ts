@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest'
+import type { Order } from '#shared/domain/order'
+import { receiptOf } from '../../testing/scripted-selling'
+import { lastSaleOf } from '../payment/sale'
+import { lastSaleNow } from './last-sale'
+
+const receipt = receiptOf('order', 32_00, 50_00)
+const last = lastSaleOf(receipt, false)
+const order = (more: Partial<Order>): Order => ({ ...receipt.order, ...more })
+
+it('tells the change as it was corrected', () => {
+  const payments = receipt.order.payments.map(payment => ({ ...payment, tenderedMinor: 52_00 }))
+  expect(lastSaleNow(last, order({ payments }))).toEqual({
+    ...last,
+    tenderedMinor: 52_00,
+    changeMinor: 20_00,
+  })
+})
+
+it('tells a reservation as paid once it is', () => {
+  const reserved = lastSaleOf({ changeMinor: 0, order: order({ status: 'reserved', payments: [] }) }, false)
+  expect(reserved.as).toBe('reserved')
+  expect(lastSaleNow(reserved, order({ status: 'paying' }))).toBe(reserved)
+  expect(lastSaleNow(reserved, order({}))?.as).toBe('cash')
+})
+
+it('has nothing to tell of a sale that was undone, let go or given back', () => {
+  expect(lastSaleNow(last, order({ status: 'void' }))).toBeUndefined()
+  expect(lastSaleNow(last, order({ status: 'released' }))).toBeUndefined()
+  const refunds = [{} as Order['refunds'][number]]
+  expect(lastSaleNow(last, order({ refunds }))).toBeUndefined()
+})

@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest'
+import { Refusal } from '#shared/errors/refusals'
+import { memoryStorage } from '../../testing/memory'
+import { basketWith, withOutcomes } from '../../testing/scripted-selling'
+import { heldSeat } from '../../testing/tickets'
+import { Disconnected } from '../../transport/failures'
+import type { Notice } from '../rules/notices'
+import { createTillStore } from '../till-store'
+import { createBasketActs } from './basket-acts'
+import { afterFeed } from './basket-feed'
+
+const lines = [heldSeat(9)]
+
+/**
+ * A till with a basket whose moves end one after another as `answers` say, a failure or none. The terminal tells that
+ * the basket is gone as soon as the first is sent.
+ */
+function putAsideWith(...answers: (Error | undefined)[]) {
+  const till = createTillStore(memoryStorage())
+  till.setState({ basketId: 'basket', orderId: 'order' })
+  const notices: (Notice | undefined)[] = []
+  const asked: unknown[] = []
+  let isOpen = true
+  const move = (input: unknown) => {
+    asked.push(input)
+    isOpen = false
+    const before = { known: true, byId: new Map([['basket', { lines }]]) }
+    const { till: seen, ended } = afterFeed(till.getState(), { known: true, byId: new Map() }, before)
+    till.setState(seen)
+    if (ended) notices.push({ tone: 'warn', what: 'ran out', next: '' })
+    const failure = answers.shift()
+    return failure ? Promise.reject(failure) : Promise.resolve(basketWith('aside', lines))
+  }
+  const basketActs = createBasketActs(
+    withOutcomes({
+      till,
+      selling: { hold: move } as never,
+      baskets: { extend: move, putAside: move, recall: move },
+      basket: () => (isOpen ? basketWith('basket', lines) : undefined),
+      whenHeld: () => ({ shown: () => Promise.resolve(), stop: () => {} }),
+      notify: notice => notices.push(notice),
+    }),
+  )
+  return { till, basketActs, notices, asked }
+}
+
+describe('putting a basket aside', () => {
+  it.each([
+    ['the terminal', new Refusal('OUTCOME_UNKNOWN', {})],
+    ['the page', new Disconnected(true)],
+  ])('is told as what it is where %s lost the answer, and not as a hold that ran out', async (_, lost) => {
+    const { till, basketActs, notices, asked } = putAsideWith(lost, new Disconnected(false))
+    await basketActs.putAside('Ines')
+    expect(asked).toHaveLength(3)
+    expect(new Set(asked.map(input => JSON.stringify(input))).size).toBe(1)
+    expect(till.getState().basketId).toBeUndefined()
+    expect(notices.map(notice => notice?.what)).toEqual(['The basket has been put aside for Ines.'])
+  })
+
+  it('says so where the hold had run out before', async () => {
+    const gone = new Refusal('HOLD_EXPIRED', { why: 'ran-out', gone: [], stillFree: [] })
+    const { till, basketActs, notices } = putAsideWith(new Disconnected(true), gone)
+    await expect(basketActs.putAside('Ines')).rejects.toBe(gone)
+    expect(till.getState().basketId).toBeUndefined()
+    expect(notices).toHaveLength(1)
+  })
+
+  it('is not asked again where nothing was sent', async () => {
+    const { basketActs, asked } = putAsideWith(new Disconnected(false))
+    await expect(basketActs.putAside('Ines')).rejects.toBeInstanceOf(Disconnected)
+    expect(asked).toHaveLength(1)
+  })
+})

@@ -1,0 +1,116 @@
+import type { TerminalClient } from '#shared/contract/index'
+import type { Basket } from '#shared/contract/selling'
+import { newId } from '#shared/domain/ids'
+import { isRefusal } from '#shared/errors/refusals'
+import { createTryIds } from '../../stores/try-ids'
+import { Disconnected } from '../../transport/failures'
+import type { Outcomes } from '../outcomes'
+import { type Notice, noticeOf } from '../rules/notices'
+import { wantedOf } from '../rules/picks'
+import { tillText } from '../text'
+import { nextCustomer, saleIds, type TillStore } from '../till-store'
+import { createAlone } from './alone'
+import { holdPicked, type WhenHeld } from './hold-picked'
+
+export interface BasketActsOptions {
+  till: TillStore
+  selling: Pick<TerminalClient['selling'], 'hold'>
+  baskets: Pick<TerminalClient['baskets'], 'extend' | 'putAside' | 'recall'>
+  basket: () => Basket | undefined
+  whenHeld: WhenHeld
+  notify: (notice: Notice) => void
+  outcomes: Outcomes
+}
+
+/**
+ * Giving a basket more time, and putting it aside for a customer who comes back. Each draws the id of the basket that it
+ * makes, so that a second try is the same move: one whose answer is lost is asked about until its end is certain. What
+ * fails rejects with a `CallFailure`, for the caller to tell.
+ */
+export function createBasketActs(options: BasketActsOptions) {
+  const { till, selling, baskets, basket, whenHeld, notify, outcomes } = options
+  const alone = createAlone(till)
+  const tries = createTryIds()
+
+  /** Moves the basket of this page. Where it is gone instead, the notice says so: its own panel is gone, too. */
+  const move = async <T>(ask: () => Promise<T>) => {
+    const lines = basket()?.lines ?? []
+    try {
+      const end = await moved(outcomes, ask)
+      tries.done()
+      return end
+    } catch (failure) {
+      if (!basket()) {
+        till.setState({ basketId: undefined })
+        notify(noticeOf({ failure, lines }))
+      }
+      throw failure
+    }
+  }
+
+  /** The basket, opened for what was only picked. */
+  const held = async (): Promise<string | undefined> => {
+    const { picks } = till.getState()
+    if (picks.length === 0) return basket()?.basketId
+    const ids = saleIds(till)
+    await holdPicked({ till, selling, whenHeld }, ids, wantedOf(picks))
+    return ids.basketId
+  }
+
+  return {
+    /** Holds what was only picked, for whatever needs a basket. @returns its id */
+    hold: () => alone(held),
+    extend: () =>
+      alone(async () => {
+        const basketId = basket()?.basketId
+        if (basketId === undefined) return
+        const newBasketId = tries.idFor(['extend', basketId])
+        const { answer: given } = await move(() => baskets.extend({ basketId, newBasketId }))
+        if (given.basketId !== basketId) till.setState({ basketId: given.basketId })
+      }),
+    /** Keeps the basket under a name for a customer who comes back, and makes room for the next one. */
+    putAside: (customerName: string) =>
+      alone(async () => {
+        const basketId = await held()
+        if (basketId === undefined) return
+        const newBasketId = tries.idFor(['put aside', basketId, customerName])
+        const { wasLost } = await move(() => baskets.putAside({ basketId, newBasketId, customerName }))
+        till.setState(nextCustomer)
+        if (wasLost) notify({ tone: 'warn', ...tillText.isPutAside(customerName) })
+      }),
+    /** Takes a basket that was put aside, here or at another till. */
+    recall: (from: { terminalId: string; basketId: string }) =>
+      alone(async () => {
+        const { terminalId, basketId } = from
+        const newBasketId = tries.idFor(['recall', terminalId, basketId])
+        const orderId = newId()
+        const { answer: recalled } = await moved(outcomes, () =>
+          baskets.recall({ terminalId, basketId, newBasketId, orderId }),
+        )
+        tries.done()
+        till.setState({ ...nextCustomer, basketId: recalled.basketId, orderId: recalled.orderId })
+      }),
+  }
+}
+
+/**
+ * What became of a move is asked by sending it again: the terminal does it once, and then says what it did.
+ * @throws the `CallFailure` that says that it was not done
+ */
+async function moved<T>(
+  outcomes: Outcomes,
+  move: () => Promise<T>,
+): Promise<{ answer: T; wasLost: boolean }> {
+  const send = async (): Promise<{ done: T } | { refused: unknown }> => ({ done: await move() })
+  const ask = () =>
+    send().catch((refused: unknown) => (saysNothing(refused) ? Promise.reject(refused) : { refused }))
+  const end = await outcomes.of({ id: newId(), send, ask })
+  if ('refused' in end) throw end.refused
+  if ('refused' in end.answer) throw end.answer.refused
+  return { answer: end.answer.done, wasLost: end.wasLost }
+}
+
+/** Whether the failure of a further try leaves open what became of the first. */
+const saysNothing = (failure: unknown) =>
+  failure instanceof Disconnected ||
+  (isRefusal(failure) && ['OUTCOME_UNKNOWN', 'STARTING', 'NO_QUORUM'].includes(failure.code))

@@ -1,0 +1,126 @@
+import type { StoreApi } from 'zustand'
+import type { TerminalClient } from '#shared/contract/index'
+import type { Order } from '#shared/domain/order'
+import { useBaskets } from '../stores/baskets'
+import { useEvents } from '../stores/events'
+import { allOf, followFeed } from '../stores/follow-feed'
+import { useHouse } from '../stores/house'
+import { feedRefused, useSession } from '../stores/session'
+import type { Till } from '.'
+import { lastSaleNow } from './after-sale/last-sale'
+import { afterFeed } from './basket/basket-feed'
+import { withOrder } from './exchange/exchange-store'
+import { holdEndedNotice } from './rules/notices'
+import { tillText } from './text'
+import { isTillInUse, type TillState } from './till-store'
+
+type Orders = Pick<TerminalClient['orders'], 'view'>
+
+/** Keeps a till in step with what the terminal tells of baskets, houses and orders. @returns how to stop it */
+export const followTerminal = (till: Till, orders: Orders): (() => void) =>
+  allOf([...followLastSale(till, orders), ...followBasket(till), ...followExchange(till, orders)])
+
+const isFree = (state: TillState) => state.sale.step === 'open' && !isTillInUse(state)
+
+function followBasket({ useTill, places, quoting, devicePayments, notify }: Till) {
+  const isCancelled = ({ eventId }: { eventId: string }) =>
+    useEvents.getState().byId.get(eventId)?.status === 'cancelled'
+  return [
+    // The last places are promised to one customer: what was only picked is held as soon as they are near.
+    useHouse.subscribe(() => void places.holdLast()),
+    useEvents.subscribe(() => void places.holdLast()),
+    useBaskets.subscribe((now, before) => {
+      // A card that was open before this window is asked about before anything is sold.
+      const waiting = !before.known && now.paying.find(({ status }) => status === 'paying')
+      if (waiting && isFree(useTill.getState())) devicePayments.takeUp(waiting)
+      const { till, ended } = afterFeed(useTill.getState(), now, before)
+      useTill.setState(till)
+      if (ended) notify(holdEndedNotice(ended.lines, ended.lines.every(isCancelled)))
+      void quoting.renew()
+    }),
+    useTill.subscribe((now, before) => {
+      if (now.vouchers !== before.vouchers || now.basketId !== before.basketId) void quoting.renew()
+      // Vouchers and name are one customer's.
+      const hasLeft = isTillInUse(before) && !isTillInUse(now)
+      if (hasLeft && (now.vouchers.length > 0 || now.buyer))
+        useTill.setState({ vouchers: [], buyer: undefined })
+    }),
+  ]
+}
+
+function followLastSale({ useTill, undoing }: Till, orders: Orders) {
+  const show = (order: Order) => {
+    const { lastSale, undo } = useTill.getState()
+    // What this till itself is undoing says so in its own words.
+    if (lastSale?.orderId !== order.orderId || undo?.is === 'sending') return
+    const now = lastSaleNow(lastSale, order)
+    if (JSON.stringify(now) !== JSON.stringify(lastSale)) useTill.setState({ lastSale: now })
+  }
+  return [
+    followOrder(orders, useTill, ({ lastSale }) => lastSale?.orderId, show),
+    useSession.subscribe(({ status }) => {
+      if (status !== 'signed-out') return
+      useTill.setState({ lastSale: undefined })
+      undoing.goOn()
+    }),
+    // The next Enter of a cashier who goes on is for the customer in front, not for the sale before.
+    useTill.subscribe((now, before) => {
+      if (now.underWay > before.underWay || (now.picks !== before.picks && now.picks.length > 0))
+        undoing.goOn()
+    }),
+  ]
+}
+
+function followExchange({ useTill, useExchange, places, notify }: Till, orders: Orders) {
+  /** An exchange begins as soon as no other customer is at the till. */
+  const takeUp = () => {
+    const { exchange } = useExchange.getState()
+    const till = useTill.getState()
+    if (exchange?.stands.is === 'waiting' && isFree(till) && till.underWay === 0)
+      useExchange.setState({ exchange: { ...exchange, stands: { is: 'choosing' } } })
+  }
+  const show = (order: Order) => useExchange.setState(state => withOrder(state, order))
+  return [
+    followOrder(orders, useExchange, ({ exchange }) => exchange?.orderId, show),
+    useTill.subscribe((now, before) => {
+      takeUp()
+      // What is told of the exchange before goes with the next sale.
+      if (now.lastSale && now.lastSale !== before.lastSale && useExchange.getState().done)
+        useExchange.setState({ done: undefined })
+    }),
+    useExchange.subscribe(({ exchange: now, overtaken }, { exchange: before }) => {
+      // What was held for an exchange that is left is let go.
+      if (before?.stands.is === 'choosing' && now?.operationId !== before.operationId)
+        void places
+          .releaseAll()
+          .then(() => overtaken && notify({ tone: 'warn', ...tillText.exchange.overtaken(overtaken.number) }))
+      takeUp()
+    }),
+  ]
+}
+
+/** Shows the order that a store names, now and at each change, while somebody is signed in. */
+function followOrder<State>(
+  orders: Orders,
+  store: StoreApi<State>,
+  idIn: (state: State) => string | undefined,
+  show: (order: Order) => void,
+) {
+  let followed: { orderId: string; stop(): void } | undefined
+  const follow = () => {
+    const orderId = useSession.getState().status === 'signed-in' ? idIn(store.getState()) : undefined
+    if (orderId === followed?.orderId) return
+    followed?.stop()
+    followed = undefined
+    if (orderId === undefined) return
+    const stop = followFeed({
+      open: (_resume, signal) => orders.view({ orderId }, { signal }),
+      onSnapshot: ({ order }) => show(order),
+      onChange: ({ order }) => show(order),
+      onRefused: feedRefused,
+    })
+    followed = { orderId, stop }
+  }
+  follow()
+  return allOf([store.subscribe(follow), useSession.subscribe(follow), () => followed?.stop()])
+}

@@ -1,0 +1,95 @@
+import type { TerminalClient } from '#shared/contract/index'
+import { needsYes } from '../stores/approvals'
+import type { OpenBasket } from '../stores/baskets'
+import { useBaskets } from '../stores/baskets'
+import { untilNextTry } from '../stores/next-try'
+import { useTerminal } from '../stores/terminal'
+import { createUndoing } from './after-sale/undo'
+import { createBasketActs } from './basket/basket-acts'
+import { createPlaces } from './basket/places'
+import { createQuotes, createQuoting } from './basket/quotes'
+import { createRepricing } from './basket/repricing'
+import { basketShown, whenHeld } from './basket/when-shown'
+import { createExchangeStore, type Exchange, exchangeInForce, givenLines } from './exchange/exchange-store'
+import { createExchanging } from './exchange/exchanging'
+import { createOutcomes } from './outcomes'
+import { createAnsweredDevice } from './payment/card-device'
+import { createDevicePayments } from './payment/device'
+import { createPayments } from './payment/payments'
+import { createPrompts } from './prompts'
+import { type Account, accountOf, type Pricing } from './rules/account'
+import { exchangeAccount } from './rules/exchange-account'
+import { noticeOf } from './rules/notices'
+import { shownHouse } from './shown-house'
+import type { TillMemory } from './till-store'
+import { createTillStore } from './till-store'
+
+/**
+ * Makes a till: one customer's basket, and every way to pay for it, exchange it or take it back. It draws nothing, and follows
+ * nothing until `followTerminal` is called with it.
+ * @param memory keeps it through a reload of the page; each till needs its own
+ */
+export function createTill(
+  { selling, baskets, orders }: Pick<TerminalClient, 'selling' | 'baskets' | 'orders'>,
+  memory: TillMemory,
+) {
+  const till = createTillStore(memory)
+  const exchanges = createExchangeStore(memory)
+  const quotes = createQuotes()
+  const prompts = createPrompts()
+  const now = () => Date.now()
+  const outcomes = createOutcomes({ orders, now, wait: untilNextTry })
+  const basket = (): OpenBasket | undefined => useBaskets.getState().byId.get(till.getState().basketId ?? '')
+  const pricing = (): Pricing => ({
+    charges: useTerminal.getState().welcome?.charges ?? {},
+    discounts: quotes.getState().quote?.discounts ?? [],
+  })
+  const tell = (failure: unknown) => prompts.notify(noticeOf({ failure, lines: [] }))
+  const parts = { ...prompts, ...shownHouse, till, selling, baskets, orders, outcomes, basket, whenHeld, now }
+
+  const basketActs = createBasketActs(parts)
+  const cardDevice = createAnsweredDevice(() => useTerminal.getState().welcome?.cardDevice ?? 'manual')
+  const devicePayments = createDevicePayments({ ...parts, device: () => cardDevice })
+  const resumable = {
+    devicePayments,
+    payments: createPayments({ ...parts, pricing, onAtDevice: devicePayments.begin }),
+    undoing: createUndoing({ ...parts, onRefused: tell }),
+    exchanging: createExchanging({
+      ...parts,
+      exchanges,
+      extend: basketActs.extend,
+      needsYes: given => needsYes('exchange', given),
+    }),
+  }
+  return {
+    ...prompts,
+    ...resumable,
+    useTill: till,
+    useExchange: exchanges,
+    useQuotes: quotes,
+    outcomes,
+    basketActs,
+    cardDevice,
+    places: createPlaces({ ...parts, shown: basketShown }),
+    quoting: createQuoting({ ...parts, quotes, onUnusable: tell }),
+    repricing: createRepricing(parts),
+    /** The basket that this till opened, as the terminal tells it. */
+    currentBasket: basket,
+    /** What this customer takes, and what it costs. */
+    currentAccount: () =>
+      inExchange(
+        accountOf(basket(), till.getState().picks, pricing()),
+        exchangeInForce(exchanges.getState()),
+      ),
+    /** Takes up what a reload of the page interrupted. */
+    resumeTill() {
+      for (const part of Object.values(resumable)) void part.resume()
+    },
+  }
+}
+export type Till = ReturnType<typeof createTill>
+
+/** The account by the order whose tickets it is exchanged for, while there is one. */
+export function inExchange(account: Account, exchange: Exchange | undefined): Account {
+  return exchange?.order ? exchangeAccount(account, exchange.order, givenLines(exchange)) : account
+}

@@ -1,0 +1,91 @@
+import { create } from 'zustand'
+import type { TerminalClient } from '#shared/contract/index'
+import type { Order } from '#shared/domain/order'
+import { isCertain } from '../transport/failures'
+import { untilAnswered, type Waiting } from '../transport/until-answered'
+import { whyUnanswered } from '../ui/text/failures'
+
+/** The questions about a call whose answer was lost. */
+export interface Asking {
+  tries: number
+  /** Epoch milliseconds; absent while a question is under way. */
+  nextTryAt?: number | undefined
+  /** Why the last question had no answer, where waiting alone brings none. */
+  why?: string | undefined
+}
+
+/** Something that changes the cluster, under the id that the page drew for it. */
+export interface Call<Answer> {
+  id: string
+  /** Absent where the page sent it before a reload. */
+  send?: (() => Promise<Answer>) | undefined
+  /** Asks the terminal what became of it. It answers only with a certainty. */
+  ask(): Promise<Answer>
+  onLost?(): void
+}
+
+export type Outcome<Answer> = { answer: Answer; wasLost: boolean } | { refused: unknown }
+
+export interface StepId {
+  orderId: string
+  operationId: string
+}
+
+/** How a step on an order ended. `refused` says why it was not carried out, where the terminal said so. */
+export type StepEnd = { how: 'done'; order: Order; wasLost: boolean } | { how: 'not-done'; refused?: unknown }
+
+interface OutcomesOptions extends Pick<Waiting, 'now' | 'wait'> {
+  orders: Pick<TerminalClient['orders'], 'settleStep'>
+}
+
+/**
+ * Brings every sale, step and move of a till to a certain end:
+ *
+ *     sent ── answer, or a certain no ──────────────▶ ended
+ *       └──── answer lost ──▶ asking ── answer ──────▶ ended
+ *                             (again and again)
+ */
+export function createOutcomes({ orders, now, wait }: OutcomesOptions) {
+  const calls = create<Readonly<Record<string, 'sent' | Asking>>>(() => ({}))
+
+  async function follow<Answer>({ id, send, ask, onLost }: Call<Answer>): Promise<Outcome<Answer>> {
+    calls.setState({ [id]: 'sent' })
+    try {
+      if (send) return { answer: await send(), wasLost: false }
+    } catch (refused) {
+      if (isCertain(refused)) return { refused }
+    }
+    let asking: Asking = { tries: 0 }
+    const tell = (change: Partial<Asking>) => {
+      asking = { ...asking, ...change }
+      calls.setState({ [id]: asking })
+    }
+    onLost?.()
+    const answer = await untilAnswered(ask, {
+      now,
+      wait,
+      onTry: () => tell({ tries: asking.tries + 1, nextTryAt: undefined }),
+      onNoAnswer: (nextTryAt, failure) => tell({ nextTryAt, why: whyUnanswered(failure) }),
+    })
+    return { answer, wasLost: true }
+  }
+
+  const of = <Answer>(call: Call<Answer>) =>
+    follow(call).finally(() => calls.setState(({ [call.id]: _ended, ...others }) => others, true))
+
+  async function ofStep({ orderId, operationId }: StepId, send?: () => Promise<Order>): Promise<StepEnd> {
+    const ask = async () => {
+      const said = await orders.settleStep({ orderId, operationId })
+      return said.outcome === 'done' ? said.order : undefined
+    }
+    const end = await of({ id: operationId, send, ask })
+    if ('refused' in end) return { how: 'not-done', ...end }
+    return end.answer ? { how: 'done', order: end.answer, wasLost: end.wasLost } : { how: 'not-done' }
+  }
+
+  /** After a reload no call is followed, until its owner takes it up again. */
+  const isFollowed = (id: string) => id in calls.getState()
+
+  return { calls, of, ofStep, isFollowed }
+}
+export type Outcomes = ReturnType<typeof createOutcomes>

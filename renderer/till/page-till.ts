@@ -1,0 +1,55 @@
+import { useMemo } from 'react'
+import type { OpenBasket } from '../stores/baskets'
+import { useBaskets } from '../stores/baskets'
+import { useTerminal } from '../stores/terminal'
+import { terminal } from '../transport'
+import { createTill, inExchange } from '.'
+import { exchangeInForce } from './exchange/exchange-store'
+import type { Asking } from './outcomes'
+import { type LastSale, lastSaleOf } from './payment/sale'
+import { type Account, accountOf, type Pricing } from './rules/account'
+
+/** The till of this window. The counter and the orders' page share it, because one cashier serves one customer on both. */
+export const pageTill = createTill(terminal, sessionStorage)
+
+export const { useTill, useExchange, useNotice, useAskedYes, currentAccount, currentBasket } = pageTill
+export const { places, basketActs, quoting, repricing, payments, cardDevice, devicePayments } = pageTill
+export const { undoing, exchanging, outcomes, notify, askYes, resumeTill } = pageTill
+
+const noCharges: Pricing['charges'] = {}
+const noDiscounts: Pricing['discounts'] = []
+
+/** `currentAccount` as a hook. */
+export function useAccount(): Account {
+  const basket = useCurrentBasket()
+  const picks = useTill(state => state.picks)
+  const charges = useTerminal(state => state.welcome?.charges ?? noCharges)
+  const discounts = pageTill.useQuotes(state => state.quote?.discounts ?? noDiscounts)
+  const exchange = useExchange(exchangeInForce)
+  return useMemo(
+    () => inExchange(accountOf(basket, picks, { charges, discounts }), exchange),
+    [basket, picks, charges, discounts, exchange],
+  )
+}
+
+/** `currentBasket` as a hook. */
+export function useCurrentBasket(): OpenBasket | undefined {
+  const basketId = useTill(state => state.basketId)
+  return useBaskets(state => (basketId === undefined ? undefined : state.byId.get(basketId)))
+}
+
+/**
+ * The sale before this one: this page's, else one that was found done when the terminal started again. Its money was
+ * taken and nobody saw its number.
+ */
+export function useLastSale(): LastSale | undefined {
+  const own = useTill(state => state.lastSale)
+  const recovered = useBaskets(state => state.recovered.at(-1))
+  return useMemo(() => own ?? (recovered && lastSaleOf(recovered, true)), [own, recovered])
+}
+
+/** The questions about the sale or step with this id, while its answer is lost. */
+export function useAsking(id = ''): Asking | undefined {
+  const call = outcomes.calls(calls => calls[id])
+  return call === 'sent' ? undefined : call
+}

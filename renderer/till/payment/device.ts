@@ -1,0 +1,179 @@
+import type { TerminalClient } from '#shared/contract/index'
+import { newId } from '#shared/domain/ids'
+import { formatMoney } from '#shared/domain/money'
+import type { Order } from '#shared/domain/order'
+import { openCard } from '#shared/domain/order-rules'
+import { isRefusal } from '#shared/errors/refusals'
+import { failureSentence } from '../../ui/text/failures'
+import type { Outcomes, StepEnd, StepId } from '../outcomes'
+import type { Notice } from '../rules/notices'
+import { tillText } from '../text'
+import type { TillStore } from '../till-store'
+import type { CardDevice, DeviceWord } from './card-device'
+import { type DevicePayment, devicePaymentOf, type LastWord } from './device-payment'
+import { advance, changeMinorOf, type DeviceStands, lastSaleOf, type SaleEvent } from './sale'
+
+/** What the device prints about a charge. */
+export interface Slip {
+  reference?: string | undefined
+  cardLastFour?: string | undefined
+}
+
+export type InsteadTenders = Parameters<TerminalClient['orders']['payInstead']>[0]['payments']
+
+export interface DevicePaymentsOptions {
+  till: TillStore
+  orders: Pick<TerminalClient['orders'], 'get' | 'settlePayment' | 'payInstead'>
+  /** The device this till asks. */
+  device: () => CardDevice
+  notify: (notice: Notice | undefined) => void
+  outcomes: Outcomes
+}
+
+/**
+ * Cards on a device outside the drawer, one after another, from the moment their order waits for them to the last word on
+ * the last of them. Nothing but a word ends one: whatever breaks meanwhile, the places stay the customer's, and the cashier
+ * is asked what the device did with the card that is open.
+ */
+export function createDevicePayments({ till, orders, device, notify, outcomes }: DevicePaymentsOptions) {
+  const happened = (event: SaleEvent) => till.setState(({ sale }) => ({ sale: advance(sale, event) }))
+  let hanging = new AbortController()
+
+  /** Shows the amount to the device and waits for what it says. */
+  async function ask(payment: DevicePayment) {
+    hanging.abort()
+    const own = new AbortController()
+    hanging = own
+    const { paymentId, cardMinor, currency } = payment
+    const word = await device()
+      .charge({ paymentId, amountMinor: cardMinor, currency }, own.signal)
+      .catch((): DeviceWord => ({ says: 'nothing' }))
+    const { sale } = till.getState()
+    // Somebody has decided meanwhile, or another payment is in front.
+    if (own.signal.aborted || sale.step !== 'device' || sale.payment.paymentId !== paymentId) return
+    if (word.says === 'charged') await say('charged', word)
+    else happened({ on: 'device-said', is: word.says === 'declined' ? 'declined' : 'unanswered' })
+  }
+
+  /** The device's last word, or what the cashier read off it. */
+  async function say(says: Exclude<LastWord['says'], 'instead'>, slip: Slip = {}) {
+    const { reference, cardLastFour } = slip
+    const printed = { ...(reference && { reference }), ...(cardLastFour && { cardLastFour }) }
+    await settle(says, step => orders.settlePayment({ ...step, by: 'device', outcome: says, ...printed }))
+  }
+
+  async function settle(
+    says: LastWord['says'],
+    send: (step: StepId & { paymentId: string }) => Promise<Order>,
+  ) {
+    const { sale } = till.getState()
+    if (sale.step !== 'device') return
+    hanging.abort()
+    const { payment, is } = sale
+    const { paymentId } = payment
+    const step = { orderId: payment.orderId, operationId: newId() }
+    notify(undefined)
+    // On record before its message: after a reload it is asked what became of it.
+    happened({ on: 'word', word: { operationId: step.operationId, says } })
+    await ended(payment, is, await outcomes.ofStep(step, () => send({ ...step, paymentId })))
+  }
+
+  async function ended(payment: DevicePayment, was: DeviceStands, end: StepEnd) {
+    if (end.how === 'done') return told(payment, end.order)
+    // Somebody else's word was first: what the order says counts.
+    if (isRefusal(end.refused, 'ORDER_IS')) {
+      const order = await orders.get({ orderId: payment.orderId }).catch(() => undefined)
+      if (order && openCard(order)?.paymentId !== payment.paymentId) return told(payment, order, true)
+    }
+    happened({ on: 'word-not-taken', is: was === 'asking' ? 'unanswered' : was })
+    notify(
+      end.refused === undefined
+        ? { tone: 'warn', ...tillText.tender.wordNotTaken }
+        : { tone: 'danger', ...failureSentence(end.refused) },
+    )
+  }
+
+  /** @param elsewhere somebody else's word was first, so nobody here knows whether the next card was asked */
+  function told({ cashMinor }: DevicePayment, order: Order, elsewhere = false) {
+    if (order.status === 'paying') {
+      const next = devicePaymentOf(order)
+      happened({ on: 'next-card', payment: next, is: elsewhere ? 'unanswered' : 'asking' })
+      if (!elsewhere) void ask(next)
+      return
+    }
+    happened({ on: 'settled' })
+    const { lines, number, currency, status } = order
+    if (status !== 'released' && status !== 'reserved') {
+      till.setState({ lastSale: lastSaleOf({ order, changeMinor: changeMinorOf(order) }, false) })
+      return
+    }
+    const dueMinor = order.payments.reduce(
+      (sum, paid) => (paid.status === 'refund-due' ? sum + paid.amountMinor : sum),
+      0,
+    )
+    const inHand = cashMinor > 0 ? formatMoney(cashMinor, currency) : undefined
+    if (dueMinor > 0)
+      notify({ tone: 'danger', ...tillText.tender.refundDue(number, dueMinor, currency, inHand) })
+    else if (status === 'reserved') notify({ tone: 'warn', ...tillText.tender.stillReserved(number, inHand) })
+    else
+      notify({
+        tone: 'warn',
+        ...tillText.tender.letGo(number, inHand),
+        remedy: { does: 'hold-again', lines, label: tillText.holdAgain(lines.length) },
+      })
+  }
+
+  /** The order waits for its device: ask it, or where it was `found` so, ask the cashier what it did. */
+  function begin(payment: DevicePayment, found: boolean) {
+    happened({ on: 'at-device', payment, is: found ? 'unanswered' : 'asking' })
+    if (!found) void ask(payment)
+  }
+
+  return {
+    begin,
+    /** Asks for the card of an order that was collected on its page, as soon as the till has no other payment in hand. */
+    askWhenFree(order: Order) {
+      const askNow = () => {
+        if (till.getState().sale.step !== 'open') return
+        stop()
+        begin(devicePaymentOf(order), false)
+      }
+      const stop = till.subscribe(askNow)
+      askNow()
+    },
+    /** Takes up one that another window began, or that was open when the terminal started. */
+    takeUp(order: Order) {
+      if (till.getState().sale.step === 'open')
+        happened({ on: 'at-device', payment: devicePaymentOf(order), is: 'unanswered' })
+    },
+    /** The same order at the device once more, after it said no. */
+    askAgain() {
+      const { sale } = till.getState()
+      if (sale.step !== 'device' || sale.is === 'asking') return
+      happened({ on: 'device-said', is: 'asking' })
+      void ask(sale.payment)
+    },
+    say,
+    /** The device said no, as the cashier reads it. */
+    declined: () => happened({ on: 'device-said', is: 'declined' }),
+    /** Nobody knows what the device did. */
+    unanswered: () => happened({ on: 'device-said', is: 'unanswered' }),
+    /** Another way to pay takes the place of the card: of what that was to pay, and no more. */
+    payInstead: (payments: InsteadTenders) =>
+      settle('instead', step => orders.payInstead({ ...step, payments })),
+    /** The next customer first: the order waits, and the list of open payments keeps it in sight. */
+    later() {
+      hanging.abort()
+      happened({ on: 'asked-later' })
+    },
+    /** Takes up what a reload of the page interrupted. */
+    async resume() {
+      const { sale } = till.getState()
+      if (sale.step !== 'settling' || outcomes.isFollowed(sale.word.operationId)) return
+      const { payment, word } = sale
+      const end = await outcomes.ofStep({ orderId: payment.orderId, operationId: word.operationId })
+      await ended(payment, 'unanswered', end)
+    },
+  }
+}
+export type DevicePayments = ReturnType<typeof createDevicePayments>

@@ -1,0 +1,223 @@
+import type { TerminalClient } from '#shared/contract/index'
+import type { Basket, SaleReceipt } from '#shared/contract/selling'
+import type { TicketType } from '#shared/domain/event'
+import { newId } from '#shared/domain/ids'
+import { stateOf } from '#shared/domain/order-states'
+import { isRefusal } from '#shared/errors/refusals'
+import { holdPicked, type WhenHeld } from '../basket/hold-picked'
+import type { Outcomes } from '../outcomes'
+import type { AskedYes } from '../prompts'
+import { accountOf, labelOf, type Pricing } from '../rules/account'
+import { type Notice, noticeOf } from '../rules/notices'
+import { repriced, wantedOf } from '../rules/picks'
+import { placeOf } from '../rules/places'
+import { tillText } from '../text'
+import { nextCustomer, saleIds, type TillStore } from '../till-store'
+import { type DevicePayment, devicePaymentOf } from './device-payment'
+import { type Attempt, advance, lastSaleOf, type SaleEvent } from './sale'
+
+type Tender = Parameters<TerminalClient['selling']['commit']>[0]['payments'][number]
+type InvoiceTo = Parameters<TerminalClient['selling']['invoice']>[0]['to']
+
+/**
+ * What is asked for the basket: money in the drawer or off a gift card, which is a sale at once; a card among the
+ * tenders, whose device is asked when the order waits for it; or places without money.
+ */
+export type Ask =
+  | { way: 'cash' | 'card' | 'split' | 'gift'; tenders: readonly Tender[] }
+  | { way: 'reserve'; until: string; customerName?: string }
+  | { way: 'invoice'; to: InvoiceTo; dueAt: string }
+
+export interface PaymentsOptions {
+  till: TillStore
+  selling: Pick<
+    TerminalClient['selling'],
+    'hold' | 'commit' | 'sellAtOnce' | 'settle' | 'beginPayment' | 'reserve' | 'invoice'
+  >
+  /** The basket of this page as the terminal tells it. */
+  basket: () => Basket | undefined
+  /** What is taken off the tickets and put on them. */
+  pricing: () => Pricing
+  whenHeld: WhenHeld
+  notify: (notice: Notice | undefined) => void
+  /** Tickets are given away, and a supervisor has to say yes to it first. */
+  askYes: (asked: AskedYes) => void
+  /** The ticket types on the screen, at the prices they have now. */
+  ticketTypes: () => readonly TicketType[]
+  /** The order waits for the device now. `found`: it was found so, and nobody knows what the device did. */
+  onAtDevice: (payment: DevicePayment, found: boolean) => void
+  /** Epoch milliseconds. */
+  now: () => number
+  outcomes: Outcomes
+}
+
+/** Taking money. One sale at a time; a sale whose answer was lost is asked about until its end is certain. */
+export function createPayments(options: PaymentsOptions) {
+  const { till, selling, basket, pricing, whenHeld, notify, askYes, ticketTypes, onAtDevice, now, outcomes } =
+    options
+  const happened = (event: SaleEvent) => till.setState(({ sale }) => ({ sale: advance(sale, event) }))
+
+  /**
+   * Sells what is in the basket for cash.
+   * @param totalMinor what it costs, where that is not what the basket says: a new price the customer agreed to
+   */
+  function pay(tenderedMinor: number, totalMinor?: number) {
+    const dueMinor = totalMinor ?? costMinor()
+    if (dueMinor === undefined || tenderedMinor < dueMinor) return Promise.resolve()
+    return take(
+      { way: 'cash', tenders: [{ method: 'cash', amountMinor: dueMinor, tenderedMinor }] },
+      dueMinor,
+    )
+  }
+
+  /**
+   * Does with the basket what is asked, and tells what became of it.
+   * @param approval a supervisor's yes to what is given away
+   */
+  async function take(ask: Ask, agreedMinor?: number, approval?: string) {
+    const { sale, underWay } = till.getState()
+    const attempt = attemptNow(ask, agreedMinor)
+    if (!attempt || underWay > 0 || sale.step !== 'open') return
+    notify(undefined)
+    // On record before the first message, and before any other click can see the till open.
+    till.setState({ orderId: attempt.orderId, sale: advance(sale, { on: 'pay', attempt }), undo: undefined })
+    const lines = basket()?.lines ?? []
+    const outcome = await follow(attempt, async () => ({
+      outcome: 'sold',
+      receipt: await send(ask, attempt, approval),
+    }))
+    if ('answer' in outcome) return
+    if (isRefusal(outcome.refused, 'ORDER_ABANDONED')) return notSold()
+    happened({ on: 'refused' })
+    const { basketId } = till.getState()
+    if (basketId === attempt.basketId && !basket()) till.setState({ basketId: undefined })
+    if (isRefusal(outcome.refused, 'APPROVAL_NEEDED')) {
+      askYes({ step: 'sale', about: attempt.orderId, go: yes => void take(ask, agreedMinor, yes) })
+      return
+    }
+    if (isRefusal(outcome.refused, 'PRICE_CHANGED'))
+      till.setState(({ picks }) => ({ picks: repriced(picks, ticketTypes()) }))
+    notify(noticeOf({ failure: outcome.refused, lines, tenderedMinor: attempt.tenderedMinor }))
+  }
+
+  const account = () => accountOf(basket(), till.getState().picks, pricing())
+
+  function costMinor(): number | undefined {
+    const { ticketCount, totalMinor } = account()
+    return ticketCount === 0 ? undefined : totalMinor
+  }
+
+  function attemptNow(ask: Ask, agreedMinor: number | undefined): Attempt | undefined {
+    const { orderId = newId() } = till.getState()
+    const held = basket()
+    const whole = account()
+    const { ticketCount, currency } = whole
+    if (ticketCount === 0 || currency === undefined) return undefined
+    const totalMinor = agreedMinor ?? whole.totalMinor
+    return {
+      orderId,
+      basketId: held?.basketId,
+      totalMinor,
+      currency,
+      ticketCount,
+      way: ask.way,
+      tenderedMinor: 'tenders' in ask ? handedMinor(ask.tenders) : 0,
+      label: labelOf(whole),
+      places: (held?.lines ?? []).map(placeOf),
+      sentAt: now(),
+    }
+  }
+
+  async function send(
+    ask: Ask,
+    { orderId, basketId, totalMinor }: Attempt,
+    approval: string | undefined,
+  ): Promise<SaleReceipt> {
+    const isCard = 'tenders' in ask && ask.tenders.some(({ method }) => method === 'card')
+    if (basketId === undefined && 'tenders' in ask && !isCard) {
+      const wanted = wantedOf(till.getState().picks)
+      const payments = [...ask.tenders]
+      return selling.sellAtOnce({ orderId, wanted, expectedMinor: totalMinor, payments, approval })
+    }
+    const { vouchers, buyer } = till.getState()
+    const from = {
+      basketId: basketId ?? (await hold()),
+      orderId,
+      approval,
+      ...(vouchers.length > 0 && { vouchers: [...vouchers] }),
+      ...(buyer && { buyer: buyer.username }),
+    }
+    if (ask.way === 'reserve') {
+      const { until, customerName } = ask
+      return selling.reserve({ ...from, until, ...(customerName && { customerName }) })
+    }
+    if (ask.way === 'invoice') return selling.invoice({ ...from, to: ask.to, dueAt: ask.dueAt })
+    const payments = [...ask.tenders]
+    return isCard ? selling.beginPayment({ ...from, payments }) : selling.commit({ ...from, payments })
+  }
+
+  /** What was only picked is held first where money or a name keeps the places a while. */
+  async function hold(): Promise<string> {
+    const ids = saleIds(till)
+    await holdPicked({ till, selling, whenHeld }, ids, wantedOf(till.getState().picks))
+    return ids.basketId
+  }
+
+  /** The order is there: sold, kept for somebody, or waiting for a device. */
+  function made(receipt: SaleReceipt, checked: boolean) {
+    const { order } = receipt
+    const isOver = stateOf(order).keepsPlacesAs === 'none'
+    const next = {
+      ...nextCustomer,
+      ...(!isOver && order.status !== 'paying' && { lastSale: lastSaleOf(receipt, checked) }),
+    }
+    if (order.status === 'paying') {
+      till.setState(next)
+      onAtDevice(devicePaymentOf(order), checked)
+      return
+    }
+    happened({ on: 'sold' })
+    till.setState(next)
+  }
+
+  /** @param wasCutShort the terminal had stopped in the middle: all its windows tell that, or one has been read */
+  function notSold(wasCutShort = false) {
+    happened({ on: 'surely-not-sold' })
+    const { sale } = till.getState()
+    // Nothing was handed over: there is nothing to give back, and the basket stands.
+    const isUnpaid = sale.step === 'not-sold' && sale.attempt.tenderedMinor === 0
+    if (isUnpaid || wasCutShort) happened({ on: 'money-returned' })
+    // The order is buried: a further try is another one. What is held is still held.
+    till.setState(({ basketId }) => ({ orderId: undefined, basketId: basket() && basketId }))
+    // An early Enter must not sell it again before anybody has read that.
+    if (wasCutShort) till.setState({ picks: [] })
+    if (isUnpaid && !wasCutShort) notify({ tone: 'warn', ...tillText.tender.notMade })
+  }
+
+  /** Follows a sale to its end, and shows that unless it is a refusal. */
+  async function follow({ orderId }: Attempt, send?: () => ReturnType<typeof selling.settle>) {
+    const onLost = () => happened({ on: 'answer-lost' })
+    const end = await outcomes.of({ id: orderId, send, ask: () => selling.settle({ orderId }), onLost })
+    if ('refused' in end) return end
+    if (end.answer.outcome === 'sold') made(end.answer.receipt, end.wasLost)
+    else notSold(end.answer.wasCutShort)
+    return end
+  }
+
+  return {
+    pay,
+    take,
+    /** Takes up a check that a reload of the page interrupted. */
+    async resume() {
+      const { sale } = till.getState()
+      if (sale.step === 'checking' && !outcomes.isFollowed(sale.attempt.orderId)) await follow(sale.attempt)
+    },
+    /** The cashier has given the money of a sale that was not made back. */
+    moneyReturned: () => happened({ on: 'money-returned' }),
+  }
+}
+
+/** The cash among tenders, as it was handed over. */
+function handedMinor(tenders: readonly Tender[]): number {
+  return tenders.reduce((sum, tender) => sum + (tender.method === 'cash' ? tender.tenderedMinor : 0), 0)
+}

@@ -1,0 +1,122 @@
+import { describe, expect, it } from 'vitest'
+import type { House } from '#shared/contract/events'
+import type { Event, TicketType } from '#shared/domain/event'
+import type { Seat } from '#shared/domain/venue'
+import { planOfHouse } from '../../seat-plan/plan'
+import { hallArea, hallSection } from '../../testing/hall'
+import { elsewhere } from './elsewhere'
+import type { Offer } from './offers'
+import { wishOf } from './wishes'
+
+const event = { eventId: 'event' } as Event
+const adult = { priceType: 'adult', name: 'Adult', priceMinor: 10_00 }
+const child = { priceType: 'child', name: 'Child', priceMinor: 5_00 }
+const offerOf = (type: string, more: Partial<TicketType> = {}): Offer => ({
+  whyNot: undefined,
+  type: {
+    eventId: 'event',
+    type,
+    name: `Zone ${type}`,
+    rank: 1,
+    sells: { by: 'zones', zones: [type] },
+    prices: [adult, child],
+    limits: {},
+    state: 'on-sale',
+    ...more,
+  },
+})
+
+/** A zone as a section of its own, with one row a text: `w` a free wheelchair place, `.` a free seat, `s` a sold one. */
+function zone(type: string, at: number, ...rows: string[]) {
+  const section = hallSection({
+    sectionId: type,
+    rows: rows.map(row => row.length),
+    at: [0, at],
+    zone: type,
+  })
+  const kinds = rows.join('')
+  const seats = section.rows.flatMap(row => row.seats) as Seat[]
+  for (const [n, seat] of seats.entries()) if (kinds[n] === 'w') seat.kind = 'wheelchair'
+  return hallArea(section, kinds.replaceAll('w', '.'))
+}
+
+const floor: House['areas'][number] = {
+  area: { kind: 'general-admission', eventId: 'event', areaId: 'floor', name: 'Floor', capacity: 6 },
+  states: 'ss....',
+  holders: {},
+}
+
+function choiceOf(areas: House['areas'], offers: Offer[]) {
+  const house: House = { event, areas, stages: [], ticketTypes: offers.map(({ type }) => type) }
+  return { house: { ...house, plan: planOfHouse(house) }, offers }
+}
+
+const own = (slot: number) => ({ eventId: 'event', areaId: 'A', slot })
+const wish = (count: number, accessible = 0) => ({
+  ticketType: 'A',
+  priceTypes: Array<string>(count).fill('adult'),
+  accessible,
+})
+const words = (found: ReturnType<typeof elsewhere>) =>
+  found.map(({ ticketType, is, left, priceTypes }) => [ticketType, is, left, priceTypes.length])
+
+describe('elsewhere', () => {
+  it('names every zone that has a wheelchair place, and how many', () => {
+    const choice = choiceOf(
+      [zone('A', 0, '....'), zone('B', 5, 'w..w'), zone('C', 9, 'ww..ww'), zone('D', 13, '....')],
+      ['A', 'B', 'C', 'D'].map(type => offerOf(type)),
+    )
+    expect(words(elsewhere(choice, wish(1, 1), []))).toEqual([
+      ['B', 'all', 2, 1],
+      ['C', 'all', 4, 1],
+    ])
+  })
+
+  it('offers a party the other zones and the places to stand, and as many seats as its own zone has', () => {
+    const choice = choiceOf(
+      [zone('A', 0, 'ss..'), zone('B', 5, '.....'), floor],
+      [offerOf('A'), offerOf('B'), offerOf('floor', { sells: { by: 'area', areaId: 'floor' } })],
+    )
+    expect(words(elsewhere(choice, wish(3), []))).toEqual([
+      ['B', 'all', 5, 3],
+      ['floor', 'rest', 4, 3],
+      ['A', 'fewer', 2, 2],
+    ])
+  })
+
+  it('offers only who comes late a seat elsewhere where nobody has room for all', () => {
+    const choice = choiceOf([zone('A', 0, 'shhh'), zone('B', 5, 's..s')], [offerOf('A'), offerOf('B')])
+    expect(words(elsewhere(choice, wish(4), [own(1), own(2), own(3)]))).toEqual([['B', 'rest', 2, 1]])
+  })
+
+  it('offers the largest number together where a party is larger than any zone', () => {
+    const choice = choiceOf([zone('A', 0, 'ss'), zone('B', 5, '...')], [offerOf('A'), offerOf('B')])
+    expect(words(elsewhere(choice, wish(9), []))).toEqual([['B', 'fewer', 3, 3]])
+  })
+
+  it('offers nothing that is not on sale or has no such price', () => {
+    const choice = choiceOf(
+      [zone('A', 0, 'ss'), zone('B', 5, '...'), zone('C', 9, '...')],
+      [offerOf('A'), { ...offerOf('B'), whyNot: 'closed' }, offerOf('C', { prices: [child] })],
+    )
+    expect(elsewhere(choice, wish(1), [])).toEqual([])
+  })
+})
+
+it('reads the wish for one type of ticket, and none from seats that were named', () => {
+  const best = {
+    pick: 'best' as const,
+    eventId: 'event',
+    ticketType: 'A',
+    count: 2,
+    priceTypes: ['adult', 'child'],
+  }
+  expect(wishOf([{ ...best, accessible: 1 }])).toMatchObject({
+    priceTypes: ['adult', 'child'],
+    accessible: 1,
+  })
+  const any = { pick: 'any' as const, eventId: 'event', ticketType: 'A', count: 2, priceType: 'child' }
+  expect(wishOf([any, any])?.priceTypes).toHaveLength(4)
+  expect(wishOf([{ ...own(1), pick: 'slot', ticketType: 'A', priceType: 'adult' }])).toBeUndefined()
+  expect(wishOf([any, { ...any, ticketType: 'B' }])).toBeUndefined()
+})

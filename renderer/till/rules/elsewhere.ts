@@ -1,0 +1,81 @@
+import { bestGroups, leftOf } from '#shared/domain/best-available'
+import type { TicketType } from '#shared/domain/event'
+import type { PlannedHouse } from '../../stores/house'
+import { type Offer, placesOf } from './offers'
+import type { PlaceId } from './places'
+import { seatedParts } from './seat-parts'
+import type { Wish } from './wishes'
+
+/** What can be had where a wish cannot. */
+export interface Elsewhere extends Wish {
+  ticketName: string
+  /** How many such places there are. */
+  left: number
+  /** All that the wish asked for, elsewhere; what of it the basket has not yet; or fewer of it. */
+  is: 'all' | 'rest' | 'fewer'
+}
+
+/** More buttons than this are slower to read than the map. */
+const mostOffered = 3
+
+/**
+ * Where else a wish can be met: all of it in another zone, else what is missing; standing; or fewer in the same zone.
+ * Only at prices that it names.
+ * @param own places that the basket has of it already: the first of its tickets
+ * @param together only where all of them sit in one part of the house
+ */
+export function elsewhere(
+  { house, offers }: { house: PlannedHouse; offers: readonly Offer[] },
+  wish: Wish,
+  own: readonly PlaceId[],
+  together = false,
+): Elsewhere[] {
+  const { priceTypes, accessible } = wish
+  const parts = seatedParts(house, own)
+  const rest = priceTypes.slice(own.length)
+  const leftOfType = (type: TicketType): number => {
+    const kind = accessible > 0 ? 'wheelchairs' : 'seats'
+    const zones = type.sells.by === 'zones' ? type.sells.zones : []
+    const seats = [...leftOf(parts, zones).values()].reduce((sum, each) => sum + each[kind], 0)
+    return placesOf(type, house.areas)?.left ?? seats
+  }
+  const onSale = offers
+    .filter(({ type, whyNot }) => !whyNot && sellsAll(type, priceTypes))
+    .map(({ type }) => ({ type, left: leftOfType(type) }))
+  const others = onSale.filter(({ type }) => type.type !== wish.ticketType)
+  const seated = others.filter(({ type }) => type.sells.by === 'zones')
+  const standing = others.filter(({ type, left }) => type.sells.by === 'area' && left >= rest.length)
+  const hasRoom = ({ type: { sells } }: { type: TicketType }, count: number, wheelchairs: number) => {
+    if (sells.by === 'area') return false
+    const [best] = bestGroups(parts, { count, zones: sells.zones, wheelchairs, most: 1 })
+    return best !== undefined && (!together || best.patches === 1)
+  }
+
+  const whole = seated.filter(other => hasRoom(other, priceTypes.length, accessible))
+  const found = [
+    ...whole.map(other => ({ ...other, is: 'all' as const, tickets: priceTypes })),
+    ...(whole.length > 0 || own.length === 0 ? [] : seated)
+      .filter(other => hasRoom(other, rest.length, 0))
+      .map(other => ({ ...other, is: 'rest' as const, tickets: rest })),
+    ...(accessible > 0 ? [] : standing).map(other => ({ ...other, is: 'rest' as const, tickets: rest })),
+  ]
+  const here = onSale.find(({ type }) => type.type === wish.ticketType)
+  const most = found.length > 0 ? here : [...onSale].sort((a, b) => b.left - a.left)[0]
+  const fewer = [...new Set([here, most])].flatMap(part => {
+    const hasMore = part && part.left > own.length && part.left < priceTypes.length
+    return hasMore && accessible === 0
+      ? [{ ...part, is: 'fewer' as const, tickets: priceTypes.slice(0, part.left) }]
+      : []
+  })
+  return [...found.slice(0, mostOffered - fewer.length), ...fewer].map(({ type, left, is, tickets }) => ({
+    ticketType: type.type,
+    ticketName: type.name,
+    left,
+    is,
+    priceTypes: tickets,
+    accessible: is === 'all' ? accessible : 0,
+  }))
+}
+
+const sellsAll = ({ prices }: TicketType, priceTypes: readonly string[]) =>
+  priceTypes.every(own => prices.some(({ priceType }) => priceType === own))

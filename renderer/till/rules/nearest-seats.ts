@@ -1,0 +1,49 @@
+import { slotState } from '#shared/domain/occupancy'
+import { areaOf, labelOf, rowOf, seatAt } from '../../seat-plan/plan'
+import type { PlannedHouse } from '../../stores/house'
+import type { PlaceId } from './places'
+
+type SeatedHouse = Pick<PlannedHouse, 'event' | 'areas' | 'plan'>
+
+/** A free seat in place of one that is gone. */
+export interface NearSeat extends PlaceId {
+  /** `F 10`. */
+  label: string
+}
+
+/** How much further a row away is than a seat away: people would rather sit beside than behind. */
+const rowWeight = 1.5
+
+/**
+ * The `count` free seats of the same price zone that are nearest to one that is gone, the nearest first. Places for
+ * wheelchairs and their companions are offered only in place of such.
+ */
+export function nearestSeats(house: SeatedHouse, gone: PlaceId, count = 3): NearSeat[] {
+  const { event, plan } = house
+  const from = gone.eventId === event.eventId ? seatAt(plan, gone) : undefined
+  if (from === undefined) return []
+  const isFree = freeSeatsOf(house)
+  const near: { index: number; far: number }[] = []
+  for (let index = 0; index < plan.count; index++) {
+    if (plan.zone[index] !== plan.zone[from] || plan.kind[index] !== plan.kind[from] || !isFree(index))
+      continue
+    const across = (plan.x[index] ?? 0) - (plan.x[from] ?? 0)
+    const down = (plan.y[index] ?? 0) - (plan.y[from] ?? 0)
+    near.push({ index, far: Math.hypot(across, rowWeight * down) })
+  }
+  return near
+    .sort((one, other) => one.far - other.far)
+    .slice(0, count)
+    .map(({ index }) => ({
+      eventId: event.eventId,
+      areaId: areaOf(plan, index).areaId,
+      slot: plan.slot[index] ?? 0,
+      label: `${rowOf(plan, index).label} ${labelOf(plan, index)}`,
+    }))
+}
+
+function freeSeatsOf({ plan, areas }: SeatedHouse): (index: number) => boolean {
+  const statesOf = new Map(areas.map(({ area, states }) => [area.areaId, states]))
+  const states = plan.areas.map(({ areaId }) => statesOf.get(areaId))
+  return index => states[rowOf(plan, index).area]?.[plan.slot[index] ?? -1] === slotState.free
+}

@@ -1,0 +1,201 @@
+import type { Released } from '#shared/contract/selling'
+import type { TicketLine } from '#shared/domain/order'
+import { isSamePlace } from '#shared/domain/order-rules'
+import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
+import { dayAndTime, dayKey, timeOfDay } from '../../ui/dates'
+import { failureSentence } from '../../ui/text/failures'
+import { tillText } from '../text'
+import type { TillState } from '../till-store'
+import type { Elsewhere } from './elsewhere'
+import { pickedCount } from './picks'
+import type { PlaceId } from './places'
+
+/** A seat to hold, and as what. */
+export interface SeatChoice extends PlaceId {
+  ticketType: string
+  priceType: string
+}
+
+/** Tickets of one kind to add. */
+export interface Adding {
+  ticketType: string
+  priceType: string
+  count: number
+  /** Of them, wheelchair places. */
+  accessible: number
+}
+
+/** What Enter, or the notice's button, does about it. */
+export type Remedy =
+  /** `typed`: the digits that were no count are the customer's cash. */
+  | ({ does: 'add'; typed?: string } & Adding)
+  | { does: 'hold-again'; lines: readonly TicketLine[]; besides?: Besides }
+  | { does: 'hold-seat'; seat: SeatChoice }
+  | { does: 'take-elsewhere'; wish: Elsewhere }
+  | { does: 'settle-exchange'; settle: () => void }
+  | { does: 'sell-at'; totalMinor: number; tenderedMinor: number; currency: string }
+
+/** What went wrong where the cashier looks, and what can be done next. */
+export interface Notice {
+  tone: 'warn' | 'danger'
+  what: string
+  next: string
+  remedy?: Remedy & { label: string }
+  /** It asks how many tickets were meant: until it is answered none are added. */
+  isCount?: boolean
+  /** What else would do, beside the remedy. */
+  others?: readonly (Remedy & { label: string })[]
+  /** So many wheelchair places were asked for, and are still wanted by whoever is served next. */
+  lacking?: number
+}
+
+/** What a customer had beside held places. */
+export type Besides = Pick<TillState, 'picks' | 'vouchers' | 'buyer'>
+
+/** Everyday refusals of a sale; whatever else fails is told in red. */
+const everyday: ReadonlySet<RefusalCode> = new Set([
+  'SEAT_TAKEN',
+  'SOLD_OUT',
+  'NOT_ON_SALE',
+  'PRICE_CHANGED',
+  'HOLD_EXPIRED',
+  'BASKET_CHANGED',
+  'LIMIT_EXCEEDED',
+  'ONE_CURRENCY',
+])
+
+/** What was under way when it failed. `lines` are the tickets that were in the basket or were to come into it. */
+export interface Failed {
+  failure: unknown
+  lines: readonly TicketLine[]
+  /** For a payment: what the customer handed over. */
+  tenderedMinor?: number
+  /** For one seat that was gone: the nearest ones, and as what they would be held. */
+  nearest?: readonly (SeatChoice & { label: string })[]
+  /** For places of which there are not enough: where else there are some. */
+  elsewhere?: readonly Elsewhere[]
+}
+
+/** The notice for a call that failed. */
+export function noticeOf({
+  failure,
+  lines,
+  tenderedMinor = 0,
+  nearest = [],
+  elsewhere = [],
+}: Failed): Notice {
+  const tone = isRefusal(failure) && everyday.has(failure.code) ? 'warn' : 'danger'
+  const notice: Notice = { tone, ...failureSentence(failure) }
+  if (isRefusal(failure, 'PRICE_CHANGED')) {
+    const { actualMinor, currency } = failure.data
+    return {
+      ...notice,
+      next: tillText.nothingSoldYet,
+      remedy: {
+        does: 'sell-at',
+        totalMinor: actualMinor,
+        currency,
+        // Not enough any more: the rest is taken as well, and the sum is exact.
+        tenderedMinor: Math.max(actualMinor, tenderedMinor),
+        label: tillText.sellFor(actualMinor, currency),
+      },
+    }
+  }
+  if (isRefusal(failure, 'HOLD_EXPIRED')) {
+    const { stillFree } = failure.data
+    return withHoldAgain(
+      notice,
+      lines.filter(line => stillFree.some(place => isSamePlace(place, line))),
+    )
+  }
+  if (isRefusal(failure, 'SOLD_OUT')) {
+    const lacking = elsewhere.find(({ is }) => is === 'all')?.accessible ?? 0
+    return { ...withElsewhere(notice, elsewhere), ...(lacking > 0 && { lacking }) }
+  }
+  if (isRefusal(failure, 'SEAT_TAKEN')) {
+    const { taken } = failure.data
+    const [first, ...others] = nearest.map(({ label, ...seat }) => ({
+      does: 'hold-seat' as const,
+      seat,
+      label: tillText.take(label),
+    }))
+    if (first) return { ...notice, next: tillText.nearest, remedy: first, others }
+    return withHoldAgain(
+      notice,
+      lines.filter(line => !taken.some(place => isSamePlace(place, line))),
+    )
+  }
+  return notice
+}
+
+/** The seats that were just held are ordinary ones, though a wheelchair place was asked for before. */
+export function ordinarySeatsNotice(lacking: number, elsewhere: readonly Elsewhere[]): Notice {
+  return { tone: 'warn', ...tillText.ordinarySeats, others: elsewhereOffers(elsewhere), lacking }
+}
+
+/** A party sits in several parts of the house. `together`: zones with one part that has room for all. */
+export function partedNotice(count: number, patches: number, together: readonly Elsewhere[]): Notice {
+  const { what, next, nowhere } = tillText.parted(count, patches)
+  const others = elsewhereOffers(together.filter(({ is }) => is === 'all'))
+  return { tone: 'warn', what, next: others.length > 0 ? next : nowhere, others }
+}
+
+/** The zone has no other seats for the party. */
+export function noOtherSeatsNotice(lines: readonly TicketLine[], together: readonly Elsewhere[]): Notice {
+  const others = elsewhereOffers(together.filter(({ is }) => is === 'all'))
+  const { what, next, nowhere } = tillText.noOtherSeats(lines[0]?.ticketName ?? '', lines.length)
+  return { tone: 'warn', what, next: others.length > 0 ? next : nowhere, others }
+}
+
+/** Not all who joined the seats that were chosen by hand sit beside them. */
+export function besideNotice(byHand: readonly TicketLine[], beside: number, count: number): Notice {
+  return { tone: 'warn', ...tillText.notBeside(byHand.at(-1)?.placeLabel ?? '', beside, count) }
+}
+
+/** Somebody's reservation was let go for this customer. */
+export function releasedNotice({ name = '', until, number }: Released, timeZone: string): Notice {
+  const now = Date.now()
+  const isToday = dayKey(until, timeZone) === dayKey(now, timeZone)
+  const since = isToday ? timeOfDay(until, timeZone) : dayAndTime(until, now, timeZone)
+  return { tone: 'warn', ...tillText.released(name, since, number) }
+}
+
+/** The chosen ticket has no such price. */
+export function noSuchPriceNotice(words: Pick<Notice, 'what' | 'next'>, elsewhere: readonly Elsewhere[]) {
+  return withElsewhere({ tone: 'warn', ...words }, elsewhere)
+}
+
+function withElsewhere(notice: Notice, elsewhere: readonly Elsewhere[]): Notice {
+  const [first, ...others] = elsewhereOffers(elsewhere)
+  return first ? { ...notice, next: tillText.elsewhere, remedy: first, others } : notice
+}
+
+function elsewhereOffers(elsewhere: readonly Elsewhere[]) {
+  return elsewhere.map(wish => ({
+    does: 'take-elsewhere' as const,
+    wish,
+    label: wish.is === 'fewer' ? tillText.takeFewer(wish) : tillText.takeElsewhere(wish),
+  }))
+}
+
+/** The notice for a hold that ended by itself. `cancelled`: because its event was cancelled. */
+export function holdEndedNotice(lines: readonly TicketLine[], cancelled: boolean): Notice {
+  if (cancelled) return { tone: 'warn', ...tillText.cancelledMeanwhile(lines[0]?.eventName ?? '') }
+  return withHoldAgain({ tone: 'warn', ...tillText.holdEnded }, lines)
+}
+
+/** The notice for a basket that was let go by hand. */
+export function letGoNotice(lines: readonly TicketLine[], besides: Besides): Notice {
+  const count = lines.length + pickedCount(besides.picks)
+  const label = lines.length > 0 ? tillText.holdAgain(count) : tillText.takeAgain(count)
+  return {
+    tone: 'warn',
+    ...tillText.letGo(count),
+    remedy: { does: 'hold-again', lines, besides, label },
+  }
+}
+
+function withHoldAgain(notice: Notice, lines: readonly TicketLine[]): Notice {
+  if (lines.length === 0) return notice
+  return { ...notice, remedy: { does: 'hold-again', lines, label: tillText.holdAgain(lines.length) } }
+}

@@ -1,0 +1,33 @@
+import type { SeatedPart } from '#shared/domain/best-available'
+import { slotState } from '#shared/domain/occupancy'
+import { sectionOf } from '../../seat-plan/section'
+import type { PlannedHouse } from '../../stores/house'
+import type { PlaceId } from './places'
+
+/**
+ * The seated parts of a house, as the rule for the best seats takes them.
+ * @param own are free for who asks
+ * @param unwanted are not, whoever has them
+ */
+export function seatedParts(
+  { event, areas, stages, plan }: PlannedHouse,
+  own: readonly PlaceId[],
+  unwanted: readonly PlaceId[] = [],
+): SeatedPart[] {
+  const statesOf = new Map(areas.map(({ area, states }) => [area.areaId, states]))
+  return plan.areas.map(area => {
+    const { areaId } = area
+    const section = sectionOf(plan, area)
+    const states = statesOf.get(areaId) ?? ''
+    const slotsOf = (places: readonly PlaceId[]) =>
+      new Set(places.filter(p => p.eventId === event.eventId && p.areaId === areaId).map(({ slot }) => slot))
+    const mine = slotsOf(own)
+    const others = slotsOf(unwanted)
+    return {
+      areaId,
+      section,
+      stage: stages.find(({ stageId }) => stageId === section.stageId),
+      isFree: (slot: number) => !others.has(slot) && (mine.has(slot) || states[slot] === slotState.free),
+    }
+  })
+}

@@ -1,0 +1,175 @@
+import { z } from 'zod'
+import { create } from 'zustand'
+import { id, newId } from '#shared/domain/ids'
+import type { TicketLine } from '#shared/domain/order'
+import { isSamePlace } from '#shared/domain/order-rules'
+import { type Undo, undone } from './after-sale/undo'
+import { devicePayment, lastWord } from './payment/device-payment'
+import { attempt, type LastSale, lastSale, openSale, type Sale } from './payment/sale'
+import { type Picked, picked } from './rules/picks'
+import type { PlaceId } from './rules/places'
+
+/** A place that is being held or dropped. It stays so until the terminal's own picture of the basket agrees. */
+export interface Asked extends PlaceId {
+  doing: 'hold' | 'drop'
+  answered: boolean
+}
+
+/** What this page is selling. The page draws the ids; a basket's contents come from the terminal's feed. */
+export interface TillState {
+  /** The basket this page opened; undefined while nothing is held. */
+  basketId: string | undefined
+  /** The order this sale will be; kept for every try at it. */
+  orderId: string | undefined
+  picks: readonly Picked[]
+  asked: readonly Asked[]
+  /** Holds, drops and releases that have no answer yet: the sum is not certain meanwhile. */
+  underWay: number
+  sale: Sale
+  lastSale: LastSale | undefined
+  /** Voucher codes of this customer, in the order in which they take off. */
+  vouchers: readonly string[]
+  /** Under whose name the order will stand; a walk-up needs none. */
+  buyer: { username: string; name: string } | undefined
+  /** The sale before is being taken back, or was. */
+  undo: Undo | undefined
+}
+
+export const emptyTill: TillState = {
+  basketId: undefined,
+  orderId: undefined,
+  picks: [],
+  asked: [],
+  underWay: 0,
+  sale: openSale,
+  lastSale: undefined,
+  vouchers: [],
+  buyer: undefined,
+  undo: undefined,
+}
+
+/** What survives a reload of the page. */
+const remembered = z.object({
+  basketId: id.optional(),
+  orderId: id.optional(),
+  picks: z.array(picked),
+  pending: attempt.optional(),
+  notSold: attempt.optional(),
+  lastSale: lastSale.optional(),
+  vouchers: z.array(id).default([]),
+  buyer: z.object({ username: z.string(), name: z.string() }).optional(),
+  device: devicePayment.optional(),
+  word: lastWord.optional(),
+  undo: undone.optional(),
+})
+
+export type TillMemory = Pick<Storage, 'getItem' | 'setItem'>
+
+const storageName = 'ticketcd.till'
+
+/**
+ * A till that `memory` keeps: it is written in the same step as the state changes, so a sale is on record before its
+ * message leaves. A sale that was being paid when the page went away is one whose answer was lost.
+ */
+export function createTillStore(memory: TillMemory) {
+  const store = create<TillState>(() => recall(memory))
+  store.subscribe(state => memory.setItem(storageName, JSON.stringify(toRemember(state))))
+  return store
+}
+export type TillStore = ReturnType<typeof createTillStore>
+
+function toRemember(state: TillState): z.input<typeof remembered> {
+  const { basketId, orderId, picks, lastSale, vouchers, buyer, undo } = state
+  const kept = {
+    basketId,
+    orderId,
+    picks: [...picks],
+    lastSale,
+    vouchers: [...vouchers],
+    buyer,
+    ...moneyOf(state),
+  }
+  // A question nobody has answered is asked anew.
+  return undo && undo.is !== 'asking' ? { ...kept, undo } : kept
+}
+
+function moneyOf({ sale }: TillState): Partial<z.input<typeof remembered>> {
+  switch (sale.step) {
+    case 'open':
+    // Its own store remembers it.
+    case 'exchanging':
+      return {}
+    case 'not-sold':
+      return { notSold: sale.attempt }
+    case 'device':
+      return { device: sale.payment }
+    case 'settling':
+      return { device: sale.payment, word: sale.word }
+    default:
+      return { pending: sale.attempt }
+  }
+}
+
+function recall(memory: TillMemory): TillState {
+  const kept = recalled(memory, storageName, remembered)
+  if (!kept) return emptyTill
+  const { basketId, orderId, picks, lastSale, vouchers, buyer, undo, ...money } = kept
+  return { ...emptyTill, basketId, orderId, picks, lastSale, vouchers, buyer, undo, sale: saleOf(money) }
+}
+
+function saleOf({
+  pending,
+  notSold,
+  device,
+  word,
+}: Pick<z.infer<typeof remembered>, 'pending' | 'notSold' | 'device' | 'word'>): Sale {
+  if (pending) return { step: 'checking', attempt: pending }
+  if (device)
+    return word
+      ? { step: 'settling', payment: device, word }
+      : { step: 'device', payment: device, is: 'unanswered' }
+  return notSold ? { step: 'not-sold', attempt: notSold } : openSale
+}
+
+/** The ids of the sale on this page, drawn now if it has none yet. */
+export function saleIds(till: TillStore): { basketId: string; orderId: string } {
+  const { basketId = newId(), orderId = newId() } = till.getState()
+  till.setState({ basketId, orderId })
+  return { basketId, orderId }
+}
+
+/** What of `asked` is not yet to be seen in the basket as the terminal tells it. */
+export function stillAsked(asked: readonly Asked[], lines: readonly TicketLine[]): Asked[] {
+  return asked.filter(own => {
+    const held = lines.some(line => isSamePlace(line, own))
+    return !own.answered || (own.doing === 'hold' ? !held : held)
+  })
+}
+
+/** Whether a customer's tickets are at this till. */
+export function isTillInUse({ basketId, picks }: TillState): boolean {
+  return basketId !== undefined || picks.length > 0
+}
+
+/** What a till forgets when its customer is served. */
+export const nextCustomer = {
+  basketId: undefined,
+  orderId: undefined,
+  picks: [],
+  asked: [],
+  vouchers: [],
+  buyer: undefined,
+}
+
+/** What `memory` has under `name`. What this version does not understand is dropped: the terminal settles its orders by itself. */
+export function recalled<S extends z.ZodType>(
+  memory: TillMemory,
+  name: string,
+  schema: S,
+): z.output<S> | undefined {
+  try {
+    return schema.parse(JSON.parse(memory.getItem(name) ?? ''))
+  } catch {
+    return undefined
+  }
+}

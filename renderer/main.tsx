@@ -11,7 +11,7 @@ import { pageTill } from './till/page-till'
 import { hasAccess, terminal } from './transport'
 
 applyTheme()
-followTerminal(pageTill, terminal.orders)
+followTerminal(pageTill, terminal)
 if (hasAccess()) startStores()
 
 const root = document.getElementById('root')

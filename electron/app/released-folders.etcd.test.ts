@@ -64,14 +64,14 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
   },
 )
 
-it.each(['terminal.json', 'cluster.json', 'ticket-key.json'])(
+it.each(['terminal.json', 'cluster.json', 'ticket-key.json', 'journal.ndjson'])(
   'refuses a folder whose %s a newer release wrote, leaves the file alone, and says to update',
   async file => {
     const dataDir = await unpacked('0.1.0.tgz')
-    await writeFile(join(dataDir, file), '{"v":2}')
+    await writeFile(join(dataDir, file), '{"v":2}\n')
     await expect(launchApp(dataDir)).rejects.toThrow(
       /newer version.*Install that version.*Do not delete or move/,
     )
-    expect(await readFile(join(dataDir, file), 'utf8')).toBe('{"v":2}')
+    expect(await readFile(join(dataDir, file), 'utf8')).toBe('{"v":2}\n')
   },
 )

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { z } from 'zod'
-import { readJsonFile } from '../files/json-file'
+import { readJsonFile, writtenByNewer } from '../files/json-file'
 import { DataFolderFailure } from './failure'
 
 /** A till would take these files for damaged, and replace them or advise to, if it only found that it cannot read them. */
@@ -11,8 +11,5 @@ const newer = z.object({ v: z.number().gt(1) })
 export async function refuseNewerFolder(dataDir: string): Promise<void> {
   for (const name of irreplaceable)
     if (await readJsonFile(join(dataDir, name), newer).catch(() => undefined))
-      throw new DataFolderFailure(
-        `The data folder ${dataDir} was written by a newer version of this application (${name}). ` +
-          'Install that version or a later one. Do not delete or move anything in the folder: it is not damaged.',
-      )
+      throw new DataFolderFailure(writtenByNewer(join(dataDir, name)))
 }

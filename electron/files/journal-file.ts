@@ -2,21 +2,31 @@ import { createReadStream, existsSync, writeSync } from 'node:fs'
 import { open, truncate } from 'node:fs/promises'
 import { createInterface } from 'node:readline'
 import type { Log } from '../logging/log'
+import { writtenByNewer } from './json-file'
 
 /** A file of JSON lines that only ever grows. */
 export interface JournalFile<Line> {
-  /** Written when it returns, and on disk after the next `sync`: a crash of this process cannot take it back. */
+  /** Written when it returns, so a crash of this process cannot take it back. On disk a moment later, or after `sync`. */
   append(line: Line): void
   /** Resolves when every line so far is on disk, where a power cut cannot take it back. */
   sync(): Promise<void>
   close(): Promise<void>
 }
 
+/** Lines that nobody waits for go to the disk together, after this time. */
+const syncAfterMs = 100
+
 /** Opens (or makes) the file at `path` for more lines. */
 export async function openJournalFile<Line>(path: string): Promise<JournalFile<Line>> {
   const file = await open(path, 'a', 0o600)
   /** A write that failed may have left half a line; the next one begins on a line of its own. */
   let torn = false
+  let due: NodeJS.Timeout | undefined
+  const sync = () => {
+    clearTimeout(due)
+    due = undefined
+    return file.datasync()
+  }
   return {
     // Into the system's memory, at once: a line takes a few microseconds there, and ten times as long through a thread
     // of its own. Only the way to the disk is awaited.
@@ -25,10 +35,12 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
       torn = true
       writeSync(file.fd, text)
       torn = false
+      // A disk that fails is reported by the next flush that somebody waits for.
+      due ??= setTimeout(() => sync().catch(() => {}), syncAfterMs).unref()
     },
-    sync: () => file.datasync(),
+    sync,
     async close() {
-      await file.datasync()
+      await sync()
       await file.close()
     },
   }
@@ -37,6 +49,7 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
 /**
  * Reads a journal from its first line on; one that is not there has none. A line that is no JSON is passed over, and so
  * is the last one while it is being written.
+ * @throws Error at a line with a `v` above 1, by which a later release says that no older one may pass over it
  */
 export async function* linesOf<Line>(path: string, log?: Log): AsyncGenerator<Line> {
   if (!existsSync(path)) return
@@ -55,6 +68,7 @@ export async function* linesOf<Line>(path: string, log?: Log): AsyncGenerator<Li
       )
       continue
     }
+    if (Object(line).v > 1) throw new Error(writtenByNewer(path))
     yield line
   }
 }

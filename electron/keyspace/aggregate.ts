@@ -1,4 +1,4 @@
-import type { z } from 'zod'
+import { z } from 'zod'
 import { decodeIdPart, encodeIdPart } from '#shared/domain/ids'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../cluster/model'
@@ -62,10 +62,13 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
 ): Aggregate<S, { [K in keyof N]: string }> {
   const { version = 1, shorten = value => value } = format
   const start = `${name}:`
+  // Checking values is the largest part of what a sale costs a till. Compiled at its first use, so that no start waits for all.
+  let compiled: S | undefined
+  const shape = () => (compiled ??= z.compile(schema))
   // The claims of one order say the same, and come one after another.
   let last: { text: string; decoded: Decoded<z.output<S>> } | undefined
   const decode = (text: string): Decoded<z.output<S>> => {
-    if (last?.text !== text) last = { text, decoded: decodeText(text, schema, format) }
+    if (last?.text !== text) last = { text, decoded: decodeText(text, shape(), format) }
     return last.decoded
   }
   const open = (kv: KeyValue) => {
@@ -86,7 +89,7 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
         return undefined
       }
     },
-    encode: value => encodeJson(shorten(schema.parse(value)) as Json, format),
+    encode: value => encodeJson(shorten(shape().parse(value)) as Json, format),
     decode,
     isWhole: text => versionOf(text) <= version && text.endsWith('}'),
     read: kv => open(kv).value,

@@ -1,5 +1,6 @@
 import type { z } from 'zod'
 import { basketEnded } from '#shared/contract/actions'
+import { keepNewest } from '#shared/domain/keep-newest'
 import { keyspace, type StoredBasket } from '../keyspace'
 import type { ReplicaState } from './state'
 
@@ -44,8 +45,5 @@ export function keepBasketEnds(
 
 function note(ends: Map<string, BasketEndDetail>, key: string, end: BasketEndDetail): void {
   ends.set(key, end)
-  for (const oldest of ends.keys()) {
-    if (ends.size <= remembered) break
-    ends.delete(oldest)
-  }
+  keepNewest(ends, remembered)
 }

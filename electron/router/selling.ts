@@ -59,6 +59,10 @@ export const sellingRoutes = (base: Base, options: RouterOptions): Routes<'selli
     sellAtOnce: base.selling.sellAtOnce.handler(({ input, context }) =>
       selling().sellAtOnce(...making(context, input)),
     ),
+    prepare: base.selling.prepare.handler(({ input }) => {
+      selling().prepare(input)
+      return {}
+    }),
     told: base.selling.told.handler(({ input }) => {
       selling().told(input.ids)
       return {}

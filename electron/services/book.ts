@@ -73,6 +73,8 @@ export interface Book {
   wasAdministered(operationId: string): Promise<boolean>
   /** Settles when no administrative message that had no answer can be carried out any more. */
   settled(): Promise<void>
+  /** Moves the ledger on, so that nothing that an earlier life of this terminal sent can be carried out any more. */
+  fenceOff(): Promise<void>
 }
 
 /** `failure`: what is read back when a compare did not hold; its results come flat, in this order. */
@@ -176,6 +178,10 @@ export function createBook(options: { connection: Connection; terminalId: string
         const latest = await book.latest()
         if (doubtful === latest.modRevision && !(await fence(latest))) book.forget()
         doubtful = undefined
+      }),
+    fenceOff: () =>
+      book.inTurn(async () => {
+        if (!(await fence(await book.latest()))) book.forget()
       }),
     async administerInTurn(step) {
       /** What was sent, and the ledger it compares: each further copy of it is the same, to the letter. */

@@ -15,7 +15,10 @@ export interface LaunchedApp extends AsyncDisposable {
  */
 export async function launchApp(...how: Parameters<typeof beginApp>): Promise<LaunchedApp> {
   const begun = await beginApp(...how)
-  await begun.app.ready
+  await begun.app.ready.catch(async (failure: unknown) => {
+    await begun[Symbol.asyncDispose]()
+    throw failure
+  })
   return begun
 }
 

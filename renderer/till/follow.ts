@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
+import { newId } from '#shared/domain/ids'
 import type { Order } from '#shared/domain/order'
 import { useBaskets } from '../stores/baskets'
 import { useEvents } from '../stores/events'
@@ -17,10 +18,23 @@ import { isTillInUse, type TillState } from './till-store'
 type Orders = Pick<TerminalClient['orders'], 'view'>
 
 /** Keeps a till in step with what the terminal tells of baskets, houses and orders. @returns how to stop it */
-export const followTerminal = (till: Till, orders: Orders): (() => void) =>
-  allOf([...followLastSale(till, orders), ...followBasket(till), ...followExchange(till, orders)])
+export const followTerminal = (till: Till, { orders, selling }: TerminalClient): (() => void) =>
+  allOf([
+    ...followLastSale(till, orders),
+    ...followBasket(till),
+    ...followExchange(till, orders),
+    prepareSales(till, selling),
+  ])
 
 const isFree = (state: TillState) => state.sale.step === 'open' && !isTillInUse(state)
+
+/** Tells the terminal the id of a sale as soon as its first ticket is chosen. Where that fails, paying takes a moment longer. */
+function prepareSales({ useTill }: Till, selling: TerminalClient['selling']) {
+  return useTill.subscribe(({ orderId, picks }, before) => {
+    if (orderId === undefined && picks.length > before.picks.length) useTill.setState({ orderId: newId() })
+    if (orderId !== undefined && orderId !== before.orderId) selling.prepare({ orderId }).catch(() => {})
+  })
+}
 
 function followBasket({ useTill, places, quoting, devicePayments, notify }: Till) {
   const isCancelled = ({ eventId }: { eventId: string }) =>

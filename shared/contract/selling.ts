@@ -140,6 +140,11 @@ export const sellingContract = {
   /** This terminal's open baskets, live, in every one of its windows. */
   baskets: reads('cashier').input(z.strictObject({ resume })).output(feedOf(till, till)),
 
+  /** A window has drawn the id of its next sale. The terminal writes it down now, so that paying waits for no disk. */
+  prepare: reads('cashier')
+    .input(z.strictObject({ orderId: id }))
+    .output(z.looseObject({})),
+
   /**
    * Adds places to a basket, opening it if need be. All or nothing. `instead`: places of the basket that are given back
    * in the same step, or taken again where they are wanted; so a group grows and moves without ever being without seats.

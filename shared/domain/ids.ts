@@ -18,6 +18,7 @@ export function newId(): string {
 
 /** The form of `text` that may stand between two colons of a key; `decodeIdPart` is its inverse. */
 export function encodeIdPart(text: string): string {
+  if (/^[\w.-]*$/.test(text)) return text
   return text.replace(/[^A-Za-z0-9._-]+/gu, run =>
     // encodeURIComponent leaves these five as they are; a key must not.
     encodeURIComponent(run).replace(/[!'()*~]/g, char => `%${char.charCodeAt(0).toString(16).toUpperCase()}`),

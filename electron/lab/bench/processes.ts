@@ -37,7 +37,10 @@ export function startProcess<T extends Tasks>(
   const loader = pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href
   // A profile of the bench is also one of its processes.
   const profiling = process.execArgv.filter(flag => flag.startsWith('--cpu-prof'))
-  const child = fork(path, { execArgv: [...profiling, '--import', loader], serialization: 'advanced' })
+  const child = fork(path, {
+    execArgv: [...profiling, ...(path.endsWith('.ts') ? ['--import', loader] : [])],
+    serialization: 'advanced',
+  })
   const waiting = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
   let asked = 0
   child.on('message', (answer: Answer | Note) => {

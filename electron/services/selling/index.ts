@@ -17,7 +17,7 @@ import { type Blocks, createBlocks } from './blocks'
 import { createUnblockIntoBasket, type UnblockIntoBasket } from './blocks/unblock-into-basket'
 import { createOrderChanges, type OrderChanges } from './changes'
 import { journalName, openJournal } from './journal'
-import { unlessIllegible } from './journal/recovering'
+import { findSalesAhead, unlessIllegible } from './journal/recovering'
 import { untoldIn } from './journal/untold'
 import { createSales, type Sales } from './sales'
 import { createOpenPayments } from './sales/open-payments'
@@ -39,6 +39,7 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   ): ReturnType<Holding['hold']>
   /** Has `listener` told of every sale and step from now on, before the page gets its answer. It must not throw. */
   onDone(listener: (done: DoneStep) => void): void
+  prepare(input: { orderId: string }): void
   readonly overdue: Pick<Overdue, 'list' | 'release'>
   readonly till: Feed<Till, Till>
   readonly blocks: Blocks & UnblockIntoBasket
@@ -124,6 +125,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
   }
 
   const settleLeftovers = async () => {
+    await findSalesAhead(journal, options)
     for (const orderId of [...journal.open.keys()])
       await unlessIllegible(log, orderId, async () => {
         const receipt = await sales.settle(orderId)
@@ -143,6 +145,9 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
     ...holding,
     hold: (seller, input, onReleased = () => {}) =>
       overdue.makingRoom(seller, input.wanted, () => holding.hold(seller, input), onReleased),
+    prepare({ orderId }) {
+      if (!unsettled) journal.writeAhead(orderId)
+    },
     overdue,
     ...createRepricing({ ...options, baskets }),
     ...steps,

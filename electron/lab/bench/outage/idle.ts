@@ -1,17 +1,15 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { CommandFailure, type Invocation } from '../../../cli/command'
+import { processesOf, usedSeconds } from '../process-costs'
 import { startApplication } from '../start/application'
 import { launchBrowser, press, shown } from '../start/browser'
-import { processesOf } from './processes-of'
 
 /** What a start still does is over by then. */
 const settledMs = 30_000
 const measuredMs = 60_000
-/** Linux counts a process's time in hundredths of a second (proc(5), USER_HZ). */
-const ticksPerSecond = 100
 
 /** `cli bench idle`: how much of a core the application and its three nodes take while a signed-in page is open and nobody sells. */
 export async function benchIdle({ io }: Invocation): Promise<number> {
@@ -40,16 +38,4 @@ export async function benchIdle({ io }: Invocation): Promise<number> {
     await rm(dataDir, { recursive: true, force: true, maxRetries: 5 })
   }
   return 0
-}
-
-/** The processor's time that these processes have had, their own and the system's for them. */
-async function usedSeconds(pids: readonly number[]): Promise<number> {
-  let ticks = 0
-  for (const pid of pids) {
-    const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
-    // Behind the command, which may hold spaces, the 12th and 13th fields.
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-    ticks += Number(fields[11]) + Number(fields[12])
-  }
-  return ticks / ticksPerSecond
 }

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import type { Invocation } from '../../../cli/command'
 import { kill } from '../../../cluster/local/processes'
 import { countOf } from '../flags'
+import { processesOf } from '../process-costs'
 import { startApplication } from '../start/application'
 import { launchBrowser, press, shown } from '../start/browser'
-import { processesOf } from './processes-of'
 
 /**
  * `cli bench outage`: the application, its supervisor and its nodes are killed at once, as by a power cut, and started again:

@@ -1,3 +1,4 @@
+import { loadavg } from 'node:os'
 import type { Invocation } from '../../../cli/command'
 import { startCluster } from '../../../testing/cluster'
 import { countOf, nodesOf, pairsOf } from '../flags'
@@ -20,6 +21,7 @@ export async function benchSale({ flags, values, io }: Invocation): Promise<numb
     io.out(JSON.stringify({ name: 'sale', clients, ...atOnce, held, transactionsAlone }))
     return 0
   }
+  io.out(`Load of this computer: ${loadavg()[0]}`)
   for (const line of besideInWords(clients)) io.out(line)
   for (const [row, measured] of Object.entries({ atOnce, held, transactionsAlone }))
     for (const line of saleInWords(titles[row as Row], measured)) io.out(line)

@@ -10,16 +10,22 @@ export interface SaleResult {
   ours: Figures
   raw: Figures
   p95Ratio: Estimate
+  nodesCpuRatio: number
+  nodesBytesRatio: number
 }
 
 export function saleResult(pairs: readonly Pair<Figures>[]): SaleResult {
   const rate = compare(pairs, figures => figures.ordersPerSecond)
   const p50 = compare(pairs, figures => figures.p50Ms)
   const p95 = compare(pairs, figures => figures.p95Ms)
+  const cpu = compare(pairs, figures => figures.nodesCpuMs)
+  const bytes = compare(pairs, figures => figures.nodesBytes)
   const of = (side: 'ours' | 'raw') => ({
     ordersPerSecond: rate[side].median,
     p50Ms: p50[side].median,
     p95Ms: p95[side].median,
+    nodesCpuMs: cpu[side].median,
+    nodesBytes: bytes[side].median,
   })
   const { median: ratio, low, high } = rate.ratio
   return {
@@ -29,6 +35,8 @@ export function saleResult(pairs: readonly Pair<Figures>[]): SaleResult {
     ours: of('ours'),
     raw: of('raw'),
     p95Ratio: p95.ratio,
+    nodesCpuRatio: cpu.ratio.median,
+    nodesBytesRatio: bytes.ratio.median,
   }
 }
 
@@ -41,11 +49,13 @@ export const besideInWords = (clients: number): string[] => [
 /** The same for a person. */
 export function saleInWords(
   title: string,
-  { ratio, interval, pairs, ours, raw, p95Ratio }: SaleResult,
+  { ratio, interval, pairs, ours, raw, p95Ratio, nodesCpuRatio, nodesBytesRatio }: SaleResult,
 ): string[] {
   return [
     `${title}: ${ratio} times the orders a second (${interval.join(' to ')}; median of ${pairs} pairs):`,
     `  ${ours.ordersPerSecond} beside ${raw.ordersPerSecond} orders a second; p50 ${ours.p50Ms} beside ${raw.p50Ms} ms;`,
     `  p95 ${ours.p95Ms} beside ${raw.p95Ms} ms, ${p95Ratio.median} times as long (${p95Ratio.low} to ${p95Ratio.high}).`,
+    `  On the nodes an order costs ${nodesCpuRatio} times the processor time (${ours.nodesCpuMs} beside ${raw.nodesCpuMs} ms)`,
+    `  and ${nodesBytesRatio} times the written bytes (${ours.nodesBytes} beside ${raw.nodesBytes}).`,
   ]
 }

@@ -16,8 +16,18 @@ export type Way = 'at-once' | 'held'
 let tills: Till[] = []
 let way: Way = 'at-once'
 
-async function sellOrder({ selling, seller }: TestTerminal, eventId: string): Promise<void> {
-  const { basketId, orderId } = newSale()
+/** By terminal. A cashier takes longer to choose than a disk to write; here the sale before stands for that time. */
+const nextSales = new Map<string, ReturnType<typeof newSale>>()
+
+async function sellOrder({ id, selling, seller }: TestTerminal, eventId: string): Promise<void> {
+  const { basketId, orderId } = nextSales.get(id) ?? newSale()
+  nextSales.delete(id)
+  // Once this sale's first message has left.
+  setImmediate(() => {
+    const next = newSale()
+    nextSales.set(id, next)
+    selling.prepare(next)
+  })
   const order = { orderId, wanted: wanted(eventId) }
   const payments = cash(orderMinor)
   if (way === 'at-once') {

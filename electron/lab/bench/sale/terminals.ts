@@ -4,7 +4,9 @@ import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { TestCluster } from '../../../testing/cluster'
 import { openArena, ticketsPerOrder } from '../arena'
+import { bundled } from '../bundled'
 import { percentile } from '../latencies'
+import { usedSeconds, writtenBytes } from '../process-costs'
 import { startTerminalProcesses } from '../terminal-processes'
 import type { Load } from './closed-loop'
 import type { TerminalTasks, Way } from './terminal-process'
@@ -14,6 +16,9 @@ export interface Figures {
   ordersPerSecond: number
   p50Ms: number
   p95Ms: number
+  /** What an order costs all nodes together. NaN where the system does not tell it: only Linux does. */
+  nodesCpuMs: number
+  nodesBytes: number
 }
 
 /** Terminals in processes of their own, and beside each a bare client. */
@@ -49,7 +54,7 @@ export async function startTerminals(cluster: TestCluster, options: TerminalsOpt
   const bareHouse: Connection = cluster.connection(bareNamespace)
   const { endpoints } = cluster
   const processes = await startTerminalProcesses<TerminalTasks>(
-    join(import.meta.dirname, 'terminal-process.ts'),
+    await bundled(join(import.meta.dirname, 'terminal-process.ts')),
     count,
     (process, ids) => process.ask('start', { endpoints, namespace, bareNamespace, ids, way, watching }),
   )
@@ -68,8 +73,8 @@ export async function startTerminals(cluster: TestCluster, options: TerminalsOpt
   const repeat = (forMs: number): Promise<Load[]> => processes.ask('repeat', { forMs })
   return {
     namespace,
-    sell: async forMs => figuresOf(await sell(forMs)),
-    repeat: async forMs => figuresOf(await repeat(forMs)),
+    sell: forMs => figuresOf(cluster, () => sell(forMs)),
+    repeat: forMs => figuresOf(cluster, () => repeat(forMs)),
     async warmUp(forMs) {
       await sell(forMs)
       await repeat(forMs)
@@ -84,7 +89,16 @@ export async function startTerminals(cluster: TestCluster, options: TerminalsOpt
   }
 }
 
-function figuresOf(loads: readonly Load[]): Figures {
+async function costsOf({ nodes }: TestCluster) {
+  const pids = nodes.flatMap(({ pid }) => pid ?? [])
+  const untold = () => Number.NaN
+  return { seconds: await usedSeconds(pids).catch(untold), bytes: await writtenBytes(pids).catch(untold) }
+}
+
+async function figuresOf(cluster: TestCluster, work: () => Promise<Load[]>): Promise<Figures> {
+  const before = await costsOf(cluster)
+  const loads = await work()
+  const after = await costsOf(cluster)
   const latencies = loads.flatMap(load => load.latenciesMs)
   if (latencies.length === 0) throw new CommandFailure('This computer is too busy: nothing was done in time.')
   return {
@@ -95,5 +109,7 @@ function figuresOf(loads: readonly Load[]): Figures {
     ),
     p50Ms: percentile(latencies, 0.5),
     p95Ms: percentile(latencies, 0.95),
+    nodesCpuMs: ((after.seconds - before.seconds) * 1_000) / latencies.length,
+    nodesBytes: (after.bytes - before.bytes) / latencies.length,
   }
 }

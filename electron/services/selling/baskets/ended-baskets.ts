@@ -1,3 +1,4 @@
+import { keepNewest } from '#shared/domain/keep-newest'
 import type { TicketLine } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import type { BasketEndDetail, Replica } from '../../../replica'
@@ -34,10 +35,7 @@ export function createEndedBaskets(replica: Replica): EndedBaskets {
     has: basketId => over.has(basketId),
     remember(basketId, end) {
       over.set(basketId, { ...end, by: end.by ?? replica.state.basketEnds.get(end.key) })
-      for (const oldest of over.keys()) {
-        if (over.size <= remembered) break
-        over.delete(oldest)
-      }
+      keepNewest(over, remembered)
     },
     movedTo: basketId => over.get(basketId)?.movedTo,
     refusal(basketId) {

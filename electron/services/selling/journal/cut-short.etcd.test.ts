@@ -1,8 +1,9 @@
-import { appendFile } from 'node:fs/promises'
+import { appendFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { beforeEach, expect, it } from 'vitest'
 import type { Till } from '#shared/contract/selling'
 import { newId } from '#shared/domain/ids'
+import type { Txn } from '../../../cluster/model'
 import type { TestCluster } from '../../../testing/cluster'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
@@ -16,6 +17,7 @@ const house = houseForEachTest()
 let till: TestTerminal
 /** What becomes of the next transaction: it never arrives, or it is carried out; its answer never comes. */
 let nextIs: 'lost' | 'unanswered' | undefined
+let lastSent: Txn
 let hasHappened: () => void
 
 beforeEach(async () => {
@@ -29,6 +31,7 @@ const dyingInTheMiddle: TestCluster['connection'] = (...wanted) => {
     ...connection,
     async txn(...sent) {
       const is = nextIs
+      lastSent = sent[0]
       if (is !== 'lost') {
         const result = await connection.txn(...sent)
         if (is === undefined) return result
@@ -136,4 +139,34 @@ it('tells nobody of a step that moves no money', async () => {
   const { orderId, lines: places } = order
   await dieIn(() => till.selling.reissue(till.seller, { orderId, operationId: newId(), places }), 'lost')
   expect(await told(await startAgain())).toMatchObject({ recovered: [], cutShort: [] })
+})
+
+/** The terminal loses power in a sale whose id it had written ahead: the disk has that line, and nothing behind it. */
+async function losePower(is: 'lost' | 'unanswered') {
+  const sale = { orderId: newId(), wanted: seats(0), expectedMinor: 40_00, payments: cash(40_00) }
+  till.selling.prepare(sale)
+  const path = join(till.dataDir, 'journal.ndjson')
+  const flushed = await readFile(path)
+  await dieIn(() => till.selling.sellAtOnce(till.seller, sale), is)
+  await writeFile(path, flushed)
+  return sale
+}
+
+it('finds a sale after a power cut by the id that was written ahead', async () => {
+  const { orderId } = await losePower('unanswered')
+  expect(await told(await startAgain())).toMatchObject({ recovered: [{ order: { orderId } }] })
+})
+
+it('lets no late copy use an id that was written ahead, leaves no tombstone, and sells under it', async () => {
+  const sale = await losePower('lost')
+  const second = await startAgain()
+  expect(await house.keys.txn(lastSent)).toMatchObject({ succeeded: false })
+  expect(await told(second)).toMatchObject({ recovered: [], cutShort: [] })
+  expect((await second.selling.sellAtOnce(second.seller, sale)).order.number).toBe('T01-000001')
+})
+
+it('passes over a line of a later release that does not ask for more', async () => {
+  till.crash()
+  await appendFile(join(till.dataDir, 'journal.ndjson'), '{"t":"shift-opened","order":7}\n')
+  expect((await (await sell(await startAgain())).commit()).order.status).toBe('sold')
 })

@@ -36,10 +36,16 @@ export interface Journal {
   lastNumbersOf(terminalId: string): LastNumbers
   /** How far the terminal's audit trail had come with the last sale or step that says so. */
   readonly lastMark: TrailMark | undefined
+  /** Ids that were written ahead, and whose sale has not begun. After a power cut it may have: its line may be lost. */
+  readonly ahead: ReadonlySet<string>
+  /** Puts the id of a window's next sale on disk while the customer still chooses, so that `begin` need not wait. */
+  writeAhead(orderId: string): void
+  /** No sale was made under the ids that an earlier life wrote ahead, but for these: they are open now. */
+  settleAhead(made: readonly Begun[]): void
   /** Resolves when the sale's id is safely on disk. */
   begin(sale: Begun): Promise<void>
   /**
-   * Written at once; safely on disk with the next `begin`.
+   * Written at once; safely on disk a moment later, while the customer takes the change.
    * @param mark how far the terminal's audit trail has come with it, where that is known
    */
   ended(orderId: string, how: Order | NotSold, mark?: TrailMark): Promise<void>
@@ -71,14 +77,37 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
   /** Of an order that waits for a card the cashier is asked, which tells it. */
   const untoldOf = (id: string, order?: Order) =>
     leftOpen.delete(id) && !(order && openCard(order)) ? { untold: true } : {}
+  /** Of each id that this life wrote ahead: whether it has reached the disk. */
+  const flushes = new Map<string, Promise<boolean>>()
   return {
     ...memory,
     get lastMark() {
       return memory.lastMark
     },
+    writeAhead(orderId) {
+      if ([memory.ahead, memory.open, memory.sold].some(known => known.has(orderId))) return
+      const write = async () => {
+        append({ t: 'ahead', orderId })
+        await file.sync()
+        return true
+      }
+      flushes.set(
+        orderId,
+        write().catch(() => false),
+      )
+      for (const id of flushes.keys()) if (!memory.ahead.has(id)) flushes.delete(id)
+    },
+    settleAhead(made) {
+      for (const sale of made) {
+        append({ t: 'begin', ...sale })
+        leftOpen.add(sale.orderId)
+      }
+      append({ t: 'none-ahead' })
+    },
     async begin(sale) {
+      const isOnDisk = memory.ahead.has(sale.orderId) && flushes.get(sale.orderId)
       append({ t: 'begin', ...sale })
-      await file.sync()
+      if (!(await isOnDisk)) await file.sync()
     },
     async ended(orderId, how, mark) {
       append(
@@ -107,6 +136,7 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
       // Whoever closes the till has seen its last sale.
       if (memory.latest !== undefined && !memory.untold.has(memory.latest))
         append({ t: 'told', ids: [memory.latest] })
+      if (memory.ahead.size > 0 && [...memory.ahead].every(id => flushes.has(id))) append({ t: 'none-ahead' })
       await file.close()
     },
   }

@@ -1,9 +1,12 @@
 import type { Deal } from '#shared/domain/deal'
+import { keepNewest } from '#shared/domain/keep-newest'
 import type { Order } from '#shared/domain/order'
 import type { LastNumbers, TrailMark } from '../../book'
 
 /** `untold` stands at the end of what an earlier life had begun: its windows went before they could tell anybody. */
 export type Line =
+  | { t: 'ahead'; orderId: string }
+  | { t: 'none-ahead' }
   | ({ t: 'begin' } & Begun)
   | { t: 'sold'; orderId: string; order: Order; mark?: TrailMark | undefined; untold?: boolean }
   | { t: 'not-sold'; orderId: string; why: NotSold; untold?: boolean }
@@ -33,8 +36,12 @@ export type Untold = (Begun | BegunStep) & { isDone: boolean }
 /** How many of the last sales are kept in memory, for a page that sends one again. */
 export const rememberedSales = 1_000
 
+/** A window has one id ahead. Of more windows than this, or of customers who left, the oldest id is forgotten. */
+const mostAhead = 8
+
 /** What the lines of a journal say together, one after another. */
 export function createJournalMemory() {
+  const ahead = new Set<string>()
   const open = new Map<string, Begun>()
   const openSteps = new Map<string, BegunStep>()
   const untold = new Map<string, Untold>()
@@ -53,15 +60,9 @@ export function createJournalMemory() {
     untold.set(id, { ...ended, isDone: 'order' in line })
     cutShort.add(id)
   }
-  const keepSold = (order: Order) => {
-    sold.set(order.orderId, order)
-    for (const oldest of sold.keys()) {
-      if (sold.size <= rememberedSales) break
-      sold.delete(oldest)
-    }
-  }
 
   return {
+    ahead,
     open,
     openSteps,
     untold,
@@ -79,13 +80,20 @@ export function createJournalMemory() {
     },
     take(line: Line) {
       if ('mark' in line) lastMark = line.mark ?? lastMark
-      if ('order' in line)
+      if (line.t === 'sold' || line.t === 'step-done')
         for (const number of numbersIn(line.order)) {
           const [, start = '', digits] = /^(.*\D)(\d+)$/.exec(number) ?? []
           lastNumbers.set(start, Math.max(lastNumbers.get(start) ?? 0, Number(digits)))
         }
       switch (line.t) {
+        case 'ahead':
+          keepNewest(ahead.add(line.orderId), mostAhead)
+          break
+        case 'none-ahead':
+          ahead.clear()
+          break
         case 'begin': {
+          ahead.delete(line.orderId)
           const { t: _, ...begun } = line
           open.set(line.orderId, begun)
           latest = undefined
@@ -93,7 +101,7 @@ export function createJournalMemory() {
         }
         case 'sold':
           end(open, line.orderId, line)
-          keepSold(line.order)
+          keepNewest(sold.set(line.orderId, line.order), rememberedSales)
           latest = line.orderId
           break
         case 'not-sold':

@@ -1,0 +1,21 @@
+import { basename, join } from 'node:path'
+import { build } from 'vite'
+
+const root = join(import.meta.dirname, '..', '..', '..')
+
+/**
+ * Bundles a bench's process as the application is bundled. Run from its sources, every closure that a sale makes is given its
+ * name by the loader, which the application never pays for. @returns the bundle's path
+ */
+export async function bundled(path: string): Promise<string> {
+  const outDir = join(root, 'node_modules', '.cache', 'bench')
+  const name = `${basename(path, '.ts')}.mjs`
+  const rollupOptions = { output: { entryFileNames: name } }
+  await build({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    build: { ssr: path, target: 'node20.19', outDir, rollupOptions },
+  })
+  return join(outDir, name)
+}

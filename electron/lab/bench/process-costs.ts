@@ -1,0 +1,32 @@
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { ProcessRecord } from '../../cluster/local/supervisor-protocol'
+
+/** The processes of a running application: itself, the supervisor of its nodes, and the nodes. */
+export async function processesOf(dataDir: string): Promise<number[]> {
+  const record: ProcessRecord = JSON.parse(await readFile(join(dataDir, 'etcd', 'processes.json'), 'utf8'))
+  return [record.owner, record.supervisor, ...record.nodes].map(({ pid }) => pid)
+}
+
+/** Linux counts a process's time in hundredths of a second (proc(5), USER_HZ). */
+const ticksPerSecond = 100
+
+/** The processor's time that these processes have had, their own and the system's for them. */
+export async function usedSeconds(pids: readonly number[]): Promise<number> {
+  let ticks = 0
+  for (const pid of pids) {
+    const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
+    // Behind the command, which may hold spaces, the 12th and 13th fields.
+    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+    ticks += Number(fields[11]) + Number(fields[12])
+  }
+  return ticks / ticksPerSecond
+}
+
+/** The bytes that these processes have sent to the disk. */
+export async function writtenBytes(pids: readonly number[]): Promise<number> {
+  let bytes = 0
+  for (const pid of pids)
+    bytes += Number(/^write_bytes: (\d+)/m.exec(await readFile(`/proc/${pid}/io`, 'utf8'))?.[1])
+  return bytes
+}

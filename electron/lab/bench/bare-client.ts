@@ -30,29 +30,20 @@ export interface BareClient {
   close(): void
 }
 
-/** How a bare client's transaction reaches the cluster. @returns the revision at which it was carried out. */
-export type Transact = (request: ITxnRequest) => Promise<number>
-
 /** Longer than any bench runs. */
 const leaseTtlSeconds = 3_600
 
 /**
  * Grants itself a lease, for what terminals put on theirs.
- * @param options.transact instead of sending to `endpoint`, once
  */
-export async function startBareClient(options: {
-  endpoint: string
-  namespace: string
-  transact?: Transact | undefined
-}): Promise<BareClient> {
+export async function startBareClient(options: { endpoint: string; namespace: string }): Promise<BareClient> {
   const { endpoint, namespace } = options
   const client = bareEtcd(endpoint)
-  const once: Transact = async request => {
+  const transact = async (request: ITxnRequest) => {
     const answer = await client.kv.txn(request)
     if (!answer.succeeded) throw new Error('A transaction that a terminal had carried out was refused')
     return Number(answer.header.revision)
   }
-  const { transact = once } = options
   const wire = wireFor(namespace)
   const { ID: leaseId } = await client.leaseClient.leaseGrant({ TTL: leaseTtlSeconds })
   const revisions = new Map<string, number>()

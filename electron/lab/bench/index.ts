@@ -14,10 +14,6 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'the best two seats at every terminal, beside any two',
     load: async () => (await import('./best')).benchBest,
   },
-  failover: {
-    summary: 'the leader killed under load: the longest time without an order, beside tuned bare clients',
-    load: async () => (await import('./failover')).benchFailover,
-  },
   slope: {
     summary: 'a commit after a hundredth, a tenth and all of --sold orders, on three clusters in turns',
     load: async () => (await import('./slope')).benchSlope,
@@ -33,19 +29,6 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
   start: {
     summary: 'a second npm start to a counter that answers, beside bare etcd and a bare page',
     load: async () => (await import('./start')).benchStart,
-  },
-  restart: {
-    summary:
-      'copies of --data-dir started --pairs times, each node late in turn: are all orders there every time?',
-    load: async () => (await import('./restart')).benchRestart,
-  },
-  outage: {
-    summary: 'everything killed at once, as by a power cut: how long until a ticket is sold again',
-    load: async () => (await import('./outage')).benchOutage,
-  },
-  idle: {
-    summary: 'how much of a core the application and its nodes take while nobody sells',
-    load: async () => (await import('./outage/idle')).benchIdle,
   },
   import: {
     summary: 'populate, beside one put after another',

@@ -3,7 +3,7 @@ import type { Txn } from '../../../cluster/model'
 import { quietLog } from '../../../testing/log'
 import { startTerminal, type TestTerminal } from '../../../testing/terminal'
 import { ticketTypeKey } from '../arena'
-import { type BareClient, type Prepared, startBareClient, type Transact } from '../bare-client'
+import { type BareClient, type Prepared, startBareClient } from '../bare-client'
 import { type Recorded, recorded } from '../recorded'
 import { Stock } from './stock'
 
@@ -27,35 +27,26 @@ export interface Arena {
 /** A bare client shall not run out of orders: so many are ready for each that its terminal just sold. */
 const stockFactor = 5
 
-/** @param transactOver how the bare client sends, given the members in the terminal's order; else to the first, once */
 export async function startTill(
   options: { endpoints: string[]; namespace: string; bareNamespace: string },
   id: string,
-  transactOver?: (endpoints: readonly string[]) => Transact,
 ): Promise<Till> {
   const { endpoints, namespace, bareNamespace } = options
   const sent = recorded(connect({ endpoints, namespace, seed: id, log: quietLog }))
   const terminal = await startTerminal({ connection: () => sent.connection }, { id, namespace })
   // The member that this terminal talks to.
   const [endpoint = ''] = sent.connection.endpoints
-  const transact = transactOver?.(sent.connection.endpoints)
-  const bare = await startBareClient({ endpoint, namespace: bareNamespace, transact })
+  const bare = await startBareClient({ endpoint, namespace: bareNamespace })
   return { terminal, sent, bare, stock: new Stock(bare) }
 }
 
 /**
  * Makes ready what the bare client will send, from what its terminal `made`, so that it need not while it is measured.
- * @param least so many are ready then, if so many can be made
  */
-export function restock(
-  { bare, stock }: Till,
-  { eventId, bareRevision }: Arena,
-  made: Txn[][],
-  least = 50,
-): void {
+export function restock({ bare, stock }: Till, { eventId, bareRevision }: Arena, made: Txn[][]): void {
   bare.learn(ticketTypeKey(eventId), bareRevision)
   for (const order of made) stock.add(order)
-  stock.fill(Math.max(least, stockFactor * made.length))
+  stock.fill(Math.max(50, stockFactor * made.length))
 }
 
 export async function sendAll(bare: BareClient, order: readonly Prepared[]): Promise<void> {

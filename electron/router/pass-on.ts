@@ -1,35 +1,77 @@
 import type { AnyContractProcedure } from '@orpc/contract'
 import { contract } from '#shared/contract/index'
+import type { ProcedureMeta } from '#shared/contract/procedure'
 import type { Domain, ProcedureName, Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
+import { mayCall } from '#shared/domain/roles'
+import type { StepName } from '#shared/domain/yes'
+import type { Approved } from '../services/selling/seller'
 import { type Base, type Routes, signedIn } from './base'
+import { type RouterOptions, running, type Services } from './services'
+
+/** What the router asks of a service: as `Service`, but a method may answer at once, and a feed is told when its page leaves. */
+type Served<D extends Domain, By> = {
+  [Name in ProcedureName<D>]: Service<D, Name, By>[Name] extends (
+    ...given: infer Given
+  ) => Promise<infer Said>
+    ? (...given: [...Given, signal: AbortSignal | undefined]) => Sent<Said> | Promise<Sent<Said>>
+    : never
+}
+type Sent<Said> = Said extends AsyncIterable<infer Item> ? AsyncIterable<Item> : Said
+
+/** Says which methods of the running services serve a domain. The compiler asks for one for each procedure. */
+export type Passed<D extends Domain> = (services: Services) => Served<D, SessionUser & Approved>
 
 interface Call {
-  input: unknown
+  input: Partial<Record<'approval' | 'orderId' | 'basketId' | 'operationId', string>>
   context: { user: SessionUser | undefined }
+  signal: AbortSignal | undefined
 }
 
-/**
- * The routes of a domain. Each procedure that has no route of its `own` is passed on to the service's method of the same name.
- * The signature makes the compiler ask for exactly those methods; the loop inside cannot be typed name by name.
- */
-export function passOn<D extends Domain, Own extends Partial<Routes<D>>>(
-  base: Base,
-  domain: D,
-  service: () => NoInfer<Service<D, Exclude<ProcedureName<D>, keyof Own>, SessionUser>>,
-  own: Own,
-): Routes<D> {
-  const builders = base[domain] as unknown as Record<
-    string,
-    { handler(serve: (call: Call) => unknown): unknown }
-  >
-  const methods = service as () => Record<string, (...given: unknown[]) => Promise<unknown>>
-  const procedures: Record<string, AnyContractProcedure> = contract[domain]
-  const passed = Object.entries(procedures).map(([name, procedure]) => {
-    const writes = 'OUTCOME_UNKNOWN' in procedure['~orpc'].errorMap
-    const serve = async ({ input, context }: Call) =>
-      (await methods()[name]?.(...(writes ? [signedIn(context), input] : [input]))) ?? {}
-    return [name, builders[name]?.handler(serve)]
-  })
-  return { ...Object.fromEntries(passed), ...own }
+/** Makes the routes of a domain: each procedure is passed on to the method of its name. The loop cannot be typed name by name. */
+export const passingOn =
+  (base: Base, options: RouterOptions) =>
+  <D extends Domain>(domain: D, passed: Passed<D>): Routes<D> => {
+    const builders = base[domain] as unknown as Record<
+      string,
+      { handler(serve: (call: Call) => unknown): unknown }
+    >
+    const procedures: Record<string, AnyContractProcedure> = contract[domain]
+    const routes = Object.entries(procedures).map(([name, procedure]) => {
+      const serve = async (call: Call) => {
+        const services = running(options)
+        const methods = passed(services) as unknown as Record<string, (...given: unknown[]) => unknown>
+        return (
+          (await methods[name]?.(...argumentsOf(call, procedure['~orpc'].meta, services), call.signal)) ?? {}
+        )
+      }
+      return [name, builders[name]?.handler(serve)]
+    })
+    return Object.fromEntries(routes)
+  }
+
+function argumentsOf(
+  { input, context }: Call,
+  { writes, step }: ProcedureMeta,
+  services: Services,
+): unknown[] {
+  if (!writes) return [input]
+  const user = signedIn(context)
+  if (!step) return [user, input]
+  const { approval: _spent, ...wish } = input
+  return [{ ...user, approvedBy: whoseYes(user, step, input, services) }, wish]
+}
+
+/** The user's own where their role is enough, else a supervisor's. Whether the step takes one is decided where it is carried out. */
+function whoseYes(
+  user: SessionUser,
+  step: StepName,
+  input: Call['input'],
+  { approvals }: Services,
+): string | undefined {
+  if (mayCall('manager', user.role)) return user.username
+  const { approval, basketId = '', orderId: about = basketId, operationId = about } = input
+  return approval === undefined
+    ? undefined
+    : approvals.whoApproved(approval, { for: step, about, operationId })?.username
 }

@@ -20,8 +20,8 @@ interface Edit<Value> {
   operationId?: string | undefined
 }
 
-/** What becomes of the record. `undefined` as its value removes it. Without an action nothing is written. */
-export type Change<Value> = { value: Value } & ({ action?: never } | (Action & Besides))
+/** What becomes of the record. `undefined` as its value removes it. Without an action nothing is written, unless it is `unrecorded`. */
+export type Change<Value> = { value: Value } & ({ action?: never; unrecorded?: true } | (Action & Besides))
 
 interface Besides {
   /** What else must hold. */
@@ -52,12 +52,18 @@ export async function editRecord<Value, Next extends Value | undefined>(
     // Asked after the read, so that `change` never refuses an edit because of what that same edit has written.
     if (operationId !== undefined && (await book.wasAdministered(operationId))) return standing()
     const changed = await change(kv && kind.edit(kv))
-    if (changed.action === undefined) return changed.value
+    const isSame = unchanged(key, kv?.modRevision ?? 0)
+    const write = () => (changed.value === undefined ? remove(key) : put(key, kind.encode(changed.value)))
+    if (changed.action === undefined) {
+      if (changed.unrecorded && !(await connection.txn({ compare: [isSame], success: [write()] })).succeeded)
+        continue
+      return changed.value
+    }
     const { value, compare = [], also = [], onWritten, ...action } = changed
     const { succeeded, repeated, revision } = await book.administer({
       operationId,
-      compare: [unchanged(key, kv?.modRevision ?? 0), ...compare],
-      success: [value === undefined ? remove(key) : put(key, kind.encode(value)), ...also],
+      compare: [isSame, ...compare],
+      success: [write(), ...also],
       entry: { actor: by.username, subject: key, ...action },
     })
     if (repeated) return standing()

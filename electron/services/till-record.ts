@@ -6,7 +6,7 @@ import { type Change, type EditOptions, editRecord, found } from './edit-record'
 export function editTill(
   options: EditOptions,
   by: Actor,
-  { operationId, terminalId }: { operationId: string; terminalId: string },
+  { operationId, terminalId }: { operationId?: string; terminalId: string },
   change: (till: StoredTerminal) => Change<StoredTerminal>,
 ): Promise<StoredTerminal> {
   const kind = keyspace.terminal

@@ -3,11 +3,12 @@ import { instant } from '../domain/event'
 import { id } from '../domain/ids'
 import { amountMinor } from '../domain/money'
 import { order } from '../domain/order'
+import type { StepName } from '../domain/yes'
 import { refusing } from '../errors/refusals'
 import { approval } from './approvals'
 import { findOrders, foundOrders, orderView, whichOrder } from './find-orders'
 import { openInvoice } from './invoices'
-import { feedOf, reads, writes } from './procedure'
+import { feedOf, reads, writes, writesStep } from './procedure'
 import { collectTender, refundMethod, tender } from './tender'
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
@@ -21,8 +22,8 @@ const reason = z.string().trim().min(1).max(300).optional()
  */
 const step = z.strictObject({ orderId: id, operationId: id, approval: approval.optional() })
 
-const changes = () =>
-  writes('cashier')
+const changes = (name: StepName) =>
+  writesStep(name)
     .output(order)
     .errors(refusing('NOT_FOUND', 'ORDER_IS', 'EDITED_MEANWHILE', 'DISK_FAILED', 'APPROVAL_NEEDED'))
 
@@ -51,13 +52,13 @@ export const ordersContract = {
   /**
    * Takes a sale back as if it had not been made: each payment goes back the way it came.
    */
-  void: changes().input(step.extend({ reason })).errors(refusing('GIFT_TOO_LOW')),
+  void: changes('void').input(step.extend({ reason })).errors(refusing('GIFT_TOO_LOW')),
   /** Gives tickets and money back, all or part. */
-  refund: changes()
+  refund: changes('refund')
     .input(step.extend({ places, amountMinor, to: refundMethod, reason }))
     .errors(refusing('NOT_ITS_TICKETS', 'REFUND_TOO_HIGH', 'GIFT_TOO_LOW')),
   /** Tickets against those of a basket, with what they cost more paid or what they cost less given back. */
-  exchange: changes()
+  exchange: changes('exchange')
     .input(step.extend({ from: places, basketId: id, payments, to: refundMethod }))
     .errors(
       refusing(
@@ -77,17 +78,17 @@ export const ordersContract = {
    * Writes down that a card is asked for what an exchange will cost more, before the device is asked: a crash finds it
    * there. The exchange that it pays ends it, else `settlePayment`; what was charged then is due back.
    */
-  askCard: changes().input(step.extend({ amountMinor: amountMinor.min(1) })),
+  askCard: changes('card-asked').input(step.extend({ amountMinor: amountMinor.min(1) })),
   /** Two orders change places of the same ticket type. */
-  swap: changes()
+  swap: changes('swap')
     .input(step.extend({ place, with: z.strictObject({ orderId: id, place }) }))
     .errors(refusing('NOT_ITS_TICKETS', 'LIMIT_EXCEEDED')),
   /** Books a payment to the method it was really made by. */
-  correctPayment: changes()
+  correctPayment: changes('payment-corrected')
     .input(step.extend({ paymentId: id, method: z.enum(['cash', 'card']) }))
     .errors(refusing('TOO_LATE')),
   /** Re-enters what was handed over in cash: what it paid stays, and what was to be given back is another sum. */
-  correctTendered: changes()
+  correctTendered: changes('tendered-corrected')
     .input(step.extend({ paymentId: id, tenderedMinor: amountMinor, reason }))
     .errors(refusing('TOO_LATE', 'PAYMENT_WRONG')),
 
@@ -95,20 +96,20 @@ export const ordersContract = {
    * Pays and hands out what was reserved, or is on an invoice. With a card among the payments the order waits for its
    * device, as after `selling.beginPayment`.
    */
-  collect: changes()
+  collect: changes('sale')
     .input(step.extend({ payments: z.array(collectTender).max(10) }))
     .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW')),
-  extendReservation: changes()
+  extendReservation: changes('reservation-extended')
     .input(step.extend({ until: instant }))
     .errors(refusing('IN_THE_PAST', 'INVOICED')),
-  releaseReservation: changes().input(step).errors(refusing('INVOICED')),
+  releaseReservation: changes('reservation-let-go').input(step).errors(refusing('INVOICED')),
 
   /** The invoices that are not paid, the one that was due first at the head. */
   openInvoices: reads('cashier')
     .input(z.strictObject({}))
     .output(z.looseObject({ invoices: z.array(openInvoice) })),
   /** Lets go of what is on an invoice that nobody pays; its number stays given. */
-  cancelInvoice: changes().input(step.extend({ reason: reason.unwrap() })),
+  cancelInvoice: changes('invoice-cancelled').input(step.extend({ reason: reason.unwrap() })),
 
   /**
    * The last word on the card that the order waits for. `charged`: the next one is asked, or the order is sold;
@@ -116,7 +117,7 @@ export const ordersContract = {
    * too. What was reserved before is so again. Without the device's own word a supervisor (a manager) looks and says which
    * it is, and how that is known.
    */
-  settlePayment: changes()
+  settlePayment: changes('card-charged')
     .input(
       z.discriminatedUnion('by', [
         lastWord.extend({ by: z.literal('device') }),
@@ -128,11 +129,11 @@ export const ordersContract = {
    * Pays another way what one card was to pay: its device's last word is no, and the places are the customer's
    * throughout. Another card among the payments is asked next.
    */
-  payInstead: changes()
+  payInstead: changes('card-replaced')
     .input(step.extend({ paymentId: id, payments: z.array(tender).min(1).max(10) }))
     .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW')),
   /** What is due back has gone back: of an order that was let go, or of a cancelled event. */
-  paidBack: changes().input(step),
+  paidBack: changes('paid-back').input(step),
 
   /** What became of a step whose answer was lost, as a certainty. */
   settleStep: writes('cashier')

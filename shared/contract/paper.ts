@@ -3,7 +3,7 @@ import { id } from '../domain/ids'
 import { order } from '../domain/order'
 import { printerAddress, printerSettings } from '../domain/printer'
 import { refusing } from '../errors/refusals'
-import { feedOf, reads, resume, writes } from './procedure'
+import { feedOf, reads, resume, writes, writesStep } from './procedure'
 
 /** What keeps a printer from printing. */
 const problem = z.enum(['off', 'slow', 'out-of-paper', 'cover-open', 'fault', 'no-order', 'key-revoked'])
@@ -111,7 +111,7 @@ export const paperContract = {
    * Raises the issue of these tickets, so that the door takes the new paper only, and prints them marked as a reprint
    * where this terminal has a printer. The page draws `operationId`, as for every step on an order.
    */
-  reprint: writes('cashier')
+  reprint: writesStep('reprint')
     .input(z.strictObject({ orderId: id, operationId: id, places }))
     .output(z.looseObject({ order, jobId: z.string().optional() }))
     .errors(

@@ -1,12 +1,15 @@
 import { eventIterator, oc } from '@orpc/contract'
 import { z } from 'zod'
 import type { RequiredRole } from '../domain/roles'
+import type { StepName } from '../domain/yes'
 import { refusing } from '../errors/refusals'
 
 /** What every procedure says of itself, beside its shapes: the role it needs, and whether it changes anything. */
 export interface ProcedureMeta {
   needs: RequiredRole
   writes: boolean
+  /** The step that a supervisor's `approval` in its input must have been given for. */
+  step?: StepName
 }
 
 const base = oc
@@ -31,6 +34,9 @@ export const writes = (needs: RequiredRole) =>
   base
     .meta({ needs, writes: true })
     .errors(refusing('OUTCOME_UNKNOWN', 'STORAGE_FULL', 'UPDATE_NEEDED', 'HOUSE_NOT_RAISED'))
+
+/** A cashier's step that may take a supervisor's yes. */
+export const writesStep = (step: StepName) => writes('cashier').meta({ needs: 'cashier', writes: true, step })
 
 /**
  * A feed: first what is known now, then each change, each with the etcd revision it is true at. A page that

@@ -7,7 +7,7 @@ import { order, ticketLine } from '../domain/order'
 import { refusing } from '../errors/refusals'
 import { approval } from './approvals'
 import { invoiceTo } from './invoices'
-import { feedOf, reads, resume, writes } from './procedure'
+import { feedOf, reads, resume, writes, writesStep } from './procedure'
 import { tender } from './tender'
 import { wantedBest } from './wanted-best'
 
@@ -191,7 +191,7 @@ export const sellingContract = {
    * Tickets at another price than the listed one; 0 is a comp, none is the listed price again. A cashier needs a
    * supervisor's yes, `about` the basket. The page draws `operationId`; sent again it is the same step.
    */
-  reprice: writes('cashier')
+  reprice: writesStep('price-changed')
     .input(
       z.strictObject({
         operationId: id,
@@ -211,12 +211,12 @@ export const sellingContract = {
     .output(order.pick({ discounts: true, fees: true, taxes: true, totalMinor: true }))
     .errors(refusing('VOUCHER_UNUSABLE', 'HOLD_EXPIRED', 'BASKET_CHANGED', 'BASKET_TAKEN', 'NOT_ON_SALE')),
   /** Sells a basket. The prices are those of the hold. */
-  commit: writes('cashier')
+  commit: writesStep('sale')
     .input(fromBasket.extend({ payments: z.array(tender).min(1).max(10) }))
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE') }),
   /** Keeps a basket's places until a time, for whoever comes to pay and fetch them. Nothing is paid yet. */
-  reserve: writes('cashier')
+  reserve: writesStep('sale')
     .input(fromBasket.extend({ until: instant, customerName: z.string().trim().min(1).max(80).optional() }))
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
@@ -224,7 +224,7 @@ export const sellingContract = {
    * Keeps a basket's places on an invoice, with a number of its own. It is not money received until it is paid with
    * `orders.collect`, and its places are kept until then, or until somebody cancels it.
    */
-  invoice: writes('cashier')
+  invoice: writesStep('sale')
     .input(fromBasket.extend({ to: invoiceTo, dueAt: instant }))
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
@@ -232,12 +232,12 @@ export const sellingContract = {
    * Before a device outside the drawer is asked for money: the places are the order's until its last word is given
    * with `orders.settlePayment`, however long that takes. What gift cards pay beside it is off them from now on.
    */
-  beginPayment: writes('cashier')
+  beginPayment: writesStep('sale')
     .input(fromBasket.extend({ payments: z.array(tender).min(1).max(10) }))
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE') }),
   /** Sells what was not held, in one step; refused when it would not cost `expectedMinor`. */
-  sellAtOnce: writes('cashier')
+  sellAtOnce: writesStep('sale')
     .input(
       z.strictObject({
         orderId: id,

@@ -14,7 +14,7 @@ export type Input<D extends Domain, Name extends ProcedureName<D>> = Part<Contra
 
 /** A service answers nothing where the contract's answer has no fields. */
 // biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
-type Answer<P> = Record<string, never> extends Part<P, 'outputSchema'> ? void : Part<P, 'outputSchema'>
+type Answer<P, Said = Part<P, 'outputSchema'>> = Record<string, never> extends Required<Said> ? void : Said
 
 /** A procedure that writes is one whose outcome may be unknown. */
 type Method<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: unknown } } }

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { type Event, instant } from './event'
+import { type Event, instant, type event as storedEvent } from './event'
 import { currency } from './money'
 
 /**
@@ -32,7 +32,8 @@ export const eventDetails = z
   )
 export type EventDetails = z.infer<typeof eventDetails>
 export type EventField = keyof EventDetails
-export const eventFields = eventDetails.keyof().options
+/** A field that the stored event lacks does not compile. */
+export const eventFields = eventDetails.keyof().options satisfies (keyof typeof storedEvent.shape)[]
 
 /** What a form would say of this event. */
 export function detailsOf(event: Event): EventDetails {

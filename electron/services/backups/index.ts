@@ -1,5 +1,6 @@
 import { bulkhead } from 'cockatiel'
-import type { Backup, BackupLoss, BackupsState, BackupTask } from '#shared/contract/backups'
+import type { Backup, BackupsState, BackupTask } from '#shared/contract/backups'
+import type { Service } from '#shared/contract/service'
 import { isOfAnotherHouse } from '#shared/domain/backups'
 import { businessDays } from '#shared/domain/business-day'
 import type { MissingSales } from '#shared/domain/lost-sale'
@@ -23,19 +24,16 @@ import { recoverLost } from './recover-lost'
 import { dueAt } from './rotation'
 
 /** Backs the whole cluster up, by itself where that is this till's task, and brings it back. */
-export interface Backups extends Told<BackupsState>, LostSales {
+export interface Backups
+  extends Told<BackupsState>,
+    LostSales,
+    Service<'backups', 'lossOf' | 'commands' | 'restore'> {
   /** What the cluster has forgotten, for everybody who sells. */
   readonly missing: Told<MissingSales>
   /** Resolves when one was taken and tried out, or not: the state says why. */
   backUp(by: string): Promise<void>
   /** From now on they are kept there; undefined: where they are unless said. */
   keepIn(folder: string | undefined): Promise<void>
-  /** What would be gone with a restore. @throws Refusal `NOT_FOUND` */
-  lossOf(name: string): Promise<BackupLoss>
-  /** How to restore it by hand, on the machine of each node. @throws Refusal `NOT_FOUND`, `NOT_OWN_CLUSTER` */
-  commands(name: string): Promise<{ node: string; command: string }[]>
-  /** Begins it, and the state says what comes of it. @throws Refusal `NOT_FOUND`, `NOT_OWN_CLUSTER`, `CLUSTER_BUSY` */
-  restore(by: string, name: string): Promise<void>
   /** A restore that is replacing the cluster comes to its end first. */
   close(): Promise<void>
 }
@@ -190,18 +188,18 @@ export function createBackups(
       backups = []
       await look().catch(fail)
     },
-    async lossOf(name) {
+    async lossOf({ name }) {
       const backup = find(name)
       return lossSince(connection, isForeign(backup) ? undefined : backup)
     },
-    async commands(name) {
+    async commands({ name }) {
       if (runBy === 'inviting-till') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
       const { found } = find(name)
       const revisions = { revision: found?.revision ?? 0, seen: replica.state.revision }
       const skip = revisionsToSkip(new Date(clock.now()), revisions)
       return restoreCommands(name, await connection.care.members(), skip)
     },
-    async restore(by, name) {
+    async restore({ username: by }, { name }) {
       if (!own) throw new Refusal('NOT_OWN_CLUSTER', { runBy })
       const backup = find(name)
       const task = { terminalId, username: by, task: 'restore', since: instantOf(clock) }

@@ -43,9 +43,9 @@ it('keeps the 2,000 places of a group that was lost, and brings it back with the
   await expect.poll(taken, { timeout: 20_000 }).toMatchObject({ blocked: 2_000, sold: 0 })
   const lostSales = createLostSales({ ...till, terminalId: till.id, clock })
   const step = { operationId: newId(), terminalId: till.id, lostId: sale.orderId }
-  await lostSales.bringBack('chief', step)
+  await lostSales.bringBack({ username: 'chief' }, step)
   // Asked for again after a lost answer, it is the same step.
-  await lostSales.bringBack('chief', step)
+  await lostSales.bringBack({ username: 'chief' }, step)
   await expect.poll(taken).toMatchObject({ blocked: 0, sold: 2_000 })
   await keeping.close()
 }, 60_000)

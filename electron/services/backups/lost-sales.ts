@@ -1,3 +1,4 @@
+import type { Input, Service } from '#shared/contract/service'
 import type { Order } from '#shared/domain/order'
 import { keptLines, openCard } from '#shared/domain/order-rules'
 import { Refusal, type RefusalData } from '#shared/errors/refusals'
@@ -9,22 +10,8 @@ import type { Book } from '../book'
 import { type Clock, instantOf } from '../clock'
 import { freeingTxn, keptFor } from '../lost-places'
 
-export interface LostSaleStep {
-  operationId: string
-  terminalId: string
-  lostId: string
-}
-
 /** What people decide about sales that the cluster has forgotten. */
-export interface LostSales {
-  /** Somebody has seen to it: its places are free again. @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE` */
-  settleLost(by: string, lost: LostSaleStep): Promise<void>
-  /**
-   * Makes the order again as its terminal remembers it, with its number, so that the paper people have is good: all of it,
-   * or nothing. The places that are kept for it become its own; others must be free. @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE`, `NOT_BROUGHT_BACK`
-   */
-  bringBack(by: string, lost: LostSaleStep): Promise<void>
-}
+export type LostSales = Service<'backups', 'settleLost' | 'bringBack'>
 
 /** Each place that is not kept for the sale is compared, and a transaction carries 128 compares. */
 const placesAtMost = 100
@@ -38,7 +25,9 @@ export function createLostSales(options: {
 }): LostSales {
   const { connection, replica, book, terminalId, clock } = options
 
-  async function found(step: LostSaleStep): Promise<{ kv: KeyValue; lost: StoredLostSale }> {
+  async function found(
+    step: Input<'backups', 'settleLost'>,
+  ): Promise<{ kv: KeyValue; lost: StoredLostSale }> {
     const kv = await connection.get(keyspace.lost.key(step.terminalId, step.lostId))
     if (!kv) throw new Refusal('NOT_FOUND', { what: 'lost sale', id: step.lostId })
     return { kv, lost: keyspace.lost.edit(kv) }
@@ -76,7 +65,7 @@ export function createLostSales(options: {
   }
 
   return {
-    async settleLost(by, step) {
+    async settleLost({ username: by }, step) {
       const { kv, lost } = await found(step)
       const settled = { at: instantOf(clock), by }
       const { succeeded } = await book.administer({
@@ -87,7 +76,8 @@ export function createLostSales(options: {
       if (!succeeded) throw new Refusal('EDITED_MEANWHILE', { what: lost.number })
     },
 
-    async bringBack(by, { operationId, ...step }) {
+    /** Makes the order again as its terminal remembers it, with its number, so that the paper people have is good. */
+    async bringBack({ username: by }, { operationId, ...step }) {
       if (await book.wasAdministered(operationId)) return
       const { kv, lost } = await found({ operationId, ...step })
       const { order, number, action: lostStep, keepsPlaces: _until, ...rest } = lost

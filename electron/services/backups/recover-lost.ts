@@ -24,7 +24,7 @@ export function recoverLost({
   let turn = Promise.resolve()
   const recover = async (lostId: string) => {
     try {
-      await bringBack(terminalId, { operationId: newId(), terminalId, lostId })
+      await bringBack({ username: terminalId }, { operationId: newId(), terminalId, lostId })
     } catch (error) {
       // Without an answer it is tried again with the next change.
       if (!isRefusal(error)) tried.delete(lostId)

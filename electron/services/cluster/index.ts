@@ -1,4 +1,5 @@
-import type { ClusterHealth, ClusterNode, NodePoint, TaskState } from '#shared/contract/cluster'
+import type { ClusterHealth, ClusterNode, TaskState } from '#shared/contract/cluster'
+import type { Service } from '#shared/contract/service'
 import type { Node } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'
 import { type Told, toldState } from '../../replica'
@@ -10,9 +11,7 @@ import { type SpaceOptions, watchSpace } from './space'
 import { createTasks, type TaskOptions, type Tasks } from './tasks'
 
 /** The cluster as an admin sees it: what it means for selling, and how its nodes are. */
-export interface ClusterPanel extends Told<ClusterHealth> {
-  /** The last hour of each node. */
-  history(): { name: string; points: NodePoint[] }[]
+export interface ClusterPanel extends Told<ClusterHealth>, Service<'cluster', 'history'> {
   /** @throws Refusal `CLUSTER_BUSY`, `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS` */
   begin: Tasks['begin']
   callOff: Tasks['callOff']
@@ -101,7 +100,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
 
   return {
     ...told,
-    history: () => history.nodes,
+    history: async () => ({ nodes: history.nodes }),
     begin: tasks.begin,
     callOff: tasks.callOff,
     clearLeftovers: tasks.clearLeftovers,

@@ -54,7 +54,7 @@ beforeEach(async () => {
     clock,
     log,
   })
-  await invitations.invite({ username: 'ines' }, address)
+  await invitations.invite({ username: 'ines' }, { address: address })
   code = invitations.state().invitation?.code ?? ''
 })
 afterEach(() => invitations.close())

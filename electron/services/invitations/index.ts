@@ -1,12 +1,13 @@
 import { bulkhead } from 'cockatiel'
 import type { InvitationsState } from '#shared/contract/invitations'
+import type { Service } from '#shared/contract/service'
 import { Refusal } from '#shared/errors/refusals'
 import { openGateway } from '../../cluster/gateway'
 import type { InvitedRecord } from '../../cluster/gateway/invited-record'
 import { releaseLevel } from '../../keyspace'
 import type { Log } from '../../logging/log'
 import { houseLevel, type Replica, type Told, toldState } from '../../replica'
-import type { Actor, Book } from '../book'
+import type { Book } from '../book'
 import type { Clock } from '../clock'
 import { olderTills } from '../house-level'
 import type { Kept } from '../kept'
@@ -20,14 +21,9 @@ import { isOwnAddress, ownAddresses } from './own-addresses'
 import { sellingTills } from './selling-tills'
 import { vouching } from './vouching'
 
-export interface Invitations extends Told<InvitationsState> {
-  /** @throws Refusal `ADDRESS_UNUSABLE`; `NOT_FOUND` where this application runs no nodes */
-  invite(by: Actor, address: string): Promise<void>
-  withdraw(): Promise<void>
-  /** The till gets a new certificate as soon as it runs; the one before is refused from then on. @throws Refusal `NOT_FOUND` */
-  renew(by: Actor, id: string): Promise<void>
-  /** @throws Refusal `NOT_FOUND` */
-  revoke(by: Actor, id: string): Promise<void>
+export interface Invitations
+  extends Told<InvitationsState>,
+    Service<'invitations', 'invite' | 'withdraw' | 'renew' | 'revoke'> {
   close(): Promise<void>
 }
 
@@ -141,7 +137,7 @@ export function createInvitations(options: {
 
   return {
     ...told,
-    invite: ({ username }, address) =>
+    invite: ({ username }, { address }) =>
       inTurn(async () => {
         if (!nodes) throw new Refusal('NOT_FOUND', { what: 'node of this application', id: 'node-1' })
         await started
@@ -150,13 +146,13 @@ export function createInvitations(options: {
 
     withdraw: () => inTurn(() => inviting.end()),
 
-    renew: ({ username }, id) =>
+    renew: ({ username }, { id }) =>
       inTurn(async () => {
         const { folder } = await invited.change(id, { isToRenew: true })
         note(username, { action: 'till-renewal-asked', detail: { folder } })
       }),
 
-    revoke: ({ username }, id) =>
+    revoke: ({ username }, { id }) =>
       inTurn(async () => {
         const { folder } = await invited.remove(id)
         note(username, { action: 'till-revoked', detail: { folder } })

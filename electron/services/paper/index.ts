@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
-import type { PaperDesk, PrinterView, TicketKeysOf } from '#shared/contract/paper'
+import type { PaperDesk, PrinterView } from '#shared/contract/paper'
 import type { Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
 import { newId } from '#shared/domain/ids'
@@ -28,6 +28,7 @@ import { linesAt, stepPaper } from './step-paper'
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
 export interface Paper
   extends Pick<Documents, 'pdf'>,
+    Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PaperDesk, PaperDesk>
   /**
@@ -37,21 +38,12 @@ export interface Paper
   after(done: DoneStep): void
   /** A sale that was found made after this terminal had stopped in the middle of it: whether to print it is asked. */
   recovered(order: Order): Promise<void>
-  /** @throws Refusal `NO_PRINTER`, `NOT_FOUND`, `NOT_ITS_TICKETS`, `ORDER_IS`, `ALREADY_PRINTED` */
-  print(what: {
-    orderId: string
-    what: 'tickets' | 'receipt' | 'both'
-    places?: Place[] | undefined
-  }): Promise<{ jobId: string }>
   /** Prints tickets whose issue was raised; nothing without a printer. */
   reprinted(order: Order, places: Place[]): Promise<{ jobId?: string }>
-  retry(jobId: string): Promise<void>
-  dismiss(jobId: string): Promise<void>
   /** Asks the printer how it is. */
   look(): Promise<PrinterView>
   /** @throws Refusal `NO_PRINTER` */
   testPage(): void
-  ticketKeys(): TicketKeysOf[]
   /** Makes what this terminal signs good at the door. Call it before anything is printed. @throws ClusterFailure */
   listTicketKey(): Promise<void>
   close(): Promise<void>
@@ -208,8 +200,8 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       await spool.add(job, { kick: false, order })
       return { jobId: job.jobId }
     },
-    retry: spool.retry,
-    dismiss: spool.dismiss,
+    retry: ({ jobId }) => spool.retry(jobId),
+    dismiss: ({ jobId }) => spool.dismiss(jobId),
     async look() {
       await spool.look()
       return printer()
@@ -243,7 +235,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       publish()
       return printer()
     },
-    ticketKeys: () => ticketKeysOf(replica.state, options.terminalId),
+    ticketKeys: async () => ({ terminals: ticketKeysOf(replica.state, options.terminalId) }),
     revokeTicketKey: (by, step) => revokeTicketKey(options, by, step),
     listTicketKey: ticketKey.list,
     renewTicketKey: ticketKey.renew,

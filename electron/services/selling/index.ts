@@ -1,6 +1,7 @@
 import { randomInt, randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import type { Released, SaleReceipt, Till } from '#shared/contract/selling'
+import type { Service } from '#shared/contract/service'
 import type { Order } from '#shared/domain/order'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import type { Log } from '../../logging/log'
@@ -22,7 +23,7 @@ import { untoldIn } from './journal/untold'
 import { createSales, type Sales } from './sales'
 import { createOpenPayments } from './sales/open-payments'
 import type { Seller } from './seller'
-import { createOverdue, type Overdue } from './time/overdue'
+import { createOverdue, type Overdue, placesAt } from './time/overdue'
 
 export type { Seller } from './seller'
 
@@ -40,6 +41,7 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   /** Has `listener` told of every sale and step from now on, before the page gets its answer. It must not throw. */
   onDone(listener: (done: DoneStep) => void): void
   prepare(input: { orderId: string }): void
+  overduePlaces: Service<'selling'>['overdue']
   readonly overdue: Pick<Overdue, 'list' | 'release'>
   readonly till: Feed<Till, Till>
   readonly blocks: Blocks & UnblockIntoBasket
@@ -149,6 +151,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
       if (!unsettled) journal.writeAhead(orderId)
     },
     overdue,
+    overduePlaces: async ({ eventId }) => ({ places: placesAt(eventId, await overdue.list()) }),
     ...createRepricing({ ...options, baskets }),
     ...steps,
     ...sales,

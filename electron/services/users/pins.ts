@@ -2,16 +2,14 @@ import type { SessionUser } from '#shared/contract/session'
 import { mayCall } from '#shared/domain/roles'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../cluster/model'
-import { put, unchanged } from '../../cluster/txn'
 import { keyspace, type User } from '../../keyspace'
 import type { Actor, Book } from '../book'
+import { type Change, editRecord, found } from '../edit-record'
 import { editUser } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 
 /** Wrong PINs in a row, at whichever terminals, after which only a new PIN opens it again. */
 export const wrongPinsAtMost = 5
-/** How often a try is counted anew because another terminal was faster. */
-const countTries = 8
 
 /** The short numbers with which supervisors say yes at somebody else's till. */
 export interface Pins {
@@ -28,49 +26,27 @@ export interface Pins {
 }
 
 export function createPins(options: { connection: Connection; book: Book }): Pins {
-  const { connection, book } = options
-
-  const found = async (username: string) => {
-    const kv = await connection.get(keyspace.user.key(username))
-    const user = kv && keyspace.user.edit(kv)
-    if (!kv || !user) throw new Refusal('NOT_FOUND', { what: 'user', id: username })
-    mustApprove(user)
-    return { kv, user }
-  }
+  const editApprover = (by: Actor, username: string, change: (user: User) => Change<User>) =>
+    editRecord(
+      options,
+      { kind: keyspace.user, key: keyspace.user.key(username), by, what: username },
+      stored => {
+        const user = found(stored, 'user', username)
+        mustApprove(user)
+        return change(user)
+      },
+    )
 
   /** Counts a try before the PIN is looked at: of many guesses at once, at many tills, no more than five are. */
-  const counted = async (asking: Actor, username: string): Promise<User> => {
-    for (let tries = 0; tries < countTries; tries++) {
-      const { kv, user } = await found(username)
-      if (!user.pinHash) throw new Refusal('PIN_NOT_SET', { name: user.name })
-      const wrong = user.wrongPins ?? 0
-      if (wrong >= wrongPinsAtMost) throw new Refusal('PIN_LOCKED', { name: user.name })
-      const next = { ...user, wrongPins: wrong + 1 }
-      const isLast = next.wrongPins === wrongPinsAtMost
-      const step = {
-        compare: [unchanged(kv.key, kv.modRevision)],
-        success: [put(kv.key, keyspace.user.encode(next))],
-      }
-      // The try that may lock it is a matter of record, whichever way it ends.
-      const last = { action: 'pin-last-try', subject: kv.key, detail: { wrong } } as const
-      const entry = { actor: asking.username, ...last }
-      const { succeeded } = isLast
-        ? await book.administer({ ...step, entry })
-        : await connection.txn({ ...step, failure: [] })
-      if (succeeded) return next
-    }
-    throw new Refusal('EDITED_MEANWHILE', { what: username })
-  }
-
-  const forgiven = async (username: string) => {
-    for (let tries = 0; tries < countTries; tries++) {
-      const { kv, user } = await found(username)
-      const compare = [unchanged(kv.key, kv.modRevision)]
-      const { wrongPins: _, ...rest } = user
-      const text = keyspace.user.encode(rest as User)
-      if ((await connection.txn({ compare, success: [put(kv.key, text)], failure: [] })).succeeded) return
-    }
-    throw new Refusal('EDITED_MEANWHILE', { what: username })
+  const counted = (user: User): Change<User> => {
+    if (!user.pinHash) throw new Refusal('PIN_NOT_SET', { name: user.name })
+    const wrong = user.wrongPins ?? 0
+    if (wrong >= wrongPinsAtMost) throw new Refusal('PIN_LOCKED', { name: user.name })
+    const value = { ...user, wrongPins: wrong + 1 }
+    // The try that may lock it is a matter of record, whichever way it ends.
+    return value.wrongPins === wrongPinsAtMost
+      ? { value, action: 'pin-last-try', detail: { wrong } }
+      : { value, unrecorded: true }
   }
 
   return {
@@ -95,12 +71,15 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
     },
 
     async check(asking, username, pin) {
-      const user = await counted(asking, username)
+      const user = await editApprover(asking, username, counted)
       if (!(await passwordFits(user.pinHash, pin))) {
         const left = wrongPinsAtMost - (user.wrongPins ?? 0)
         throw left > 0 ? new Refusal('PIN_WRONG', { left }) : new Refusal('PIN_LOCKED', { name: user.name })
       }
-      await forgiven(username)
+      await editApprover(asking, username, now => ({
+        value: { ...now, wrongPins: undefined },
+        unrecorded: true,
+      }))
       return { username, name: user.name }
     },
   }

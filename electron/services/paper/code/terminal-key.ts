@@ -1,8 +1,7 @@
 import type { SessionUser } from '#shared/contract/session'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
-import { put, unchanged } from '../../../cluster/txn'
-import { keyspace, type StoredTerminal } from '../../../keyspace'
+import type { StoredTerminal } from '../../../keyspace'
 import type { Log } from '../../../logging/log'
 import type { Replica } from '../../../replica'
 import type { Book } from '../../book'
@@ -39,21 +38,12 @@ interface Options {
   log: Log
 }
 
-/** How often the terminal's record is looked at anew because somebody wrote it at the same moment. */
-const tries = 8
-
 /**
  * This terminal's key. At its first start the terminal draws a key pair; its permanent record lists the public key,
  * after those of earlier key files, so that what they signed stays good at the door.
  */
 export async function openTerminalKey(options: Options): Promise<TerminalKey> {
-  const { connection, replica, terminalId, clock, ticketKey } = options
-  const key = keyspace.terminal.key(terminalId)
-  const stored = async () => {
-    const kv = await connection.get(key)
-    if (!kv) throw new Error(`terminal ${terminalId} is not enrolled`)
-    return { modRevision: kv.modRevision, terminal: keyspace.terminal.edit(kv) }
-  }
+  const { replica, terminalId, clock, ticketKey } = options
   let signer = await ownSigner(options)
 
   return {
@@ -64,16 +54,11 @@ export async function openTerminalKey(options: Options): Promise<TerminalKey> {
     },
     // Not a key after one that was revoked.
     async list() {
-      for (let n = 0; n < tries; n++) {
-        const { modRevision, terminal } = await stored()
-        if (isListed(terminal, signer.publicKey) || isRevoked(terminal, signer.publicKey)) return
-        const { succeeded } = await connection.txn({
-          compare: [unchanged(key, modRevision)],
-          success: [put(key, keyspace.terminal.encode(withKey(terminal, signer, clock)))],
-        })
-        if (succeeded) return
-      }
-      throw new Error(`the record of terminal ${terminalId} is written by somebody else`)
+      await editTill(options, { username: terminalId }, { terminalId }, till =>
+        isListed(till, signer.publicKey) || isRevoked(till, signer.publicKey)
+          ? { value: till }
+          : { value: withKey(till, signer, clock), unrecorded: true },
+      )
     },
     async renew(by, { operationId }) {
       const privateKey = newPrivateKey()

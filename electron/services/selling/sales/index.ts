@@ -1,6 +1,6 @@
-import type { SaleReceipt, Wanted } from '#shared/contract/selling'
+import type { SaleReceipt } from '#shared/contract/selling'
+import type { Input, Service } from '#shared/contract/service'
 import { charged } from '#shared/domain/charges'
-import type { InvoiceBuyer } from '#shared/domain/invoice'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, owedMinor, type Priced } from '#shared/domain/order-rules'
 import { compsIn } from '#shared/domain/yes'
@@ -31,35 +31,13 @@ import { actionOf, commitTxn, type Making, type Sale, sellAtOnceTxn } from './or
 /** How often a house that seems sold out is looked at anew. */
 const soldOutTries = 8
 
-/** What makes a basket an order; `vouchers` are codes. */
-interface FromBasket {
-  basketId: string
-  orderId: string
-  buyer?: string | undefined
-  vouchers?: string[] | undefined
-}
-
 /** Turning places into orders. Tickets that are given away take a yes: @throws Refusal `APPROVAL_NEEDED` */
-export interface Sales {
-  commit(seller: Approved, input: FromBasket & { payments: Tender[] }): Promise<SaleReceipt>
-  /** What a basket costs with these vouchers; nothing is spent. */
-  quote(input: {
-    basketId: string
-    vouchers: string[]
-  }): Promise<Pick<Order, 'discounts' | 'fees' | 'taxes' | 'totalMinor'>>
-  /** Keeps a basket's places for whoever comes to pay and fetch them, until `until`. */
-  reserve(
-    seller: Approved,
-    input: FromBasket & { until: string; customerName?: string | undefined },
-  ): Promise<SaleReceipt>
-  /** Keeps a basket's places for whoever pays the invoice that this issues, however long that takes. */
-  invoice(seller: Approved, input: FromBasket & { to: InvoiceBuyer; dueAt: string }): Promise<SaleReceipt>
-  /** Takes a basket's places off their lease while a device outside the drawer takes the money. */
-  beginPayment(seller: Approved, input: FromBasket & { payments: Tender[] }): Promise<SaleReceipt>
-  sellAtOnce(
-    seller: Approved,
-    input: { orderId: string; wanted: Wanted[]; expectedMinor: number; payments: Tender[] },
-  ): Promise<SaleReceipt>
+export interface Sales
+  extends Service<
+    'selling',
+    'commit' | 'quote' | 'reserve' | 'invoice' | 'beginPayment' | 'sellAtOnce',
+    Approved
+  > {
   /** What became of an order, as a certainty: the order, or undefined once it can never be made. */
   settle(orderId: string): Promise<SaleReceipt | undefined>
 }
@@ -120,7 +98,12 @@ export function createSales(options: {
   /** Makes the order of a basket. The same order asked for with another basket is refused: it was made already. */
   const makeOrderOf = (
     seller: Approved,
-    { basketId, orderId, buyer, vouchers = [] }: FromBasket,
+    {
+      basketId,
+      orderId,
+      buyer,
+      vouchers = [],
+    }: Pick<Input<'selling', 'commit'>, 'basketId' | 'orderId' | 'buyer' | 'vouchers'>,
     making: Making,
   ): Promise<SaleReceipt> =>
     orders

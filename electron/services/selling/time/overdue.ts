@@ -1,4 +1,4 @@
-import type { Released, Wanted } from '#shared/contract/selling'
+import type { OverduePlace, Released, Wanted } from '#shared/contract/selling'
 import type { Order, Place } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { isRefusal, type Refusal } from '#shared/errors/refusals'
@@ -167,3 +167,11 @@ function countOf(wanted: readonly Wanted[], { data }: Refusal<'SOLD_OUT'>): numb
     return sum + (data.wheelchairPlaces && want.pick === 'best' ? (want.accessible ?? 0) : want.count)
   }, 0)
 }
+
+/** The places that these reservations keep at one event, each with whose it is and since when it is over. */
+export const placesAt = (eventId: string, overdue: Awaited<ReturnType<Overdue['list']>>): OverduePlace[] =>
+  overdue.flatMap(({ lines, customerName: name, reservedUntil: until }) =>
+    lines
+      .filter(line => line.eventId === eventId)
+      .map(({ areaId, slot }) => ({ areaId, slot, until, ...(name && { name }) })),
+  )

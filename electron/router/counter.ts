@@ -1,0 +1,82 @@
+import type { Released } from '#shared/contract/selling'
+import { readOrder } from '../services/orders'
+import { signedInAs } from './base'
+import type { Passed } from './pass-on'
+
+/*
+ * What is done at a counter. A procedure that is not named here goes to the service's method of its name.
+ * These feeds never resume: a page that comes back starts from a snapshot, since the countdowns of the past are of no use.
+ */
+
+export const selling: Passed<'selling'> = ({ selling }) => ({
+  ...selling,
+  baskets: (_, signal) => selling.till.follow(undefined, signal),
+  async hold(by, input) {
+    const released: Released[] = []
+    const basket = await selling.hold(by, input, own => released.push(own))
+    return { ...selling.view(basket), ...(released.length > 0 && { released }) }
+  },
+  overdue: selling.overduePlaces,
+  retype: (_, input) => selling.retype(input).then(selling.view),
+  reprice: (by, input) => selling.reprice(by, input).then(selling.view),
+  drop: (_, { basketId, places }) =>
+    selling.drop(basketId, places).then(left => ({ basket: left && selling.view(left) })),
+  release: (_, { basketId }) => selling.release(basketId),
+  told: ({ ids }) => selling.told(ids),
+  async settle(_, { orderId }) {
+    const receipt = await selling.settle(orderId)
+    return receipt
+      ? { outcome: 'sold', receipt }
+      : { outcome: 'not-sold', wasCutShort: selling.wasCutShort(orderId) }
+  },
+})
+
+export const baskets: Passed<'baskets'> = ({ selling: { baskets, view } }) => ({
+  ...baskets,
+  aside: (_, signal) => baskets.aside.follow(undefined, signal),
+  everywhere: (_, signal) => baskets.everywhere.follow(undefined, signal),
+  extend: (by, input) => baskets.extend(by, input).then(view),
+  putAside: (by, input) => baskets.putAside(by, input).then(view),
+  recall: (by, input) => baskets.recall(by, input).then(view),
+  takeOver: (by, input) => baskets.takeOver(by, input).then(view),
+  holdGroup: (by, input) =>
+    baskets.holdGroup(by, input).then(held => ({ ...held, basket: view(held.basket) })),
+})
+
+export const blocks: Passed<'blocks'> = ({ selling: { blocks, view } }) => ({
+  ...blocks,
+  unblockIntoBasket: (by, input) => blocks.unblockIntoBasket(by, input).then(view),
+})
+
+export const orders: Passed<'orders'> = ({ selling, orders, connection }) => ({
+  ...selling,
+  find: orders.find,
+  async *view({ orderId }, signal) {
+    yield* orders.follow(orderId, signal)
+  },
+  get: ({ orderId }) => readOrder(connection, orderId),
+  releaseReservation: (by, step) => selling.releaseReservation(by, { ...step, why: 'let-go' }),
+  openInvoices: async () => ({ invoices: await selling.openInvoices() }),
+  settlePayment(user, word) {
+    if (word.by === 'supervisor') signedInAs({ user }, 'manager')
+    return selling.settlePayment(user, word)
+  },
+  async settleStep(_, step) {
+    const order = await selling.settleStep(step)
+    return order ? { outcome: 'done', order } : { outcome: 'not-done' }
+  },
+})
+
+export const paper: Passed<'paper'> = ({ paper, selling }) => ({
+  ...paper,
+  jobs: (_, signal) => paper.desk.follow(undefined, signal),
+  async reprint(by, step) {
+    const order = await selling.reissue(by, step)
+    return { order, ...(await paper.reprinted(order, step.places)) }
+  },
+})
+
+export const customers: Passed<'customers'> = ({ customers }) => ({
+  ...customers,
+  find: async ({ text, limit }) => ({ customers: await customers.find(text, limit) }),
+})

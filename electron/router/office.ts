@@ -1,0 +1,65 @@
+import { mayCall } from '#shared/domain/roles'
+import { Refusal } from '#shared/errors/refusals'
+import { found } from '../services/edit-record'
+import { eventChoices, listEvents } from '../services/events/listing'
+import { sales, tables } from '../warehouse/schema/tables'
+import type { Passed } from './pass-on'
+import { statesOf } from './states'
+
+/* What managers do. A procedure that is not named here goes to the service's method of its name. */
+
+export const events: Passed<'events'> = ({ events, replica, clock }) => ({
+  ...events,
+  feed: ({ resume }, signal) => replica.events.follow(resume, signal),
+  house: ({ eventId, resume }, signal) =>
+    found(replica.house(eventId), 'event', eventId).follow(resume, signal),
+  search: replica.search,
+  list: input => listEvents(replica.state, input, clock.now()),
+  choices: () => eventChoices(replica.state),
+})
+
+export const users: Passed<'users'> = ({ users, pins }) => ({
+  ...users,
+  setPin(by, input) {
+    // Their own is set with their password.
+    if (input.username === by.username) throw new Refusal('OWN_ACCOUNT', {})
+    return pins.set(by, input)
+  },
+})
+
+export const approvals: Passed<'approvals'> = ({ approvals, users, pins }) => ({
+  approvers: () =>
+    users
+      .list()
+      .filter(({ state, role }) => state === 'active' && mayCall('manager', role))
+      .map(({ username, name }) => ({ username, name })),
+  async give(asking, input) {
+    const by = await pins.check(asking, input.username, input.pin)
+    return { approval: approvals.grant(by, input.for, input.about), name: by.name }
+  },
+  async setPin(user, { password, ...step }) {
+    await users.confirm(user, password)
+    await pins.set(user, { ...step, username: user.username })
+  },
+})
+
+export const reports: Passed<'reports'> = ({ warehouse }) => ({
+  ...warehouse,
+  state: (_, signal) => statesOf(warehouse, signal),
+  query: ({ sql }) => warehouse.query(sql),
+  schema: () => ({
+    tables: [sales, ...tables].map(({ name, about, columns }) => ({
+      name,
+      about,
+      columns: Object.entries(columns).map(([column, own]) => ({ name: column, about: own.about })),
+    })),
+  }),
+})
+
+export const summaries: Passed<'summaries'> = ({ summaries, settings }) => ({
+  state: (_, signal) => statesOf(summaries, signal),
+  async setFolder(by, input) {
+    await settings.setSummaryFolder(by, input)
+    summaries.writeTo(input.folder ?? undefined)
+  },
+})

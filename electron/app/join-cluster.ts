@@ -2,16 +2,14 @@ import { mkdir } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { newId } from '#shared/domain/ids'
-import type { Connection } from '../cluster/model'
 import { keptIn } from '../data-folder'
-import type { Log } from '../logging/log'
-import { createReplica, type Replica } from '../replica'
-import { type Book, createBook } from '../services/book'
-import type { Clock } from '../services/clock'
+import { createReplica } from '../replica'
+import { createBook } from '../services/book'
 import { withinLevel } from '../services/house-level'
 import { answerProofs } from '../services/proof/answering'
 import { enrol, stayEnrolled } from '../services/terminal/enrol'
 import { keepPresence } from '../services/terminal/presence'
+import type { TerminalParts } from '../services/uses'
 import { backUpBeforeUpdate } from './back-up-before-update'
 import { loadClient } from './find-cluster'
 import { unlessAborted, untilReached } from './patience'
@@ -19,13 +17,7 @@ import type { Running } from './running'
 import type { TerminalOptions } from './start-terminal'
 
 /** A terminal that has its place in the cluster: what all its parts are built on. */
-export interface Enrolled {
-  terminalId: string
-  connection: Connection
-  replica: Replica
-  book: Book
-  clock: Clock
-  log: Log
+export interface Enrolled extends TerminalParts {
   /** Where the terminal keeps what it is in this cluster. */
   ownDir: string
 }

@@ -4,14 +4,12 @@ import { checkBackupAside } from '../../audit/checker-process'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import type { EtcdBinary, RestartableCluster } from '../../cluster/local'
-import type { Connection, Op } from '../../cluster/model'
+import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace } from '../../keyspace'
-import type { Log } from '../../logging/log'
-import type { Replica } from '../../replica'
-import type { Book } from '../book'
-import { type Clock, instantOf } from '../clock'
+import { instantOf } from '../clock'
+import type { TerminalParts } from '../uses'
 import { isBy, listBackups, nameOf, removeBackup, type Taker, writeNote } from './folder'
 import { requireReadable } from './folder-answers'
 import { ownerIdOf, ownerStays } from './owner-id'
@@ -26,13 +24,7 @@ export interface OwnCluster {
   cluster: Pick<RestartableCluster, 'restart' | 'undone'>
 }
 
-export interface ActsOptions {
-  connection: Connection
-  replica: Replica
-  book: Book
-  terminalId: string
-  clock: Clock
-  log: Log
+export interface ActsOptions extends TerminalParts {
   /** The etcd that backups are tried out with. */
   binary(): Promise<EtcdBinary>
   /** So long the folder of the backups may take for each thing that it is asked. */

@@ -2,13 +2,12 @@ import type { Input, Service } from '#shared/contract/service'
 import type { Order } from '#shared/domain/order'
 import { keptLines, openCard } from '#shared/domain/order-rules'
 import { Refusal, type RefusalData } from '#shared/errors/refusals'
-import type { Connection, KeyValue } from '../../cluster/model'
+import type { KeyValue } from '../../cluster/model'
 import { absent, get, put, unchanged } from '../../cluster/txn'
 import { claimKey, claimsOf, keyspace, purchasesOf, type StoredLostSale } from '../../keyspace'
-import type { Replica } from '../../replica'
-import type { Book } from '../book'
-import { type Clock, instantOf } from '../clock'
+import { instantOf } from '../clock'
 import { freeingTxn, keptFor } from '../lost-places'
+import type { Uses } from '../uses'
 
 /** What people decide about sales that the cluster has forgotten. */
 export type LostSales = Service<'backups', 'settleLost' | 'bringBack'>
@@ -16,13 +15,9 @@ export type LostSales = Service<'backups', 'settleLost' | 'bringBack'>
 /** Each place that is not kept for the sale is compared, and a transaction carries 128 compares. */
 const placesAtMost = 100
 
-export function createLostSales(options: {
-  connection: Connection
-  replica: Replica
-  book: Book
-  terminalId: string
-  clock: Clock
-}): LostSales {
+export function createLostSales(
+  options: Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'>,
+): LostSales {
   const { connection, replica, book, terminalId, clock } = options
 
   async function found(

@@ -1,14 +1,11 @@
 import type { Event } from '#shared/domain/event'
 import { isRefusal } from '#shared/errors/refusals'
-import type { Connection, KeyValue, Op } from '../../cluster/model'
+import type { KeyValue, Op } from '../../cluster/model'
 import { ClusterFailure } from '../../cluster/model'
 import { packed, put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, slotPart } from '../../keyspace'
-import type { Log } from '../../logging/log'
-import type { Replica } from '../../replica'
-import type { Book } from '../book'
-import type { Clock } from '../clock'
 import { editTries } from '../edit-record'
+import type { TerminalParts } from '../uses'
 
 /** Refunds one order of a cancelled event. Sent again with its `operationId` it is the same step, at any terminal. */
 export type RefundEvent = (
@@ -28,16 +25,12 @@ export interface Cancellations {
 /** How often a terminal looks for cancellations to go on with; drawn anew each time. */
 const lookEveryMs = { least: 2_000, most: 5_000 }
 
-export function createCancellations(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
-  book: Book
+interface CancellationsOptions extends TerminalParts {
   random: () => number
   refundEvent: RefundEvent
-  log: Log
-}): Cancellations {
+}
+
+export function createCancellations(options: CancellationsOptions): Cancellations {
   const { connection, replica, terminalId, clock, book, random, refundEvent, log } = options
   let running: Promise<void> | undefined
   let closed = false

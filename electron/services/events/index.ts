@@ -1,13 +1,10 @@
 import type { Input, ProcedureName, Service } from '#shared/contract/service'
 import { newId } from '#shared/domain/ids'
 import { Refusal } from '#shared/errors/refusals'
-import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
-import type { Log } from '../../logging/log'
-import type { Replica } from '../../replica'
-import type { Book } from '../book'
-import { type Clock, instantOf } from '../clock'
+import { instantOf } from '../clock'
 import { found } from '../edit-record'
+import type { TerminalParts } from '../uses'
 import { type Cancellations, createCancellations, type RefundEvent } from './cancellation'
 import { setCapacity } from './capacity'
 import { editEvent, editType, isToSet } from './edits'
@@ -22,16 +19,12 @@ export interface Events extends Service<'events', Exclude<ProcedureName<'events'
   close(): void
 }
 
-export function createEvents(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
-  book: Book
+interface EventsOptions extends TerminalParts {
   random?: () => number
   refundEvent: RefundEvent
-  log: Log
-}): Events {
+}
+
+export function createEvents(options: EventsOptions): Events {
   const { connection, replica, terminalId, clock, book, log, random = Math.random } = options
   const cancellations = createCancellations({ ...options, random })
 

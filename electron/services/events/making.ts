@@ -8,21 +8,17 @@ import { ClusterFailure, type Compare, type Connection } from '../../cluster/mod
 import { present, put, removePrefix, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { type Replica, venueOf } from '../../replica'
-import type { Actor, Book } from '../book'
+import type { Actor } from '../book'
 import { withChangedFields } from '../changed-fields'
 import type { Clock } from '../clock'
 import { editRecord } from '../edit-record'
+import type { Uses } from '../uses'
 import { nothingClaimed, requireNothingClaimed } from './claimed'
 import { editEvent, eventEdit } from './edits'
 
 export type NewEvent = Input<'events', 'create'>
 
-export interface MakingOptions {
-  connection: Connection
-  replica: Replica
-  clock: Clock
-  book: Book
-}
+export type MakingOptions = Uses<'connection' | 'replica' | 'clock' | 'book'>
 
 /**
  * Makes an event with its areas and ticket types, all or nothing. Asked for again it is the same step.

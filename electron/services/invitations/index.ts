@@ -5,12 +5,10 @@ import { Refusal } from '#shared/errors/refusals'
 import { openGateway } from '../../cluster/gateway'
 import type { InvitedRecord } from '../../cluster/gateway/invited-record'
 import { releaseLevel } from '../../keyspace'
-import type { Log } from '../../logging/log'
-import { houseLevel, type Replica, type Told, toldState } from '../../replica'
-import type { Book } from '../book'
-import type { Clock } from '../clock'
+import { houseLevel, type Told, toldState } from '../../replica'
 import { olderTills } from '../house-level'
 import type { Kept } from '../kept'
+import type { Uses } from '../uses'
 import { anotherTill } from './another-till'
 import { answerTills } from './answer-tills'
 import { keepInvited } from './invited'
@@ -30,20 +28,17 @@ export interface Invitations
 /** Whoever is cut off asks why: that is answered before nobody is listened for any more. */
 const farewellMs = 2_000
 
-/** Lets tills on other computers use the nodes of this one. Only where somebody was invited is anything listened on. */
-export function createInvitations(options: {
+interface InvitationsOptions extends Uses<'terminalId' | 'replica' | 'book' | 'clock' | 'log'> {
   /** The nodes' endpoints, where this application runs them. */
   nodes: (() => readonly string[]) | undefined
   /** This terminal's. */
   dataDir: string
   store: Kept<InvitedRecord>
   namespace: string
-  terminalId: string
-  replica: Replica
-  book: Book
-  clock: Clock
-  log: Log
-}): Invitations {
+}
+
+/** Lets tills on other computers use the nodes of this one. Only where somebody was invited is anything listened on. */
+export function createInvitations(options: InvitationsOptions): Invitations {
   const { nodes, dataDir, store, namespace, terminalId, replica, clock, log } = options
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => queue.execute(work)

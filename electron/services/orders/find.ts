@@ -1,10 +1,8 @@
 import type { FindOrders, FoundOrders, OrderRow } from '#shared/contract/find-orders'
 import type { Order, Place } from '#shared/domain/order'
 import { scannedTicket } from '#shared/domain/ticket-code'
-import type { Connection } from '../../cluster/model'
 import { claimKey, keyspace, prefixEnd, type StoredOrder } from '../../keyspace'
-import type { Replica } from '../../replica'
-import type { Clock } from '../clock'
+import type { Uses } from '../uses'
 import { createKeptNames } from './kept-names'
 import { type Reading, readingsOf, terminalForm } from './readings'
 import { orderRow } from './rows'
@@ -18,11 +16,7 @@ export interface Buyers {
 }
 type BuyerNames = NonNullable<OrderRow['buyer']>[]
 
-export interface FindOptions {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
+export interface FindOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
   buyers: Buyers
 }
 

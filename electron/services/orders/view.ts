@@ -1,20 +1,17 @@
 import type { OrderView } from '#shared/contract/find-orders'
 import type { Order } from '#shared/domain/order'
-import type { Connection, KeyValue } from '../../cluster/model'
+import type { KeyValue } from '../../cluster/model'
 import { mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'
-import type { Log } from '../../logging/log'
-import type { FeedItem, Replica } from '../../replica'
+import type { FeedItem } from '../../replica'
+import type { Uses } from '../uses'
 import type { Buyers } from './find'
 import { readOrder } from './read'
 import { recordAt } from './trail'
 
-export interface ViewOptions {
-  connection: Connection
-  replica: Replica
+export interface ViewOptions extends Uses<'connection' | 'replica' | 'log'> {
   buyers: Buyers
   limits: () => OrderView['limits']
-  log: Log
 }
 
 /** Steps whose audit records are read for a page: the last ones. */

@@ -9,13 +9,11 @@ import { isSamePlace, keptLines } from '#shared/domain/order-rules'
 import { hasValidTickets } from '#shared/domain/order-states'
 import type { PrinterSettings } from '#shared/domain/printer'
 import { Refusal } from '#shared/errors/refusals'
-import type { Connection } from '../../cluster/model'
-import type { Log } from '../../logging/log'
-import { Feed, type Replica } from '../../replica'
-import type { Book } from '../book'
-import { type Clock, instantOf } from '../clock'
+import { Feed } from '../../replica'
+import { instantOf } from '../clock'
 import type { DoneStep } from '../done-step'
 import type { Kept } from '../kept'
+import type { TerminalParts } from '../uses'
 import { openTerminalKey } from './code/terminal-key'
 import { revokeTicketKey, ticketKeysOf } from './code/ticket-keys'
 import { type Documents, documentsOf } from './documents'
@@ -49,17 +47,11 @@ export interface Paper
   close(): Promise<void>
 }
 
-export interface PaperOptions {
-  connection: Connection
-  replica: Replica
-  terminalId: string
+export interface PaperOptions extends TerminalParts {
   dataDir: string
-  clock: Clock
-  book: Book
   /** What tickets are signed with. */
   ticketKey: Kept<string>
   readOrder(orderId: string): Promise<Order>
-  log: Log
 }
 
 /** How many of the last sales and steps are remembered that needed nothing but the drawer. */

@@ -1,9 +1,8 @@
 import type { SessionUser } from '#shared/contract/session'
 import type { PrinterSettings } from '#shared/domain/printer'
-import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
-import type { Book } from '../book'
 import { editTill } from '../till-record'
+import type { Uses } from '../uses'
 
 /** A terminal's printer, as its permanent record has it. */
 export interface Settings {
@@ -14,11 +13,7 @@ export interface Settings {
   set(by: SessionUser, step: { operationId: string; printer: PrinterSettings | null }): Promise<void>
 }
 
-export async function createSettings(options: {
-  connection: Connection
-  terminalId: string
-  book: Book
-}): Promise<Settings> {
+export async function createSettings(options: Uses<'connection' | 'terminalId' | 'book'>): Promise<Settings> {
   const { connection, terminalId } = options
   const key = keyspace.terminal.key(terminalId)
   const kv = await connection.get(key)

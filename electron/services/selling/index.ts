@@ -3,12 +3,10 @@ import { join } from 'node:path'
 import type { Released, SaleReceipt, Till } from '#shared/contract/selling'
 import type { Service } from '#shared/contract/service'
 import type { Order } from '#shared/domain/order'
-import { ClusterFailure, type Connection } from '../../cluster/model'
-import type { Log } from '../../logging/log'
-import { Feed, type Replica } from '../../replica'
-import type { Book } from '../book'
-import type { Clock } from '../clock'
+import { ClusterFailure } from '../../cluster/model'
+import { Feed } from '../../replica'
 import type { DoneStep } from '../done-step'
+import type { TerminalParts } from '../uses'
 import { type Baskets, createBaskets } from './baskets'
 import { createHoldLeases } from './baskets/hold-lease'
 import { createHolding, type HoldInput, type Holding } from './baskets/holding'
@@ -63,14 +61,8 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   close(): Promise<void>
 }
 
-export interface SellingOptions {
-  connection: Connection
-  replica: Replica
-  terminalId: string
+export interface SellingOptions extends TerminalParts {
   dataDir: string
-  clock: Clock
-  book: Book
-  log: Log
   /** How long a basket holds its places. */
   holdTtlMs: () => number
   /** In [0, 1): which of the free numbers is taken. */

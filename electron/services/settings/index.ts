@@ -4,14 +4,13 @@ import type { HouseSettings, SellingSettings } from '#shared/contract/settings'
 import { usualDayStart } from '#shared/domain/business-day'
 import type { Venue } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
-import type { Connection } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { type Replica, type ReplicaState, venueOf } from '../../replica'
-import type { Book } from '../book'
+import { type ReplicaState, venueOf } from '../../replica'
 import { withChangedFields } from '../changed-fields'
 import { editRecord } from '../edit-record'
 import { editTill } from '../till-record'
+import type { Uses } from '../uses'
 import { raiseLevel } from './raise-level'
 
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
@@ -33,14 +32,12 @@ const { config, venue: venueKind } = keyspace
 type StoredSelling = ReturnType<typeof config.selling.read>
 type StoredChoice = ReturnType<typeof config.venue.read>
 
-export function createSettings(options: {
-  connection: Connection
-  replica: Replica
-  book: Book
-  terminalId: string
+interface SettingsOptions extends Uses<'connection' | 'replica' | 'book' | 'terminalId'> {
   /** As they are in force at this till. */
   inForce(): SellingDefaults
-}): Settings {
+}
+
+export function createSettings(options: SettingsOptions): Settings {
   const { connection, replica, terminalId, inForce } = options
 
   const chosenHouse = async () => {

@@ -1,11 +1,10 @@
 import type { SummariesState, SummaryProblem } from '#shared/contract/summaries'
 import { businessDays } from '#shared/domain/business-day'
 import type { Connection } from '../../cluster/model'
-import type { Log } from '../../logging/log'
 import { type Told, toldState } from '../../replica'
 import type { Warehouse } from '../../warehouse'
-import type { Clock } from '../clock'
 import type { Kept } from '../kept'
+import type { Uses } from '../uses'
 import { daysDue, dayText } from './days'
 
 /** The last summary that was written: of which day, in days since 1970-01-01, and where. */
@@ -30,16 +29,15 @@ const againMs = 60_000
 /** So long after its end a day is told: a till whose clock is behind may have sold until then. */
 const settledMs = 5 * 60_000
 
-export function keepSummaries(options: {
+interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {
   folder: string | undefined
   house(): { timeZone: string; businessDayStartsAt?: string | undefined }
   written: Kept<Written>
   connection: Pick<Connection, 'range'>
   warehouse: Pick<Warehouse, 'writeSummary' | 'state' | 'changed'>
-  terminalId: string
-  clock: Clock
-  log: Log
-}): Summaries {
+}
+
+export function keepSummaries(options: KeepSummariesOptions): Summaries {
   const { house, written, connection, warehouse, terminalId, clock, log } = options
   const closing = new AbortController()
   let { folder } = options

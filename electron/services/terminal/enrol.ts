@@ -2,12 +2,11 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { type Connection, type KeyValue, needsMending } from '../../cluster/model'
 import { absent, put, unchanged } from '../../cluster/txn'
 import { keyspace, releaseLevel, type StoredPresence, type StoredTerminal } from '../../keyspace'
-import type { Log } from '../../logging/log'
-import type { Replica } from '../../replica'
 import { type Clock, instantOf } from '../clock'
 import { readLevel } from '../house-level'
 import type { Kept } from '../kept'
 import { isUnanswered } from '../refusing'
+import type { Uses } from '../uses'
 
 /** This terminal cannot be what its folder says it is. The message is for the person at the machine. */
 export class EnrolmentFailure extends Error {
@@ -51,18 +50,15 @@ export async function enrol(
   }
 }
 
+interface StayEnrolledOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
+  folder: DataFolder
+}
+
 /**
  * Enrols a running terminal again, as it was, when the cluster was restored from a backup of before its first day: its
  * number would else be given to the next one. @returns how to stop it
  */
-export function stayEnrolled(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  folder: DataFolder
-  clock: Clock
-  log: Log
-}): () => void {
+export function stayEnrolled(options: StayEnrolledOptions): () => void {
   const { connection, replica, terminalId, folder, clock, log } = options
   let last = replica.state.terminals.get(terminalId)
   return replica.onChange(({ anew }) => {

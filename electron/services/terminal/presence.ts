@@ -1,11 +1,11 @@
 import { newId } from '#shared/domain/ids'
 import { type KeptLease, keepLease } from '../../cluster/lease'
-import { ClusterFailure, type Connection, needsMending } from '../../cluster/model'
+import { ClusterFailure, needsMending } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, releaseLevel } from '../../keyspace'
-import type { Log } from '../../logging/log'
-import { type Clock, instantOf } from '../clock'
+import { instantOf } from '../clock'
 import type { Kept } from '../kept'
+import type { Uses } from '../uses'
 import { claimPresence, untilNobodyElse } from './enrol'
 
 /** A till that is silent for this long is taken for gone. */
@@ -24,13 +24,7 @@ export interface Presence {
   close(): Promise<void>
 }
 
-/**
- * Keeps this terminal's presence in the cluster, and tells after each beat whether the cluster confirmed it.
- * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
- */
-export async function keepPresence(options: {
-  connection: Connection
-  terminalId: string
+interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'log'> {
   folder: string
   /** Which start of this folder's terminal this is: the same, however often it is tried again. */
   life?: string
@@ -39,10 +33,14 @@ export async function keepPresence(options: {
   /** This application runs the nodes. */
   runsNodes?: boolean
   version?: string
-  clock: Clock
-  log: Log
   onBeat(beat: Beat): void
-}): Promise<Presence> {
+}
+
+/**
+ * Keeps this terminal's presence in the cluster, and tells after each beat whether the cluster confirmed it.
+ * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
+ */
+export async function keepPresence(options: KeepPresenceOptions): Promise<Presence> {
   const { connection, terminalId, folder, runsNodes, life = newId(), lastLife, clock, log, onBeat } = options
   const key = keyspace.presence.key(terminalId)
   const who = { terminalId, folder, runsNodes, version: options.version, level: releaseLevel }

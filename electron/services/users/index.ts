@@ -3,13 +3,11 @@ import type { SessionUser } from '#shared/contract/session'
 import type { UserSummary } from '#shared/contract/users'
 import type { Role } from '#shared/domain/roles'
 import { Refusal } from '#shared/errors/refusals'
-import { ClusterFailure, type Connection } from '../../cluster/model'
+import { ClusterFailure } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, prefixEnd, type User } from '../../keyspace'
-import type { Replica } from '../../replica'
-import type { Book } from '../book'
-import type { Clock } from '../clock'
 import { editRecord } from '../edit-record'
+import type { Uses } from '../uses'
 import { editUser, whileAdmin } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 import { createSessions, type Sessions } from './sessions'
@@ -44,12 +42,7 @@ export interface Users
   setUp(user: Omit<NewUser, 'role'>): Promise<{ token: string; user: SessionUser }>
 }
 
-export function createUsers(options: {
-  connection: Connection
-  replica: Replica
-  book: Book
-  clock: Clock
-}): Users {
+export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'clock'>): Users {
   const { connection, replica, book, clock } = options
   const sessions = createSessions(replica)
   const pauses = createSignInPauses(clock)

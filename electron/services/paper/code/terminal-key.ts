@@ -1,13 +1,10 @@
 import type { SessionUser } from '#shared/contract/session'
 import { Refusal } from '#shared/errors/refusals'
-import type { Connection } from '../../../cluster/model'
 import type { StoredTerminal } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
-import type { Replica } from '../../../replica'
-import type { Book } from '../../book'
 import { type Clock, instantOf } from '../../clock'
 import type { Kept } from '../../kept'
 import { editTill } from '../../till-record'
+import type { TerminalParts } from '../../uses'
 import { createSigner, newPrivateKey, type Signer } from './signature'
 
 /** The key that this terminal's tickets are signed with. */
@@ -27,15 +24,9 @@ export interface TerminalKey {
   renew(by: Pick<SessionUser, 'username'>, step: { operationId: string }): Promise<void>
 }
 
-interface Options {
-  connection: Connection
-  replica: Replica
-  terminalId: string
+interface Options extends TerminalParts {
   /** The private key, which never leaves this terminal. */
   ticketKey: Kept<string>
-  clock: Clock
-  book: Book
-  log: Log
 }
 
 /**

@@ -1,24 +1,20 @@
 import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
-import type { Replica } from '../../../replica'
 import type { Clock } from '../../clock'
+import type { Uses } from '../../uses'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBaskets } from './open-baskets'
+
+interface WatchArrivalsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
+  leases: HoldLeases
+  baskets: OpenBaskets
+}
 
 /**
  * Opens baskets that came to this terminal by a move: another till handed it over, or a move of ours was carried out
  * after its answer was lost.
  */
-export function watchArrivals(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
-  leases: HoldLeases
-  log: Log
-  baskets: OpenBaskets
-}): { close(): void } {
+export function watchArrivals(options: WatchArrivalsOptions): { close(): void } {
   const { replica, terminalId, log, baskets } = options
   const arriving = new Set<string>()
 

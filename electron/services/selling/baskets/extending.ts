@@ -1,8 +1,8 @@
 import { newId } from '#shared/domain/ids'
 import { Refusal } from '#shared/errors/refusals'
-import { ClusterFailure, type Connection } from '../../../cluster/model'
+import { ClusterFailure } from '../../../cluster/model'
 import type { Replica } from '../../../replica'
-import type { Clock } from '../../clock'
+import type { Uses } from '../../uses'
 import { readBack } from '../places/conflicts'
 import type { Seller } from '../seller'
 import type { HoldLeases } from './hold-lease'
@@ -29,16 +29,14 @@ export function oneMore(replica: Replica, stored: { extensions?: number | undefi
   return extensions
 }
 
-export function createExtending(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
+interface ExtendingOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
   leases: HoldLeases
   baskets: OpenBaskets
   moves: Moves
   holdTtlMs: () => number
-}): Extending {
+}
+
+export function createExtending(options: ExtendingOptions): Extending {
   const { connection, replica, terminalId, clock, leases, baskets, moves, holdTtlMs } = options
 
   /** @returns nothing when the lease is not to be renewed. */

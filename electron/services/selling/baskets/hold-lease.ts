@@ -1,8 +1,7 @@
 import { bulkhead, ConstantBackoff, handleWhen, retry } from 'cockatiel'
-import { ClusterFailure, type Connection } from '../../../cluster/model'
-import type { Log } from '../../../logging/log'
-import type { Clock } from '../../clock'
+import { ClusterFailure } from '../../../cluster/model'
 import { isUnanswered } from '../../refusing'
+import type { Uses } from '../../uses'
 
 /** A basket opens on a lease that was set to its full time at most this long ago. */
 const freshForMs = 60_000
@@ -51,14 +50,13 @@ export interface HoldLeases {
   harmless(leaseId: string): Promise<void>
 }
 
-export function createHoldLeases(options: {
-  connection: Connection
-  clock: Clock
+interface HoldLeasesOptions extends Uses<'connection' | 'clock' | 'log'> {
   holdTtlMs: () => number
   /** Called before a lease is given to a basket. @throws ClusterFailure when none may be opened yet */
   requireSettled(): void
-  log: Log
-}): HoldLeases {
+}
+
+export function createHoldLeases(options: HoldLeasesOptions): HoldLeases {
   const { connection, clock, holdTtlMs, requireSettled, log } = options
   const oneAtATime = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const again = retry(handleWhen(isUnanswered), {

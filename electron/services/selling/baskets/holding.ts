@@ -3,11 +3,10 @@ import { newId } from '#shared/domain/ids'
 import type { Place } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
-import { ClusterFailure, type Connection } from '../../../cluster/model'
+import { ClusterFailure } from '../../../cluster/model'
 import { claimKey, type StoredBasket } from '../../../keyspace'
-import type { Replica } from '../../../replica'
-import type { Clock } from '../../clock'
 import { isUnanswered } from '../../refusing'
+import type { Uses } from '../../uses'
 import { createSpread } from '../places/best'
 import { holdOneOf } from '../places/best-transaction'
 import { choose } from '../places/choose'
@@ -62,16 +61,14 @@ export interface HoldingInTurn {
   dropNow(basket: OpenBasket, places: readonly Place[]): Promise<OpenBasket | undefined>
 }
 
-export function createHolding(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
+interface HoldingOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
   leases: HoldLeases
   baskets: OpenBaskets
   holdTtlMs: () => number
   random: () => number
-}): Holding & HoldingInTurn {
+}
+
+export function createHolding(options: HoldingOptions): Holding & HoldingInTurn {
   const { replica, terminalId, clock, leases, baskets, holdTtlMs, random } = options
 
   const blank = blankBaskets({ terminalId, clock, leases, holdTtlMs })

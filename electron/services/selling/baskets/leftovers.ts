@@ -1,12 +1,16 @@
 import { isRefusal } from '#shared/errors/refusals'
-import type { Connection, Txn } from '../../../cluster/model'
+import type { Txn } from '../../../cluster/model'
 import { keyspace, type StoredBasket } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
-import type { Clock } from '../../clock'
+import type { Uses } from '../../uses'
 import { adopt } from './arrivals'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBaskets } from './open-baskets'
 import { dropTxn } from './transactions'
+
+interface TakeLeftoversOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'log'> {
+  leases: HoldLeases
+  baskets: OpenBaskets
+}
 
 /**
  * What is left of baskets from before a restart: nobody stands at the window for them any more, so they are freed, those
@@ -14,14 +18,7 @@ import { dropTxn } from './transactions'
  * back, and one that was handed over may have come just now: those are kept, with the time they have left. A message of
  * the earlier life may still be under way and open a freed one once more: its lease is revoked too.
  */
-export async function takeLeftovers(options: {
-  connection: Connection
-  terminalId: string
-  clock: Clock
-  leases: HoldLeases
-  log: Log
-  baskets: OpenBaskets
-}): Promise<void> {
+export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void> {
   const { connection, terminalId, leases, log, baskets } = options
   const freed = new Set<string>()
   const kept = new Set<string>()

@@ -1,12 +1,10 @@
 import { newId } from '#shared/domain/ids'
 import { type BasketEnd, Refusal } from '#shared/errors/refusals'
-import { ClusterFailure, type Connection, type KeyValue } from '../../../cluster/model'
+import { ClusterFailure, type KeyValue } from '../../../cluster/model'
 import { present } from '../../../cluster/txn'
 import { keyspace, type StoredBasket } from '../../../keyspace'
-import type { Replica } from '../../../replica'
-import type { Book } from '../../book'
-import type { Clock } from '../../clock'
 import { isUnanswered } from '../../refusing'
+import type { Uses } from '../../uses'
 import type { Seller } from '../seller'
 import { adopt } from './arrivals'
 import type { HoldLeases } from './hold-lease'
@@ -42,12 +40,7 @@ export interface Moves {
   ): Promise<T>
 }
 
-export interface MovesOptions {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
-  book: Book
+export interface MovesOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'> {
   leases: HoldLeases
   baskets: OpenBaskets
 }

@@ -3,11 +3,10 @@ import type { Basket } from '#shared/contract/selling'
 import { charged } from '#shared/domain/charges'
 import { owedMinor } from '#shared/domain/order-rules'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
-import type { Connection, KeyValue, Txn, TxnResult } from '../../../cluster/model'
+import type { KeyValue, Txn, TxnResult } from '../../../cluster/model'
 import { keyspace, type StoredBasket } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
-import { type BasketEndDetail, houseCharges, type Replica } from '../../../replica'
-import type { Clock } from '../../clock'
+import { type BasketEndDetail, houseCharges } from '../../../replica'
+import type { Uses } from '../../uses'
 import { readBack } from '../places/conflicts'
 import { sendUntilAnswered } from '../send'
 import { watchArrivals } from './arrivals'
@@ -76,15 +75,12 @@ const resendForMs = 4_000
 /** How often a basket is let go of anew because somebody else changed it at the same moment. */
 const letGoTries = 8
 
-export function createOpenBaskets(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
+interface OpenBasketsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
   leases: HoldLeases
-  log: Log
   onChange: () => void
-}): OpenBaskets {
+}
+
+export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
   const { connection, replica, terminalId, clock, leases, log, onChange } = options
   const open = new Map<string, OpenBasket>()
   const over = createEndedBaskets(replica)

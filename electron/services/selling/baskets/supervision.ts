@@ -2,9 +2,8 @@ import { newId } from '#shared/domain/ids'
 import type { Place } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import { claimKey } from '../../../keyspace'
-import type { Replica } from '../../../replica'
-import type { Book } from '../../book'
 import { isUnanswered } from '../../refusing'
+import type { Uses } from '../../uses'
 import type { Seller } from '../seller'
 import { freeStep, nameForOlderTills } from './move-transactions'
 import type { Moves } from './moving'
@@ -32,14 +31,13 @@ export interface Supervision {
   ): Promise<void>
 }
 
-export function createSupervision(options: {
-  terminalId: string
-  book: Book
-  replica: Replica
+interface SupervisionOptions extends Uses<'terminalId' | 'book' | 'replica'> {
   baskets: OpenBaskets
   moves: Moves
   holdTtlMs: () => number
-}): Supervision {
+}
+
+export function createSupervision(options: SupervisionOptions): Supervision {
   const { terminalId: here, book, baskets, moves, holdTtlMs } = options
 
   return {

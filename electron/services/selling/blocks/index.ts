@@ -4,11 +4,11 @@ import { blockedAtOnce, rangesOf, type SlotRange, slotCount, slotsOf } from '#sh
 import { slotState } from '#shared/domain/occupancy'
 import type { Place } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
-import type { Connection, KeyValue } from '../../../cluster/model'
+import type { KeyValue } from '../../../cluster/model'
 import { claimKey, keyspace } from '../../../keyspace'
-import { type Replica, stateOf } from '../../../replica'
-import type { Book, Entry } from '../../book'
-import type { Clock } from '../../clock'
+import { stateOf } from '../../../replica'
+import type { Entry } from '../../book'
+import type { Uses } from '../../uses'
 import { blockIn, isLiftable, readClaims } from '../places/claim-reads'
 import { readBack, takenPlaces } from '../places/conflicts'
 import { placeAt } from '../places/places'
@@ -51,13 +51,9 @@ export interface Blocks extends Service<'blocks', 'block' | 'change' | 'unblock'
 /** How often a step is looked at anew because somebody else was faster. */
 const tries = 8
 
-export function createBlocks(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
-  book: Book
-}): Blocks {
+export function createBlocks(
+  options: Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'>,
+): Blocks {
   const { connection, replica, terminalId, clock, book } = options
 
   /**

@@ -1,12 +1,10 @@
 import type { Wanted } from '#shared/contract/selling'
 import type { Place } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
-import type { Connection, KeyValue } from '../../../cluster/model'
+import type { KeyValue } from '../../../cluster/model'
 import type { StoredBasket } from '../../../keyspace'
-import type { Replica } from '../../../replica'
-import type { Book } from '../../book'
-import type { Clock } from '../../clock'
 import { isUnanswered } from '../../refusing'
+import type { Uses } from '../../uses'
 import { blankBaskets } from '../baskets/blank-basket'
 import type { HoldLeases } from '../baskets/hold-lease'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'
@@ -30,17 +28,14 @@ export type WantedBlock = Omit<Wanted & { pick: 'slot' }, 'pick'>
 /** How often it is looked at anew because a block or a ticket type was edited at the same moment. */
 const tries = 5
 
-export function createUnblockIntoBasket(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
-  book: Book
+interface UnblockIntoBasketOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'> {
   leases: HoldLeases
   baskets: OpenBaskets
   holdTtlMs: () => number
   random: () => number
-}): UnblockIntoBasket {
+}
+
+export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): UnblockIntoBasket {
   const { connection, replica, clock, book, leases, baskets, random } = options
   const blank = blankBaskets(options)
 

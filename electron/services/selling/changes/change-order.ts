@@ -3,13 +3,13 @@ import type { Deal } from '#shared/domain/deal'
 import type { Order } from '#shared/domain/order'
 import { givenBetween } from '#shared/domain/yes'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
-import { ClusterFailure, type Connection, type KeyValue, type Txn } from '../../../cluster/model'
+import { ClusterFailure, type KeyValue, type Txn } from '../../../cluster/model'
 import { get, packed, put, unchanged } from '../../../cluster/txn'
 import { keyspace, type Ledger } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
-import type { Book, Entry, LedgerSnapshot } from '../../book'
-import { type Clock, instantOf } from '../../clock'
+import type { Entry, LedgerSnapshot } from '../../book'
+import { instantOf } from '../../clock'
 import { isUnanswered, unknownAfter } from '../../refusing'
+import type { Uses } from '../../uses'
 import type { Journal } from '../journal'
 import { dealOfStep } from '../journal/deals'
 import { readBack } from '../places/conflicts'
@@ -63,19 +63,16 @@ interface Stored {
   order: Order
 }
 
+interface OrderChangerOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'book' | 'log'> {
+  journal: Journal
+}
+
 /**
  * Each transaction compares the order's revision and writes the order with the step's id in it. So of all copies of a
  * step one at most is carried out, and the id in the order says whether one was. "Not done" is told only when no copy
  * is out, when the order or the ledger has moved past every copy, or after the order was rewritten as it is: the fence.
  */
-export function createOrderChanger(options: {
-  connection: Connection
-  terminalId: string
-  clock: Clock
-  book: Book
-  journal: Journal
-  log: Log
-}): OrderChanger {
+export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
   const { connection, terminalId, clock, book, journal, log } = options
   const running = new Map<string, Promise<Order>>()
 

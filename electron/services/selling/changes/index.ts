@@ -1,12 +1,8 @@
 import type { OpenInvoice } from '#shared/contract/invoices'
 import type { ProcedureName, Service } from '#shared/contract/service'
 import type { Order, Place } from '#shared/domain/order'
-import type { Connection } from '../../../cluster/model'
-import type { Log } from '../../../logging/log'
-import type { Replica } from '../../../replica'
-import type { Book } from '../../book'
-import type { Clock } from '../../clock'
 import type { DoneStep } from '../../done-step'
+import type { TerminalParts } from '../../uses'
 import type { OpenBaskets } from '../baskets/open-baskets'
 import type { Journal } from '../journal'
 import { unlessIllegible } from '../journal/recovering'
@@ -48,17 +44,13 @@ export interface OrderChanges
 
 type Besides = Omit<DoneStep, 'order' | 'operationId'>
 
-export function createOrderChanges(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
-  book: Book
+interface OrderChangesOptions extends TerminalParts {
   journal: Journal
   baskets: OpenBaskets
   onDone(done: DoneStep): void
-  log: Log
-}): OrderChanges {
+}
+
+export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
   const { connection, replica, terminalId, clock, journal, baskets, log } = options
   const orders: OrderChanger = createOrderChanger(options)
   const ago: AgoMs = (order, at) =>

@@ -1,13 +1,9 @@
-import type { Connection } from '../../../cluster/model'
 import { put, unchanged } from '../../../cluster/txn'
 import { untilAnswered } from '../../../cluster/until-answered'
 import { keyspace, type StoredLostSale } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
-import type { Replica } from '../../../replica'
-import type { Book } from '../../book'
-import type { Clock } from '../../clock'
 import type { Kept } from '../../kept'
 import { keepingTxn, keptFor } from '../../lost-places'
+import type { TerminalParts } from '../../uses'
 import { finishForOlder } from './finish-for-older'
 import { missingSales } from './missing-sales'
 
@@ -15,23 +11,19 @@ const againMs = 5_000
 /** A watch that goes on does not always see that the cluster went back under it: the ledger does. */
 const lookEveryMs = 60_000
 
+interface KeepLostSalesOptions extends TerminalParts {
+  journalPath: string
+  /** The cluster that this terminal was in last. */
+  seen: Kept<string>
+}
+
 /**
  * A cluster may forget what it had confirmed: it was restored from a backup, or its nodes lost data. The book notices it by
  * this terminal's ledger, another cluster by its id. Then everything that the terminal's journal has as done is looked for;
  * what is missing is written into the cluster for people to decide about, and its places are kept from sale until then.
  * When that is done the terminal says so in its permanent record: as long as it does not, others know whom to wait for.
  */
-export function keepLostSales(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  book: Book
-  clock: Clock
-  journalPath: string
-  /** The cluster that this terminal was in last. */
-  seen: Kept<string>
-  log: Log
-}): { close(): Promise<void> } {
+export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise<void> } {
   const { connection, replica, terminalId, book, clock, journalPath, seen, log } = options
   const closing = new AbortController()
   const { signal } = closing

@@ -5,12 +5,10 @@ import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, owedMinor, type Priced } from '#shared/domain/order-rules'
 import { compsIn } from '#shared/domain/yes'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
-import type { Connection } from '../../../cluster/model'
 import { maxOps } from '../../../cluster/txn'
-import type { Log } from '../../../logging/log'
-import { houseCharges, type Replica } from '../../../replica'
-import type { Book } from '../../book'
-import { type Clock, instantOf } from '../../clock'
+import { houseCharges } from '../../../replica'
+import { instantOf } from '../../clock'
+import type { TerminalParts } from '../../uses'
 import type { OpenBaskets } from '../baskets/open-baskets'
 import { giftsSpent } from '../changes/gifts'
 import type { Other } from '../changes/order-step'
@@ -42,20 +40,16 @@ export interface Sales
   settle(orderId: string): Promise<SaleReceipt | undefined>
 }
 
-export function createSales(options: {
-  connection: Connection
-  replica: Replica
-  terminalId: string
-  clock: Clock
-  book: Book
+interface SalesOptions extends TerminalParts {
   journal: Journal
   baskets: OpenBaskets
   random: () => number
   /** Called before an order is made. @throws ClusterFailure when none may be yet */
   requireSettled(): void
   onMade(order: Order): void
-  log: Log
-}): Sales {
+}
+
+export function createSales(options: SalesOptions): Sales {
   const { connection, replica, terminalId, clock, book, baskets, random } = options
   const orders = createOrderMaker(options)
   const spread = createSpread()

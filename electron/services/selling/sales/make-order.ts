@@ -1,12 +1,12 @@
 import type { Deal } from '#shared/domain/deal'
 import type { Order } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
-import type { Connection, KeyValue } from '../../../cluster/model'
+import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
-import type { Book, LedgerSnapshot } from '../../book'
-import { type Clock, instantOf } from '../../clock'
+import type { LedgerSnapshot } from '../../book'
+import { instantOf } from '../../clock'
 import { unknownAfter } from '../../refusing'
+import type { Uses } from '../../uses'
 import type { Journal } from '../journal'
 import type { NotSold } from '../journal/journal-memory'
 import { readBack } from '../places/conflicts'
@@ -46,21 +46,18 @@ const resendForMs = 8_000
 /** How often a sale is planned again: others were faster, or the ledger moved. */
 const planTries = 12
 
+interface OrderMakerOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'book' | 'log'> {
+  journal: Journal
+  /** Called before an order is made. @throws ClusterFailure when none may be yet */
+  requireSettled(): void
+}
+
 /**
  * Makes orders so that each is made at most once and none is lost. Its three rules: an id is in the journal before
  * its first message; a message without an answer may be carried out at any time; so "not made" is told only when no
  * message is out, or when what was compared has moved, or after a tombstone.
  */
-export function createOrderMaker(options: {
-  connection: Connection
-  terminalId: string
-  clock: Clock
-  book: Book
-  journal: Journal
-  /** Called before an order is made. @throws ClusterFailure when none may be yet */
-  requireSettled(): void
-  log: Log
-}): OrderMaker {
+export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
   const { connection, terminalId, clock, book, journal, requireSettled, log } = options
   const running = new Map<string, Promise<Order>>()
   /** Orders with a message that had no answer. */

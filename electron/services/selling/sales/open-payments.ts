@@ -1,9 +1,7 @@
 import type { Order } from '#shared/domain/order'
 import { openCard } from '#shared/domain/order-rules'
-import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
-import type { Replica } from '../../../replica'
-import type { Book } from '../../book'
+import type { Uses } from '../../uses'
 
 /** Orders that wait for the last word on a card which this terminal's device is asked for. */
 export interface OpenPayments {
@@ -18,14 +16,12 @@ export interface OpenPayments {
 /** How many orders are read at the same time. */
 const readAtOnce = 32
 
-/** @param onChange called when the list is another one */
-export function createOpenPayments(options: {
-  connection: Connection
-  replica: Replica
-  book: Book
-  terminalId: string
+interface OpenPaymentsOptions extends Uses<'connection' | 'replica' | 'book' | 'terminalId'> {
   onChange: () => void
-}): OpenPayments {
+}
+
+/** @param onChange called when the list is another one */
+export function createOpenPayments(options: OpenPaymentsOptions): OpenPayments {
   const { connection, replica, book, terminalId, onChange } = options
   const open = new Map<string, Order>()
 

@@ -1,9 +1,7 @@
 import { isListed } from '#shared/domain/event'
 import { isRefusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../../../cluster/model'
-import type { Log } from '../../../logging/log'
-import type { Replica } from '../../../replica'
-import type { Clock } from '../../clock'
+import type { Uses } from '../../uses'
 import type { Blocks } from '../blocks'
 import { slowestClockMs } from './house-clock'
 import type { Overdue } from './overdue'
@@ -21,21 +19,19 @@ export interface Expiry {
 /** How often a terminal looks; drawn anew each time, so that not all of them act in the same moment. */
 const lookEveryMs = { least: 1_000, most: 3_000 }
 
-/**
- * Any terminal may let go of what has ended, and only one does: `selling` compares the revision of the block or the order,
- * and refuses when it is another one by now.
- */
-export function keepTime(options: {
-  replica: Replica
-  clock: Clock
+interface KeepTimeOptions extends Uses<'replica' | 'clock' | 'terminalId' | 'log'> {
   random: () => number
-  terminalId: string
   selling: {
     blocks: Pick<Blocks, 'releaseDue'>
     overdue: Pick<Overdue, 'list' | 'release'>
   }
-  log: Log
-}): Expiry {
+}
+
+/**
+ * Any terminal may let go of what has ended, and only one does: `selling` compares the revision of the block or the order,
+ * and refuses when it is another one by now.
+ */
+export function keepTime(options: KeepTimeOptions): Expiry {
   const { replica, clock, random, terminalId, selling, log } = options
   let closed = false
   let stop = () => {}

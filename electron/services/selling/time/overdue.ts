@@ -2,10 +2,9 @@ import type { OverduePlace, Released, Wanted } from '#shared/contract/selling'
 import type { Order, Place } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { isRefusal, type Refusal } from '#shared/errors/refusals'
-import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { Replica } from '../../../replica'
-import type { Clock } from '../../clock'
+import type { Uses } from '../../uses'
 import type { OrderChanges } from '../changes'
 import { placeAt } from '../places/places'
 import type { Seller } from '../seller'
@@ -35,12 +34,11 @@ export interface Overdue {
 const triesAtMost = 3
 const readAtOnce = 20
 
-export function createOverdue(options: {
-  connection: Connection
-  replica: Replica
-  clock: Clock
+interface OverdueOptions extends Uses<'connection' | 'replica' | 'clock'> {
   releaseReservation: OrderChanges['releaseReservation']
-}): Overdue {
+}
+
+export function createOverdue(options: OverdueOptions): Overdue {
   const { connection, replica, clock, releaseReservation } = options
   /** Orders as they were read, by key; each is read again when the replica has heard of another revision. */
   const read = new Map<string, { modRevision: number | undefined; order: Order | undefined }>()

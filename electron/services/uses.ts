@@ -1,0 +1,18 @@
+import type { Connection } from '../cluster/model'
+import type { Log } from '../logging/log'
+import type { Replica } from '../replica'
+import type { Book } from './book'
+import type { Clock } from './clock'
+
+/** What a terminal that has its place in the cluster hands to its services. */
+export interface TerminalParts {
+  terminalId: string
+  connection: Connection
+  replica: Replica
+  book: Book
+  clock: Clock
+  log: Log
+}
+
+/** The parts that one service uses. */
+export type Uses<Name extends keyof TerminalParts> = Pick<TerminalParts, Name>

@@ -1,5 +1,5 @@
 import type { TerminalStatus } from '#shared/contract/system'
-import { count } from '../ui/text/common'
+import { count, isOne } from '../ui/text/common'
 import { duration } from '../ui/text/units'
 
 /** What the shell around the screens says. */
@@ -106,13 +106,13 @@ export const appText = {
     title: (answering: number, all: number) =>
       answering === 0
         ? 'Selling is stopped: no node answers'
-        : `Selling is stopped: only ${count(answering)} of ${count(all)} nodes ${answering === 1 ? 'answers' : 'answer'}`,
+        : `Selling is stopped: only ${count(answering)} of ${count(all)} nodes ${isOne(answering) ? 'answers' : 'answer'}`,
     /** Enough of them answer when they are asked how they are, and still no write is confirmed. */
     titleUnconfirmed: 'Selling is stopped: the cluster does not confirm in time',
     since: (at: string) => `Since ${at}.`,
     missing: 'Missing:',
     needed: (needed: number) =>
-      `${needed === 1 ? 'One is' : `${numerals[needed] ?? count(needed)} are`} needed.`,
+      `${isOne(needed) ? 'One is' : `${numerals[needed] ?? count(needed)} are`} needed.`,
     promise: 'Nothing sold is lost, and selling resumes by itself.',
     closed: (terminalId: string) => `Selling is stopped: ${terminalId} was closed`,
     startAgain: (terminalId: string) =>

@@ -1,25 +1,16 @@
 import { create } from 'zustand'
-import type { StandingBasket, StandingBaskets } from '#shared/contract/baskets'
+import type { StandingBasket } from '#shared/contract/baskets'
 import { terminal } from '../transport'
-import { followFeed } from './follow-feed'
-import { feedRefused } from './session'
+import { followInto } from './follow-states'
 
 /** Baskets that were put aside at any till, the oldest first; their time is by `openUntil`. */
 export const useAside = create<{ baskets: readonly StandingBasket[] }>(() => ({ baskets: [] }))
 
-export function followAside(): () => void {
-  const set = ({ baskets }: StandingBaskets) =>
-    useAside.setState({
-      baskets: [...baskets].sort((one, other) => one.openedAt.localeCompare(other.openedAt)),
-    })
-  const stop = followFeed({
-    open: (resume, signal) => terminal.baskets.aside({ resume }, { signal }),
-    onSnapshot: set,
-    onChange: set,
-    onRefused: feedRefused,
-  })
-  return () => {
-    stop()
-    useAside.setState({ baskets: [] })
-  }
-}
+export const followAside = () =>
+  followInto(
+    useAside,
+    signal => terminal.baskets.aside({}, { signal }),
+    ({ baskets }) => ({
+      baskets: baskets.toSorted((one, other) => one.openedAt.localeCompare(other.openedAt)),
+    }),
+  )

@@ -1,10 +1,9 @@
 import { create } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import type { Basket, CutShort, SaleReceipt, Till } from '#shared/contract/selling'
+import type { Basket, CutShort, SaleReceipt } from '#shared/contract/selling'
 import type { Order } from '#shared/domain/order'
 import { terminal } from '../transport'
-import { followFeed } from './follow-feed'
-import { feedRefused } from './session'
+import { followInto } from './follow-states'
 
 /** A basket with its deadline on this page's own monotonic clock (`performance.now()`, milliseconds). */
 export interface OpenBasket extends Basket {
@@ -27,26 +26,16 @@ const noBaskets: BasketsState = { known: false, byId: new Map(), recovered: [], 
 
 export const useBaskets = create<BasketsState>(() => noBaskets)
 
-export function followBaskets(): () => void {
-  const set = ({ baskets, recovered, cutShort, paying }: Till) =>
-    useBaskets.setState(({ byId }) => ({
+export const followBaskets = () =>
+  followInto(
+    useBaskets,
+    signal => terminal.selling.baskets({}, { signal }),
+    ({ baskets, ...rest }, { byId }) => ({
+      ...rest,
       known: true,
-      recovered,
-      cutShort,
-      paying,
       byId: basketsById(baskets, performance.now(), byId),
-    }))
-  const stop = followFeed({
-    open: (resume, signal) => terminal.selling.baskets({ resume }, { signal }),
-    onSnapshot: set,
-    onChange: set,
-    onRefused: feedRefused,
-  })
-  return () => {
-    stop()
-    useBaskets.setState(noBaskets, true)
-  }
-}
+    }),
+  )
 
 /**
  * `baskets` as they came at `now`, by id. A ticket that is as it was `before` stays the same object: a long basket is told

@@ -1,4 +1,5 @@
-import { type FeedMessage, followFeed } from './follow-feed'
+import type { StoreApi } from 'zustand'
+import { allOf, type FeedMessage, followFeed } from './follow-feed'
 import { feedRefused } from './session'
 
 /** Follows what is told whole each time: there is nothing to go on from. @returns a function that stops it. */
@@ -16,4 +17,20 @@ export function followStates<T>(
 
 async function* snapshots<T>(states: AsyncIterable<T>): AsyncGenerator<FeedMessage<T, never>> {
   for await (const value of states) yield { kind: 'snapshot', epoch: '', revision: 0, value }
+}
+
+/** Keeps `store` fed by a feed that tells everything each time. Stopping it empties the store. */
+export function followInto<Told, State>(
+  store: StoreApi<State>,
+  open: (signal: AbortSignal) => Promise<AsyncIterable<FeedMessage<Told, Told>>>,
+  stateOf: (told: Told, before: State) => NoInfer<State>,
+): () => void {
+  const set = (told: Told) => store.setState(before => stateOf(told, before), true)
+  const stop = followFeed({
+    open: (_resume, signal) => open(signal),
+    onSnapshot: set,
+    onChange: set,
+    onRefused: feedRefused,
+  })
+  return allOf([stop, () => store.setState(store.getInitialState(), true)])
 }

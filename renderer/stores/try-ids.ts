@@ -6,7 +6,7 @@ import { newId } from '#shared/domain/ids'
  */
 export function createTryIds() {
   let last: { asked: string; id: string } | undefined
-  return {
+  const ids = {
     /** @param asked what decides whether it is the same thing, as JSON */
     idFor(asked: unknown): string {
       const text = JSON.stringify(asked)
@@ -17,5 +17,15 @@ export function createTryIds() {
     done(): void {
       last = undefined
     },
+    /** Sends `wish` under its id as `operationId`. */
+    async send<Wish extends object, Answer>(
+      call: (step: Wish & { operationId: string }) => Promise<Answer>,
+      wish: Wish,
+    ): Promise<Answer> {
+      const answer = await call({ operationId: ids.idFor(wish), ...wish })
+      ids.done()
+      return answer
+    },
   }
+  return ids
 }

@@ -1,8 +1,7 @@
 import { create } from 'zustand'
 import type { UnreadableValue } from '#shared/contract/admin'
 import { terminal } from '../transport'
-import { followFeed } from './follow-feed'
-import { feedRefused } from './session'
+import { followInto } from './follow-states'
 
 /** The values in the cluster that could not be read. Followed for admins only. */
 export interface UnreadableState {
@@ -14,16 +13,9 @@ const nothingKnown: UnreadableState = { known: false, values: [] }
 
 export const useUnreadable = create<UnreadableState>(() => nothingKnown)
 
-export function followUnreadable(): () => void {
-  const set = ({ values }: { values: UnreadableValue[] }) => useUnreadable.setState({ known: true, values })
-  const stop = followFeed({
-    open: (resume, signal) => terminal.admin.unreadable({ resume }, { signal }),
-    onSnapshot: set,
-    onChange: set,
-    onRefused: feedRefused,
-  })
-  return () => {
-    stop()
-    useUnreadable.setState(nothingKnown, true)
-  }
-}
+export const followUnreadable = () =>
+  followInto(
+    useUnreadable,
+    signal => terminal.admin.unreadable({}, { signal }),
+    ({ values }) => ({ known: true, values }),
+  )

@@ -1,5 +1,5 @@
 import { formatMoney } from '#shared/domain/money'
-import { count, counted } from '../ui/text/common'
+import { count, counted, isOne } from '../ui/text/common'
 
 const tickets = (n: number) => counted(n, 'ticket')
 const seats = (n: number) => counted(n, 'seat')
@@ -12,7 +12,7 @@ export const tillText = {
     what: `The basket has been put aside for ${customerName}.`,
     next: 'Ctrl ↑ recalls it at any till.',
   }),
-  holdAgain: (n: number) => (n === 1 ? 'Hold it again' : `Hold ${count(n)} again`),
+  holdAgain: (n: number) => (isOne(n) ? 'Hold it again' : `Hold ${count(n)} again`),
   seatsOfRow: (row: string, numbers: string) => `${row}, seats ${numbers}`,
   nothingSoldYet: 'Not sold yet.',
   sellFor: (totalMinor: number, currency: string) => `Sell for ${formatMoney(totalMinor, currency)}`,
@@ -28,7 +28,7 @@ export const tillText = {
     nowhere: 'No zone has room for all of them together.',
   }),
   noOtherSeats: (zoneName: string, n: number) => ({
-    what: `${zoneName} has no other ${seats(n)}${n === 1 ? '' : ' together'}.`,
+    what: `${zoneName} has no other ${seats(n)}${isOne(n) ? '' : ' together'}.`,
     next: 'Instead:',
     nowhere: 'These stay in the basket.',
   }),
@@ -37,7 +37,7 @@ export const tillText = {
       beside === 0
         ? `No seat is free beside ${place}.`
         : `Only ${count(beside)} of ${count(n)} could sit beside ${place}.`,
-    next: n - beside === 1 ? 'The other seat is the nearest one.' : 'The other seats are the nearest ones.',
+    next: isOne(n - beside) ? 'The other seat is the nearest one.' : 'The other seats are the nearest ones.',
   }),
   released: (whose: string, since: string, number: string) => ({
     what: `Released ${whose === '' ? `reservation ${number}` : `${whose}’s reservation`}, over since ${since}.`,
@@ -56,7 +56,7 @@ export const tillText = {
     what: 'The time to pay ran out: the places are on sale again.',
     next: 'Hold them again, or choose others.',
   },
-  takeAgain: (n: number) => (n === 1 ? 'Take it again' : `Take ${count(n)} again`),
+  takeAgain: (n: number) => (isOne(n) ? 'Take it again' : `Take ${count(n)} again`),
   letGo: (n: number) => ({ what: `The basket was emptied: ${tickets(n)}.`, next: '' }),
 
   tender: {

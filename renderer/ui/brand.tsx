@@ -1,3 +1,4 @@
+import { commonText } from './text/common'
 /** The mark: a ticket, checked. Its name stands beside it in words. */
 export function BrandMark({ size = 24 }: { size?: number }) {
   return (
@@ -15,5 +16,15 @@ export function BrandMark({ size = 24 }: { size?: number }) {
         strokeLinejoin="round"
       />
     </svg>
+  )
+}
+
+/** The mark and the product's name, above a screen that stands alone. */
+export function Brand() {
+  return (
+    <p className="flex items-center gap-2.5 text-panel">
+      <BrandMark size={28} />
+      {commonText.product} <span className="font-normal text-ink-faint">{commonText.productTail}</span>
+    </p>
   )
 }

@@ -1,4 +1,4 @@
-import { type FormEvent, useCallback, useState } from 'react'
+import { type FormEvent, useState } from 'react'
 import { explain } from '#shared/domain/connection-test'
 import { readCode } from '#shared/domain/invitation-code'
 import { terminal } from '../transport'
@@ -6,9 +6,9 @@ import { Notice } from './banner'
 import { Button } from './button'
 import { FailureNotice } from './failure-notice'
 import { TextField } from './field'
-import { focusProblem } from './focus-problem'
 import { joinText as text } from './text/join'
 import { useAction } from './use-action'
+import { focusProblem } from './use-form'
 
 /**
  * Where a till that was invited enters its code. What it sells by changes with its next start.
@@ -18,21 +18,16 @@ export function JoinForm({ startsAgain = false, onJoined }: { startsAgain?: bool
   const [code, setCode] = useState('')
   const [problem, setProblem] = useState<string>()
   const [came, setCame] = useState<{ blockedBy?: string }>()
-  const { state, busy, run } = useAction(
-    useCallback(
-      async (typed: string) => {
-        const { saved, nodes } = await terminal.access.join({ code: typed })
-        const wrong = nodes.find(node => node.problem)?.problem
-        const { what = '', next = '' } = wrong ? explain(wrong) : {}
-        setCame(saved ? {} : { blockedBy: `${what} ${next}` })
-        if (!saved) return
-        setCode('')
-        onJoined?.()
-        if (startsAgain) await terminal.access.startAgain()
-      },
-      [startsAgain, onJoined],
-    ),
-  )
+  const { state, busy, run } = useAction(async (typed: string) => {
+    const { saved, nodes } = await terminal.access.join({ code: typed })
+    const wrong = nodes.find(node => node.problem)?.problem
+    const { what = '', next = '' } = wrong ? explain(wrong) : {}
+    setCame(saved ? {} : { blockedBy: `${what} ${next}` })
+    if (!saved) return
+    setCode('')
+    onJoined?.()
+    if (startsAgain) await terminal.access.startAgain()
+  })
 
   function submit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault()

@@ -8,14 +8,13 @@ import type { ActionState } from './use-action'
 interface OwnPasswordFieldProps {
   value: string
   onValue(value: string): void
-  /** The form was to be sent: an empty field is a problem now. */
-  checked: boolean
+  error: string | undefined
   state: ActionState
   ref?: Ref<HTMLInputElement>
 }
 
 /** Asks whoever sits here for the password they signed in with. That it was wrong stands under it. */
-export function OwnPasswordField({ value, onValue, checked, state, ref }: OwnPasswordFieldProps) {
+export function OwnPasswordField({ value, onValue, error, state, ref }: OwnPasswordFieldProps) {
   const refused = isOwnPasswordWrong(state) ? failureSentence(state.failure).what : undefined
   return (
     <TextField
@@ -26,7 +25,7 @@ export function OwnPasswordField({ value, onValue, checked, state, ref }: OwnPas
       label={ownPasswordText.present}
       value={value}
       onValue={onValue}
-      error={checked && value === '' ? ownPasswordText.missing : refused}
+      error={error ?? refused}
       ref={ref}
     />
   )

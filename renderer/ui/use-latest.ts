@@ -1,4 +1,4 @@
-import { useCallback, useRef, useState } from 'react'
+import { useCallback, useEffect, useRef, useState } from 'react'
 import { isCallFailure } from '../transport/failures'
 import type { ActionState } from './use-action'
 
@@ -29,4 +29,12 @@ export function useLatest<Args extends unknown[], Answer>(read: (...args: Args) 
     [read],
   )
   return { state, answer, run }
+}
+
+/** `useLatest` that asks by itself: at first, and again whenever `version` is another one. */
+export function useRead<Answer>(read: () => Promise<Answer>, version?: unknown) {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the version says when to ask again
+  const latest = useLatest(useCallback(read, [version]))
+  useEffect(() => void latest.run(), [latest.run])
+  return latest
 }

@@ -1,6 +1,6 @@
 import { formatMoney } from '#shared/domain/money'
 import { cashText } from '../../ui/text/cash'
-import { commonText, count, counted } from '../../ui/text/common'
+import { commonText, count, counted, isOne } from '../../ui/text/common'
 
 const tickets = (n: number) => counted(n, 'ticket')
 const seats = (n: number) => counted(n, 'seat')
@@ -177,7 +177,7 @@ export const counterText = {
   retype: (place: string, priceName: string) => `${place} is ${priceName}: change its price`,
   allKeys: 'all keys',
   bestTogether: (n: number, where: string) =>
-    n === 1 ? `Best seat: ${where}` : `Best ${count(n)}: ${where}`,
+    isOne(n) ? `Best seat: ${where}` : `Best ${count(n)}: ${where}`,
   inPatches: (n: number, patches: number) => `${seats(n)} in ${count(patches)} separate groups`,
   inRows: (n: number, rows: string) => `${seats(n)} together: rows ${rows}`,
   foldedSeats: (priceName: string, rows: string) =>

@@ -1,4 +1,3 @@
-import { type FormEvent, useState } from 'react'
 import { setUp } from '../../stores/session'
 import { refreshWelcome } from '../../stores/terminal'
 import { type AccountDraft, accountProblems } from '../../ui/account'
@@ -6,8 +5,7 @@ import { AccountFields } from '../../ui/account-fields'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { FailureNotice } from '../../ui/failure-notice'
-import { focusProblem } from '../../ui/focus-problem'
-import { useAction } from '../../ui/use-action'
+import { useForm } from '../../ui/use-form'
 import { firstStartText as text } from './text'
 
 const emptyDraft: AccountDraft = { name: '', username: '', password: '' }
@@ -23,27 +21,19 @@ async function makeAdmin(draft: AccountDraft): Promise<void> {
 
 /** The first admin of an empty cluster. */
 export function FirstAdminForm() {
-  const [draft, setDraft] = useState(emptyDraft)
-  const [shown, setShown] = useState(false)
-  const { state, busy, run } = useAction(makeAdmin)
-  const problems = shown ? accountProblems(draft) : {}
-  const set = (part: Partial<AccountDraft>) => setDraft({ ...draft, ...part })
-
-  function submit(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault()
-    const found = accountProblems(draft)
-    setShown(true)
-    if (Object.keys(found).length === 0) void run(draft)
-    else focusProblem(event.currentTarget, found)
-  }
+  const { draft, problems, set, action, submit } = useForm({
+    blank: () => emptyDraft,
+    problemsOf: accountProblems,
+    send: makeAdmin,
+  })
 
   return (
     <Card title={text.own}>
       <form onSubmit={submit} noValidate className="grid gap-4 p-4">
         <p className="text-ink-soft">{text.ownIntro}</p>
         <AccountFields {...{ draft, problems }} onDraft={set} isOwn />
-        <FailureNotice state={state} />
-        <Button type="submit" kind="primary" size="touch" busy={busy}>
+        <FailureNotice state={action.state} />
+        <Button type="submit" kind="primary" size="touch" busy={action.busy}>
           {text.submit}
         </Button>
       </form>

@@ -1,7 +1,6 @@
-import { BrandMark } from '../../ui/brand'
+import { Brand } from '../../ui/brand'
 import { Card } from '../../ui/card'
 import { JoinForm } from '../../ui/join-form'
-import { commonText } from '../../ui/text/common'
 import { joinText } from '../../ui/text/join'
 import { DemoHouse } from './demo-house'
 import { FirstAdminForm } from './first-admin-form'
@@ -13,10 +12,7 @@ export function FirstStartScreen() {
     <main className="grid min-h-0 grow place-content-center-safe overflow-y-auto p-8">
       <div className="grid w-220 grid-cols-[minmax(0,1fr)_minmax(0,1fr)] gap-4">
         <header className="col-span-2 mb-2">
-          <p className="flex items-center gap-2.5 text-panel">
-            <BrandMark size={28} />
-            {commonText.product} <span className="font-normal text-ink-faint">{commonText.productTail}</span>
-          </p>
+          <Brand />
           <h1 className="mt-6 font-bold text-[28px] leading-9 tracking-[-0.02em]">{text.title}</h1>
           <p className="mt-1 text-ink-soft">{text.intro}</p>
         </header>

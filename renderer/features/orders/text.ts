@@ -2,7 +2,7 @@ import type { OrderActionName } from '#shared/contract/actions'
 import { formatMoney } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
 import { methodWords } from '#shared/domain/order'
-import { count, counted } from '../../ui/text/common'
+import { count, counted, isOne } from '../../ui/text/common'
 import type { ActName } from './rules/acts'
 import { inRuns, type RowSeats } from './rules/row-seats'
 import type { Beginning } from './rules/timeline'
@@ -47,12 +47,12 @@ export const ordersText = {
   noBuyer: 'Walk-up',
   places: (rows: readonly RowSeats[], named: number, all: number) => {
     const names = rows.map(({ row, seats }) =>
-      seats.length === 0 ? row : `${row}, seat${seats.length === 1 ? '' : 's'} ${inRuns(seats)}`,
+      seats.length === 0 ? row : `${row}, seat${isOne(seats.length) ? '' : 's'} ${inRuns(seats)}`,
     )
     return `${names.join('; ')}${all > named ? ` and ${count(all - named)} more` : ''}`
   },
   standing: (areaName: string, n: number) => `${areaName} · ${tickets(n)}`,
-  moreEvents: (n: number) => `and ${count(n)} more ${n === 1 ? 'event' : 'events'}`,
+  moreEvents: (n: number) => `and ${count(n)} more ${isOne(n) ? 'event' : 'events'}`,
   soldAt: (name: string, terminalId: string) => `${name} · ${terminalId}`,
   returned: (minor: number, currency: string) => `${formatMoney(minor, currency)} back`,
   due: (minor: number, currency: string) => `${formatMoney(minor, currency)} due back`,
@@ -213,8 +213,8 @@ export const ordersText = {
     'not-plain': 'Part of it was already given back. Refund the rest.',
     exchanged: 'Its tickets were exchanged. Refund them.',
   },
-  minutes: (n: number) => (n === 1 ? 'one minute' : `${count(n)} minutes`),
-  hours: (n: number) => (n === 1 ? 'one hour' : `${count(n)} hours`),
+  minutes: (n: number) => (isOne(n) ? 'one minute' : `${count(n)} minutes`),
+  hours: (n: number) => (isOne(n) ? 'one hour' : `${count(n)} hours`),
   leave: 'Not now',
   method: 'Payment method',
   amount: 'Amount',

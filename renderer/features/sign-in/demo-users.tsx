@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import type { Welcome } from '#shared/contract/system'
 import { isRefusal } from '#shared/errors/refusals'
 import { signIn } from '../../stores/session'
@@ -15,7 +15,7 @@ type DemoUser = Welcome['demoUsers'][number]
 /** One button a demonstration user: pressing it signs them in. Only a demonstration data folder has any. */
 export function DemoUsers({ users }: { users: readonly DemoUser[] }) {
   const [chosen, setChosen] = useState<string>()
-  const action = useAction(useCallback((user: DemoUser) => signIn(user.username, user.password), []))
+  const action = useAction((user: DemoUser) => signIn(user.username, user.password))
   return (
     <section className="flex min-h-0 flex-col overflow-y-auto border-line border-l bg-surface px-6 pt-8 pb-6">
       <h2 className="text-title">{text.who}</h2>

@@ -22,16 +22,14 @@ export function SignInForm({ terminalId }: { terminalId: string }) {
   const passwordInput = useRef<HTMLInputElement>(null)
   const { pausedSeconds, pause } = usePause(username)
 
-  const action = useAction(
-    useCallback(async () => {
-      try {
-        await signIn(username.trim(), password)
-      } catch (failure) {
-        if (isRefusal(failure, 'SIGN_IN_PAUSED')) pause(failure.data.retryAfterMs)
-        throw failure
-      }
-    }, [username, password, pause]),
-  )
+  const action = useAction(async () => {
+    try {
+      await signIn(username.trim(), password)
+    } catch (failure) {
+      if (isRefusal(failure, 'SIGN_IN_PAUSED')) pause(failure.data.retryAfterMs)
+      throw failure
+    }
+  })
 
   async function submit(event: FormEvent) {
     event.preventDefault()

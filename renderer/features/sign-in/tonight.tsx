@@ -2,7 +2,7 @@ import type { EventSummary } from '#shared/contract/events'
 import type { Welcome } from '#shared/contract/system'
 import { useEvents } from '../../stores/events'
 import { useTerminal } from '../../stores/terminal'
-import { BrandMark } from '../../ui/brand'
+import { Brand } from '../../ui/brand'
 import { Dot } from '../../ui/chip'
 import { classes } from '../../ui/classes'
 import { dayAndTime, dayKey, longDay, timeOfDay } from '../../ui/dates'
@@ -18,10 +18,7 @@ export function Tonight({ welcome }: { welcome: Welcome }) {
   const { timeZone } = welcome
   return (
     <section className="flex min-w-0 flex-col bg-sunken px-10 pt-8 pb-6">
-      <p className="flex items-center gap-2.5 text-panel">
-        <BrandMark size={28} />
-        {commonText.product} <span className="font-normal text-ink-faint">{commonText.productTail}</span>
-      </p>
+      <Brand />
       <h1 className="mt-10 font-bold text-[28px] leading-9 tracking-[-0.02em]">
         {welcome.venueName ? text.tonight(welcome.venueName) : commonText.productTail}
         <span className="block font-medium text-ink-faint">

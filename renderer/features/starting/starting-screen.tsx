@@ -1,8 +1,7 @@
 import type { TerminalStatus } from '#shared/contract/system'
 import { useTerminal } from '../../stores/terminal'
-import { BrandMark } from '../../ui/brand'
+import { Brand } from '../../ui/brand'
 import { Spinner } from '../../ui/spinner'
-import { commonText } from '../../ui/text/common'
 import { useNow } from '../../ui/use-now'
 import { startingText as text } from './text'
 
@@ -14,10 +13,7 @@ export function StartingScreen() {
   return (
     <main className="grid h-full animate-appear place-content-center bg-surface p-8">
       <div className="grid w-105 gap-5">
-        <p className="flex items-center gap-2.5 text-panel">
-          <BrandMark size={28} />
-          {commonText.product} <span className="font-normal text-ink-faint">{commonText.productTail}</span>
-        </p>
+        <Brand />
         <Doing status={status} />
       </div>
     </main>

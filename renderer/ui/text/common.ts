@@ -30,7 +30,10 @@ const plurals = new Intl.PluralRules('en')
 
 /** A number with its noun: `1 ticket`, `1,200 tickets`. */
 export function counted(value: number, one: string, other = `${one}s`): string {
-  return `${count(value)} ${plurals.select(value) === 'one' ? one : other}`
+  return `${count(value)} ${isOne(value) ? one : other}`
 }
+
+/** Whether the language uses its singular for this number. */
+export const isOne = (value: number): boolean => plurals.select(value) === 'one'
 
 const counts = new Intl.NumberFormat('en-GB')

@@ -1,4 +1,4 @@
-import { count } from './common'
+import { count, isOne } from './common'
 
 export const joinText = {
   title: 'Join tills that are already selling',
@@ -11,7 +11,7 @@ export const joinText = {
   blocked: 'The code was accepted, but the connection to the cluster is blocked.',
   missing: (letters: number) =>
     letters > 0
-      ? `${count(letters)} more ${letters === 1 ? 'letter' : 'letters'}: a code has eight groups of five.`
+      ? `${count(letters)} more ${isOne(letters) ? 'letter' : 'letters'}: a code has eight groups of five.`
       : `${count(-letters)} too many: a code has eight groups of five.`,
   wrongGroup: (group: string, number: number) =>
     `There is a typing mistake in group ${number}, “${group}”. Compare it with the other till.`,

@@ -9,7 +9,7 @@ import type {
   TakenPlace,
 } from '#shared/errors/refusals'
 import { clusterTaskText } from './cluster-task'
-import { commonText, count } from './common'
+import { commonText, count, isOne } from './common'
 
 /** What happened, and what the person in front of the screen can do now. */
 export interface Sentence {
@@ -147,7 +147,9 @@ const sentences: Sentences = {
   }),
   PIN_WRONG: ({ left }) => ({
     what: 'The PIN is wrong.',
-    next: left === 1 ? 'One more try before it is locked.' : `${count(left)} more tries before it is locked.`,
+    next: isOne(left)
+      ? 'One more try before it is locked.'
+      : `${count(left)} more tries before it is locked.`,
   }),
   PIN_LOCKED: ({ name }) => ({
     what: `${name}’s PIN is locked after too many wrong tries.`,
@@ -208,7 +210,7 @@ const sentences: Sentences = {
     next: howToGoOn[how],
   }),
   HELD_LONG_ENOUGH: ({ limit }) => ({
-    what: `This basket’s time has already been extended ${limit === 1 ? 'once' : `${count(limit)} times`}, which is the limit.`,
+    what: `This basket’s time has already been extended ${isOne(limit) ? 'once' : `${count(limit)} times`}, which is the limit.`,
     next: 'Sell it now, or release its places.',
   }),
   TERMINAL_GONE: ({ terminalId }) => ({
@@ -252,10 +254,9 @@ const sentences: Sentences = {
     next: 'Nothing was changed. A manager can cancel the invoice.',
   }),
   NOT_ITS_TICKETS: ({ number, places }) => ({
-    what:
-      places.length === 1
-        ? `One of these tickets does not belong to order ${number}, or was already given back.`
-        : `${count(places.length)} of these tickets do not belong to order ${number}, or were already given back.`,
+    what: isOne(places.length)
+      ? `One of these tickets does not belong to order ${number}, or was already given back.`
+      : `${count(places.length)} of these tickets do not belong to order ${number}, or were already given back.`,
     next: 'Nothing was changed. Check the order as it is now, then choose from its tickets.',
   }),
   REFUND_TOO_HIGH: ({ askedMinor, atMostMinor, currency }) => ({
@@ -291,10 +292,9 @@ const sentences: Sentences = {
   }),
 
   NOT_BLOCKED: ({ places, done = [], left = [] }) => ({
-    what:
-      places.length === 1
-        ? 'One of these places is not blocked.'
-        : `${count(places.length)} of these places are not blocked.`,
+    what: isOne(places.length)
+      ? 'One of these places is not blocked.'
+      : `${count(places.length)} of these places are not blocked.`,
     next:
       done.length === 0
         ? 'Nothing was changed. Check who has them now, then choose again.'
@@ -305,14 +305,13 @@ const sentences: Sentences = {
     next: `${areaName} cannot be made smaller than that. Enter a higher number.`,
   }),
   STILL_CLAIMED: ({ name, claimed }) => ({
-    what:
-      claimed === 1
-        ? `One place in ${name} is sold, reserved, held or blocked.`
-        : `${count(claimed)} places in ${name} are sold, reserved, held or blocked.`,
+    what: isOne(claimed)
+      ? `One place in ${name} is sold, reserved, held or blocked.`
+      : `${count(claimed)} places in ${name} are sold, reserved, held or blocked.`,
     next: 'Nothing was changed. Close the sale instead.',
   }),
   STILL_SOLD_BY: ({ name, ticketNames }) => ({
-    what: `${ticketNames.join(', ')} ${ticketNames.length === 1 ? 'sells' : 'sell'} places in ${name}.`,
+    what: `${ticketNames.join(', ')} ${isOne(ticketNames.length) ? 'sells' : 'sell'} places in ${name}.`,
     next: 'Nothing was changed. Remove the ticket type first.',
   }),
 
@@ -399,7 +398,7 @@ const sentences: Sentences = {
   }),
   INVITATION_UNUSABLE: ({ reason }) => unusableInvitation[reason],
   QUORUM_AT_RISK: ({ answering, needed }) => ({
-    what: `This would stop selling: only ${answering === 1 ? 'one node answers' : `${answering} nodes answer`}, and ${needed} are needed.`,
+    what: `This would stop selling: only ${isOne(answering) ? 'one node answers' : `${answering} nodes answer`}, and ${needed} are needed.`,
     next: 'Nothing was changed. First bring back the nodes that do not answer, or add new ones.',
   }),
   UPDATE_NEEDED: ({ key }) => ({
@@ -464,5 +463,5 @@ function duration(ms: number): string {
 
 function seconds(ms: number): string {
   const whole = Math.max(1, Math.ceil(ms / 1_000))
-  return whole === 1 ? 'one second' : `${count(whole)} seconds`
+  return isOne(whole) ? 'one second' : `${count(whole)} seconds`
 }

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { useSearch } from 'wouter'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
@@ -15,8 +15,8 @@ const text = adminText.keyspace
 /** A window on what is in the cluster: get, prefix, range, now or at a revision of the past. Never writes. */
 export function KeyspacePage() {
   const [answer, setAnswer] = useState<Answer>()
-  const { state, busy, run } = useAction(
-    useCallback(async (draft: QueryDraft) => setAnswer(await terminal.admin.query(queryOf(draft))), []),
+  const { state, busy, run } = useAction(async (draft: QueryDraft) =>
+    setAnswer(await terminal.admin.query(queryOf(draft))),
   )
   const named = new URLSearchParams(useSearch()).get('key')
   // The key that a link names, or the question looked at before.

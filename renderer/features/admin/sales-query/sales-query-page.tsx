@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useCallback, useState } from 'react'
+import { type KeyboardEvent, useState } from 'react'
 import type { QueryAnswer } from '#shared/contract/reports'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -17,8 +17,8 @@ const text = adminText.salesQuery
 export function SalesQueryPage() {
   const [sql, setSql] = useState<string>(text.example)
   const [answer, setAnswer] = useState<QueryAnswer>()
-  const { state, busy, run } = useAction(
-    useCallback(async (asked: string) => setAnswer(await terminal.reports.query({ sql: asked })), []),
+  const { state, busy, run } = useAction(async (asked: string) =>
+    setAnswer(await terminal.reports.query({ sql: asked })),
   )
   const ask = () => {
     if (sql.trim() !== '' && !busy) void run(sql)

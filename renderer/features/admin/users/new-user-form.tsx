@@ -1,4 +1,4 @@
-import { type FormEvent, useCallback, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import type { UserSummary } from '#shared/contract/users'
 import type { Role } from '#shared/domain/roles'
 import { createTryIds } from '../../../stores/try-ids'
@@ -9,10 +9,9 @@ import { Notice } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureNotice } from '../../../ui/failure-notice'
-import { focusProblem } from '../../../ui/focus-problem'
 import { Select } from '../../../ui/select'
 import { commonText } from '../../../ui/text/common'
-import { useAction } from '../../../ui/use-action'
+import { useForm } from '../../../ui/use-form'
 import { adminText } from '../text'
 
 const text = adminText.users
@@ -26,38 +25,22 @@ const roles: readonly Role[] = ['cashier', 'manager', 'admin', 'customer']
 
 /** One more user. After it is made the form is empty again for the next one. */
 export function NewUserForm({ onMade }: { onMade(user: UserSummary): void }) {
-  const [draft, setDraft] = useState<Draft>(emptyDraft)
-  const [checked, setChecked] = useState(false)
   const [tries] = useState(createTryIds)
   const nameInput = useRef<HTMLInputElement>(null)
-  const [made, setMade] = useState<UserSummary>()
-  const set = (part: Partial<Draft>) => setDraft({ ...draft, ...part })
-  const problems = checked ? accountProblems(draft) : {}
-
-  const action = useAction(
-    useCallback(
-      async ({ name, username, role, password }: Draft) => {
-        const wanted = { name: name.trim(), username: username.trim(), role, password }
-        const user = await terminal.users.create({ operationId: tries.idFor(wanted), ...wanted })
-        tries.done()
-        setDraft(emptyDraft)
-        setChecked(false)
-        setMade(user)
-        onMade(user)
-        nameInput.current?.focus()
-      },
-      [onMade, tries],
-    ),
-  )
-
-  function submit(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault()
-    const found = accountProblems(draft)
-    setMade(undefined)
-    setChecked(true)
-    if (Object.keys(found).length === 0) void action.run(draft)
-    else focusProblem(event.currentTarget, found)
-  }
+  const { draft, problems, set, action, made, submit } = useForm({
+    blank: (): Draft => emptyDraft,
+    problemsOf: (typed: Draft) => accountProblems(typed),
+    async send({ name, username, ...rest }) {
+      const user = await tries.send(terminal.users.create, {
+        ...rest,
+        name: name.trim(),
+        username: username.trim(),
+      })
+      onMade(user)
+      nameInput.current?.focus()
+      return user
+    },
+  })
 
   return (
     <Card title={text.newUser}>

@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import type { UserSummary } from '#shared/contract/users'
 import { useUser } from '../../../stores/session'
 import { Notice } from '../../../ui/banner'
@@ -6,9 +6,9 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureNotice } from '../../../ui/failure-notice'
 import { TextField } from '../../../ui/field'
-import { focusProblem } from '../../../ui/focus-problem'
 import { accountText } from '../../../ui/text/account'
 import { commonText } from '../../../ui/text/common'
+import { useChecked } from '../../../ui/use-form'
 import { adminText } from '../text'
 import { RightsFields } from './rights-fields'
 import { emptyStaffDraft, hasPin, recordOf, type StaffDraft, staffProblems } from './staff-draft'
@@ -28,25 +28,22 @@ interface StaffCardProps {
 export function StaffCard({ user, onChanged, onOutdated, onClose }: StaffCardProps) {
   const isOwn = useUser()?.username === user.username
   const [draft, setDraft] = useState<StaffDraft>(emptyStaffDraft)
-  const [checked, setChecked] = useState(false)
   const [saved, setSaved] = useState(false)
   const action = useStaffChange({ user, onChanged, onOutdated })
   const wanted = { ...recordOf(user), ...draft.changes }
-  const problems = checked ? staffProblems(user, wanted, draft) : {}
   const set = (part: Partial<StaffDraft>) => {
     setSaved(false)
     setDraft({ ...draft, ...part })
   }
 
-  async function submit(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault()
-    const found = staffProblems(user, wanted, draft)
-    setChecked(true)
-    if (Object.keys(found).length > 0) return focusProblem(event.currentTarget, found)
-    if (!(await action.run(draft))) return
-    setDraft(emptyStaffDraft)
-    setSaved(true)
-  }
+  const { problems, submit } = useChecked(
+    () => staffProblems(user, wanted, draft),
+    async () => {
+      if (!(await action.run(draft))) return
+      setDraft(emptyStaffDraft)
+      setSaved(true)
+    },
+  )
 
   // To be read: the admin tells it to whoever it is for.
   const secret = (name: 'password' | 'pin') => ({
@@ -70,12 +67,7 @@ export function StaffCard({ user, onChanged, onOutdated, onClose }: StaffCardPro
         </Button>
       }
     >
-      <form
-        onSubmit={event => void submit(event)}
-        noValidate
-        autoComplete="off"
-        className="flex min-h-0 flex-col"
-      >
+      <form onSubmit={submit} noValidate autoComplete="off" className="flex min-h-0 flex-col">
         <div className="grid min-h-0 gap-3 overflow-y-auto p-4">
           <TextField
             name="name"

@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import type { UserSummary } from '#shared/contract/users'
 import { isRefusal } from '#shared/errors/refusals'
 import { createTryIds } from '../../../stores/try-ids'
@@ -14,29 +14,24 @@ export function useStaffChange(options: {
 }) {
   const { user, onChanged, onOutdated } = options
   const [tries] = useState(() => ({ record: createTryIds(), pin: createTryIds() }))
-  return useAction(
-    useCallback(
-      async ({ changes, password, pin }: StaffDraft) => {
-        const { username } = user
-        const seen = recordOf(user)
-        const wanted = { ...seen, ...changes, ...(changes.name && { name: changes.name.trim() }) }
-        const change = { username, seen, wanted, ...(password !== '' && { password }) }
-        try {
-          const changed = await terminal.users.change({ operationId: tries.record.idFor(change), ...change })
-          if (pin !== '' && hasPin(wanted)) {
-            const next = { username, pin }
-            await terminal.users.setPin({ operationId: tries.pin.idFor(next), ...next })
-          }
-          tries.record.done()
-          tries.pin.done()
-          onChanged(changed)
-        } catch (failure) {
-          // What the admin has not touched is shown, and sent, as it is now.
-          if (isRefusal(failure, 'EDITED_MEANWHILE')) await onOutdated()
-          throw failure
-        }
-      },
-      [user, onChanged, onOutdated, tries],
-    ),
-  )
+  return useAction(async ({ changes, password, pin }: StaffDraft) => {
+    const { username } = user
+    const seen = recordOf(user)
+    const wanted = { ...seen, ...changes, ...(changes.name && { name: changes.name.trim() }) }
+    const change = { username, seen, wanted, ...(password !== '' && { password }) }
+    try {
+      const changed = await terminal.users.change({ operationId: tries.record.idFor(change), ...change })
+      if (pin !== '' && hasPin(wanted)) {
+        const next = { username, pin }
+        await terminal.users.setPin({ operationId: tries.pin.idFor(next), ...next })
+      }
+      tries.record.done()
+      tries.pin.done()
+      onChanged(changed)
+    } catch (failure) {
+      // What the admin has not touched is shown, and sent, as it is now.
+      if (isRefusal(failure, 'EDITED_MEANWHILE')) await onOutdated()
+      throw failure
+    }
+  })
 }

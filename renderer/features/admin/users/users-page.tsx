@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { UserSummary } from '#shared/contract/users'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -20,9 +20,7 @@ export function UsersPage() {
   const [users, setUsers] = useState<readonly UserSummary[]>()
   const [chosenName, setChosenName] = useState<string>()
   const chosen = users?.find(({ username }) => username === chosenName)
-  const { state, run: load } = useAction(
-    useCallback(async () => setUsers(byName(await terminal.users.list())), []),
-  )
+  const { state, run: load } = useAction(async () => setUsers(byName(await terminal.users.list())))
   useEffect(() => void load(), [load])
 
   const show = (user: UserSummary) =>

@@ -1,9 +1,8 @@
-import { type FormEvent, useState } from 'react'
 import type { AccessState } from '#shared/contract/access'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
-import { focusProblem } from '../../../ui/focus-problem'
+import { useChecked } from '../../../ui/use-form'
 import { type AccessDraft, problemsIn } from './draft'
 import { PemField } from './pem-field'
 import { accessText } from './text'
@@ -26,8 +25,10 @@ interface AccessFormProps {
 /** Where another cluster is, and what lets this till in. */
 export function AccessForm(props: AccessFormProps) {
   const { draft, onDraft, secretsKeptBy, busy, said, isEdit = false, onTest, onSave } = props
-  const [checked, setChecked] = useState(false)
-  const problems = checked ? problemsIn(draft) : {}
+  const { problems, submit } = useChecked(
+    () => problemsIn(draft),
+    button => (onTest && button === 'test' ? onTest() : onSave()),
+  )
   const field = (name: keyof AccessDraft) => ({
     name,
     label: text[name],
@@ -36,17 +37,6 @@ export function AccessForm(props: AccessFormProps) {
     spellCheck: false,
     onValue: (typed: string) => onDraft({ ...draft, [name]: typed }),
   })
-
-  function submit(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault()
-    const found = problemsIn(draft)
-    setChecked(true)
-    if (Object.keys(found).length > 0) return focusProblem(event.currentTarget, found)
-    setChecked(false)
-    const { submitter } = event.nativeEvent as SubmitEvent
-    if (onTest && submitter?.getAttribute('value') === 'test') onTest()
-    else onSave()
-  }
 
   return (
     <Card title={isEdit ? text.editTitle : text.title} className="min-h-0">

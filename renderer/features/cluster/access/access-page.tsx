@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { AccessState } from '#shared/contract/access'
 import type { NodeTest } from '#shared/domain/connection-test'
 import { terminal } from '../../../transport'
@@ -22,7 +22,7 @@ export function AccessPage() {
   const [nodes, setNodes] = useState<NodeTest[]>()
   const [said, setSaid] = useState<string>()
 
-  const read = useAction(useCallback(async () => setAccess(await terminal.access.state()), []))
+  const read = useAction(async () => setAccess(await terminal.access.state()))
   const test = useAction(async () => {
     setSaid(undefined)
     setNodes((await terminal.access.test({ access: accessFrom(draft) })).nodes)

@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import type { MissingSales } from '#shared/domain/lost-sale'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
@@ -14,13 +13,11 @@ const tries = createTryIds()
 
 /** Tills that are to say what they had sold; one that will not come back is waited for until somebody says so. */
 export function AwaitedTills({ tills }: Pick<MissingSales, 'tills'>) {
-  const giveUp = useAction(
-    useCallback(async (terminalId: string) => {
-      const wanted = { terminalId }
-      await terminal.backups.giveUpTill({ operationId: tries.idFor(wanted), ...wanted })
-      tries.done()
-    }, []),
-  )
+  const giveUp = useAction(async (terminalId: string) => {
+    const wanted = { terminalId }
+    await terminal.backups.giveUpTill({ operationId: tries.idFor(wanted), ...wanted })
+    tries.done()
+  })
   return (
     <Card title={text.title} className="shrink-0">
       <p className="border-line border-b px-4 py-2 text-ink-soft">{text.about}</p>

@@ -1,6 +1,6 @@
-import { useEffect, useState } from 'react'
-import { followBackups, useBackups } from '../../../stores/backups'
+import { useState } from 'react'
 import { useMissing } from '../../../stores/missing'
+import { useBackups } from '../../../stores/shown-states'
 import { Page } from '../../../ui/page'
 import { useNow } from '../../../ui/use-now'
 import { AwaitedTills } from './awaited-tills'
@@ -15,8 +15,7 @@ import { backupsText as text } from './text'
 
 /** Whether the house could come back from a disaster, and the way back. */
 export function BackupsPage() {
-  const now = useBackups(state => state.now)
-  useEffect(followBackups, [])
+  const now = useBackups()
   const [chosenName, setChosenName] = useState<string>()
   const chosen = now?.backups.find(({ name }) => name === chosenName)
   const time = useNow(60_000)

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { Backup } from '#shared/contract/backups'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
@@ -7,7 +7,7 @@ import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
 import { dayAndTime } from '../../../ui/dates'
 import { FailureNotice } from '../../../ui/failure-notice'
-import { useLatest } from '../../../ui/use-latest'
+import { useRead } from '../../../ui/use-latest'
 import { backupsText } from './text'
 
 const text = backupsText.byHand
@@ -16,8 +16,7 @@ const text = backupsText.byHand
 export function ByHandCard({ backup: { name, takenAt }, onClose }: { backup: Backup; onClose(): void }) {
   const timeZone = useTimeZone()
   const [opened] = useState(Date.now)
-  const { answer, state, run } = useLatest(useCallback(() => terminal.backups.commands({ name }), [name]))
-  useEffect(() => void run(), [run])
+  const { answer, state } = useRead(() => terminal.backups.commands({ name }), name)
   return (
     <Card
       title={text.title(dayAndTime(takenAt, opened, timeZone))}

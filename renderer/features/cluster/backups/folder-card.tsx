@@ -1,4 +1,4 @@
-import { type FormEvent, useCallback, useState } from 'react'
+import { type FormEvent, useState } from 'react'
 import type { BackupsState } from '#shared/contract/backups'
 import { backupFolder } from '#shared/domain/backups'
 import { newId } from '#shared/domain/ids'
@@ -16,12 +16,10 @@ const text = backupsText.folder
 export function FolderCard({ now: { folder, nextAt, runBy } }: { now: BackupsState }) {
   const [typed, setTyped] = useState<string>()
   const [isWrong, setIsWrong] = useState(false)
-  const save = useAction(
-    useCallback(async (wanted: string | null) => {
-      await terminal.backups.setFolder({ operationId: newId(), folder: wanted })
-      setTyped(undefined)
-    }, []),
-  )
+  const save = useAction(async (wanted: string | null) => {
+    await terminal.backups.setFolder({ operationId: newId(), folder: wanted })
+    setTyped(undefined)
+  })
   function submit(event: FormEvent) {
     event.preventDefault()
     const wanted = (typed ?? folder).trim() || null

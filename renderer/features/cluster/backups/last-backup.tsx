@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import type { BackupsState, BackupTask } from '#shared/contract/backups'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
@@ -22,7 +21,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
   const time = useNow(minuteMs / 4)
   const timeZone = useTimeZone()
   const when = (instant: string) => dayAndTime(instant, time, timeZone)
-  const backUp = useAction(useCallback(async () => void (await terminal.backups.backUp()), []))
+  const backUp = useAction(async () => void (await terminal.backups.backUp()))
   return (
     <Card title={text.title} className="shrink-0">
       <div className="grid gap-3 p-4">

@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import { Link } from 'wouter'
 import type { LostSale } from '#shared/domain/lost-sale'
 import { orderStates } from '#shared/domain/order-states'
@@ -27,13 +27,11 @@ const tries = createTryIds()
 export function LostSales({ sales }: { sales: readonly LostSale[] }) {
   const timeZone = useTimeZone()
   const now = useNow(60_000)
-  const settle = useAction(
-    useCallback(async ({ terminalId, lostId }: LostSale) => {
-      const wanted = { terminalId, lostId }
-      await terminal.backups.settleLost({ operationId: tries.idFor(wanted), ...wanted })
-      tries.done()
-    }, []),
-  )
+  const settle = useAction(async ({ terminalId, lostId }: LostSale) => {
+    const wanted = { terminalId, lostId }
+    await terminal.backups.settleLost({ operationId: tries.idFor(wanted), ...wanted })
+    tries.done()
+  })
   /** Why a sale could not be brought back, by its id. */
   const [why, setWhy] = useState<ReadonlyMap<string, string>>(new Map())
   const gone = sales.filter(({ action, settled }) => !action && !settled)

@@ -1,4 +1,4 @@
-import { type FormEvent, useCallback, useEffect, useRef, useState } from 'react'
+import { type FormEvent, useEffect, useRef, useState } from 'react'
 import type { Backup, BackupLoss } from '#shared/contract/backups'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
@@ -8,7 +8,7 @@ import { dayAndTime } from '../../../ui/dates'
 import { FailureNotice } from '../../../ui/failure-notice'
 import { TextField } from '../../../ui/field'
 import { useAction } from '../../../ui/use-action'
-import { useLatest } from '../../../ui/use-latest'
+import { useRead } from '../../../ui/use-latest'
 import { backupsText } from './text'
 
 const text = backupsText.restore
@@ -20,14 +20,11 @@ export function RestoreCard({ backup: { name, takenAt }, onClose }: { backup: Ba
   const timeZone = useTimeZone()
   const [opened] = useState(Date.now)
   const [typed, setTyped] = useState('')
-  const loss = useLatest(useCallback(() => terminal.backups.lossOf({ name }), [name]))
-  useEffect(() => void loss.run(), [loss.run])
-  const restore = useAction(
-    useCallback(async () => {
-      await terminal.backups.restore({ name })
-      onClose()
-    }, [name, onClose]),
-  )
+  const loss = useRead(() => terminal.backups.lossOf({ name }), name)
+  const restore = useAction(async () => {
+    await terminal.backups.restore({ name })
+    onClose()
+  })
   const isConfirmed = typed.trim().toLowerCase() === text.word
   function submit(event: FormEvent) {
     event.preventDefault()

@@ -1,7 +1,7 @@
 import type { BackupTask } from '#shared/contract/backups'
 import type { BackupProblem } from '#shared/domain/backups'
 import { formatMoney } from '#shared/domain/money'
-import { count, counted } from '../../../ui/text/common'
+import { count, counted, isOne } from '../../../ui/text/common'
 
 const size = (bytes: number) => `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`
 
@@ -170,7 +170,7 @@ export const backupsText = {
     stepNext: 'Press Done, then repeat it in the order, but do not move the money again.',
     notPaid: 'not paid yet',
     noTickets: 'No ticket: this money must be refunded.',
-    bringBack: (n: number) => (n === 1 ? 'Recover the sale' : `Recover ${count(n)} sales`),
+    bringBack: (n: number) => (isOne(n) ? 'Recover the sale' : `Recover ${count(n)} sales`),
     settle: 'Done',
     settleOf: (number: string) => `Mark ${number} as done`,
     settled: (by: string) => `by ${by}`,

@@ -1,5 +1,5 @@
 import type { ClusterEvent, ClusterNode } from '#shared/contract/cluster'
-import { count, counted } from '../../../ui/text/common'
+import { count, counted, isOne } from '../../../ui/text/common'
 import { bytes, duration } from '../../../ui/text/units'
 import { findingSentence } from './finding-text'
 
@@ -9,7 +9,8 @@ const lasted = (ms: number | undefined) => (ms === undefined ? '' : ` after ${du
 
 export const healthText = {
   title: 'Health',
-  intro: (howMany: number, on: number) => `${nodes(howMany)} on ${on === 1 ? 'one computer' : computers(on)}`,
+  intro: (howMany: number, on: number) =>
+    `${nodes(howMany)} on ${isOne(on) ? 'one computer' : computers(on)}`,
   measured: (ago: string, terminalId: string) => `Measured ${ago} from ${terminalId}`,
   now: 'now',
   ago: (ms: number) => `${duration(ms)} ago`,
@@ -26,9 +27,9 @@ export const healthText = {
     tooOld: (ago: string) => `The last test write was confirmed ${ago}.`,
     unconfirmed: 'The nodes do not confirm in time. Everything sold so far is safe.',
     noQuorum: (answering: number, all: number, needed: number) =>
-      all === 1
+      isOne(all)
         ? 'The only node does not answer. Everything sold so far is safe.'
-        : `${count(answering)} of ${nodes(all)} ${answering === 1 ? 'answers' : 'answer'}; ${needed} are needed. Everything sold so far is safe.`,
+        : `${count(answering)} of ${nodes(all)} ${isOne(answering) ? 'answers' : 'answer'}; ${needed} are needed. Everything sold so far is safe.`,
     notReached:
       'No node that this till knows the address of confirms a sale. Other tills may still sell: add the other nodes under Access.',
     'kept-out': 'This till was shut out of its cluster. Other tills may still sell.',
@@ -50,9 +51,9 @@ export const healthText = {
     spread: (all: number, on: number, needed: number) =>
       `${nodes(all)} on ${computers(on)}; ${needed} must stay up.`,
     together: (all: number) =>
-      all === 1 ? 'There is only one node.' : `Not the computer itself: all ${all} nodes run on it.`,
+      isOne(all) ? 'There is only one node.' : `Not the computer itself: all ${all} nodes run on it.`,
     withTill: (all: number, terminalId: string) =>
-      `Not ${terminalId}: when its application is closed, ${all === 1 ? 'the only node ends' : `all ${all} nodes end`} and every till stops.`,
+      `Not ${terminalId}: when its application is closed, ${isOne(all) ? 'the only node ends' : `all ${all} nodes end`} and every till stops.`,
     needed: (needed: number, all: number) => `${needed} of ${nodes(all)} must answer for a sale.`,
   },
   confirmation: {

@@ -1,16 +1,13 @@
-import { useCallback, useEffect, useState } from 'react'
-import type { AccessState } from '#shared/contract/access'
 import type { TerminalStatus } from '#shared/contract/system'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
-import { BrandMark } from '../../../ui/brand'
+import { Brand } from '../../../ui/brand'
 import { Card } from '../../../ui/card'
 import { Dot } from '../../../ui/chip'
 import { clockTime } from '../../../ui/dates'
 import { FailureNotice } from '../../../ui/failure-notice'
 import { JoinForm } from '../../../ui/join-form'
-import { commonText } from '../../../ui/text/common'
-import { useAction } from '../../../ui/use-action'
+import { useRead } from '../../../ui/use-latest'
 import { EditAccess } from './edit-access'
 import { InviterForm } from './inviter-form'
 import { keptOutText as text } from './text'
@@ -18,18 +15,13 @@ import { keptOutText as text } from './text'
 /** No node lets this till in. What is in the way, and what whoever stands in front of it can do. */
 export function KeptOutScreen({ status }: { status: TerminalStatus }) {
   const timeZone = useTimeZone()
-  const [access, setAccess] = useState<AccessState>()
-  const { state, run } = useAction(useCallback(async () => setAccess(await terminal.access.state()), []))
-  useEffect(() => void run(), [run])
+  const { state, answer: access } = useRead(() => terminal.access.state())
 
   return (
     <main className="grid h-full place-content-center-safe overflow-y-auto p-8">
       <div className="grid w-240 grid-cols-2 gap-4">
         <header className="col-span-2 mb-2">
-          <p className="flex items-center gap-2.5 text-panel">
-            <BrandMark size={28} />
-            {commonText.product} <span className="font-normal text-ink-faint">{commonText.productTail}</span>
-          </p>
+          <Brand />
           <h1 className="mt-6 font-bold text-[28px] leading-9 tracking-[-0.02em]">{text.title}</h1>
           <p className="mt-1 text-ink-soft">{text.since(clockTime(status.since, timeZone))}</p>
         </header>

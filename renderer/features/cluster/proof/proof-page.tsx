@@ -1,7 +1,6 @@
 import { ShieldCheck } from 'lucide-react'
-import { useEffect } from 'react'
 import type { ProofState } from '#shared/contract/proof'
-import { followProof, useProof } from '../../../stores/proof'
+import { useProof } from '../../../stores/shown-states'
 import { terminal } from '../../../transport'
 import { Notice } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -18,8 +17,7 @@ const cancel = async () => void (await terminal.proof.cancel({}))
 
 /** One button that proves, in words, that nothing was sold twice, lost or miscounted. The last result stays. */
 export function ProofPage() {
-  useEffect(followProof, [])
-  const now = useProof(state => state.now)
+  const now = useProof()
   const beginning = useAction(begin)
   const stopping = useAction(cancel)
   const failed = now?.failed && text.failed[now.failed]

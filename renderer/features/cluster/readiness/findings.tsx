@@ -1,5 +1,5 @@
 import { Check, CircleAlert, X } from 'lucide-react'
-import { useCallback, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { ReadinessFinding } from '#shared/contract/readiness'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -19,8 +19,8 @@ const verdicts = [
 /** Looks at everything that has to be well before the doors open, and says what is not and what to do; that first. */
 export function Findings() {
   const [findings, setFindings] = useState<readonly ReadinessFinding[]>()
-  const { state, busy, run } = useAction(
-    useCallback(async () => setFindings((await terminal.readiness.look({})).findings), []),
+  const { state, busy, run } = useAction(async () =>
+    setFindings((await terminal.readiness.look({})).findings),
   )
   useEffect(() => void run(), [run])
   const sorted = [...(findings ?? [])].sort((a, b) => weight[a.is] - weight[b.is])

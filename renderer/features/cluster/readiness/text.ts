@@ -1,5 +1,5 @@
 import type { ReadinessCheck, ReadinessFinding } from '#shared/contract/readiness'
-import { count, counted } from '../../../ui/text/common'
+import { count, counted, isOne } from '../../../ui/text/common'
 import { duration } from '../../../ui/text/units'
 
 /** What is found, and what to do about it. */
@@ -15,7 +15,7 @@ const listed = ({ names = [] }: ReadinessFinding) =>
   names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${count(names.length - 3)} more` : names.join(', ')
 const gigabytes = ({ figure = 0 }: ReadinessFinding) =>
   `${(figure / 1_000_000_000).toFixed(figure < 1e10 ? 1 : 0)} GB`
-const isOne = ({ names = [] }: ReadinessFinding) => names.length === 1
+const namesOne = ({ names = [] }: ReadinessFinding) => names.length === 1
 
 const printerStates: Record<string, string> = {
   off: 'The printer is off, or its cable is out',
@@ -59,11 +59,12 @@ const checks: Record<ReadinessCheck, CheckText> = {
     unanswered: 'The cluster does not answer: nothing can be sold',
   },
   nodes: {
-    ready: ({ figure = 0 }) => (figure === 1 ? 'The only node answers' : `All ${count(figure)} nodes answer`),
+    ready: ({ figure = 0 }) =>
+      isOne(figure) ? 'The only node answers' : `All ${count(figure)} nodes answer`,
     wrong: finding =>
       finding.state === 'no-address'
         ? `This till has no address for ${listed(finding)}`
-        : `${listed(finding)} ${isOne(finding) ? 'does' : 'do'} not answer`,
+        : `${listed(finding)} ${namesOne(finding) ? 'does' : 'do'} not answer`,
     next: ({ state }) =>
       state === 'no-address'
         ? 'An admin adds it under Cluster → Access. Until then, this till depends on the other nodes.'
@@ -76,7 +77,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
         ? 'How fast the nodes’ disks are is not known to this till'
         : `The nodes’ disks save a change in ${duration(figure)} or less`,
     wrong: finding =>
-      `The ${isOne(finding) ? 'disk' : 'disks'} of ${listed(finding)} took up to ${duration(finding.figure ?? 0)} to save a change`,
+      `The ${namesOne(finding) ? 'disk' : 'disks'} of ${listed(finding)} took up to ${duration(finding.figure ?? 0)} to save a change`,
     next: 'Sales wait for it. Stop whatever else writes to that disk, such as an update or a copy.',
     unanswered: 'The nodes’ disks could not be checked',
   },
@@ -101,7 +102,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
   clocks: {
     ready: () => 'The clocks of all tills agree',
     wrong: finding =>
-      `The ${isOne(finding) ? 'clock of' : 'clocks of'} ${listed(finding)} ${isOne(finding) ? 'differs' : 'differ'} from the others`,
+      `The ${namesOne(finding) ? 'clock of' : 'clocks of'} ${listed(finding)} ${namesOne(finding) ? 'differs' : 'differ'} from the others`,
     next: 'Turn on automatic time in the computers’ system settings.',
     unanswered: 'The clocks could not be compared',
   },
@@ -116,7 +117,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
   },
   missing: {
     ready: () => 'The cluster has every sale that the tills know of',
-    wrong: finding => `${listed(finding)} ${isOne(finding) ? 'is' : 'are'} missing from the cluster`,
+    wrong: finding => `${listed(finding)} ${namesOne(finding) ? 'is' : 'are'} missing from the cluster`,
     next: 'The customers keep their places. An admin recovers the sales under Cluster → Backups.',
     unanswered: 'Whether sales are missing could not be checked',
   },
@@ -124,15 +125,15 @@ const checks: Record<ReadinessCheck, CheckText> = {
     ready: () => 'No other till may have lost sales',
     wrong: finding => `Places sold at ${listed(finding)} may look free`,
     next: finding =>
-      `The cluster lost sales. Start ${isOne(finding) ? 'that till' : 'those tills'}: only there is known what was sold.`,
+      `The cluster lost sales. Start ${namesOne(finding) ? 'that till' : 'those tills'}: only there is known what was sold.`,
     unanswered: 'Whether other tills lost sales could not be checked',
   },
   events: {
     ready: ({ figure = 0 }) =>
       figure === 0
         ? 'No event begins within 24 hours'
-        : `${figure === 1 ? 'The event' : `All ${count(figure)} events`} of the next 24 hours can be sold`,
-    wrong: finding => `${listed(finding)} ${isOne(finding) ? 'begins' : 'begin'} soon and cannot be sold`,
+        : `${isOne(figure) ? 'The event' : `All ${count(figure)} events`} of the next 24 hours can be sold`,
+    wrong: finding => `${listed(finding)} ${namesOne(finding) ? 'begins' : 'begin'} soon and cannot be sold`,
     next: 'Open sales under Manage → Events.',
     unanswered: 'The events could not be checked',
   },

@@ -1,11 +1,9 @@
-import { useEffect } from 'react'
 import type { NodeCopy } from '#shared/contract/rescue'
 import { terminal } from '../../../transport'
-import { BrandMark } from '../../../ui/brand'
+import { Brand } from '../../../ui/brand'
 import { Card } from '../../../ui/card'
 import { FailureNotice } from '../../../ui/failure-notice'
-import { commonText } from '../../../ui/text/common'
-import { useLatest } from '../../../ui/use-latest'
+import { useRead } from '../../../ui/use-latest'
 import { BeginAnew } from './begin-anew'
 import { NodesCard } from './nodes-card'
 import { RestoreForm } from './restore-form'
@@ -18,8 +16,7 @@ const rebuild = async () => void (await terminal.rescue.rebuild())
 
 /** This till's own nodes do not start. What whoever stands in front of it can do, the harmless first. */
 export function RescueScreen({ why }: { why: string }) {
-  const { state, answer, run } = useLatest(look)
-  useEffect(() => void run(), [run])
+  const { state, answer } = useRead(look)
   const nodes = answer?.nodes ?? []
   /** What they have is not the reason. */
   const isWhole = nodes.every(({ data }) => data === 'whole')
@@ -28,10 +25,7 @@ export function RescueScreen({ why }: { why: string }) {
     <main className="grid h-full content-center-safe overflow-y-auto p-8">
       <div className="mx-auto grid w-full max-w-240 grid-cols-2 gap-4">
         <header className="col-span-2 mb-2">
-          <p className="flex items-center gap-2.5 text-panel">
-            <BrandMark size={28} />
-            {commonText.product} <span className="font-normal text-ink-faint">{commonText.productTail}</span>
-          </p>
+          <Brand />
           <h1 className="mt-6 font-bold text-[28px] leading-9 tracking-[-0.02em]">{titleOf(nodes)}</h1>
           <p className="mt-1 text-ink-soft">{text.intro}</p>
         </header>

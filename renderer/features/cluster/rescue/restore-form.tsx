@@ -1,4 +1,4 @@
-import { type FormEvent, useCallback, useEffect, useState } from 'react'
+import { type FormEvent, useEffect, useState } from 'react'
 import type { Backup } from '#shared/contract/backups'
 import { backupFolder } from '#shared/domain/backups'
 import { useTimeZone } from '../../../stores/terminal'
@@ -73,7 +73,7 @@ function Choice({ folder, backups }: { folder: string; backups: (Backup & { late
   const [opened] = useState(Date.now)
   const [chosen, setChosen] = useState(backups[0]?.name)
   const { state, busy, run } = useAction(
-    useCallback(async (name: string) => void (await terminal.rescue.restore({ folder, name })), [folder]),
+    async (name: string) => void (await terminal.rescue.restore({ folder, name })),
   )
   if (chosen === undefined) return <p>{text.none}</p>
   const options = backups.map(backup => ({

@@ -1,5 +1,5 @@
 import type { Backup } from '#shared/contract/backups'
-import { count } from '../../../ui/text/common'
+import { count, isOne } from '../../../ui/text/common'
 
 /** Of a backup, after its time. */
 function state({ found }: Backup): string {
@@ -7,7 +7,7 @@ function state({ found }: Backup): string {
   return found.violations > 0 ? 'with errors' : 'verified'
 }
 
-const salesOf = (sales: number) => (sales === 1 ? 'the last sale' : `the last ${count(sales)} sales`)
+const salesOf = (sales: number) => (isOne(sales) ? 'the last sale' : `the last ${count(sales)} sales`)
 
 export const rescueText = {
   title: 'The nodes on this computer do not start',
@@ -59,7 +59,7 @@ export const rescueText = {
     backup: 'Backup',
     option: (taken: string, backup: Backup) => `${taken}, ${backup.terminalId}, ${state(backup)}`,
     later: (sales: number) =>
-      sales === 1
+      isOne(sales)
         ? 'This till has made 1 sale since then. Its journal has it, and it is recovered, too.'
         : `This till has made ${count(sales)} sales since then. Its journal has them, and they are recovered, too.`,
     busy: 'Restoring it. This can take some minutes.',

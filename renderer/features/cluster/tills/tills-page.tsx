@@ -1,5 +1,4 @@
-import { useEffect } from 'react'
-import { followInvitations, useInvitations } from '../../../stores/invitations'
+import { useInvitations } from '../../../stores/shown-states'
 import { Card } from '../../../ui/card'
 import { Page } from '../../../ui/page'
 import { AnotherTillCard } from './another-till-card'
@@ -10,8 +9,7 @@ import { TillRow } from './till-row'
 
 /** Every till of the cluster; others are invited here, and shut out. */
 export function TillsPage() {
-  useEffect(followInvitations, [])
-  const now = useInvitations(state => state.now)
+  const now = useInvitations()
   return (
     <Page title={text.title} intro={text.intro}>
       {now && (

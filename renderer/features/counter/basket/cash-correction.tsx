@@ -11,6 +11,7 @@ import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
 import { correctCash } from './correcting'
+import { FormFoot } from './form-foot'
 import { basketText } from './text'
 
 const text = basketText.cashCorrection
@@ -75,19 +76,11 @@ export function CashCorrection({ sale }: { sale: LastSale }) {
       {givenMinor !== undefined && !isEnough && (
         <p className="text-meta text-warn">{counterText.missing(totalMinor - givenMinor, currency)}</p>
       )}
-      {failure && (
-        <p role="alert" className="text-danger text-meta">
-          {failure.what} {failure.next}
-        </p>
-      )}
-      <div className="flex justify-end gap-1.5">
-        <Button kind="quiet" size="touch" keys={counterText.keys.escape} onClick={onLeave}>
-          {basketText.cancel}
-        </Button>
+      <FormFoot failure={failure} onLeave={onLeave}>
         <Button type="submit" size="touch" keys={counterText.keys.enter} busy={busy} disabled={!isEnough}>
           {text.correct}
         </Button>
-      </div>
+      </FormFoot>
     </form>
   )
 }

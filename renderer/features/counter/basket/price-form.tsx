@@ -14,6 +14,7 @@ import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
 import { closeTool } from './basket-tool'
+import { FormFoot } from './form-foot'
 import { basketText } from './text'
 
 const text = basketText.price
@@ -90,15 +91,7 @@ export function PriceForm({ currency }: { currency: string }) {
       {supervisor.isNeeded && (
         <ApprovalFields {...supervisor.fields} error={checked && !failure ? problems.pin : undefined} />
       )}
-      {failure && (
-        <p role="alert" className="text-danger text-meta">
-          {failure.what} {failure.next}
-        </p>
-      )}
-      <div className="flex justify-end gap-1.5">
-        <Button kind="quiet" size="touch" keys={counterText.keys.escape} onClick={closeTool}>
-          {basketText.cancel}
-        </Button>
+      <FormFoot failure={failure} onLeave={closeTool}>
         {isRepriced && (
           <Button size="touch" busy={busy} onClick={() => apply(undefined)}>
             {text.listed}
@@ -107,7 +100,7 @@ export function PriceForm({ currency }: { currency: string }) {
         <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={busy}>
           {priceMinor === 0 ? text.comp : text.set}
         </Button>
-      </div>
+      </FormFoot>
     </form>
   )
 }

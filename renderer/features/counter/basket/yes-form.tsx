@@ -9,6 +9,7 @@ import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
+import { FormFoot } from './form-foot'
 import { basketText } from './text'
 
 const text = basketText.yes
@@ -58,19 +59,11 @@ export function YesForm({ asked }: { asked: AskedYes }) {
           error={checked && supervisor.isPinMissing && !failure ? approvalText.missing : undefined}
         />
       </div>
-      {failure && (
-        <p role="alert" className="text-danger text-meta">
-          {failure.what} {failure.next}
-        </p>
-      )}
-      <div className="flex justify-end gap-1.5">
-        <Button kind="quiet" size="touch" keys={counterText.keys.escape} onClick={leave}>
-          {basketText.cancel}
-        </Button>
+      <FormFoot failure={failure} onLeave={leave}>
         <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={busy}>
           {text.approve}
         </Button>
-      </div>
+      </FormFoot>
     </form>
   )
 }

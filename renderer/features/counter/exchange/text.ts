@@ -1,10 +1,10 @@
 import { formatMoney } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
 import { methodWords } from '#shared/domain/order'
-import { count, counted } from '../../../ui/text/common'
+import { count, counted, isOne } from '../../../ui/text/common'
 
 const tickets = (n: number) => counted(n, 'ticket')
-const their = (n: number) => (n === 1 ? 'its new seat' : 'their new seats')
+const their = (n: number) => (isOne(n) ? 'its new seat' : 'their new seats')
 const money = formatMoney
 
 const way: Record<PaymentMethod, string> = {
@@ -31,7 +31,7 @@ export const exchangeText = {
   comesBack: 'Coming back',
   noneYet: 'No new seat chosen yet',
   noneYetHint: (n: number) =>
-    n === 1 ? 'Click one, or B for the best.' : `Click them, or B for the best ${count(n)} together.`,
+    isOne(n) ? 'Click one, or B for the best.' : `Click them, or B for the best ${count(n)} together.`,
   noneStandingHint: 'F1 adds an adult, or press + beside a price.',
 
   newTickets: (n: number) => counted(n, 'new ticket'),
@@ -51,7 +51,7 @@ export const exchangeText = {
   wayKeys: { cash: undefined, card: 'F9', gift: 'G', transfer: undefined },
 
   fewer: (given: number, taken: number) => ({
-    what: `Only ${count(taken)} of ${count(given)} new tickets ${taken === 1 ? 'is' : 'are'} chosen.`,
+    what: `Only ${count(taken)} of ${count(given)} new tickets ${isOne(taken) ? 'is' : 'are'} chosen.`,
     next: 'Choose the others, or exchange all the same.',
   }),
   fewerDo: (given: number, taken: number) => `Exchange ${count(given)} for ${count(taken)}`,

@@ -1,4 +1,4 @@
-import { counted } from '../../../ui/text/common'
+import { counted, isOne } from '../../../ui/text/common'
 
 const listed = new Intl.ListFormat('en-GB')
 
@@ -9,7 +9,7 @@ export const missingText = {
   kept: 'These customers have good tickets, and keep their places until an admin has decided.',
   tills: (names: readonly string[]) => `Places sold at ${listed.format(names)} may look free`,
   tillsWhy: (n: number) =>
-    `The cluster lost sales, and ${n === 1 ? 'that till has' : 'those tills have'} not said yet what ${n === 1 ? 'it' : 'they'} had sold. Start ${n === 1 ? 'it' : 'them'}.`,
+    `The cluster lost sales, and ${isOne(n) ? 'that till has' : 'those tills have'} not said yet what ${isOne(n) ? 'it' : 'they'} had sold. Start ${isOne(n) ? 'it' : 'them'}.`,
   show: 'Show them',
   decide: 'Decide',
   changed: 'changed',

@@ -1,5 +1,5 @@
 import type { PaperJob } from '#shared/contract/paper'
-import { count, counted } from '../../../ui/text/common'
+import { count, counted, isOne } from '../../../ui/text/common'
 import type { LastDocument } from './documents'
 
 const papers = (job: PaperJob) => {
@@ -32,7 +32,7 @@ export const paperText = {
   leaveAll: 'Leave them',
   several: (n: number) => `${count(n)} sales are not printed`,
   others: (n: number) =>
-    n === 1
+    isOne(n)
       ? 'Another sale needs a look at the printer.'
       : `${count(n)} other sales need a look at the printer.`,
   document: 'PDF',
@@ -52,7 +52,7 @@ export const paperText = {
     if (state === 'waiting') return `${papers(job)} to be printed · ${number}`
     if (state === 'printing') return `Printing ${Math.min(printed + 1, all(job))} of ${all(job)} · ${number}`
     if (state === 'failed') return `Not printed: ${papers(job).toLowerCase()} · ${number}`
-    const asked = sent - printed === 1 ? 'One item' : `${sent - printed} items`
+    const asked = isOne(sent - printed) ? 'One item' : `${sent - printed} items`
     return `${asked} of ${number} may already be printed`
   },
   detail: ({ state, problem, sent, printed }: PaperJob): string | undefined => {

@@ -1,6 +1,7 @@
 import type { PaymentMethod } from '#shared/domain/order'
 import { methodWords } from '#shared/domain/order'
 import type { Way } from '../../../till/payment/sale'
+import { isOne } from '../../../ui/text/common'
 import type { PartRefused } from '../rules/split'
 
 /** The strings of the tender: ways to pay, what becomes of a card, and taking a sale back. */
@@ -68,7 +69,7 @@ export const tenderText = {
     dueBackHint: 'releases the places',
     reservedHint: 'stays reserved',
     later: 'Ask me later',
-    openTitle: (n: number) => (n === 1 ? 'A card payment is open' : `${n} card payments are open`),
+    openTitle: (n: number) => (isOne(n) ? 'A card payment is open' : `${n} card payments are open`),
     answer: 'Answer',
   },
   lost: {
@@ -130,7 +131,7 @@ export const tenderText = {
       minutes % 60 === 0
         ? `${minutes / 60} ${minutes === 60 ? 'hour' : 'hours'} before`
         : `${minutes} min before`,
-    inHours: (hours: number) => (hours === 1 ? 'In 1 hour' : `In ${hours} hours`),
+    inHours: (hours: number) => (isOne(hours) ? 'In 1 hour' : `In ${hours} hours`),
     past: 'This time has passed: choose a later one.',
     afterStart: 'The event will have begun by then.',
     do: (until: string) => `Reserve until ${until}`,

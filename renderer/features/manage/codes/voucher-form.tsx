@@ -1,4 +1,4 @@
-import { type FormEvent, useCallback, useState } from 'react'
+import { useState } from 'react'
 import type { VoucherView } from '#shared/contract/codes'
 import { isRefusal } from '#shared/errors/refusals'
 import { useEvents } from '../../../stores/events'
@@ -12,11 +12,10 @@ import { DateTimeField } from '../../../ui/date-time-field'
 import { shortDay } from '../../../ui/dates'
 import { FailureNotice } from '../../../ui/failure-notice'
 import { TextField } from '../../../ui/field'
-import { focusProblem } from '../../../ui/focus-problem'
 import { MoneyField } from '../../../ui/money-field'
 import { NumberField } from '../../../ui/number-field'
 import { Select } from '../../../ui/select'
-import { useAction } from '../../../ui/use-action'
+import { useForm } from '../../../ui/use-form'
 import { codesText } from '../text/codes'
 import { CodeField } from './code-field'
 import { newVoucher, type VoucherDraft, voucherDraftOf, voucherFrom, voucherProblems } from './voucher-draft'
@@ -40,52 +39,25 @@ export interface VoucherFormProps {
 export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: VoucherFormProps) {
   const timeZone = useTimeZone()
   const [seen] = useState(() => changed && voucherDraftOf(changed, timeZone, currency))
-  const [draft, setDraft] = useState(() => seen ?? newVoucher())
   const [tries] = useState(createTryIds)
-  const [checked, setChecked] = useState(false)
-  const [made, setMade] = useState<string>()
-  const problems = checked ? voucherProblems(draft, timeZone, currency) : {}
-  const set = (part: Partial<VoucherDraft>) => setDraft({ ...draft, ...part })
+  const { draft, problems, field, set, action, made, submit } = useForm({
+    blank: () => seen ?? newVoucher(),
+    problemsOf: typed => voucherProblems(typed, timeZone, currency),
+    async send(sent) {
+      const voucher = {
+        code: sent.code.trim(),
+        wanted: voucherFrom(sent, timeZone, currency),
+        ...(seen && { seen: voucherFrom(seen, timeZone, currency) }),
+      }
+      await tries.send(terminal.codes.setVoucher, voucher).catch((failure: unknown) => {
+        if (isRefusal(failure, 'EDITED_MEANWHILE')) onStale()
+        throw failure
+      })
+      onDone()
+      return voucher.code
+    },
+  })
 
-  const action = useAction(
-    useCallback(
-      async (sent: VoucherDraft) => {
-        const voucher = {
-          code: sent.code.trim(),
-          wanted: voucherFrom(sent, timeZone, currency),
-          ...(seen && { seen: voucherFrom(seen, timeZone, currency) }),
-        }
-        try {
-          await terminal.codes.setVoucher({ operationId: tries.idFor(voucher), ...voucher })
-        } catch (failure) {
-          if (isRefusal(failure, 'EDITED_MEANWHILE')) onStale()
-          throw failure
-        }
-        tries.done()
-        setMade(voucher.code)
-        setDraft(newVoucher())
-        setChecked(false)
-        onDone()
-      },
-      [timeZone, currency, seen, tries, onDone, onStale],
-    ),
-  )
-
-  function submit(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault()
-    const found = voucherProblems(draft, timeZone, currency)
-    setMade(undefined)
-    setChecked(true)
-    if (Object.keys(found).length === 0) void action.run(draft)
-    else focusProblem(event.currentTarget, found)
-  }
-
-  const figure = {
-    name: 'figure',
-    value: draft.figure,
-    error: problems.figure,
-    onValue: (value: string) => set({ figure: value }),
-  }
   return (
     <Card
       title={changed ? text.editTitle(changed.code) : text.newTitle}
@@ -94,21 +66,11 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
       <form onSubmit={submit} noValidate autoComplete="off" className="flex min-h-0 flex-col">
         <div className="grid min-h-0 gap-3 overflow-y-auto p-4">
           <CodeField
-            value={draft.code}
-            error={problems.code}
+            {...field('code')}
             disabled={changed !== undefined}
-            onValue={code => set({ code })}
             onAnother={() => set({ code: newVoucher().code })}
           />
-          <TextField
-            label={text.name}
-            name="name"
-            value={draft.name}
-            onValue={name => set({ name })}
-            error={problems.name}
-            hint={text.nameHint}
-            dir="auto"
-          />
+          <TextField label={text.name} {...field('name')} hint={text.nameHint} dir="auto" />
           <div className="grid grid-cols-[minmax(0,1fr)_--spacing(28)] items-start gap-2">
             <Select
               label={text.kind}
@@ -118,7 +80,7 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
             />
             {draft.kind === 'percentage' ? (
               <TextField
-                {...figure}
+                {...field('figure')}
                 label={text.share}
                 unit="%"
                 inputMode="decimal"
@@ -126,39 +88,16 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
               />
             ) : (
               <MoneyField
-                {...figure}
+                {...field('figure')}
                 label={draft.kind === 'amount' ? text.sum : text.price}
                 currency={currency}
               />
             )}
           </div>
-          <NumberField
-            label={text.maxUses}
-            name="maxUses"
-            value={draft.maxUses}
-            onValue={maxUses => set({ maxUses })}
-            error={problems.maxUses}
-            hint={text.maxUsesHint}
-          />
-          <DateTimeField
-            label={text.from}
-            name="from"
-            value={draft.from}
-            onValue={from => set({ from })}
-            error={problems.from}
-            timeZone={timeZone}
-            hint={text.fromHint}
-          />
-          <DateTimeField
-            label={text.until}
-            name="until"
-            value={draft.until}
-            onValue={until => set({ until })}
-            error={problems.until}
-            timeZone={timeZone}
-            hint={text.untilHint}
-          />
-          <EventChoice draft={draft} problem={problems.events} onDraft={setDraft} />
+          <NumberField label={text.maxUses} {...field('maxUses')} hint={text.maxUsesHint} />
+          <DateTimeField label={text.from} {...field('from')} timeZone={timeZone} hint={text.fromHint} />
+          <DateTimeField label={text.until} {...field('until')} timeZone={timeZone} hint={text.untilHint} />
+          <EventChoice draft={draft} problem={problems.events} onDraft={set} />
         </div>
         <div className="grid shrink-0 gap-2 border-line border-t bg-sunken p-4">
           <FailureNotice state={action.state} />

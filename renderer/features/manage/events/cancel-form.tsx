@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import type { Event } from '#shared/domain/event'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -18,9 +18,7 @@ export function CancelForm({
 }: { event: Event; onKeep(): void } & Pick<Totals, 'held' | 'sold'>) {
   const keep = useRef<HTMLButtonElement>(null)
   useEffect(() => keep.current?.focus(), [])
-  const cancel = useAction(
-    useCallback(async () => void (await terminal.events.cancel({ eventId })), [eventId]),
-  )
+  const cancel = useAction(async () => void (await terminal.events.cancel({ eventId })))
   return (
     <fieldset className="grid gap-2.5 rounded-control border border-danger-line bg-danger-soft p-3">
       <legend className="sr-only">{text.title(name)}</legend>

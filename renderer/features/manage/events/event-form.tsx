@@ -1,7 +1,7 @@
-import { type FormEvent, type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import type { EventChoices } from '#shared/contract/make-events'
 import { useTimeZone } from '../../../stores/terminal'
-import { focusProblem } from '../../../ui/focus-problem'
+import { useChecked } from '../../../ui/use-form'
 import { AreaFields } from './area-fields'
 import { DetailsFields } from './details-fields'
 import type { EventDraft } from './draft'
@@ -29,24 +29,11 @@ export interface EventFormProps {
 export function EventForm(props: EventFormProps) {
   const { draft, choices, standing, made, locked = false, aside, bar, onDraft, onSend } = props
   const timeZone = useTimeZone()
-  const [checked, setChecked] = useState(false)
-  const problems = checked ? draftProblems(draft, { nowMs: Date.now(), timeZone, standing }) : {}
+  const { problems, submit } = useChecked(
+    () => draftProblems(draft, { nowMs: Date.now(), timeZone, standing }),
+    onSend,
+  )
   const isClaimed = [...standing.claimed.values()].some(count => count > 0)
-
-  function submit(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault()
-    const found = draftProblems(draft, { nowMs: Date.now(), timeZone, standing })
-    setChecked(true)
-    const form = event.currentTarget
-    const button = (event.nativeEvent as SubmitEvent).submitter
-    if (Object.keys(found).length > 0) {
-      // A line that hides a field with a problem opens first.
-      requestAnimationFrame(() => focusProblem(form, found))
-      return
-    }
-    setChecked(false)
-    onSend(button instanceof HTMLButtonElement ? button.value : '')
-  }
 
   return (
     <form onSubmit={submit} noValidate autoComplete="off" className="-m-4 mt-0 flex min-h-0 grow flex-col">

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { House } from '#shared/contract/events'
 import type { EventChoices } from '#shared/contract/make-events'
 import { countSlots, slotState } from '#shared/domain/occupancy'
@@ -58,17 +58,12 @@ function LiveEvent({ house, choices }: { house: House; choices: EventChoices }) 
   const isCancelled = house.event.status === 'cancelled'
   const isMeanwhile = isDirty && !saysTheSame(edited.seen, now)
 
-  const action = useAction(
-    useCallback(
-      async (seen: EventDraft, wanted: EventDraft) => {
-        for (const step of stepsBetween(eventId, seen, wanted, timeZone)) await step(terminal.events)
-        await untilShown(eventId, wanted, timeZone)
-        setEdited(undefined)
-        setSaved(true)
-      },
-      [eventId, timeZone],
-    ),
-  )
+  const action = useAction(async (seen: EventDraft, wanted: EventDraft) => {
+    for (const step of stepsBetween(eventId, seen, wanted, timeZone)) await step(terminal.events)
+    await untilShown(eventId, wanted, timeZone)
+    setEdited(undefined)
+    setSaved(true)
+  })
 
   return (
     <EventForm

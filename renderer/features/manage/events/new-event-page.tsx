@@ -1,5 +1,5 @@
 import { ArrowLeft } from 'lucide-react'
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import type { EventChoices } from '#shared/contract/make-events'
 import { slugOf } from '#shared/domain/event-details'
@@ -60,17 +60,12 @@ function NewEvent({ choices, first }: { choices: EventChoices; first: EventDraft
   const [draft, setDraft] = useState(first)
   // A form that is sent again, after a lost answer, is the same event.
   const begun = useRef<{ operationId: string; eventId: string; first: EventDraft }>(undefined)
-  const action = useAction(
-    useCallback(
-      async (sent: EventDraft, status: 'draft' | 'on-sale') => {
-        begun.current ??= { operationId: newId(), eventId: newEventId(sent.details.name), first: sent }
-        const { first, ...ids } = begun.current
-        await makeEvent(terminal.events, { ...ids, status }, { first, sent }, timeZone)
-        navigate(`/manage/events/${ids.eventId}`)
-      },
-      [timeZone, navigate],
-    ),
-  )
+  const action = useAction(async (sent: EventDraft, status: 'draft' | 'on-sale') => {
+    begun.current ??= { operationId: newId(), eventId: newEventId(sent.details.name), first: sent }
+    const { first, ...ids } = begun.current
+    await makeEvent(terminal.events, { ...ids, status }, { first, sent }, timeZone)
+    navigate(`/manage/events/${ids.eventId}`)
+  })
   return (
     <EventForm
       {...{ draft, choices }}

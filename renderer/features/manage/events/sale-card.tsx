@@ -1,5 +1,5 @@
 import { Ban, Copy, Lock, LockOpen, Trash2 } from 'lucide-react'
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import { useLocation } from 'wouter'
 import type { House } from '#shared/contract/events'
 import { terminal } from '../../../transport'
@@ -32,17 +32,12 @@ export function SaleCard({ house }: { house: House }) {
   const [isCancelling, setCancelling] = useState(false)
   const totals = totalsOf(house)
   const setState = useAction(
-    useCallback(
-      async (state: 'on-sale' | 'closed') => void (await terminal.events.setEventState({ eventId, state })),
-      [eventId],
-    ),
+    async (state: 'on-sale' | 'closed') => void (await terminal.events.setEventState({ eventId, state })),
   )
-  const remove = useAction(
-    useCallback(async () => {
-      await terminal.events.remove({ eventId })
-      navigate('/manage/events')
-    }, [eventId, navigate]),
-  )
+  const remove = useAction(async () => {
+    await terminal.events.remove({ eventId })
+    navigate('/manage/events')
+  })
   const isOpen = status === 'on-sale'
   const nobodyHasAny = totals.sold + totals.held + totals.blocked === 0
   const { cancellation } = event

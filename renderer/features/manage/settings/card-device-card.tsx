@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import type { CardDeviceKind } from '#shared/domain/card-device'
 import { newId } from '#shared/domain/ids'
 import { useTerminal } from '../../../stores/terminal'
@@ -16,15 +15,10 @@ const kinds = (['manual', 'simulated'] as const).map(value => ({ value, label: t
 export function CardDeviceCard() {
   const now = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
   const { draft, isDirty, set, forget } = useDraft<{ kind: CardDeviceKind }>({ kind: now })
-  const save = useAction(
-    useCallback(
-      async (kind: CardDeviceKind) => {
-        await terminal.settings.setCardDevice({ operationId: newId(), kind })
-        forget()
-      },
-      [forget],
-    ),
-  )
+  const save = useAction(async (kind: CardDeviceKind) => {
+    await terminal.settings.setCardDevice({ operationId: newId(), kind })
+    forget()
+  })
   return (
     <SettingsCard
       title={text.title}

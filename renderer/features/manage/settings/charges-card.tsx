@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import { type SellingSettings, sellingSettings } from '#shared/contract/settings'
 import { amountText, typedMinor, typedPrice } from '#shared/domain/money'
 import { terminal } from '../../../transport'
@@ -7,9 +6,10 @@ import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { textProblem } from '../../../ui/text-problem'
 import { useAction } from '../../../ui/use-action'
+import type { Problems } from '../../../ui/use-form'
 import { settingsText } from '../text/settings'
 import { typedBasisPoints } from './numbers'
-import { type Problems, SettingsCard } from './settings-card'
+import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
 
 const text = settingsText.charges
@@ -57,15 +57,10 @@ export function ChargesCard({
 }) {
   const currency = now.fee?.currency ?? ofHouse
   const { draft, seen, isDirty, set, forget } = useDraft(chargesOf(now))
-  const save = useAction(
-    useCallback(
-      async (before: SellingSettings, wanted: SellingSettings) => {
-        onSaved(await terminal.settings.setSelling({ seen: before, wanted }))
-        forget()
-      },
-      [onSaved, forget],
-    ),
-  )
+  const save = useAction(async (before: SellingSettings, wanted: SellingSettings) => {
+    onSaved(await terminal.settings.setSelling({ seen: before, wanted }))
+    forget()
+  })
   return (
     <SettingsCard
       title={text.title}

@@ -1,10 +1,10 @@
-import { useCallback } from 'react'
 import type { SellingSettings } from '#shared/contract/settings'
 import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'
 import { useAction } from '../../../ui/use-action'
+import type { Problems } from '../../../ui/use-form'
 import { settingsText } from '../text/settings'
-import { type Problems, SettingsCard } from './settings-card'
+import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
 
 const text = settingsText.free
@@ -29,16 +29,11 @@ export function FreeTicketsCard({
   onSaved(selling: SellingSettings): void
 }) {
   const { draft, seen, isDirty, set, forget } = useDraft({ names: now.freeToAll.join(', ') })
-  const save = useAction(
-    useCallback(
-      async (before: string[], wanted: string[]) => {
-        const step = { seen: { ...now, freeToAll: before }, wanted: { ...now, freeToAll: wanted } }
-        onSaved(await terminal.settings.setSelling(step))
-        forget()
-      },
-      [now, onSaved, forget],
-    ),
-  )
+  const save = useAction(async (before: string[], wanted: string[]) => {
+    const step = { seen: { ...now, freeToAll: before }, wanted: { ...now, freeToAll: wanted } }
+    onSaved(await terminal.settings.setSelling(step))
+    forget()
+  })
   const findProblems = (): Problems =>
     namesIn(draft.names).some(name => name.length > longestName) ? { names: text.tooLong(longestName) } : {}
   return (

@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import { type HouseSettings, houseSettings } from '#shared/contract/settings'
 import { isTimeZone } from '#shared/domain/local-time'
 import { mayCall } from '#shared/domain/roles'
@@ -9,8 +8,9 @@ import { TextField } from '../../../ui/field'
 import { SuggestField } from '../../../ui/suggest-field'
 import { textProblem } from '../../../ui/text-problem'
 import { useAction } from '../../../ui/use-action'
+import type { Problems } from '../../../ui/use-form'
 import { settingsText } from '../text/settings'
-import { type Problems, SettingsCard } from './settings-card'
+import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
 
 const text = settingsText.house
@@ -38,15 +38,10 @@ export function HouseCard({
   const user = useUser()
   const { draft, seen, isDirty, set, forget } = useDraft(now ?? noHouse)
   const exists = now !== undefined
-  const save = useAction(
-    useCallback(
-      async (before: HouseSettings, wanted: HouseSettings) => {
-        onSaved(await terminal.settings.setHouse({ wanted, ...(exists && { seen: before }) }))
-        forget()
-      },
-      [exists, onSaved, forget],
-    ),
-  )
+  const save = useAction(async (before: HouseSettings, wanted: HouseSettings) => {
+    onSaved(await terminal.settings.setHouse({ wanted, ...(exists && { seen: before }) }))
+    forget()
+  })
   const field = (name: keyof HouseSettings, problems: Problems) => ({
     name,
     label: text[name],

@@ -1,5 +1,5 @@
 import { Printer } from 'lucide-react'
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import { newId } from '#shared/domain/ids'
 import { type PrinterSettings, printerAddress } from '#shared/domain/printer'
 import { usePaper } from '../../../stores/paper'
@@ -11,8 +11,9 @@ import { TextField } from '../../../ui/field'
 import { NumberField } from '../../../ui/number-field'
 import { Select } from '../../../ui/select'
 import { useAction } from '../../../ui/use-action'
+import type { Problems } from '../../../ui/use-form'
 import { settingsText } from '../text/settings'
-import { type Problems, SettingsCard } from './settings-card'
+import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
 
 const text = settingsText.printer
@@ -72,21 +73,14 @@ export function PrinterCard() {
   const now = paper.known ? paper.printer : undefined
   const { draft, isDirty, set, forget } = useDraft(draftOf(now?.settings))
   const [tested, setTested] = useState(false)
-  const save = useAction(
-    useCallback(
-      async (wanted: PrinterDraft) => {
-        await terminal.paper.setPrinter({ operationId: newId(), printer: printerFrom(wanted) })
-        forget()
-      },
-      [forget],
-    ),
-  )
-  const test = useAction(
-    useCallback(async () => {
-      await terminal.paper.testPage({})
-      setTested(true)
-    }, []),
-  )
+  const save = useAction(async (wanted: PrinterDraft) => {
+    await terminal.paper.setPrinter({ operationId: newId(), printer: printerFrom(wanted) })
+    forget()
+  })
+  const test = useAction(async () => {
+    await terminal.paper.testPage({})
+    setTested(true)
+  })
   if (!now) return null
   return (
     <SettingsCard

@@ -1,12 +1,10 @@
-import { type FormEvent, type ReactNode, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureNotice } from '../../../ui/failure-notice'
-import { focusProblem } from '../../../ui/focus-problem'
 import type { ActionState } from '../../../ui/use-action'
+import { type Problems, useChecked } from '../../../ui/use-form'
 import { settingsText } from '../text/settings'
-
-export type Problems = Partial<Record<string, string>>
 
 export interface SettingsCardProps {
   title: string
@@ -29,23 +27,15 @@ export interface SettingsCardProps {
 /** A group of settings that is saved as one. */
 export function SettingsCard(props: SettingsCardProps) {
   const { title, isDirty, state, findProblems, onSave, ofTill, aside, actions, locked, children } = props
-  const [checked, setChecked] = useState(false)
   const [saved, setSaved] = useState(false)
-  const problems = checked ? findProblems() : {}
-
-  async function submit(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault()
-    const found = findProblems()
-    setChecked(true)
+  const { problems, submit } = useChecked(findProblems, async () => {
     setSaved(false)
-    if (Object.keys(found).length > 0) return focusProblem(event.currentTarget, found)
-    setChecked(false)
     setSaved((await onSave()) === true)
-  }
+  })
 
   return (
     <Card title={title} aside={aside}>
-      <form onSubmit={event => void submit(event)} noValidate autoComplete="off">
+      <form onSubmit={submit} noValidate autoComplete="off">
         <fieldset disabled={locked !== undefined} className="grid grid-cols-2 gap-3 p-4">
           <legend className="sr-only">{title}</legend>
           {children(problems)}

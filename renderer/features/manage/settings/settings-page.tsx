@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { HouseSettings, SellingSettings } from '#shared/contract/settings'
 import { mayCall } from '#shared/domain/roles'
 import { useUser } from '../../../stores/session'
@@ -25,12 +25,10 @@ export function SettingsPage() {
   const [settings, setSettings] = useState<{ house: HouseSettings | undefined; selling: SellingSettings }>()
   const user = useUser()
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
-  const { state, run } = useAction(
-    useCallback(async () => {
-      const { house, selling } = await terminal.settings.read()
-      setSettings({ house, selling })
-    }, []),
-  )
+  const { state, run } = useAction(async () => {
+    const { house, selling } = await terminal.settings.read()
+    setSettings({ house, selling })
+  })
   // Somebody may have changed them at another till: a card that nobody types in shows what is in force now.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
   useEffect(() => void run(), [run, changedAt])

@@ -1,7 +1,6 @@
-import { useCallback, useEffect } from 'react'
 import { newId } from '#shared/domain/ids'
 import { summaryFolder } from '#shared/domain/summaries'
-import { followSummaries, useSummaries } from '../../../stores/summaries'
+import { useSummaries } from '../../../stores/shown-states'
 import { terminal } from '../../../transport'
 import { Notice } from '../../../ui/banner'
 import { Tag } from '../../../ui/chip'
@@ -17,18 +16,12 @@ const folderFrom = (typed: string) => typed.trim() || null
 
 /** Where this till writes what each day sold, and what keeps it from doing so. */
 export function SummariesCard() {
-  const now = useSummaries(state => state.now)
-  useEffect(followSummaries, [])
+  const now = useSummaries()
   const { draft, isDirty, set, forget } = useDraft({ folder: now?.folder ?? '' })
-  const save = useAction(
-    useCallback(
-      async (typed: string) => {
-        await terminal.summaries.setFolder({ operationId: newId(), folder: folderFrom(typed) })
-        forget()
-      },
-      [forget],
-    ),
-  )
+  const save = useAction(async (typed: string) => {
+    await terminal.summaries.setFolder({ operationId: newId(), folder: folderFrom(typed) })
+    forget()
+  })
   if (!now) return null
   const { folder, writtenUntil, problem } = now
   const isWrong = !summaryFolder.nullable().safeParse(folderFrom(draft.folder)).success

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useState } from 'react'
 import { revocationReason, type TicketKeysOf } from '#shared/contract/paper'
 import { newId } from '#shared/domain/ids'
 import { useTerminal, useTimeZone } from '../../../stores/terminal'
@@ -11,6 +11,7 @@ import { FailureNotice } from '../../../ui/failure-notice'
 import { TextField } from '../../../ui/field'
 import { textProblem } from '../../../ui/text-problem'
 import { useAction } from '../../../ui/use-action'
+import { useRead } from '../../../ui/use-latest'
 import { settingsText } from '../text/settings'
 
 const text = settingsText.ticketKeys
@@ -19,17 +20,10 @@ type Key = TicketKeysOf['keys'][number]
 
 /** The keys that tills sign their tickets with, for an admin: that of a stolen computer is revoked here. */
 export function TicketKeysCard() {
-  const [terminals, setTerminals] = useState<TicketKeysOf[]>([])
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
-  const read = useAction(
-    useCallback(async () => setTerminals((await terminal.paper.ticketKeys({})).terminals), []),
-  )
-  const renew = useAction(
-    useCallback(async () => void (await terminal.paper.renewTicketKey({ operationId: newId() })), []),
-  )
-  const { run } = read
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
-  useEffect(() => void run(), [run, changedAt])
+  const read = useRead(() => terminal.paper.ticketKeys({}), changedAt)
+  const terminals = read.answer?.terminals ?? []
+  const renew = useAction(async () => void (await terminal.paper.renewTicketKey({ operationId: newId() })))
   const isStopped = terminals.some(({ isOwn, keys: [newest] }) => isOwn && newest?.revokedAt)
   return (
     <Card title={text.title} className="overflow-hidden">
@@ -107,11 +101,8 @@ function RevokeForm({
   const [operationId] = useState(newId)
   const [checked, setChecked] = useState(false)
   const revoke = useAction(
-    useCallback(
-      async (why: string) =>
-        void (await terminal.paper.revokeTicketKey({ operationId, terminalId, publicKey, reason: why })),
-      [operationId, terminalId, publicKey],
-    ),
+    async (why: string) =>
+      void (await terminal.paper.revokeTicketKey({ operationId, terminalId, publicKey, reason: why })),
   )
   const why = reason.trim()
   const problem = textProblem(revocationReason, reason, settingsText.problems)

@@ -1,11 +1,11 @@
-import { useCallback } from 'react'
 import type { SellingSettings } from '#shared/contract/settings'
 import { terminal } from '../../../transport'
 import { NumberField, typedCount } from '../../../ui/number-field'
 import { useAction } from '../../../ui/use-action'
+import type { Problems } from '../../../ui/use-form'
 import { settingsText } from '../text/settings'
 import { hoursText, minutesText, typedHours, typedMinutes } from './numbers'
-import { type Problems, SettingsCard } from './settings-card'
+import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
 
 const text = settingsText.times
@@ -49,15 +49,10 @@ export function TimesCard({
   onSaved(selling: SellingSettings): void
 }) {
   const { draft, seen, isDirty, set, forget } = useDraft(timesOf(now))
-  const save = useAction(
-    useCallback(
-      async (before: SellingSettings, wanted: SellingSettings) => {
-        onSaved(await terminal.settings.setSelling({ seen: before, wanted }))
-        forget()
-      },
-      [onSaved, forget],
-    ),
-  )
+  const save = useAction(async (before: SellingSettings, wanted: SellingSettings) => {
+    onSaved(await terminal.settings.setSelling({ seen: before, wanted }))
+    forget()
+  })
   const field = (name: keyof Times, unit: string, problems: Problems) => ({
     name,
     unit,

@@ -1,4 +1,4 @@
-import { count } from '../../../ui/text/common'
+import { count, isOne } from '../../../ui/text/common'
 
 /** What the pages of vouchers and gift cards say. */
 export const codesText = {
@@ -60,7 +60,7 @@ export const codesText = {
     untilDay: (day: string) => `until ${day}`,
     always: 'always',
     all: 'every event',
-    eventCount: (events: number) => (events === 1 ? 'one event' : `${count(events)} events`),
+    eventCount: (events: number) => (isOne(events) ? 'one event' : `${count(events)} events`),
   },
 
   gifts: {

@@ -1,6 +1,6 @@
 import type { EventStatus } from '#shared/domain/event'
 import { formatMoney } from '#shared/domain/money'
-import { count } from '../../../ui/text/common'
+import { count, isOne } from '../../../ui/text/common'
 
 /** What the pages of events say. */
 export const eventsText = {
@@ -153,13 +153,13 @@ export const eventsText = {
     baskets: (held: number) =>
       held === 0
         ? 'No basket holds places for it.'
-        : held === 1
+        : isOne(held)
           ? 'One place is removed from a basket.'
           : `${count(held)} places are removed from baskets.`,
     orders: (sold: number) =>
       sold === 0
         ? 'No tickets have been sold.'
-        : sold === 1
+        : isOne(sold)
           ? 'One ticket is refunded. A gift card is credited immediately; any other payment is marked as due back.'
           : `${count(sold)} tickets are refunded. Gift cards are credited immediately; other payments are marked as due back.`,
     confirm: 'Cancel the event',

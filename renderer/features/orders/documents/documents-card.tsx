@@ -1,5 +1,4 @@
 import { FileText } from 'lucide-react'
-import { useCallback } from 'react'
 import type { DocumentKind } from '#shared/contract/paper'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { hasValidTickets } from '#shared/domain/order-states'
@@ -14,12 +13,8 @@ import { documentsText as text } from './text'
 /** The order's papers as PDF: its chosen tickets, each by itself or three on an office printer's page; receipt; invoice. */
 export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonly TicketLine[] }) {
   const { orderId, status, invoice, payments } = order
-  const open = useAction(
-    useCallback(
-      async (what: DocumentKind, places?: Place[]) =>
-        showDocument(await terminal.paper.pdf({ orderId, what, ...(places && { places }) })),
-      [orderId],
-    ),
+  const open = useAction(async (what: DocumentKind, places?: Place[]) =>
+    showDocument(await terminal.paper.pdf({ orderId, what, ...(places && { places }) })),
   )
   const places = chosen.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   const hasReceipt = payments.some(payment => payment.receipt) || (status === 'reserved' && !invoice)

@@ -1,9 +1,10 @@
 import type { DocumentKind } from '#shared/contract/paper'
+import { isOne } from '../../../ui/text/common'
 import { ordersText } from '../text'
 
 export const documentsText = {
   title: 'Open as PDF',
-  tickets: (chosen: number) => (chosen === 1 ? 'Ticket' : ordersText.tickets(chosen)),
+  tickets: (chosen: number) => (isOne(chosen) ? 'Ticket' : ordersText.tickets(chosen)),
   sheets: 'Three on a page',
   receipt: { paid: 'Receipt', reserved: 'Reservation' },
   invoice: 'Invoice',

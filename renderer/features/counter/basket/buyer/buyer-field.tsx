@@ -1,5 +1,5 @@
 import { UserRound, X } from 'lucide-react'
-import { useCallback, useEffect, useId, useRef, useState } from 'react'
+import { useEffect, useId, useRef, useState } from 'react'
 import type { BuyerName } from '#shared/contract/find-orders'
 import { useCustomers } from '../../../../stores/customers'
 import { basketActs, useTill } from '../../../../till/page-till'
@@ -64,16 +64,11 @@ function BuyerSearch({ onClose }: { onClose(): void }) {
   const input = useRef<HTMLInputElement>(null)
   const listId = useId()
   // The order needs a basket to stand in before it can have a name.
-  const { state, busy, run } = useFormAction(
-    useCallback(
-      async ({ username, name }: BuyerName) => {
-        if ((await basketActs.hold()) === undefined) return
-        useTill.setState({ buyer: { username, name } })
-        onClose()
-      },
-      [onClose],
-    ),
-  )
+  const { state, busy, run } = useFormAction(async ({ username, name }: BuyerName) => {
+    if ((await basketActs.hold()) === undefined) return
+    useTill.setState({ buyer: { username, name } })
+    onClose()
+  })
   useEffect(() => {
     if (!isNew) input.current?.focus()
   }, [isNew])

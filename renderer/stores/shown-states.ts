@@ -1,0 +1,18 @@
+import { useEffect } from 'react'
+import { create } from 'zustand'
+import { terminal } from '../transport'
+import { followStates } from './follow-states'
+
+/** A hook for a state that is followed while a page shows it. It answers `undefined` until the terminal has told it once. */
+function whileShown<State>(open: (signal: AbortSignal) => Promise<AsyncIterable<State>>) {
+  const useStore = create<{ now?: State }>(() => ({}))
+  return function useShown(): State | undefined {
+    useEffect(() => followStates(open, now => useStore.setState({ now })), [])
+    return useStore(({ now }) => now)
+  }
+}
+
+export const useBackups = whileShown(signal => terminal.backups.state(undefined, { signal }))
+export const useInvitations = whileShown(signal => terminal.invitations.state(undefined, { signal }))
+export const useProof = whileShown(signal => terminal.proof.state(undefined, { signal }))
+export const useSummaries = whileShown(signal => terminal.summaries.state(undefined, { signal }))

@@ -1,0 +1,76 @@
+import { type FormEvent, useState } from 'react'
+import { flushSync } from 'react-dom'
+import { useAction } from './use-action'
+
+/** What is wrong with a form, by the name of the field. */
+export type Problems = Partial<Record<string, string>>
+
+/**
+ * Shows a form's problems from its first Enter on, and sends it only when it has none.
+ * @param send gets the value of the button that was pressed
+ */
+export function useChecked<Found extends Problems>(
+  findProblems: () => Found,
+  send: (button: string) => unknown,
+) {
+  const [checked, setChecked] = useState(false)
+  const problems: Partial<Found> = checked ? findProblems() : {}
+  function submit(event: FormEvent<HTMLFormElement>) {
+    event.preventDefault()
+    const form = event.currentTarget
+    const found = findProblems()
+    const isWrong = Object.keys(found).length > 0
+    // Drawn at once: a line that hides a field with a problem opens before the field is looked for.
+    flushSync(() => setChecked(isWrong))
+    if (isWrong) focusProblem(form, found)
+    else send((event.nativeEvent as SubmitEvent).submitter?.getAttribute('value') ?? '')
+  }
+  return { checked, problems, submit }
+}
+
+interface FormOptions<Draft, Made> {
+  blank(): Draft
+  problemsOf(draft: Draft): Problems
+  send(draft: Draft): Promise<Made>
+  onFailed?(): void
+}
+
+/** A form with its draft. Once it is carried out it is blank again, and `made` is the answer until the next Enter. */
+export function useForm<Draft extends object, Made>({
+  blank,
+  problemsOf,
+  send,
+  onFailed,
+}: FormOptions<Draft, Made>) {
+  const [draft, setDraft] = useState(blank)
+  const [made, setMade] = useState<Made>()
+  const { run, ...action } = useAction(async () => {
+    setMade(undefined)
+    setMade(await send(draft))
+    setDraft(blank())
+  })
+  const checking = useChecked(
+    () => problemsOf(draft),
+    async () => (await run()) || onFailed?.(),
+  )
+  const set = (part: Partial<Draft>) => setDraft(before => ({ ...before, ...part }))
+  /** What a control needs to show and change one field. */
+  const field = <Name extends keyof Draft & string>(name: Name) => ({
+    name,
+    value: draft[name],
+    error: checking.problems[name],
+    onValue: (value: Draft[Name]) => setDraft(before => ({ ...before, [name]: value })),
+  })
+  return { ...checking, action, draft, set, field, made: checking.checked ? undefined : made }
+}
+
+/** Moves the focus of a form that cannot be sent to its first field, by name, that has a problem. */
+export function focusProblem(form: HTMLFormElement, problems: Partial<Record<string, unknown>>): void {
+  const inputs = [...form.elements].filter(
+    element =>
+      element instanceof HTMLInputElement ||
+      element instanceof HTMLTextAreaElement ||
+      element instanceof HTMLSelectElement,
+  )
+  inputs.find(({ name }) => problems[name] !== undefined)?.focus()
+}

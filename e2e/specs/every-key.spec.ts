@@ -1,4 +1,4 @@
-import { type CommandName, keyTable } from '../../renderer/features/counter/rules/key-table'
+import { type CommandName, keyTable } from '../../renderer/features/counter/keys/key-table'
 import { expect, test } from '../fixtures'
 import type { CounterPage } from '../pages/counter-page'
 

@@ -1,9 +1,10 @@
 import { afterEach, beforeAll, beforeEach, expect } from 'vitest'
 import { auditKeyspace } from '../audit/audit-keyspace'
-import type { Connection } from '../cluster/model'
+import type { Connection, KeyValue } from '../cluster/model'
+import { type Claim, claimKey, keyspace } from '../keyspace'
 import type { TestCluster } from './cluster'
 import { type FaultProxy, startFaultProxy } from './fault-proxy'
-import { openSmallHouse } from './house'
+import { openSmallHouse, smallHouse } from './house'
 import { startTerminal, type TestTerminal, type TestTerminalOptions } from './terminal'
 import { workerCluster } from './worker-cluster'
 
@@ -18,6 +19,13 @@ export interface HouseOfTest {
     id?: string,
     options?: Partial<TestTerminalOptions> & Partial<Pick<TestCluster, 'connection'>>,
   ): Promise<TestTerminal>
+  /** Everything under `prefix`. */
+  all(prefix: string): Promise<KeyValue[]>
+  /** Who has a seat of the hall, or a place of another area. */
+  claimOf(
+    slot: number,
+    areaId?: string,
+  ): Promise<(Claim & Pick<KeyValue, 'leaseId' | 'modRevision'>) | undefined>
   /** A proxy in front of the cluster; its faults end before the terminals do. */
   proxy(): Promise<FaultProxy>
 }
@@ -71,6 +79,11 @@ export function houseForEachTest({ floor, audited = true }: { floor?: number; au
       }
       terminals.add(terminal)
       return terminal
+    },
+    all: async prefix => (await keys.range(prefix, `${prefix}~`)).kvs,
+    async claimOf(slot, areaId = smallHouse.hall.areaId) {
+      const kv = await keys.get(claimKey({ eventId: smallHouse.eventId, areaId, slot }))
+      return kv && { ...keyspace.claim.read(kv), leaseId: kv.leaseId, modRevision: kv.modRevision }
     },
     async proxy() {
       const proxy = await startFaultProxy(cluster.endpoints[0] ?? '')

@@ -142,3 +142,10 @@ export const cash = (amountMinor: number, tenderedMinor = amountMinor) => [
 
 /** Fresh ids, as a page draws them when a sale begins. */
 export const newSale = () => ({ basketId: newId(), orderId: newId() })
+
+/** A basket with these seats. */
+export const held = async (till: TestTerminal, ...slots: number[]) => {
+  const sale = newSale()
+  const basket = await till.selling.hold(till.seller, { ...sale, wanted: seats(...slots) })
+  return { ...sale, basket }
+}

@@ -1,13 +1,13 @@
 import { mayCall, type Role } from '#shared/domain/roles'
-import { startConnection, useConnection } from '../transport'
+import { startConnection, terminal, useConnection } from '../transport'
 import { followAside } from './aside'
 import { followBaskets } from './baskets'
 import { followEvents } from './events'
+import { followStates } from './follow-states'
 import { showHouse } from './house'
 import { followMissing } from './missing'
 import { followPaper } from './paper'
-import { resumeSession, useSession } from './session'
-import { followStanding } from './standing'
+import { resumeSession, sessionStands, useSession } from './session'
 import { followStatus, refreshWelcomeUntilKnown, useTerminal } from './terminal'
 import { followUnreadable } from './unreadable'
 
@@ -58,3 +58,7 @@ function followWelcome() {
     if (phaseIsAnother || state.status?.welcomeRevision !== before.status?.welcomeRevision) refresh()
   })
 }
+
+/** Follows whether whoever signed in here still may, and with which role: an admin may change that at any till. */
+const followStanding = (): (() => void) =>
+  followStates(signal => terminal.session.standing(undefined, { signal }), sessionStands)

@@ -1,6 +1,5 @@
 import { type ReactVirtualizerOptions, useVirtualizer, type Virtualizer } from '@tanstack/react-virtual'
-import { type RefObject, useLayoutEffect } from 'react'
-import { useScale } from './use-scale'
+import { type RefObject, useLayoutEffect, useSyncExternalStore } from 'react'
 
 type Options = ReactVirtualizerOptions<HTMLElement, Element>
 
@@ -29,4 +28,17 @@ export function useVirtualRows(options: VirtualRowsOptions): {
   // biome-ignore lint/correctness/useExhaustiveDependencies: what was measured is of another screen.
   useLayoutEffect(measure, [scale])
   return { virtual, scale }
+}
+
+const follow = (changed: () => void) => {
+  window.addEventListener('resize', changed)
+  return () => window.removeEventListener('resize', changed)
+}
+
+const scaleNow = () =>
+  Number.parseFloat(getComputedStyle(document.documentElement).getPropertyValue('--px')) || 1
+
+/** How much larger than usual everything is drawn on this screen (`--px` in base.css), for sizes that a script needs. */
+function useScale(): number {
+  return useSyncExternalStore(follow, scaleNow)
 }

@@ -5,7 +5,6 @@ import { orderRules } from '../rules'
 import type { Line, Order, Owner } from './facts'
 import { type NamedNote, type Notebook, noteOf } from './notes'
 import type { Read } from './read'
-import { recordKeyOf } from './record-key'
 
 /** Who has which places, and who says so. */
 export const sellingNotes: NamedNote[] = [
@@ -161,3 +160,7 @@ function vouchersOf({ discounts, payments }: StoredOrder): string[] {
     ]),
   ]
 }
+
+/** The key of a terminal's audit record: its number has ten digits. */
+const recordKeyOf = (terminalId: string, n: number) =>
+  keyspace.audit.key(terminalId, String(n).padStart(10, '0'))

@@ -1,8 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Log } from '../../logging/log'
 import { type Change, ClusterFailure, type Connection, type KeyValue } from '../model'
-import { pauseBeforeTry } from './backoff'
-import { byRevision } from './by-revision'
 import { type Snapshot, takeSnapshot } from './snapshot'
 import { type Ended, watchOnce } from './watch-once'
 
@@ -174,4 +172,28 @@ export function mirror(options: MirrorOptions): Mirror {
     },
     close: () => closing.abort(),
   }
+}
+
+const firstPauseMs = 50
+const longestPauseMs = 2_000
+
+/**
+ * How long to wait before a further try: not at all before the first, then twice as long each time, with jitter so
+ * that the tills of a house do not come back in step.
+ */
+function pauseBeforeTry(tries: number): number {
+  if (tries <= 0) return 0
+  const longest = Math.min(longestPauseMs, firstPauseMs * 2 ** tries)
+  return longest / 2 + (Math.random() * longest) / 2
+}
+
+/** The changes in runs of one revision each; they come in revision order. */
+function byRevision(changes: readonly Change[]): [revision: number, changes: Change[]][] {
+  const runs: [number, Change[]][] = []
+  for (const change of changes) {
+    const last = runs.at(-1)
+    if (last?.[0] === change.revision) last[1].push(change)
+    else runs.push([change.revision, [change]])
+  }
+  return runs
 }

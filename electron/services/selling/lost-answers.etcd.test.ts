@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
 import { isRefusal } from '#shared/errors/refusals'
-import { keyspace, slotPart } from '../../keyspace'
+import { keyspace } from '../../keyspace'
 import type { FaultProxy } from '../../testing/fault-proxy'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
@@ -23,17 +23,9 @@ beforeEach(async () => {
   south = await house.start('T02')
 })
 
-const claimOf = async (slot: number) => {
-  const kv = await house.keys.get(keyspace.claim.key(eventId, hall.areaId, slotPart(slot)))
-  return kv && keyspace.claim.read(kv)
-}
+const { claimOf } = house
 
-const orders = async () => {
-  const found = []
-  for await (const page of house.keys.pages('order:'))
-    found.push(...page.kvs.map(kv => keyspace.order.read(kv)))
-  return found
-}
+const orders = async () => (await house.all('order:')).map(kv => keyspace.order.read(kv))
 
 const codeOf = async (work: Promise<unknown>) => {
   const error = await work.then(

@@ -1,10 +1,10 @@
 import { appendFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
-import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
-import { keyspace, type StoredOrder, slotPart } from '../../keyspace'
+import { keyspace, type StoredOrder } from '../../keyspace'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
+import { refusedWith } from '../../testing/refused'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 
 const { eventId, hall, floor } = smallHouse
@@ -13,31 +13,12 @@ const house = houseForEachTest()
 
 const { start } = house
 
-const claimOf = async (slot: number, areaId: string = hall.areaId) => {
-  const kv = await house.keys.get(keyspace.claim.key(eventId, areaId, slotPart(slot)))
-  return kv && { ...keyspace.claim.read(kv), leaseId: kv.leaseId }
-}
+const { claimOf } = house
 
-const all = async (prefix: string) => {
-  const kvs = []
-  for await (const page of house.keys.pages(prefix)) kvs.push(...page.kvs)
-  return kvs
-}
+const all = async (prefix: string) => await house.all(prefix)
 
 const orders = async (): Promise<StoredOrder[]> => (await all('order:')).map(kv => keyspace.order.read(kv))
 const soldOrders = async () => (await orders()).flatMap(order => (order.status === 'sold' ? [order] : []))
-
-/** The refusal's data; anything else that comes out fails the test. */
-async function refusedWith(code: RefusalCode, work: Promise<unknown>): Promise<unknown> {
-  const outcome = await work.then(
-    value => ({ value }),
-    (error: unknown) => ({ error }),
-  )
-  if (!('error' in outcome) || !isRefusal(outcome.error))
-    throw new Error(`not refused with ${code}`, { cause: outcome })
-  expect(outcome.error.code).toBe(code)
-  return outcome.error.data
-}
 
 const sellSeats = async (till: TestTerminal, ...slots: number[]) => {
   const sale = newSale()

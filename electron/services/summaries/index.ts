@@ -5,7 +5,6 @@ import { type Told, toldState } from '../../replica'
 import type { Warehouse } from '../../warehouse'
 import type { Kept } from '../kept'
 import type { Uses } from '../uses'
-import { daysDue, dayText } from './days'
 
 /** The last summary that was written: of which day, in days since 1970-01-01, and where. */
 export interface Written {
@@ -130,3 +129,18 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
     },
   }
 }
+
+/** So many days are caught up with at most. */
+const mostMissed = 31
+
+/**
+ * The business days whose summaries are to be written, the oldest first. All days are counted from 1970-01-01.
+ * @param writtenUntil undefined where none was written to this folder yet: it begins with yesterday
+ */
+function daysDue(writtenUntil: number | undefined, today: number): number[] {
+  const first = Math.max((writtenUntil ?? today - 2) + 1, today - mostMissed)
+  return Array.from({ length: Math.max(0, today - first) }, (_, n) => first + n)
+}
+
+/** `2026-12-16` */
+const dayText = (day: number) => new Date(day * 86_400_000).toISOString().slice(0, 10)

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto'
 import type { TerminalStatus } from '#shared/contract/system'
 import type { HealthWatch, Node } from '../../cluster/health'
+import type { ReplicaState } from '../../replica'
 import { Feed, type Replica } from '../../replica'
 import type { Clock } from '../clock'
 import { type Ahead, deviationsOf, differencesAfter } from './clock-deviations'
 import { type Confirmations, createConfirmations } from './confirmations'
-import { nodesAtAfter } from './nodes-at'
 import type { Beat } from './presence'
 
 /** A picture in which this terminal's own heartbeat has not been seen for this long is stale. */
@@ -195,4 +195,13 @@ function nodeOf({ name, endpoint, votes, status, findings }: Node): TerminalStat
   if (!status.answers) return [{ name, endpoint, answers: false, leader: false, problem: status.problem }]
   const { leader = false, version } = status
   return [{ name, endpoint, answers: true, leader, version, findings: [...findings] }]
+}
+
+/** Which terminal's application runs the nodes, as its heartbeats say; the last one they know, where it signed off. */
+function nodesAtAfter(
+  before: TerminalStatus['nodesAt'],
+  presences: ReplicaState['presences'],
+): TerminalStatus['nodesAt'] {
+  for (const [terminalId, { runsNodes }] of presences) if (runsNodes) return { terminalId, isClosed: false }
+  return before && { ...before, isClosed: true }
 }

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
-import { type KeyGroup, type KeyRow, keyTable } from '../../features/counter/rules/key-table'
-import { capsOf } from '../../features/counter/rules/keys'
+import { type KeyGroup, type KeyRow, keyTable } from '../../features/counter/keys/key-table'
+import { capsOf } from '../../features/counter/keys/keys'
 import { counterText } from '../../features/counter/text'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { carryOut } from '../../features/counter/keys/commands'
-import { commandOf, focusPlace, isKeptFromBrowser, rowOf } from '../../features/counter/rules/keys'
+import { commandOf, focusPlace, isKeptFromBrowser, rowOf } from '../../features/counter/keys/keys'
 import { hearKeys } from '../../ui/heard-keys'
 import { closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'
 

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { useLocation } from 'wouter'
 import { possibleNow } from '../../features/counter/keys/commands'
-import { capsOf } from '../../features/counter/rules/keys'
+import { capsOf } from '../../features/counter/keys/keys'
 import { closeOverlay } from '../../ui/overlay'
 import type { Screen } from '../screens'
 import { finders } from './finders'

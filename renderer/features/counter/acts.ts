@@ -27,14 +27,14 @@ import {
   stillWantedNow,
   wantedNext,
 } from './exchange'
+import { countNotice } from './keys/count-notice'
+import { focusPlace } from './keys/keys'
 import { answersQuestion } from './keys/one-press'
+import { typedCount } from './keys/typed-count'
 import { letGo } from './letting-go'
-import { typedNext, typedTender } from './rules/cash'
-import { countNotice } from './rules/count-notice'
-import { focusPlace } from './rules/keys'
-import { typedCount } from './rules/typed-count'
 import { finder } from './seating/find-seats'
 import { addSeats, groupSize, moveGroup, otherSeats, takeSeatAway } from './seating/seat-keys'
+import { typedNext, typedTender } from './tender/cash'
 import { counterText } from './text'
 import { sellingNow } from './use-selling'
 

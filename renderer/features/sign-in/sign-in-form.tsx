@@ -1,6 +1,6 @@
 import { type FormEvent, useCallback, useRef, useState } from 'react'
 import { isRefusal } from '#shared/errors/refusals'
-import { signIn } from '../../stores/session'
+import { signIn, useSession } from '../../stores/session'
 import { Notice } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { useCountdown } from '../../ui/countdown'
@@ -8,8 +8,6 @@ import { FailureNotice } from '../../ui/failure-notice'
 import { TextField } from '../../ui/field'
 import { failureSentence } from '../../ui/text/failures'
 import { type ActionState, useAction } from '../../ui/use-action'
-import { ForgottenPassword } from './forgotten-password'
-import { SessionOver } from './session-over'
 import { signInText as text } from './text'
 
 /** Username and password. After too many wrong ones it counts down to the next try. */
@@ -109,4 +107,31 @@ function usePause(username: string) {
     [username],
   )
   return { pausedSeconds: Math.ceil(leftMs / 1_000), pause }
+}
+
+/** Who helps somebody who cannot sign in any more; at the worst, the owner of the computer. */
+function ForgottenPassword() {
+  const [before, after] = text.forgottenByAll
+  return (
+    <details className="text-ink-soft text-meta">
+      <summary className="w-fit cursor-default hover:text-ink">{text.forgotten}</summary>
+      <p className="pt-2">{text.forgottenHelp}</p>
+      <p className="pt-1">
+        {before} <code className="whitespace-nowrap font-mono text-ink">{text.newPasswordCommand}</code>{' '}
+        {after}
+      </p>
+    </details>
+  )
+}
+
+/** Why whoever was signed in here is not any more, where they did not leave themselves. */
+function SessionOver() {
+  const why = useSession(state => (state.status === 'signed-out' ? state.why : undefined))
+  if (!why || why === 'signed-out') return null
+  const { title, next } = signInText.over[why]
+  return (
+    <Notice tone="warn" title={title}>
+      {next}
+    </Notice>
+  )
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
-import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
 import { put } from '../../../cluster/txn'
-import { keyspace, slotPart } from '../../../keyspace'
+import { keyspace } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { keptInMemory } from '../../../testing/kept'
 import { quietLog } from '../../../testing/log'
-import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { refusedWith } from '../../../testing/refused'
+import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 import { systemClock } from '../../clock'
 import { keepPresence } from '../../terminal/presence'
 
@@ -30,36 +30,12 @@ const presenceOf = async (terminalId: string) => {
   return { [Symbol.asyncDispose]: () => presence.close() }
 }
 
-const claimOf = async (slot: number) => {
-  const kv = await house.keys.get(keyspace.claim.key(eventId, hall.areaId, slotPart(slot)))
-  return kv && { ...keyspace.claim.read(kv), leaseId: kv.leaseId }
-}
+const { claimOf } = house
 
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 
-const auditOf = async (terminalId: string) => {
-  const records = []
-  for await (const page of house.keys.pages(keyspace.audit.prefix(terminalId)))
-    records.push(...page.kvs.map(kv => keyspace.audit.read(kv)))
-  return records
-}
-
-async function refusedWith(code: RefusalCode, work: Promise<unknown>): Promise<unknown> {
-  const outcome = await work.then(
-    value => ({ value }),
-    (error: unknown) => ({ error }),
-  )
-  if (!('error' in outcome) || !isRefusal(outcome.error))
-    throw new Error(`not refused with ${code}`, { cause: outcome })
-  expect(outcome.error.code).toBe(code)
-  return outcome.error.data
-}
-
-const held = async (till: TestTerminal, ...slots: number[]) => {
-  const sale = newSale()
-  const basket = await till.selling.hold(till.seller, { ...sale, wanted: seats(...slots) })
-  return { ...sale, basket }
-}
+const auditOf = async (terminalId: string) =>
+  (await house.all(keyspace.audit.prefix(terminalId))).map(kv => keyspace.audit.read(kv))
 
 const tillOf = async (till: TestTerminal) => {
   const stop = new AbortController()

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { GroupWanted } from '#shared/contract/group'
 import { newId } from '#shared/domain/ids'
-import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
 import { keyspace } from '../../../keyspace'
 import { openSmallHouse, smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { refusedWith } from '../../../testing/refused'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 const { eventId, hall, floor } = smallHouse
@@ -12,17 +12,6 @@ const { eventId, hall, floor } = smallHouse
 const house = houseForEachTest()
 
 const { start } = house
-
-async function refusedWith(code: RefusalCode, work: Promise<unknown>): Promise<unknown> {
-  const outcome = await work.then(
-    value => ({ value }),
-    (error: unknown) => ({ error }),
-  )
-  if (!('error' in outcome) || !isRefusal(outcome.error))
-    throw new Error(`not refused with ${code}`, { cause: outcome })
-  expect(outcome.error.code).toBe(code)
-  return outcome.error.data
-}
 
 const anyOf = (count: number): GroupWanted['parts'] => [
   { pick: 'any', eventId, count, ticketType: floor.ticketType, priceType: 'adult' },

@@ -6,7 +6,7 @@ import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { keptInMemory } from '../../../testing/kept'
 import { quietLog } from '../../../testing/log'
-import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { cash, held, newSale, type TestTerminal } from '../../../testing/terminal'
 import { systemClock } from '../../clock'
 import { keepPresence } from '../../terminal/presence'
 import { freeStep } from './move-transactions'
@@ -20,12 +20,6 @@ const start = (id: string, endpoints?: string[]) => house.start(id, endpoints &&
 
 const isClaimed = async (slot: number) =>
   (await house.keys.get(keyspace.claim.key(eventId, hall.areaId, slotPart(slot)))) !== undefined
-
-const held = async (till: TestTerminal, ...slots: number[]) => {
-  const sale = newSale()
-  const basket = await till.selling.hold(till.seller, { ...sale, wanted: seats(...slots) })
-  return { ...sale, basket }
-}
 
 const takenOver = async (till: TestTerminal, basketId: string) => {
   const sale = newSale()

@@ -2,11 +2,10 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
 import { isRefusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../../../cluster/model'
-import { keyspace, slotPart } from '../../../keyspace'
 import type { FaultProxy } from '../../../testing/fault-proxy'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
-import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 const { eventId, hall } = smallHouse
 const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }
@@ -24,10 +23,7 @@ beforeEach(async () => {
   south = await house.start('T02')
 })
 
-const claimOf = async (slot: number) => {
-  const kv = await house.keys.get(keyspace.claim.key(eventId, hall.areaId, slotPart(slot)))
-  return kv && { ...keyspace.claim.read(kv), leaseId: kv.leaseId }
-}
+const { claimOf } = house
 
 const keysOf = async (prefix: string) =>
   (await house.keys.range(prefix, `${prefix}~`)).kvs.map(({ key }) => key)
@@ -38,12 +34,6 @@ const codeOf = (work: Promise<unknown>) =>
     (error: unknown) =>
       isRefusal(error) ? error.code : error instanceof ClusterFailure ? error.kind : error,
   )
-
-const held = async (till: TestTerminal, ...slots: number[]) => {
-  const sale = newSale()
-  const basket = await till.selling.hold(till.seller, { ...sale, wanted: seats(...slots) })
-  return { ...sale, basket }
-}
 
 const aside = async (till: TestTerminal, basketId: string) =>
   till.selling.baskets.putAside(till.seller, { basketId, newBasketId: newId(), customerName: 'Ms Okafor' })

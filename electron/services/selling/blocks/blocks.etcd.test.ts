@@ -1,11 +1,12 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { newId } from '#shared/domain/ids'
-import { isRefusal, type RefusalCode, type RefusalData } from '#shared/errors/refusals'
+import type { RefusalData } from '#shared/errors/refusals'
 import { ClusterFailure, type Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace, slotPart } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { refusedWith } from '../../../testing/refused'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 const { eventId, hall } = smallHouse
@@ -25,34 +26,15 @@ const range = (areaId: string, first: number, last = first) => ({ areaId, first,
 const step = (...ranges: ReturnType<typeof range>[]) => ({ operationId: newId(), eventId, ranges })
 const press = { kind: 'press' as const, reason: 'The evening paper' }
 
-const claimOf = async (slot: number, areaId: string = hall.areaId) => {
-  const kv = await house.keys.get(keyspace.claim.key(eventId, areaId, slotPart(slot)))
-  return kv && { ...keyspace.claim.read(kv), modRevision: kv.modRevision, leaseId: kv.leaseId }
-}
+const { claimOf } = house
 
-const claims = async () => {
-  const found = []
-  for await (const { kvs } of house.keys.pages(keyspace.claim.prefix(eventId))) found.push(...kvs)
-  return found
-}
+const claims = async () => await house.all(keyspace.claim.prefix(eventId))
 
-const trail = async (terminalId = 'T01') => {
-  const found = []
-  for await (const { kvs } of house.keys.pages(keyspace.audit.prefix(terminalId)))
-    found.push(...kvs.map(kv => ({ ...keyspace.audit.read(kv), modRevision: kv.modRevision })))
-  return found
-}
-
-async function refusedWith(code: RefusalCode, work: Promise<unknown>): Promise<unknown> {
-  const outcome = await work.then(
-    value => ({ value }),
-    (error: unknown) => ({ error }),
-  )
-  if (!('error' in outcome) || !isRefusal(outcome.error))
-    throw new Error(`not refused with ${code}`, { cause: outcome })
-  expect(outcome.error.code).toBe(code)
-  return outcome.error.data
-}
+const trail = async (terminalId = 'T01') =>
+  (await house.all(keyspace.audit.prefix(terminalId))).map(kv => ({
+    ...keyspace.audit.read(kv),
+    modRevision: kv.modRevision,
+  }))
 
 const wantedBlock = (slot: number) => {
   const { areaId, ticketType } = hall

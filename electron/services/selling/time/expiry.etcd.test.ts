@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
 import { isRefusal } from '#shared/errors/refusals'
 import { put, remove } from '../../../cluster/txn'
-import { keyspace, slotPart } from '../../../keyspace'
+import { keyspace } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, type TestTerminal } from '../../../testing/terminal'
@@ -44,10 +44,7 @@ const beat = (terminalId: string, aheadMs = 0) =>
     ],
   })
 
-const claimOf = async (slot: number) => {
-  const kv = await house.keys.get(keyspace.claim.key(eventId, hall.areaId, slotPart(slot)))
-  return kv && keyspace.claim.read(kv).state
-}
+const { claimOf } = house
 
 const actions = async () => {
   const found = []

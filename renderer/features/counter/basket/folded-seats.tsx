@@ -3,9 +3,9 @@ import type { ReactNode } from 'react'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { Money } from '../../../ui/money'
 import { useDesk } from '../desk'
-import type { FoldedLine } from '../rules/folded-lines'
-import { rowOfLine, rowsInWords, whereInWords } from '../rules/seating-words'
+import { rowOfLine, rowsInWords, whereInWords } from '../seating/seating-words'
 import { counterText } from '../text'
+import type { FoldedLine } from './folded-lines'
 
 /** `40 × Child, rows D–H`: the seats themselves stand below it when it is unfolded, or when a key chooses one. */
 export function FoldedSeats({

@@ -1,7 +1,7 @@
 import type { EventSummary } from '#shared/contract/events'
 import { useEvents } from '../../../stores/events'
 import { useHouse } from '../../../stores/house'
-import { hasBegun, nextInstead } from '../rules/begun'
+import { hasBegun, nextInstead } from './begun'
 
 /** What this counter offers instead of the event on the screen, once that has begun. */
 export function nextPerformance(nowMs: number): EventSummary | undefined {

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { useEvents } from '../../../stores/events'
 import { useHouse } from '../../../stores/house'
-import { eventInFront } from '../rules/event-in-front'
+import { eventInFront } from './event-in-front'
 
 /**
  * Opens an event where the address names none, so that the price keys sell from the first moment: the one that was in

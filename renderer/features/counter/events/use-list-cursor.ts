@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useState } from 'react'
-import type { ListRow } from '../rules/days'
+import type { ListRow } from './days'
 
 /** Where the arrow keys are in the list of events, apart from which event is chosen. */
 export interface ListCursor {

@@ -8,9 +8,9 @@ import { seatedParts } from '../../../till/rules/seat-parts'
 import { IconButton } from '../../../ui/button'
 import { count } from '../../../ui/text/common'
 import { useDesk } from '../desk'
-import { groupInWords, pieceInWords, reasonsInWords } from '../rules/seating-words'
 import { seatingIn } from '../seating/seat-group'
 import { groupSize, holdSeats } from '../seating/seat-keys'
+import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-words'
 import { counterText } from '../text'
 
 /** So many groups are offered: more to choose from takes longer than to look at the map. */

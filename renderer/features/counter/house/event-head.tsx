@@ -4,9 +4,9 @@ import { useTimeZone } from '../../../stores/terminal'
 import { clockTime, dayAndTime, timeOfDay } from '../../../ui/dates'
 import { LiveText } from '../../../ui/live-text'
 import { useNow } from '../../../ui/use-now'
-import { placesIn } from '../rules/area-counts'
 import { counterText } from '../text'
 import { useStaleSince } from '../use-selling'
+import { placesIn } from './area-counts'
 
 const minuteMs = 60_000
 

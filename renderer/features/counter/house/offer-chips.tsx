@@ -9,11 +9,11 @@ import { LiveText } from '../../../ui/live-text'
 import { loadedLater } from '../../../ui/loaded-later'
 import type { Choice } from '../choice'
 import { useDesk } from '../desk'
-import type { SeatOffer } from '../rules/seat-offers'
 import type { Board } from '../seat-map/board'
 import { toggleFilter } from '../seat-map/filter'
 import { useBoard } from '../seat-map/use-board'
 import { counterText } from '../text'
+import type { SeatOffer } from './seat-offers'
 import { usePlacesOf } from './use-places-of'
 
 const BestSeats = loadedLater(async () => (await import('./best-seats')).BestSeats)

@@ -1,20 +1,22 @@
 import { useCallback, useMemo } from 'react'
+import { gridIndexOf } from '../../../seat-map/grid-index'
 import { zoneColour } from '../../../seat-map/palette'
 import { areaOf } from '../../../seat-plan/plan'
 import type { HouseFacts } from '../../../stores/house'
+import { useSeatPlan } from '../../../stores/house'
 import { useTerminal } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import { toggleSeat } from '../acts'
 import { useChoice } from '../choice'
 import { behindKeys } from '../keys/in-turn'
-import { seatOffersOf } from '../rules/seat-offers'
+import { createBoard } from '../seat-map/board'
 import type { Chosen } from '../seat-map/choosing'
 import { describeSeat } from '../seat-map/describe'
 import { SeatMap } from '../seat-map/seat-map'
 import { takeSeats } from '../seat-map/take-seats'
 import { useLiveBoard } from './live-board'
 import { OfferChips } from './offer-chips'
-import { usePlan } from './use-plan'
+import { seatOffersOf } from './seat-offers'
 
 /**
  * A house with numbered seats: its zones, its map, and what the marks on it mean. Whose the seats are is not looked at
@@ -57,4 +59,10 @@ export function SeatedHouse({ house }: { house: HouseFacts }) {
       />
     </>
   )
+}
+
+/** The plan of the house on the screen with what finds and shows its seats; the same until the house is told anew. */
+function usePlan() {
+  const plan = useSeatPlan()
+  return useMemo(() => ({ plan, grid: gridIndexOf(plan), board: createBoard(plan) }), [plan])
 }

@@ -28,14 +28,14 @@ import { exchangeNow } from '../exchange'
 import { lastPapers, openLastDocument } from '../paper/documents'
 import { printAgain, unprinted } from '../paper/print-again'
 import { toggleMorePrices } from '../prices/more-prices'
-import { type CommandName, type KeyRow, keyTable } from '../rules/key-table'
-import { type Command, rowOf } from '../rules/keys'
-import type { Situation } from '../rules/situation'
 import { zoomMap } from '../seat-map/current-map'
 import { seatMapId } from '../seat-map/seat-map'
 import { otherSeats } from '../seating/seat-keys'
 import { payByCard, togglePanel } from '../tender/acts'
 import { sellingNow } from '../use-selling'
+import { type CommandName, type KeyRow, keyTable } from './key-table'
+import { type Command, rowOf } from './keys'
+import type { Situation } from './situation'
 
 /** What each command of the table does. */
 const acts: Record<CommandName, (given: Command) => void> = {

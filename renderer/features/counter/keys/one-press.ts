@@ -1,4 +1,4 @@
-import { chordOf } from '../rules/keys'
+import { chordOf } from './keys'
 
 /** Two presses of one key within this time, in milliseconds, are one to whoever pressed them. */
 const onePressMs = 500

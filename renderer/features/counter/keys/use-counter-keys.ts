@@ -1,9 +1,9 @@
 import { useLayoutEffect } from 'react'
-import type { CommandName } from '../rules/key-table'
-import { commandOf, focusPlace } from '../rules/keys'
 import { isInPart } from '../tender/use-own-keys'
 import { carryOut } from './commands'
 import { keepKeysInTurn } from './in-turn'
+import type { CommandName } from './key-table'
+import { commandOf, focusPlace } from './keys'
 
 /** What says how many tickets, or how much cash. */
 const choosing = new Set<CommandName>(['price', 'takeAway', 'type'])

@@ -6,7 +6,7 @@ import { type Account, labelOf } from '../../../till/rules/account'
 import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
 import { useDesk } from '../desk'
-import { groupInWords, pieceInWords, reasonsInWords } from '../rules/seating-words'
+import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-words'
 import { counterText } from '../text'
 
 /** What is in the basket, in a few words; of seats that the keys chose also why it is these, on hover and focus. */

@@ -4,7 +4,7 @@ import type { Notice } from '../../../till/rules/notices'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { remedy } from '../acts'
-import { otherOfferKeys } from '../rules/key-table'
+import { otherOfferKeys } from '../keys/key-table'
 import { useIsEnterTaken } from '../tender/use-own-keys'
 import { counterText } from '../text'
 

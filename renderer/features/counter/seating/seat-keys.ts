@@ -12,11 +12,11 @@ import { type PlaceId, placeOf } from '../../../till/rules/places'
 import type { Wish } from '../../../till/rules/wishes'
 import { type Choice, currentChoice } from '../choice'
 import { clearChoice, type Gathering, type Group, useDesk } from '../desk'
-import { givenBack } from '../rules/give-back'
-import { sharedOut } from '../rules/shared-out'
 import { finder } from './find-seats'
+import { givenBack } from './give-back'
 import { chosenByHand, groupLines, groupOf, sameWish, seatingIn, seatsBeside } from './seat-group'
 import { warnOfNoOther, warnOfSeats } from './seat-warnings'
+import { sharedOut } from './shared-out'
 
 /*
  * What the price keys do in a house with numbered seats. Quick keys are gathered, so that F1 F1 F2 is one hold; after

@@ -1,8 +1,8 @@
 import { currentAccount, devicePayments, payments, useTill } from '../../../till/page-till'
 import { useDesk } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
-import { type Part, tendersOf } from '../rules/split'
 import { sellingNow } from '../use-selling'
+import { type Part, tendersOf } from './split'
 import { type Panel, showPanel, useTender } from './tender-store'
 
 /*

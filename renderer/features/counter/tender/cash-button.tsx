@@ -8,10 +8,10 @@ import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
 import { payCash } from '../acts'
 import { inTurn } from '../keys/in-turn'
-import type { TypedTender } from '../rules/cash'
 import { counterText } from '../text'
 import { useLasting } from '../use-lasting'
 import { type Selling, useSelling } from '../use-selling'
+import type { TypedTender } from './cash'
 import { useIsEnterTaken } from './use-own-keys'
 
 /** Up to here (milliseconds) waiting needs no sign. */

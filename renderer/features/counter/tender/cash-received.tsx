@@ -2,8 +2,8 @@ import { formatMoney, typedMinor } from '#shared/domain/money'
 import { classes } from '../../../ui/classes'
 import { confirm } from '../acts'
 import { useDesk } from '../desk'
-import type { TypedTender } from '../rules/cash'
 import { counterText } from '../text'
+import type { TypedTender } from './cash'
 
 /** What the customer handed over. Digits typed anywhere at the counter land here; fingers may tap it. */
 export function CashReceived({

@@ -8,11 +8,11 @@ import { DateTimeField } from '../../../ui/date-time-field'
 import { dayAndTime } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { commonText } from '../../../ui/text/common'
-import { type UntilChoice, untilChoices } from '../rules/reserve-until'
 import { counterText } from '../text'
 import { reserve } from './acts'
 import { ChoiceRow } from './choice-row'
 import { TenderPanel } from './panel'
+import { type UntilChoice, untilChoices } from './reserve-until'
 import { tenderText } from './text'
 
 const text = tenderText.reserve

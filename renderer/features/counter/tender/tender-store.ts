@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { useTill } from '../../../till/page-till'
-import type { Part } from '../rules/split'
+import type { Part } from './split'
 
 /** What stands in the tender: the notes, or the form of another way to pay. */
 export type Panel = 'notes' | 'split' | 'gift' | 'reserve' | 'invoice'

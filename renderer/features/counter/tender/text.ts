@@ -2,7 +2,7 @@ import type { PaymentMethod } from '#shared/domain/order'
 import { methodWords } from '#shared/domain/order'
 import type { Way } from '../../../till/payment/sale'
 import { isOne } from '../../../ui/text/common'
-import type { PartRefused } from '../rules/split'
+import type { PartRefused } from './split'
 
 /** The strings of the tender: ways to pay, what becomes of a card, and taking a sale back. */
 export const tenderText = {

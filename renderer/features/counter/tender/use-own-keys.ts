@@ -3,8 +3,8 @@ import { create } from 'zustand'
 import { hearKeys } from '../../../ui/heard-keys'
 import { latinKey } from '../../../ui/latin-key'
 import { isPaletteOpen } from '../../../ui/overlay'
+import { focusPlace } from '../keys/keys'
 import { answersQuestion } from '../keys/one-press'
-import { focusPlace } from '../rules/keys'
 
 /** What keys do while a part is on the screen, by the key's name; letters in capitals. */
 export type OwnKeys = Partial<Record<string, (() => void) | undefined>>

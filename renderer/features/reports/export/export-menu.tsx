@@ -14,7 +14,6 @@ import { parquetOf } from '#shared/domain/report-parquet'
 import { type ReportName, reports } from '#shared/domain/reports'
 import type { DesktopBridge } from '../../../transport/message-port'
 import { MenuPanel, menuItemLook } from '../../../ui/menu'
-import { saveFile } from '../../../ui/save-file'
 import type { ChartData } from '../charts/chart-data'
 import type { Days } from '../rules/days'
 import type { Telling } from '../rules/value-text'
@@ -87,4 +86,15 @@ function Item({ icon: Icon, label, onPick }: { icon: LucideIcon; label: string; 
       {label}
     </Menu.Item>
   )
+}
+
+/** Gives a file to whoever is at the page, under its name; the desktop application asks where to keep it. */
+function saveFile(content: Blob, fileName: string): void {
+  const address = URL.createObjectURL(content)
+  const link = document.createElement('a')
+  link.href = address
+  link.download = fileName
+  link.click()
+  // The browser has taken hold of the content by then.
+  setTimeout(() => URL.revokeObjectURL(address), 60_000)
 }

@@ -1,0 +1,14 @@
+import { expect } from 'vitest'
+import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
+
+/** The refusal's data; anything else that comes out fails the test. */
+export async function refusedWith(code: RefusalCode, work: Promise<unknown>): Promise<unknown> {
+  const outcome = await work.then(
+    value => ({ value }),
+    (error: unknown) => ({ error }),
+  )
+  if (!('error' in outcome) || !isRefusal(outcome.error))
+    throw new Error(`not refused with ${code}`, { cause: outcome })
+  expect(outcome.error.code).toBe(code)
+  return outcome.error.data
+}

@@ -1,7 +1,7 @@
 import { useEvents } from '../stores/events'
 import { useHouse } from '../stores/house'
 import { timeZoneNow } from '../stores/terminal'
-import type { PlacesOptions } from './basket/places'
+import type { PlacesOptions } from './basket/messages'
 import type { PaymentsOptions } from './payment/payments'
 import { areFewLeft } from './rules/availability'
 import { nearestSeats } from './rules/nearest-seats'

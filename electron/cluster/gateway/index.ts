@@ -45,7 +45,7 @@ export interface Gateway {
 
 /** @throws when this computer has no such address now, or a port is taken */
 export async function openGateway(options: GatewayOptions): Promise<Gateway> {
-  const { address, ports, certificate, authority, nodes, mayEnter, onEnter, inviterAnswer } = options
+  const { address, ports, certificate, authority, nodes, mayEnter, onEnter } = options
   const inside = new Map<TLSSocket, string>()
 
   const enter = (socket: TLSSocket, at: number) => {
@@ -59,7 +59,7 @@ export async function openGateway(options: GatewayOptions): Promise<Gateway> {
       // Whoever was shut out is told so here, and nothing else.
       const fromNode = webSideOf({ host, port })
       const answer: RequestListener = (message, response) => {
-        if (message.url === inviterPath) void answerTill(fingerprint, message, response)
+        if (message.url === inviterPath) void answerTill(options, fingerprint, message, response)
         else if (mayEnter(fingerprint)) fromNode(message, response)
         else response.writeHead(403).end()
       }
@@ -75,17 +75,6 @@ export async function openGateway(options: GatewayOptions): Promise<Gateway> {
     way.once('error', () => socket.destroy())
     socket.once('close', () => way.destroy())
     socket.pipe(way).pipe(socket)
-  }
-
-  const answerTill = async (fingerprint: string, ...[message, response]: Parameters<RequestListener>) => {
-    try {
-      const answer = await inviterAnswer(fingerprint, inviterQuestion.parse(await bodyOf(message)))
-      response.writeHead(answer ? 200 : 403, { 'content-type': 'application/json', connection: 'close' })
-      response.end(JSON.stringify(answer ?? {}))
-    } catch {
-      // Such as a key that is none: a till sends a whole one.
-      response.writeHead(400, { connection: 'close' }).end()
-    }
   }
 
   const shown = { cert: certificate.certificate, key: certificate.key, ca: authority }
@@ -138,6 +127,21 @@ export async function openGateway(options: GatewayOptions): Promise<Gateway> {
     async close() {
       await closeFrom(0)
     },
+  }
+}
+
+async function answerTill(
+  { inviterAnswer }: GatewayOptions,
+  fingerprint: string,
+  ...[message, response]: Parameters<RequestListener>
+) {
+  try {
+    const answer = await inviterAnswer(fingerprint, inviterQuestion.parse(await bodyOf(message)))
+    response.writeHead(answer ? 200 : 403, { 'content-type': 'application/json', connection: 'close' })
+    response.end(JSON.stringify(answer ?? {}))
+  } catch {
+    // Such as a key that is none: a till sends a whole one.
+    response.writeHead(400, { connection: 'close' }).end()
   }
 }
 

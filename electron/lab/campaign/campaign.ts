@@ -1,27 +1,20 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import { type Random, seededRandom } from '../../demo/random'
 import { keepReportingCopy } from '../../testing/reporting-copy'
-import { sharedNow } from '../bench/clock'
 import { audit, quiet } from './aftermath'
 import { check, type Violation } from './checker'
 import { trailOf } from './checker/trail'
 import { startCampaignCluster } from './cluster'
-import { series } from './faults'
-import type { Arena, Fault } from './faults/fault'
+import type { Arena } from './faults/fault'
 import type { Attempt } from './history'
 import { openHouse } from './house'
 import { observe } from './observer'
 import type { CampaignOptions } from './options'
 import { unpackRelease } from './other-release'
 import { copyViolations } from './reporting-copy'
-import { type CampaignTerminal, createTerminal } from './terminals'
+import { strike, withTimeLimit } from './strike'
+import { type CampaignTerminal, createTerminal, type TerminalSettings } from './terminals'
 import type { LateMessage } from './till/network'
-
-export interface Struck {
-  name: string
-  at: number
-}
 
 /** What a campaign came to. */
 export interface CampaignResult {
@@ -54,11 +47,8 @@ const windowsPerTerminal = 3
 const holdTtlMs = 8_000
 /** One terminal's clock is an hour ahead. */
 const wrongByMs = 3_600_000
-const pauseBetweenFaultsMs = 1_500
 /** A terminal's windows need so long at most: what they do ends with patience of its own. */
 const stopWithinMs = 60_000
-/** What the last fault broke is whole again by then. */
-const healWithinMs = 90_000
 /** About as many operations as make one order, how long one takes, and for how much of the time faults let it. */
 const operationsPerOrder = 5
 const operationMs = 60
@@ -92,72 +82,20 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   await openHouse(direct, orders)
   const copy = stack.use(await keepReportingCopy(direct))
 
-  const underWay = new Set<Promise<unknown>>()
-  let close = () => {}
-  const closed = new Promise<void>(resolve => {
-    close = resolve
+  const lateMessages = keepLate(direct)
+  const terminals = await startTerminals(options, stack, {
+    namespace,
+    nodes: cluster.endpoints,
+    onLate: lateMessages.deliver,
   })
-  const deliver = ({ late, delayMs }: LateMessage) => {
-    const arrival = Promise.race([pause(delayMs, undefined, { ref: false }), closed])
-      .then(() => direct.txn(late))
-      .catch(() => undefined)
-      .finally(() => underWay.delete(arrival))
-    underWay.add(arrival)
-  }
-  const perTerminal = options.windows ?? windowsPerTerminal
-  const windows = options.terminals * perTerminal
-  const thinkMs =
-    options.thinkMs ??
-    Math.max(0, (windows * sellingShare * options.leastMs) / (orders * operationsPerOrder) - operationMs)
-  const other = options.beside === undefined ? undefined : stack.use(await unpackRelease(options.beside))
-  const terminals: CampaignTerminal[] = []
-  for (let n = 1; n <= options.terminals; n++) {
-    const id = `T${String(n).padStart(2, '0')}`
-    const { operations } = options
-    const clockAheadMs = n === options.terminals ? wrongByMs : 0
-    const settings = { namespace, seed, thinkMs, holdTtlMs, clockAheadMs, mutant, operations }
-    terminals.push(
-      stack.use(
-        await createTerminal(id, {
-          ...settings,
-          windows: perTerminal,
-          nodes: cluster.endpoints,
-          tillScript: n % 2 === 0 ? other?.tillScript : undefined,
-          onLate: deliver,
-        }),
-      ),
-    )
-  }
-  await Promise.all(terminals.map(terminal => terminal.start()))
   onProgress(
     `After ${Math.round((performance.now() - began) / 1_000)} s ${options.terminals} terminals sell on ${options.nodes} nodes, seed ${seed}`,
   )
 
   const startedAt = performance.now()
-  const struck: Struck[] = []
   const elapsed = () => performance.now() - startedAt
-  const failed = new AbortController()
-  const isOver = () =>
-    signal?.aborted ||
-    failed.signal.aborted ||
-    elapsed() > options.mostMs ||
-    (elapsed() > options.leastMs && made.size >= orders && struck.length >= options.leastFaults)
   const arena = { cluster, terminals, observer }
-  const failing = Promise.all(
-    Object.entries(series).map(([name, faults]) => {
-      const chosen = faults.filter(fault => options.faults?.includes(fault.name) ?? true)
-      return keepFailing(chosen, arena, seededRandom(seed, name), isOver, fault => {
-        struck.push({ name: fault.name, at: sharedNow() })
-        onProgress(`${Math.round(elapsed() / 1_000)} s, ${made.size} orders: ${fault.name}`)
-      }).catch((error: unknown) => failed.abort(error))
-    }),
-  )
-  // What one series waits for, such as a terminal that starts, may never come when the other one has failed.
-  await Promise.race([
-    withTimeLimit(failing, options.mostMs + healWithinMs, 'a fault has no end'),
-    once(failed),
-  ])
-  failed.signal.throwIfAborted()
+  const struck = await strike(options, arena, made, elapsed)
   onProgress(`${Math.round(elapsed() / 1_000)} s, ${made.size} orders: enough`)
 
   await cluster.whole()
@@ -167,8 +105,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   await Promise.all(stopped)
   onProgress(`${Math.round(elapsed() / 1_000)} s: every window is closed`)
   // Nobody sells any more: what still arrives finds everything as it was told, and may as well arrive now.
-  close()
-  await Promise.all(underWay)
+  await lateMessages.deliverAll()
   onProgress(`${Math.round(elapsed() / 1_000)} s: every late message has arrived`)
   const { revision, pictures, finally: finalKeys } = await quiet(arena)
   await observer.reached(revision)
@@ -248,50 +185,66 @@ class Belongings implements AsyncDisposable {
   }
 }
 
-const once = ({ signal }: AbortController) =>
-  new Promise<void>(resolve => signal.addEventListener('abort', () => resolve(), { once: true }))
-
 const isUnderWay =
   (at: number) =>
   ({ startedAt, endedAt }: Attempt) =>
     startedAt <= at && (endedAt === undefined ? startedAt + 1_000 : endedAt) >= at
 
-/** One fault after another, each kind as often as the others, until it is over. */
-async function keepFailing(
-  faults: readonly Fault[],
-  arena: Omit<Arena, 'random' | 'strike'>,
-  random: Random,
-  isOver: () => boolean | undefined,
-  onStrike: (fault: Fault) => void,
-): Promise<void> {
-  let bag: Fault[] = []
-  while (!isOver()) {
-    if (bag.length === 0) bag = random.shuffled(faults)
-    const fault = bag.pop()
-    if (!fault) {
-      await pause(pauseBetweenFaultsMs)
-      continue
-    }
-    try {
-      await fault.run({ ...arena, random, strike: () => onStrike(fault) })
-    } catch (error) {
-      throw new Error(`“${fault.name}” could not be made good: ${error}`, { cause: error })
-    }
-    await pause(random.below(2 * pauseBetweenFaultsMs))
-  }
-}
-
-async function withTimeLimit<T>(work: Promise<T>, ms: number, otherwise: string): Promise<T> {
-  const late = new AbortController()
-  const limit = pause(ms, undefined, { signal: late.signal, ref: false }).then(() => {
-    throw new Error(otherwise)
-  })
-  limit.catch(() => undefined)
-  return Promise.race([work, limit]).finally(() => late.abort())
-}
-
 function tally(names: readonly (string | undefined)[]): Record<string, number> {
   const counts: Record<string, number> = {}
   for (const name of names) counts[name ?? ''] = (counts[name ?? ''] ?? 0) + 1
   return counts
+}
+
+/** Messages that the network has kept back: each arrives after its delay, or with `deliverAll`. */
+function keepLate(direct: Arena['cluster']['direct']) {
+  const underWay = new Set<Promise<unknown>>()
+  let close = () => {}
+  const closed = new Promise<void>(resolve => {
+    close = resolve
+  })
+  const deliver = ({ late, delayMs }: LateMessage) => {
+    const arrival = Promise.race([pause(delayMs, undefined, { ref: false }), closed])
+      .then(() => direct.txn(late))
+      .catch(() => undefined)
+      .finally(() => underWay.delete(arrival))
+    underWay.add(arrival)
+  }
+  const deliverAll = () => {
+    close()
+    return Promise.all(underWay)
+  }
+  return { deliver, deliverAll }
+}
+
+async function startTerminals(
+  options: CampaignOptions,
+  stack: Belongings,
+  way: Pick<TerminalSettings, 'namespace' | 'nodes' | 'onLate'>,
+) {
+  const { orders, seed, mutant } = options
+  const perTerminal = options.windows ?? windowsPerTerminal
+  const windows = options.terminals * perTerminal
+  const thinkMs =
+    options.thinkMs ??
+    Math.max(0, (windows * sellingShare * options.leastMs) / (orders * operationsPerOrder) - operationMs)
+  const other = options.beside === undefined ? undefined : stack.use(await unpackRelease(options.beside))
+  const terminals: CampaignTerminal[] = []
+  for (let n = 1; n <= options.terminals; n++) {
+    const id = `T${String(n).padStart(2, '0')}`
+    const { operations } = options
+    const clockAheadMs = n === options.terminals ? wrongByMs : 0
+    const settings = { ...way, seed, thinkMs, holdTtlMs, clockAheadMs, mutant, operations }
+    terminals.push(
+      stack.use(
+        await createTerminal(id, {
+          ...settings,
+          windows: perTerminal,
+          tillScript: n % 2 === 0 ? other?.tillScript : undefined,
+        }),
+      ),
+    )
+  }
+  await Promise.all(terminals.map(terminal => terminal.start()))
+  return terminals
 }

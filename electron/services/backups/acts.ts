@@ -87,17 +87,6 @@ export function createActs(options: ActsOptions) {
     return violations > 0 ? [] : [put(backup.key(), backup.encode(verified))]
   }
 
-  /** Only this till's own go. */
-  async function rotate(folder: string, taker: Taker, dayOf: (at: number) => number): Promise<void> {
-    const own = (await listBackups(folder)).filter(one => isBy(taker, one))
-    const taken = own.map(({ name, takenAt, found }) => ({
-      name,
-      at: Date.parse(takenAt),
-      isGood: found?.violations === 0,
-    }))
-    for (const { name } of outdated(taken, dayOf)) await removeBackup(folder, name)
-  }
-
   return {
     /** Takes one and tries it out. Those that have had their time go. */
     async backUp(way: Way, dayOf: (at: number) => number): Promise<void> {
@@ -166,4 +155,15 @@ export function createActs(options: ActsOptions) {
     finishRestore: (dataDir: string, signal: AbortSignal): Promise<void> =>
       untilAnswered(() => tellRestored(dataDir, book), { signal }),
   }
+}
+
+/** Only this till's own go. */
+async function rotate(folder: string, taker: Taker, dayOf: (at: number) => number): Promise<void> {
+  const own = (await listBackups(folder)).filter(one => isBy(taker, one))
+  const taken = own.map(({ name, takenAt, found }) => ({
+    name,
+    at: Date.parse(takenAt),
+    isGood: found?.violations === 0,
+  }))
+  for (const { name } of outdated(taken, dayOf)) await removeBackup(folder, name)
 }

@@ -15,18 +15,10 @@ export type LostSales = Service<'backups', 'settleLost' | 'bringBack'>
 /** Each place that is not kept for the sale is compared, and a transaction carries 128 compares. */
 const placesAtMost = 100
 
-export function createLostSales(
-  options: Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'>,
-): LostSales {
-  const { connection, replica, book, terminalId, clock } = options
+type LostSalesOptions = Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'>
 
-  async function found(
-    step: Input<'backups', 'settleLost'>,
-  ): Promise<{ kv: KeyValue; lost: StoredLostSale }> {
-    const kv = await connection.get(keyspace.lost.key(step.terminalId, step.lostId))
-    if (!kv) throw new Refusal('NOT_FOUND', { what: 'lost sale', id: step.lostId })
-    return { kv, lost: keyspace.lost.edit(kv) }
-  }
+export function createLostSales(options: LostSalesOptions): LostSales {
+  const { connection, replica, book, terminalId, clock } = options
 
   const refuse = (why: RefusalData<'NOT_BROUGHT_BACK'>['why'], places: string[] = []) => {
     throw new Refusal('NOT_BROUGHT_BACK', { why, places })
@@ -61,7 +53,7 @@ export function createLostSales(
 
   return {
     async settleLost({ username: by }, step) {
-      const { kv, lost } = await found(step)
+      const { kv, lost } = await found(options, step)
       const settled = { at: instantOf(clock), by }
       const { succeeded } = await book.administer({
         operationId: step.operationId,
@@ -74,7 +66,7 @@ export function createLostSales(
     /** Makes the order again as its terminal remembers it, with its number, so that the paper people have is good. */
     async bringBack({ username: by }, { operationId, ...step }) {
       if (await book.wasAdministered(operationId)) return
-      const { kv, lost } = await found({ operationId, ...step })
+      const { kv, lost } = await found(options, { operationId, ...step })
       const { order, number, action: lostStep, keepsPlaces: _until, ...rest } = lost
       if (!order || lostStep || lost.settled) throw new Refusal('EDITED_MEANWHILE', { what: number })
       await requireWhole(order)
@@ -118,4 +110,13 @@ export function createLostSales(
       )
     },
   }
+}
+
+async function found(
+  { connection }: LostSalesOptions,
+  step: Input<'backups', 'settleLost'>,
+): Promise<{ kv: KeyValue; lost: StoredLostSale }> {
+  const kv = await connection.get(keyspace.lost.key(step.terminalId, step.lostId))
+  if (!kv) throw new Refusal('NOT_FOUND', { what: 'lost sale', id: step.lostId })
+  return { kv, lost: keyspace.lost.edit(kv) }
 }

@@ -31,7 +31,7 @@ interface CancellationsOptions extends TerminalParts {
 }
 
 export function createCancellations(options: CancellationsOptions): Cancellations {
-  const { connection, replica, terminalId, clock, book, random, refundEvent, log } = options
+  const { connection, replica, terminalId, clock, random, refundEvent, log } = options
   let running: Promise<void> | undefined
   let closed = false
   let stop = () => {}
@@ -41,37 +41,8 @@ export function createCancellations(options: CancellationsOptions): Cancellation
     for (let isLeft = true; isLeft; ) {
       isLeft = false
       for await (const { kvs } of connection.pages(keyspace.basket.prefix()))
-        for (const kv of kvs) if (await freeBasket(eventId, kv)) isLeft = true
+        for (const kv of kvs) if (await freeBasket(options, eventId, kv)) isLeft = true
     }
-  }
-
-  /** @returns whether it had places of the event. */
-  const freeBasket = async (eventId: string, found: KeyValue): Promise<boolean> => {
-    let kv: KeyValue | undefined = found
-    for (let tries = 0; kv && tries < editTries; tries++) {
-      const decoded = keyspace.basket.decode(kv.value)
-      if (!decoded.ok || !decoded.value.lines.some(line => line.eventId === eventId)) return kv !== found
-      const claims: Op[] = decoded.value.lines.map(line =>
-        remove(keyspace.claim.key(line.eventId, line.areaId, slotPart(line.slot))),
-      )
-      const { key, modRevision }: KeyValue = kv
-      const { succeeded } = await connection.txn(
-        packed({ compare: [unchanged(key, modRevision)], success: [...claims, remove(key)] }),
-      )
-      kv = succeeded ? undefined : await connection.get(key)
-    }
-    return true
-  }
-
-  /** The orders that have a place of the event. Nothing new comes to them: its ticket types are closed. */
-  const ordersOf = async (eventId: string): Promise<Set<string>> => {
-    const orders = new Set<string>()
-    for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
-      for (const kv of kvs) {
-        const decoded = keyspace.claim.decode(kv.value)
-        if (decoded.ok && 'orderId' in decoded.value) orders.add(String(decoded.value.orderId))
-      }
-    return orders
   }
 
   const goOn = async ({
@@ -81,7 +52,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
     await freeBaskets(eventId)
     const by = { username: cancellation.by, name: cancellation.by }
     let refunded = 0
-    for (const orderId of await ordersOf(eventId)) {
+    for (const orderId of await ordersOf(options, eventId)) {
       if (closed) return
       try {
         await refundEvent(by, { orderId, eventId, operationId: `${cancellation.operationId}.${orderId}` })
@@ -100,22 +71,8 @@ export function createCancellations(options: CancellationsOptions): Cancellation
         { 'event.action': 'event-refunded', 'order.event_id': eventId, 'order.count': refunded },
         'refunded orders of a cancelled event',
       )
-    if ((await ordersOf(eventId)).size === 0) await finish(eventId, cancellation.operationId)
-  }
-
-  const finish = async (eventId: string, operationId: string) => {
-    const key = keyspace.event.key(eventId)
-    const kv = await connection.get(key)
-    const event = kv && keyspace.event.edit(kv)
-    if (!kv || !event?.cancellation || event.cancellation.operationId !== operationId) return
-    if (event.cancellation.done) return
-    await book.administer({
-      compare: [unchanged(key, kv.modRevision)],
-      success: [
-        put(key, keyspace.event.encode({ ...event, cancellation: { ...event.cancellation, done: true } })),
-      ],
-      entry: { actor: terminalId, action: 'event-all-refunded', subject: key, detail: { operationId } },
-    })
+    if ((await ordersOf(options, eventId)).size === 0)
+      await finish(options, eventId, cancellation.operationId)
   }
 
   const isOurs = (one: { terminalId: string }) =>
@@ -167,4 +124,53 @@ export function createCancellations(options: CancellationsOptions): Cancellation
   }
   next()
   return cancellations
+}
+
+async function finish(options: CancellationsOptions, eventId: string, operationId: string) {
+  const { connection, book, terminalId } = options
+  const key = keyspace.event.key(eventId)
+  const kv = await connection.get(key)
+  const event = kv && keyspace.event.edit(kv)
+  if (!kv || !event?.cancellation || event.cancellation.operationId !== operationId) return
+  if (event.cancellation.done) return
+  await book.administer({
+    compare: [unchanged(key, kv.modRevision)],
+    success: [
+      put(key, keyspace.event.encode({ ...event, cancellation: { ...event.cancellation, done: true } })),
+    ],
+    entry: { actor: terminalId, action: 'event-all-refunded', subject: key, detail: { operationId } },
+  })
+}
+
+/** The orders that have a place of the event. Nothing new comes to them: its ticket types are closed. */
+async function ordersOf({ connection }: CancellationsOptions, eventId: string): Promise<Set<string>> {
+  const orders = new Set<string>()
+  for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
+    for (const kv of kvs) {
+      const decoded = keyspace.claim.decode(kv.value)
+      if (decoded.ok && 'orderId' in decoded.value) orders.add(String(decoded.value.orderId))
+    }
+  return orders
+}
+
+/** @returns whether it had places of the event. */
+async function freeBasket(
+  { connection }: CancellationsOptions,
+  eventId: string,
+  found: KeyValue,
+): Promise<boolean> {
+  let kv: KeyValue | undefined = found
+  for (let tries = 0; kv && tries < editTries; tries++) {
+    const decoded = keyspace.basket.decode(kv.value)
+    if (!decoded.ok || !decoded.value.lines.some(line => line.eventId === eventId)) return kv !== found
+    const claims: Op[] = decoded.value.lines.map(line =>
+      remove(keyspace.claim.key(line.eventId, line.areaId, slotPart(line.slot))),
+    )
+    const { key, modRevision }: KeyValue = kv
+    const { succeeded } = await connection.txn(
+      packed({ compare: [unchanged(key, modRevision)], success: [...claims, remove(key)] }),
+    )
+    kv = succeeded ? undefined : await connection.get(key)
+  }
+  return true
 }

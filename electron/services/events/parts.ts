@@ -13,51 +13,20 @@ import { editType, eventEdit, isToSet, readTypes, rewritten } from './edits'
 import { areaOf, type MadeArea, type MakingOptions, requireSells, ticketTypeOf } from './making'
 
 /** What an event is made of, part by part, while it is on sale. To remove a part that is gone already does nothing. */
-type EventParts = Service<
-  'events',
-  | `${'add' | 'remove'}${'Area' | 'TicketType' | 'Price'}`
-  | 'renameArea'
-  | 'editTicketType'
-  | 'orderTicketTypes'
->
+export const createEventParts = (options: MakingOptions) => ({
+  ...areaEdits(options),
+  ...ticketTypeEdits(options),
+  ...ticketTypeRemoval(options),
+  ...priceEdits(options),
+})
 
-export function createEventParts(options: MakingOptions): EventParts {
-  const { connection, book } = options
-
-  /** @throws Refusal `NOT_ON_SALE` for a cancelled one: nothing is added to it any more */
-  const openEvent = async (eventId: string): Promise<{ kv: KeyValue; event: Event }> => {
-    const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
-    const event = keyspace.event.edit(kv)
-    if (event.status === 'cancelled')
-      throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
-    return { kv, event }
-  }
-
-  const areasOf = async ({ eventId }: Event): Promise<MadeArea[]> => {
-    const prefix = keyspace.area.prefix(eventId)
-    const { kvs } = await connection.range(prefix, prefixEnd(prefix))
-    return Promise.all(
-      kvs.map(async kv => {
-        const area = keyspace.area.read(kv)
-        if (area.kind !== 'seated') return { area }
-        const section = await connection.get(keyspace.section.key(area.venueId, area.sectionId))
-        return { area, ...(section && { section: keyspace.section.read(section) }) }
-      }),
-    )
-  }
-
-  const areaEdit = (by: Actor, eventId: string, areaId: string) => ({
-    kind: keyspace.area,
-    key: keyspace.area.key(eventId, areaId),
-    by,
-    what: eventId,
-  })
-
+function areaEdits(options: MakingOptions): Service<'events', `${'add' | 'rename' | 'remove'}Area`> {
+  const { connection } = options
   return {
     addArea(by, { eventId, area: wanted }) {
       const areaId = wanted.kind === 'seated' ? wanted.sectionId : wanted.areaId
       return editRecord(options, areaEdit(by, eventId, areaId), async before => {
-        const { kv, event } = await openEvent(eventId)
+        const { kv, event } = await openEvent(options, eventId)
         const { area: value, unchangedSection } = await areaOf(connection, event, wanted)
         if (before) {
           // The same step again, after its answer was lost.
@@ -91,14 +60,21 @@ export function createEventParts(options: MakingOptions): EventParts {
         return { value: undefined, compare, also: rewritten(types), action: 'area-removed', detail: { name } }
       })
     },
+  }
+}
 
+function ticketTypeEdits(
+  options: MakingOptions,
+): Service<'events', 'addTicketType' | 'editTicketType' | 'orderTicketTypes'> {
+  const { connection } = options
+  return {
     addTicketType(by, { eventId, ticketType: wanted }) {
       const kind = keyspace.ticketType
       return editRecord(
         options,
         { kind, key: kind.key(eventId, wanted.type), by, what: eventId },
         async before => {
-          const { event, kv } = await openEvent(eventId)
+          const { event, kv } = await openEvent(options, eventId)
           const types = await readTypes(connection, eventId)
           const rank = before?.rank ?? Math.max(-1, ...types.kvs.map(other => kind.read(other).rank)) + 1
           const value = ticketTypeOf(eventId, wanted, rank)
@@ -111,7 +87,7 @@ export function createEventParts(options: MakingOptions): EventParts {
               name: 'ticket types in one event',
               limit: ticketTypesAtMost,
             })
-          requireSells(value, await areasOf(event))
+          requireSells(value, await areasOf(options, event))
           const compare = [unchanged(kv.key, kv.modRevision), ...types.unchanged]
           return { value, compare, action: 'ticket-type-added', detail: wanted }
         },
@@ -152,7 +128,12 @@ export function createEventParts(options: MakingOptions): EventParts {
       })
       return ordered
     },
+  }
+}
 
+function ticketTypeRemoval(options: MakingOptions): Service<'events', 'removeTicketType'> {
+  const { connection, book } = options
+  return {
     /**
      * Closed first: after that nothing is held of it, so what its claims say stays true until it is gone.
      * @throws Refusal `STILL_CLAIMED`, and then it is sold as before
@@ -193,7 +174,11 @@ export function createEventParts(options: MakingOptions): EventParts {
       })
       if (!succeeded) throw new Refusal('EDITED_MEANWHILE', { what: name })
     },
+  }
+}
 
+function priceEdits(options: MakingOptions): Service<'events', 'addPrice' | 'removePrice'> {
+  return {
     addPrice: (by, { price, ...step }) =>
       editType(options, by, step, value => {
         const before = value.prices.find(({ priceType }) => priceType === price.priceType)
@@ -219,4 +204,38 @@ export function createEventParts(options: MakingOptions): EventParts {
         return { value: { ...value, prices }, action: 'price-removed', detail: { ...price } }
       }),
   }
+}
+
+function areaEdit(by: Actor, eventId: string, areaId: string) {
+  return {
+    kind: keyspace.area,
+    key: keyspace.area.key(eventId, areaId),
+    by,
+    what: eventId,
+  }
+}
+
+async function areasOf({ connection }: MakingOptions, { eventId }: Event): Promise<MadeArea[]> {
+  const prefix = keyspace.area.prefix(eventId)
+  const { kvs } = await connection.range(prefix, prefixEnd(prefix))
+  return Promise.all(
+    kvs.map(async kv => {
+      const area = keyspace.area.read(kv)
+      if (area.kind !== 'seated') return { area }
+      const section = await connection.get(keyspace.section.key(area.venueId, area.sectionId))
+      return { area, ...(section && { section: keyspace.section.read(section) }) }
+    }),
+  )
+}
+
+/** @throws Refusal `NOT_ON_SALE` for a cancelled one: nothing is added to it any more */
+async function openEvent(
+  { connection }: MakingOptions,
+  eventId: string,
+): Promise<{ kv: KeyValue; event: Event }> {
+  const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
+  const event = keyspace.event.edit(kv)
+  if (event.status === 'cancelled')
+    throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
+  return { kv, event }
 }

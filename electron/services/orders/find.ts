@@ -39,60 +39,8 @@ interface Candidate {
  * that gave it (see `recordThatGave`), and the last orders are the end of those trails.
  */
 export function createOrderSearch(options: FindOptions): (asked: FindOrders) => Promise<FoundOrders> {
-  const { connection, replica, terminalId, clock, buyers } = options
+  const { replica, clock, buyers } = options
   const keptNames = createKeptNames(options)
-
-  const byNumber = async ({ kind, terminal, n }: Reading & { by: 'number' }): Promise<Candidate[]> => {
-    const ends = await trailEnds(connection)
-    const asked = terminalForm(terminal ?? terminalId)
-    const givers = [...ends].filter(([id]) => terminalForm(id) === asked)
-    const found = await Promise.all(
-      givers.map(async ([id, last]): Promise<Candidate[]> => {
-        const record = await recordThatGave(connection, id, kind, n, last)
-        const kv = record && (await connection.get(record.subject))
-        const order = kv && keyspace.order.decode(kv.value)
-        // The record that gave it may be one that nobody can read, and this the next that has it.
-        if (!kv || !order?.ok || !hasNumber(order.value, numberText(id, kind, n))) return []
-        return [{ orderKey: kv.key, matched: kind === 'order' ? 'number' : kind }]
-      }),
-    )
-    return [...found.flat(), ...broughtBack(kind, givers, n)]
-  }
-
-  /** No trail knows the numbers of an order that was brought back after a restore. */
-  const broughtBack = (kind: NumberKind, givers: [string, number][], n: number): Candidate[] =>
-    [...replica.state.lostSales.values()].flatMap(({ order, settled }) =>
-      settled?.broughtBack && order && givers.some(([id]) => hasNumber(order, numberText(id, kind, n)))
-        ? [{ orderKey: keyspace.order.key(order.orderId), matched: kind === 'order' ? 'number' : kind }]
-        : [],
-    )
-
-  const byPlaces = async (places: readonly Place[]): Promise<Candidate[]> => {
-    const claims = await Promise.all(places.map(place => connection.get(claimKey(place))))
-    return claims.flatMap(kv => {
-      const claim = kv && keyspace.claim.decode(kv.value)
-      return claim?.ok && (claim.value.state === 'sale' || claim.value.state === 'reservation')
-        ? [{ orderKey: keyspace.order.key(claim.value.orderId), matched: 'seat' }]
-        : []
-    })
-  }
-
-  const byBuyer = async (usernames: readonly string[]): Promise<Candidate[]> => {
-    const purchases = await Promise.all(
-      usernames.map(async username => {
-        const from = keyspace.purchase.prefix(username)
-        const { kvs } = await connection.range(from, prefixEnd(from), { limit: purchasesAtMost })
-        return kvs.flatMap(kv => {
-          const decoded = keyspace.purchase.decode(kv.value)
-          return decoded.ok ? [decoded.value] : []
-        })
-      }),
-    )
-    return purchases
-      .flat()
-      .sort((one, other) => (one.at < other.at ? 1 : -1))
-      .map(({ orderId }) => ({ orderKey: keyspace.order.key(orderId), matched: 'buyer' }))
-  }
 
   /** Kept for somebody who is no customer, and perhaps paid since; what still waits for them comes first. */
   const byNameKept = async (text: string): Promise<Candidate[]> => {
@@ -117,18 +65,24 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
           case 'id':
             return [{ orderKey: keyspace.order.key(reading.orderId), matched: 'code' }]
           case 'number':
-            return byNumber(reading)
+            return byNumber(options, reading)
           case 'seat': {
             const seats = seatsNamed(replica.state, reading, clock.now())
             notSold.push(...seats.notSold.slice(0, 3))
-            return byPlaces(seats.sold)
+            return byPlaces(options, seats.sold)
           }
           case 'buyer': {
             const [people, kept] = await Promise.all([
               buyers.find(reading.text, buyersAtMost),
               byNameKept(reading.text),
             ])
-            return [...kept, ...(await byBuyer(people.map(({ username }) => username)))]
+            return [
+              ...kept,
+              ...(await byBuyer(
+                options,
+                people.map(({ username }) => username),
+              )),
+            ]
           }
         }
       }),
@@ -136,66 +90,134 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
     return { candidates: found.flat(), notSold }
   }
 
-  /** Reads a page of candidates; those whose order was never made are left out. */
-  const rowsOf = async (candidates: readonly Candidate[]): Promise<OrderRow[]> => {
-    const kvs = await Promise.all(candidates.map(({ orderKey }) => connection.get(orderKey)))
-    const read = kvs.flatMap((kv, n): { order: Order; matched: OrderRow['matched'] }[] => {
-      const decoded = kv && keyspace.order.decode(kv.value)
-      if (!decoded?.ok || decoded.value.status === 'abandoned') return []
-      return [{ order: decoded.value, matched: candidates[n]?.matched ?? 'recent' }]
-    })
-    const names = await buyers.named(read.flatMap(({ order }) => order.buyer ?? []))
-    return read.map(({ order, matched }) =>
-      orderRow(order, matched, order.buyer === undefined ? undefined : names.get(order.buyer)),
-    )
-  }
-
-  const pageOf = async (candidates: readonly Candidate[], after: string | undefined) => {
-    const distinct = [
-      ...new Map(candidates.toReversed().map(one => [one.orderKey, one])).values(),
-    ].toReversed()
-    const from = Number(after ?? 0) || 0
-    const rows = await rowsOf(distinct.slice(from, from + pageSize))
-    const next = from + pageSize < distinct.length ? String(from + pageSize) : undefined
-    return { rows, ...(next && { next }) }
-  }
-
-  /** The trails of the terminals, read from their ends side by side, the later record first. */
-  const recent = async (at: 'this-terminal' | 'all', after: string | undefined): Promise<FoundOrders> => {
-    const ends = after === undefined ? await trailEnds(connection) : positionsIn(after)
-    const heads = await Promise.all(
-      [...ends]
-        .filter(([id]) => at === 'all' || id === terminalId)
-        .map(async ([id, last]) => {
-          const made = ordersMadeBefore(connection, id, after === undefined ? last + 1 : last)
-          return { id, made, next: (await made.next()).value as Made | undefined }
-        }),
-    )
-    const taken: Candidate[] = []
-    for (let latest = latestOf(heads); latest && taken.length < pageSize; latest = latestOf(heads)) {
-      taken.push({ orderKey: latest.next.orderKey, matched: 'recent' })
-      latest.next = ((await latest.made.next()).value as Made | undefined) ?? { ...latest.next, n: 0 }
-    }
-    const left = heads.flatMap(({ id, next }) => (next && next.n > 0 ? [`${id}=${next.n + 1}`] : []))
-    return {
-      rows: await rowsOf(taken),
-      notSold: [],
-      ...(left.length > 0 && { next: left.join(' ') }),
-    }
-  }
-
   return async ({ of, after }) => {
     switch (of.by) {
       case 'recent':
-        return recent(of.at, after)
+        return recent(options, of.at, after)
       case 'buyer':
-        return { ...(await pageOf(await byBuyer([of.username]), after)), notSold: [] }
+        return { ...(await pageOf(options, await byBuyer(options, [of.username]), after)), notSold: [] }
       case 'text': {
         const { candidates, notSold } = await byText(of.text)
-        return { ...(await pageOf(candidates, after)), notSold }
+        return { ...(await pageOf(options, candidates, after)), notSold }
       }
     }
   }
+}
+
+/** The trails of the terminals, read from their ends side by side, the later record first. */
+async function recent(
+  options: FindOptions,
+  at: 'this-terminal' | 'all',
+  after: string | undefined,
+): Promise<FoundOrders> {
+  const { connection, terminalId } = options
+  const ends = after === undefined ? await trailEnds(connection) : positionsIn(after)
+  const heads = await Promise.all(
+    [...ends]
+      .filter(([id]) => at === 'all' || id === terminalId)
+      .map(async ([id, last]) => {
+        const made = ordersMadeBefore(connection, id, after === undefined ? last + 1 : last)
+        return { id, made, next: (await made.next()).value as Made | undefined }
+      }),
+  )
+  const taken: Candidate[] = []
+  for (let latest = latestOf(heads); latest && taken.length < pageSize; latest = latestOf(heads)) {
+    taken.push({ orderKey: latest.next.orderKey, matched: 'recent' })
+    latest.next = ((await latest.made.next()).value as Made | undefined) ?? { ...latest.next, n: 0 }
+  }
+  const left = heads.flatMap(({ id, next }) => (next && next.n > 0 ? [`${id}=${next.n + 1}`] : []))
+  return {
+    rows: await rowsOf(options, taken),
+    notSold: [],
+    ...(left.length > 0 && { next: left.join(' ') }),
+  }
+}
+
+async function pageOf(options: FindOptions, candidates: readonly Candidate[], after: string | undefined) {
+  const distinct = [...new Map(candidates.toReversed().map(one => [one.orderKey, one])).values()].toReversed()
+  const from = Number(after ?? 0) || 0
+  const rows = await rowsOf(options, distinct.slice(from, from + pageSize))
+  const next = from + pageSize < distinct.length ? String(from + pageSize) : undefined
+  return { rows, ...(next && { next }) }
+}
+
+/** Reads a page of candidates; those whose order was never made are left out. */
+async function rowsOf(
+  { connection, buyers }: FindOptions,
+  candidates: readonly Candidate[],
+): Promise<OrderRow[]> {
+  const kvs = await Promise.all(candidates.map(({ orderKey }) => connection.get(orderKey)))
+  const read = kvs.flatMap((kv, n): { order: Order; matched: OrderRow['matched'] }[] => {
+    const decoded = kv && keyspace.order.decode(kv.value)
+    if (!decoded?.ok || decoded.value.status === 'abandoned') return []
+    return [{ order: decoded.value, matched: candidates[n]?.matched ?? 'recent' }]
+  })
+  const names = await buyers.named(read.flatMap(({ order }) => order.buyer ?? []))
+  return read.map(({ order, matched }) =>
+    orderRow(order, matched, order.buyer === undefined ? undefined : names.get(order.buyer)),
+  )
+}
+
+async function byBuyer({ connection }: FindOptions, usernames: readonly string[]): Promise<Candidate[]> {
+  const purchases = await Promise.all(
+    usernames.map(async username => {
+      const from = keyspace.purchase.prefix(username)
+      const { kvs } = await connection.range(from, prefixEnd(from), { limit: purchasesAtMost })
+      return kvs.flatMap(kv => {
+        const decoded = keyspace.purchase.decode(kv.value)
+        return decoded.ok ? [decoded.value] : []
+      })
+    }),
+  )
+  return purchases
+    .flat()
+    .sort((one, other) => (one.at < other.at ? 1 : -1))
+    .map(({ orderId }) => ({ orderKey: keyspace.order.key(orderId), matched: 'buyer' }))
+}
+
+async function byPlaces({ connection }: FindOptions, places: readonly Place[]): Promise<Candidate[]> {
+  const claims = await Promise.all(places.map(place => connection.get(claimKey(place))))
+  return claims.flatMap(kv => {
+    const claim = kv && keyspace.claim.decode(kv.value)
+    return claim?.ok && (claim.value.state === 'sale' || claim.value.state === 'reservation')
+      ? [{ orderKey: keyspace.order.key(claim.value.orderId), matched: 'seat' }]
+      : []
+  })
+}
+
+async function byNumber(
+  options: FindOptions,
+  { kind, terminal, n }: Reading & { by: 'number' },
+): Promise<Candidate[]> {
+  const { connection, terminalId } = options
+  const ends = await trailEnds(connection)
+  const asked = terminalForm(terminal ?? terminalId)
+  const givers = [...ends].filter(([id]) => terminalForm(id) === asked)
+  const found = await Promise.all(
+    givers.map(async ([id, last]): Promise<Candidate[]> => {
+      const record = await recordThatGave(connection, id, kind, n, last)
+      const kv = record && (await connection.get(record.subject))
+      const order = kv && keyspace.order.decode(kv.value)
+      // The record that gave it may be one that nobody can read, and this the next that has it.
+      if (!kv || !order?.ok || !hasNumber(order.value, numberText(id, kind, n))) return []
+      return [{ orderKey: kv.key, matched: kind === 'order' ? 'number' : kind }]
+    }),
+  )
+  return [...found.flat(), ...broughtBack(options, kind, givers, n)]
+}
+
+/** No trail knows the numbers of an order that was brought back after a restore. */
+function broughtBack(
+  { replica }: FindOptions,
+  kind: NumberKind,
+  givers: [string, number][],
+  n: number,
+): Candidate[] {
+  return [...replica.state.lostSales.values()].flatMap(({ order, settled }) =>
+    settled?.broughtBack && order && givers.some(([id]) => hasNumber(order, numberText(id, kind, n)))
+      ? [{ orderKey: keyspace.order.key(order.orderId), matched: kind === 'order' ? 'number' : kind }]
+      : [],
+  )
 }
 
 /** Whether an order, its money or its invoice has this number. */

@@ -88,18 +88,6 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     if (!settings.current) throw new Refusal('NO_PRINTER', {})
     return settings.current
   }
-  const jobOf = (
-    { orderId, number }: Order,
-    lines: readonly TicketLine[],
-    more: { jobId?: string; receipt: boolean },
-  ): StoredJob => ({
-    jobId: newId(),
-    orderId,
-    number,
-    at: instantOf(clock),
-    places: lines.map(({ eventId, areaId, slot, issue = 1 }) => ({ eventId, areaId, slot, issue })),
-    ...more,
-  })
   /** Whether a paper of this very issue is out, may be, or is about to be. */
   const isPrinted = ({ orderId }: Order, line: TicketLine): boolean =>
     [...journal.jobs.values()].some(({ job, sent, dismissed }) => {
@@ -110,7 +98,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       return piece >= 0 && (piece < sent || !dismissed)
     })
   const saleOf = (order: Order, { printsTickets, printsReceipt }: PrinterSettings) =>
-    jobOf(order, printsTickets ? keptLines(order) : [], {
+    jobOf(options, order, printsTickets ? keptLines(order) : [], {
       jobId: `${order.orderId}.sale`,
       receipt: printsReceipt,
     })
@@ -131,7 +119,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       opened.delete(oldest)
     }
     const lines = printing.printsTickets ? papers.lines.filter(line => !isPrinted(order, line)) : []
-    const job = jobOf(order, lines, { jobId, receipt: printing.printsReceipt && papers.receipt })
+    const job = jobOf(options, order, lines, { jobId, receipt: printing.printsReceipt && papers.receipt })
     const kick = printing.opensDrawer && movesCash
     const isEmpty = job.places.length === 0 && !job.receipt
     const work = isEmpty ? kick && spool.kick() : spool.add(job, { kick, order })
@@ -179,7 +167,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       const lines = what === 'receipt' ? [] : documents.ticketsOf(order, places)
       if (lines.some(line => isPrinted(order, line)))
         throw new Refusal('ALREADY_PRINTED', { number: order.number })
-      const job = jobOf(order, lines, { receipt: what !== 'tickets' })
+      const job = jobOf(options, order, lines, { receipt: what !== 'tickets' })
       await spool.add(job, { kick: false, order })
       return { jobId: job.jobId }
     },
@@ -188,7 +176,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       // The same reprint asked for again is the same one: its issue is on paper, or about to be.
       const lines = documents.ticketsOf(order, places).filter(line => !isPrinted(order, line))
       if (lines.length === 0) return {}
-      const job = jobOf(order, lines, { receipt: false })
+      const job = jobOf(options, order, lines, { receipt: false })
       await spool.add(job, { kick: false, order })
       return { jobId: job.jobId }
     },
@@ -235,5 +223,21 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       await spool.close()
       await journal.close()
     },
+  }
+}
+
+function jobOf(
+  { clock }: PaperOptions,
+  { orderId, number }: Order,
+  lines: readonly TicketLine[],
+  more: { jobId?: string; receipt: boolean },
+): StoredJob {
+  return {
+    jobId: newId(),
+    orderId,
+    number,
+    at: instantOf(clock),
+    places: lines.map(({ eventId, areaId, slot, issue = 1 }) => ({ eventId, areaId, slot, issue })),
+    ...more,
   }
 }

@@ -40,13 +40,6 @@ interface SettingsOptions extends Uses<'connection' | 'replica' | 'book' | 'term
 export function createSettings(options: SettingsOptions): Settings {
   const { connection, replica, terminalId, inForce } = options
 
-  const chosenHouse = async () => {
-    const kv = await connection.get(config.venue.key())
-    const choice = kv && config.venue.edit(kv)
-    const venueId = choice?.venueId ?? venueOf(replica.state)?.venueId ?? firstVenueId
-    return { venueId, choice, isSame: unchanged(config.venue.key(), kv?.modRevision ?? 0) }
-  }
-
   return {
     raiseLevel: by => raiseLevel(options, by),
     async setCardDevice(by, { operationId, kind }) {
@@ -85,7 +78,7 @@ export function createSettings(options: SettingsOptions): Settings {
       }))
     },
     async read() {
-      const { venueId, choice } = await chosenHouse()
+      const { venueId, choice } = await chosenHouse(options)
       const venue = await connection.get(venueKind.key(venueId))
       const rules = await connection.get(config.selling.key())
       const selling = sellingOf(rules ? config.selling.read(rules) : {}, inForce())
@@ -93,11 +86,11 @@ export function createSettings(options: SettingsOptions): Settings {
     },
 
     async setHouse(by, { seen, wanted }) {
-      const { venueId } = await chosenHouse()
+      const { venueId } = await chosenHouse(options)
       const edit = { kind: venueKind, key: venueKind.key(venueId), by, what: wanted.name }
       let settled = wanted
       await editRecord(options, edit, async venue => {
-        const chosen = await chosenHouse()
+        const chosen = await chosenHouse(options)
         const now = venue && houseOf(venue, chosen.choice, replica.state)
         // The same was asked for before, and its answer lost.
         if (isDeepStrictEqual(now, wanted)) return { value: venue }
@@ -142,6 +135,13 @@ export function createSettings(options: SettingsOptions): Settings {
       return sellingOf(rules ?? {}, inForce())
     },
   }
+}
+
+async function chosenHouse({ connection, replica }: SettingsOptions) {
+  const kv = await connection.get(config.venue.key())
+  const choice = kv && config.venue.edit(kv)
+  const venueId = choice?.venueId ?? venueOf(replica.state)?.venueId ?? firstVenueId
+  return { venueId, choice, isSame: unchanged(config.venue.key(), kv?.modRevision ?? 0) }
 }
 
 function houseOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaState): HouseSettings {

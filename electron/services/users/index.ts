@@ -47,28 +47,10 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
   const sessions = createSessions(replica)
   const pauses = createSignInPauses(clock)
 
-  const stored = async ({ username, name, role, password }: Omit<NewUser, 'operationId'>): Promise<User> => ({
-    username,
-    name,
-    role,
-    state: 'active',
-    passwordHash: await hashPassword(password),
-  })
-
-  const read = async (username: string) => {
-    const key = keyspace.user.key(username)
-    const kv = await connection.get(key).catch((error: unknown) => {
-      if (!(error instanceof ClusterFailure) || error.kind !== 'unavailable') throw error
-      // Whoever can help is to get in when the cluster is what is broken. Nothing can be written then.
-      return connection.getOld(key)
-    })
-    return kv && { user: keyspace.user.read(kv), revision: kv.modRevision }
-  }
-
   /** Whoever it is, if this is their password. Guesses are slowed down. @throws Refusal `SIGN_IN_PAUSED` */
   const recognised = async (username: string, password: string) => {
     pauses.check(username)
-    const found = await read(username)
+    const found = await read(options, username)
     if (await passwordFits(found?.user.passwordHash, password)) {
       pauses.succeeded(username)
       return found
@@ -147,4 +129,24 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
     },
   }
   return users
+}
+
+async function read({ connection }: Uses<'connection' | 'replica' | 'book' | 'clock'>, username: string) {
+  const key = keyspace.user.key(username)
+  const kv = await connection.get(key).catch((error: unknown) => {
+    if (!(error instanceof ClusterFailure) || error.kind !== 'unavailable') throw error
+    // Whoever can help is to get in when the cluster is what is broken. Nothing can be written then.
+    return connection.getOld(key)
+  })
+  return kv && { user: keyspace.user.read(kv), revision: kv.modRevision }
+}
+
+async function stored({ username, name, role, password }: Omit<NewUser, 'operationId'>): Promise<User> {
+  return {
+    username,
+    name,
+    role,
+    state: 'active',
+    passwordHash: await hashPassword(password),
+  }
 }

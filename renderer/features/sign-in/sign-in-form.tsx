@@ -128,7 +128,7 @@ function ForgottenPassword() {
 function SessionOver() {
   const why = useSession(state => (state.status === 'signed-out' ? state.why : undefined))
   if (!why || why === 'signed-out') return null
-  const { title, next } = signInText.over[why]
+  const { title, next } = text.over[why]
   return (
     <Notice tone="warn" title={title}>
       {next}

@@ -87,12 +87,6 @@ export function createRoll(widthMm: WidthMm): Roll {
     const image = { data: new Uint8ClampedArray(data), width, height } as ImageInput
     encoder.image(image, width, height, 'threshold', 140)
   }
-  const inked = ({ size = 1, bold = false, align }: RollStyle) => ({
-    size: size * 22,
-    weight: bold ? (700 as const) : (500 as const),
-    color: '#000000',
-    align: align ?? ('start' as const),
-  })
 
   /** Text in the middle of so many columns. */
   const centred = (text: string, across: number) => {
@@ -191,4 +185,13 @@ export function createRoll(widthMm: WidthMm): Roll {
     cut: () => encoder.cut('partial').encode(),
   }
   return roll
+}
+
+function inked({ size = 1, bold = false, align }: RollStyle) {
+  return {
+    size: size * 22,
+    weight: bold ? (700 as const) : (500 as const),
+    color: '#000000',
+    align: align ?? ('start' as const),
+  }
 }

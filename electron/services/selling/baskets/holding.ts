@@ -118,7 +118,7 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
       throw refusal
     }
     if (!seen && basketRevision > 0) throw baskets.moved(basket, undefined)
-    if (unanswered) await makeHarmless(basket)
+    if (unanswered) await makeHarmless(options, basket)
     const taken = takenPlaces(step.asked, read.slice(ticketTypes.length))
     // Another try finds other places for those nobody named.
     const asked = taken.filter(place => wanted.some(want => want.pick === 'slot' && isSamePlace(want, place)))
@@ -149,14 +149,6 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
     const avoid: Place[] = []
     for (let attempt = 1; !(await tryOrLookAgain(basket, wish, avoid, attempt)); attempt++)
       if (attempt >= conflictTries) throw new Refusal('SEAT_TAKEN', { taken: [] })
-  }
-
-  /** The step was refused, but an earlier copy of it may still arrive: no word to the cashier before that is dead. */
-  const makeHarmless = async (basket: OpenBasket) => {
-    if (basket.modRevision > 0) return baskets.makeCertain(basket)
-    // There is no basket to fence. Its id is not used again, and its lease takes along what may still come.
-    baskets.spend(basket.stored.basketId)
-    throw new Refusal('OUTCOME_UNKNOWN', {})
   }
 
   const holdNow: Holding['hold'] = async (seller, input) => {
@@ -238,6 +230,14 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
         if (baskets.get(basketId)) await baskets.letGo(basket, 'released')
       }),
   }
+}
+
+/** The step was refused, but an earlier copy of it may still arrive: no word to the cashier before that is dead. */
+async function makeHarmless({ baskets }: HoldingOptions, basket: OpenBasket) {
+  if (basket.modRevision > 0) return baskets.makeCertain(basket)
+  // There is no basket to fence. Its id is not used again, and its lease takes along what may still come.
+  baskets.spend(basket.stored.basketId)
+  throw new Refusal('OUTCOME_UNKNOWN', {})
 }
 
 type Wish = Pick<HoldInput, 'wanted' | 'instead'>

@@ -3,11 +3,9 @@ import { newId } from '#shared/domain/ids'
 import { isRefusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../../../cluster/model'
 import type { FaultProxy } from '../../../testing/fault-proxy'
-import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
-const { eventId, hall } = smallHouse
 const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }
 
 const house = houseForEachTest()

@@ -260,7 +260,8 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
   const stopWatching = replica.onChange(touched => {
     if (!touched.baskets.has(terminalId)) return
     for (const [key, { value, modRevision }] of replica.state.baskets)
-      if (value.terminalId === terminalId && over.has(value.basketId)) removeLate(key, value, modRevision)
+      if (value.terminalId === terminalId && over.has(value.basketId))
+        removeLate(options, key, value, modRevision)
     for (const basket of open.values()) if (isBehind(basket)) lookAgain(basket)
   })
 
@@ -285,24 +286,29 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       })
   }
 
-  /** A basket that is over for us appears: a message that nobody waited for any more was carried out after all. */
-  function removeLate(key: string, late: StoredBasket, modRevision: number) {
-    const emptied = { ...late, lines: [] }
-    const txn = dropTxn({
-      basket: emptied,
-      basketRevision: modRevision,
-      dropped: late.lines,
-      leaseId: undefined,
-    })
-    connection.txn(txn).catch((error: unknown) => {
-      log.warn(
-        { 'event.action': 'late-basket', err: error, key },
-        'could not release a basket that came too late; its lease will end it',
-      )
-    })
-  }
-
   return baskets
+}
+
+/** A basket that is over for us appears: a message that nobody waited for any more was carried out after all. */
+function removeLate(
+  { connection, log }: OpenBasketsOptions,
+  key: string,
+  late: StoredBasket,
+  modRevision: number,
+) {
+  const emptied = { ...late, lines: [] }
+  const txn = dropTxn({
+    basket: emptied,
+    basketRevision: modRevision,
+    dropped: late.lines,
+    leaseId: undefined,
+  })
+  connection.txn(txn).catch((error: unknown) => {
+    log.warn(
+      { 'event.action': 'late-basket', err: error, key },
+      'could not release a basket that came too late; its lease will end it',
+    )
+  })
 }
 
 /**

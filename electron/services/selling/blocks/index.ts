@@ -51,120 +51,13 @@ export interface Blocks extends Service<'blocks', 'block' | 'change' | 'unblock'
 /** How often a step is looked at anew because somebody else was faster. */
 const tries = 8
 
-export function createBlocks(
-  options: Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'>,
-): Blocks {
-  const { connection, replica, terminalId, clock, book } = options
+type BlocksOptions = Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'>
 
-  /**
-   * The places as this terminal knows them, and the revision at which all of them are free there, or 0.
-   * @throws Refusal `NOT_FOUND`, `LIMIT_EXCEEDED`
-   */
-  const findPlaces = (eventId: string, ranges: readonly SlotRange[]) => {
-    if (slotCount(ranges) > blockedAtOnce)
-      throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: blockedAtOnce })
-    const house = replica.state.houses.get(eventId)
-    if (!house?.event) throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
-    const places = slotsOf(ranges).map(place => {
-      const found = placeAt(replica.state, house, place)
-      if (!found) throw new Refusal('NOT_FOUND', { what: 'place', id: `${place.areaId} ${place.slot}` })
-      return { eventId, ...place, placeLabel: found.placeLabel }
-    })
-    const areas = [...new Set(places.map(({ areaId }) => areaId))].flatMap(
-      areaId => house.areas.get(areaId)?.area ?? [],
-    )
-    if (areas.length > areasAtOnce)
-      throw new Refusal('LIMIT_EXCEEDED', { name: 'areas in one step', limit: areasAtOnce })
-    const shownFree = places.every(({ areaId, slot }) => {
-      const claims = house.areas.get(areaId)?.claims
-      return !claims || stateOf(claims, slot) === slotState.free
-    })
-    return { places, areas, seenAt: shownFree ? replica.state.revision : 0 }
-  }
+export function createBlocks(options: BlocksOptions): Blocks {
+  const { replica, terminalId, clock, book } = options
 
   const requireAhead = (instant: string | null | undefined) => {
     if (instant && Date.parse(instant) <= clock.now()) throw new Refusal('IN_THE_PAST', {})
-  }
-
-  const entry = <Name extends ActionName, More>(
-    by: string,
-    action: Name,
-    eventId: string,
-    places: readonly Place[],
-    more: More,
-  ) => ({
-    actor: by,
-    action,
-    subject: keyspace.event.key(eventId),
-    detail: { ...more, count: places.length, places: shortly(places) },
-  })
-
-  /** @returns the blocks on `places`, or the places that have none which may be lifted by itself. */
-  const lookAt = async (places: readonly Place[]): Promise<{ blocks: KeyValue[]; others: Place[] }> => {
-    const blocks: KeyValue[] = []
-    const others: Place[] = []
-    const claims = await readClaims(connection, places)
-    places.forEach((place, n) => {
-      const kv = claims[n]
-      if (kv && isLiftable(kv)) blocks.push(kv)
-      else others.push({ eventId: place.eventId, areaId: place.areaId, slot: place.slot })
-    })
-    return { blocks, others }
-  }
-
-  /**
-   * Does a step on blocked places part by part. A part whose blocks are not there (any more) is done when `wasDone`
-   * says that this very part did it.
-   */
-  const inParts = async (
-    { operationId, eventId, ranges }: BlockStep,
-    part: {
-      wasDone(partId: string, blocks: readonly KeyValue[], others: readonly Place[]): Promise<boolean>
-      guarded(partId: string, blocks: readonly KeyValue[]): Guarded
-      entry(partId: string, places: readonly Place[]): Entry
-    },
-  ): Promise<{ count: number }> => {
-    const places = slotsOf(ranges).map(place => ({ eventId, ...place }))
-    const parts = Array.from({ length: Math.ceil(places.length / comparedAtOnce) }, (_, n) => ({
-      partId: `${operationId}.${n + 1}`,
-      places: places.slice(n * comparedAtOnce, (n + 1) * comparedAtOnce),
-    }))
-    await book.settled()
-    const open: typeof parts = []
-    const done: Place[] = []
-    const notBlocked: Place[] = []
-    for (const one of parts) {
-      const { blocks, others } = await lookAt(one.places)
-      if (await part.wasDone(one.partId, blocks, others)) {
-        done.push(...one.places)
-        continue
-      }
-      open.push(one)
-      notBlocked.push(...others)
-    }
-    /** Says what stays done of the parts before, and what of the others nobody else has. */
-    const refuse = (taken: readonly Place[]) => {
-      const isDone = new Set([...done, ...taken].map(claimKey))
-      const left = places.filter(place => !isDone.has(claimKey(place)))
-      return new Refusal('NOT_BLOCKED', {
-        places: [...taken],
-        ...(done.length > 0 && { done: [...done], left }),
-      })
-    }
-    if (notBlocked.length > 0) throw refuse(notBlocked)
-    for (const { partId, places: own } of open) {
-      for (let attempt = 1; ; attempt++) {
-        const { blocks, others } = await lookAt(own)
-        // The same step, asked for twice at once, may have done it meanwhile.
-        if (others.length > 0 && (await part.wasDone(partId, blocks, others))) break
-        if (others.length > 0) throw refuse(others)
-        const step = { ...part.guarded(partId, blocks), entry: part.entry(partId, own) }
-        if ((await book.administer(step)).succeeded) break
-        if (attempt >= tries) throw new Refusal('EDITED_MEANWHILE', { what: eventId })
-      }
-      done.push(...own)
-    }
-    return { count: places.length }
   }
 
   return {
@@ -172,7 +65,7 @@ export function createBlocks(
       requireAhead(releaseAt)
       await book.settled()
       for (let attempt = 1; attempt <= tries; attempt++) {
-        const { places, areas, seenAt } = findPlaces(eventId, ranges)
+        const { places, areas, seenAt } = findPlaces(options, eventId, ranges)
         const until = releaseAt ? { releaseAt } : {}
         const block: Block = { state: 'block', kind, reason, by: by.username, ...until, operationId }
         const guarded = blockStep({ eventId, areas, places, seenAt, block })
@@ -195,7 +88,7 @@ export function createBlocks(
     change(by, { kind, reason, releaseAt, ...step }) {
       requireAhead(releaseAt)
       const changes = { ...(kind && { kind }), ...(reason !== undefined && { reason }) }
-      return inParts(step, {
+      return inParts(options, step, {
         wasDone: async (partId, blocks, others) =>
           others.length === 0 && blocks.every(kv => blockIn(kv)?.operationId === partId),
         guarded: (partId, blocks) =>
@@ -213,7 +106,7 @@ export function createBlocks(
     },
 
     unblock: (by, step) =>
-      inParts(step, {
+      inParts(options, step, {
         wasDone: async (partId, _, others) => others.length > 0 && (await book.wasAdministered(partId)),
         guarded: (operationId, blocks) => ({ ...unblockStep(blocks), operationId }),
         entry: (operationId, places) =>
@@ -239,6 +132,120 @@ export function createBlocks(
       return released
     },
   }
+}
+
+/**
+ * Does a step on blocked places part by part. A part whose blocks are not there (any more) is done when `wasDone`
+ * says that this very part did it.
+ */
+async function inParts(
+  options: BlocksOptions,
+  { operationId, eventId, ranges }: BlockStep,
+  part: {
+    wasDone(partId: string, blocks: readonly KeyValue[], others: readonly Place[]): Promise<boolean>
+    guarded(partId: string, blocks: readonly KeyValue[]): Guarded
+    entry(partId: string, places: readonly Place[]): Entry
+  },
+): Promise<{ count: number }> {
+  const { book } = options
+  const places = slotsOf(ranges).map(place => ({ eventId, ...place }))
+  const parts = Array.from({ length: Math.ceil(places.length / comparedAtOnce) }, (_, n) => ({
+    partId: `${operationId}.${n + 1}`,
+    places: places.slice(n * comparedAtOnce, (n + 1) * comparedAtOnce),
+  }))
+  await book.settled()
+  const open: typeof parts = []
+  const done: Place[] = []
+  const notBlocked: Place[] = []
+  for (const one of parts) {
+    const { blocks, others } = await lookAt(options, one.places)
+    if (await part.wasDone(one.partId, blocks, others)) {
+      done.push(...one.places)
+      continue
+    }
+    open.push(one)
+    notBlocked.push(...others)
+  }
+  /** Says what stays done of the parts before, and what of the others nobody else has. */
+  const refuse = (taken: readonly Place[]) => {
+    const isDone = new Set([...done, ...taken].map(claimKey))
+    const left = places.filter(place => !isDone.has(claimKey(place)))
+    return new Refusal('NOT_BLOCKED', {
+      places: [...taken],
+      ...(done.length > 0 && { done: [...done], left }),
+    })
+  }
+  if (notBlocked.length > 0) throw refuse(notBlocked)
+  for (const { partId, places: own } of open) {
+    for (let attempt = 1; ; attempt++) {
+      const { blocks, others } = await lookAt(options, own)
+      // The same step, asked for twice at once, may have done it meanwhile.
+      if (others.length > 0 && (await part.wasDone(partId, blocks, others))) break
+      if (others.length > 0) throw refuse(others)
+      const step = { ...part.guarded(partId, blocks), entry: part.entry(partId, own) }
+      if ((await book.administer(step)).succeeded) break
+      if (attempt >= tries) throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+    }
+    done.push(...own)
+  }
+  return { count: places.length }
+}
+
+/** @returns the blocks on `places`, or the places that have none which may be lifted by itself. */
+async function lookAt(
+  { connection }: BlocksOptions,
+  places: readonly Place[],
+): Promise<{ blocks: KeyValue[]; others: Place[] }> {
+  const blocks: KeyValue[] = []
+  const others: Place[] = []
+  const claims = await readClaims(connection, places)
+  places.forEach((place, n) => {
+    const kv = claims[n]
+    if (kv && isLiftable(kv)) blocks.push(kv)
+    else others.push({ eventId: place.eventId, areaId: place.areaId, slot: place.slot })
+  })
+  return { blocks, others }
+}
+
+function entry<Name extends ActionName, More>(
+  by: string,
+  action: Name,
+  eventId: string,
+  places: readonly Place[],
+  more: More,
+) {
+  return {
+    actor: by,
+    action,
+    subject: keyspace.event.key(eventId),
+    detail: { ...more, count: places.length, places: shortly(places) },
+  }
+}
+
+/**
+ * The places as this terminal knows them, and the revision at which all of them are free there, or 0.
+ * @throws Refusal `NOT_FOUND`, `LIMIT_EXCEEDED`
+ */
+function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonly SlotRange[]) {
+  if (slotCount(ranges) > blockedAtOnce)
+    throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: blockedAtOnce })
+  const house = replica.state.houses.get(eventId)
+  if (!house?.event) throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
+  const places = slotsOf(ranges).map(place => {
+    const found = placeAt(replica.state, house, place)
+    if (!found) throw new Refusal('NOT_FOUND', { what: 'place', id: `${place.areaId} ${place.slot}` })
+    return { eventId, ...place, placeLabel: found.placeLabel }
+  })
+  const areas = [...new Set(places.map(({ areaId }) => areaId))].flatMap(
+    areaId => house.areas.get(areaId)?.area ?? [],
+  )
+  if (areas.length > areasAtOnce)
+    throw new Refusal('LIMIT_EXCEEDED', { name: 'areas in one step', limit: areasAtOnce })
+  const shownFree = places.every(({ areaId, slot }) => {
+    const claims = house.areas.get(areaId)?.claims
+    return !claims || stateOf(claims, slot) === slotState.free
+  })
+  return { places, areas, seenAt: shownFree ? replica.state.revision : 0 }
 }
 
 /** `{ hall: '0–19 25' }`: short enough for a record that nobody sorts through. */

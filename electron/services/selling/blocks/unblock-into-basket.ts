@@ -36,65 +36,8 @@ interface UnblockIntoBasketOptions extends Uses<'connection' | 'replica' | 'term
 }
 
 export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): UnblockIntoBasket {
-  const { connection, replica, clock, book, leases, baskets, random } = options
+  const { book, leases, baskets } = options
   const blank = blankBaskets(options)
-
-  /** The blocks on `places`. @throws Refusal `NOT_BLOCKED` naming those that have none. */
-  const blocksOn = async (places: readonly Place[]): Promise<KeyValue[]> => {
-    const claims = await readClaims(connection, places)
-    const others = places.filter((_, n) => {
-      const kv = claims[n]
-      return !kv || !isLiftable(kv)
-    })
-    if (others.length > 0)
-      throw new Refusal('NOT_BLOCKED', {
-        places: others.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot })),
-      })
-    return claims.filter(kv => kv !== undefined)
-  }
-
-  /** One try. @returns whether the basket has the places; when not, another look may do better. */
-  const tryOnce = async (
-    by: Seller,
-    basket: OpenBasket,
-    operationId: string,
-    wanted: readonly WantedBlock[],
-  ): Promise<boolean> => {
-    const already = basket.stored.lines
-    const { lines, ticketTypes, currency } = choose(
-      replica.state,
-      wanted.map(want => ({ pick: 'slot', ...want })),
-      { nowMs: houseClockMs(replica.state.presences, clock.now()), taken: [], already, random },
-    )
-    if (already.length > 0 && currency !== basket.stored.currency) throw new Refusal('ONE_CURRENCY', {})
-    const blocks = await blocksOn(lines)
-    const next: StoredBasket = {
-      ...basket.stored,
-      currency,
-      lines: [...already, ...lines],
-      stepId: operationId,
-    }
-    const { modRevision: basketRevision, leaseId } = basket
-    const step = { basket: next, basketRevision, added: lines, blocks, ticketTypes, leaseId }
-    const result = await book.administerInTurn({
-      ...blocksIntoBasketStep(step),
-      entry: {
-        actor: by.username,
-        action: 'unblocked-into-basket',
-        subject: basket.key,
-        detail: { operationId, places: blocks.map(({ key }) => key) },
-      },
-    })
-    if (result.succeeded) {
-      baskets.changed(basket, next, result.revision)
-      return true
-    }
-    const [seen, ...read] = readBack(result.results)
-    if ((seen?.modRevision ?? 0) !== basketRevision) throw baskets.moved(basket, seen)
-    const edits = read.slice(0, ticketTypes.length).map(type => type?.modRevision ?? 0)
-    await replica.reached(Math.max(0, ...edits))
-    return false
-  }
 
   return {
     // The ledger's turn first, then the basket's: as a sale takes them.
@@ -108,7 +51,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
           if (known?.stored.stepId === operationId) return known
           const basket = known ?? (await blank(by, basketId, orderId))
           try {
-            for (let attempt = 1; !(await tryOnce(by, basket, operationId, wanted)); attempt++)
+            for (let attempt = 1; !(await tryOnce(options, by, basket, operationId, wanted)); attempt++)
               if (attempt >= tries) throw new Refusal('EDITED_MEANWHILE', { what: basketId })
             if (!known) baskets.add(basket)
           } catch (error) {
@@ -126,4 +69,66 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
         }),
       ),
   }
+}
+
+/** One try. @returns whether the basket has the places; when not, another look may do better. */
+async function tryOnce(
+  options: UnblockIntoBasketOptions,
+  by: Seller,
+  basket: OpenBasket,
+  operationId: string,
+  wanted: readonly WantedBlock[],
+): Promise<boolean> {
+  const { replica, clock, random, book, baskets } = options
+  const already = basket.stored.lines
+  const { lines, ticketTypes, currency } = choose(
+    replica.state,
+    wanted.map(want => ({ pick: 'slot', ...want })),
+    { nowMs: houseClockMs(replica.state.presences, clock.now()), taken: [], already, random },
+  )
+  if (already.length > 0 && currency !== basket.stored.currency) throw new Refusal('ONE_CURRENCY', {})
+  const blocks = await blocksOn(options, lines)
+  const next: StoredBasket = {
+    ...basket.stored,
+    currency,
+    lines: [...already, ...lines],
+    stepId: operationId,
+  }
+  const { modRevision: basketRevision, leaseId } = basket
+  const step = { basket: next, basketRevision, added: lines, blocks, ticketTypes, leaseId }
+  const result = await book.administerInTurn({
+    ...blocksIntoBasketStep(step),
+    entry: {
+      actor: by.username,
+      action: 'unblocked-into-basket',
+      subject: basket.key,
+      detail: { operationId, places: blocks.map(({ key }) => key) },
+    },
+  })
+  if (result.succeeded) {
+    baskets.changed(basket, next, result.revision)
+    return true
+  }
+  const [seen, ...read] = readBack(result.results)
+  if ((seen?.modRevision ?? 0) !== basketRevision) throw baskets.moved(basket, seen)
+  const edits = read.slice(0, ticketTypes.length).map(type => type?.modRevision ?? 0)
+  await replica.reached(Math.max(0, ...edits))
+  return false
+}
+
+/** The blocks on `places`. @throws Refusal `NOT_BLOCKED` naming those that have none. */
+async function blocksOn(
+  { connection }: UnblockIntoBasketOptions,
+  places: readonly Place[],
+): Promise<KeyValue[]> {
+  const claims = await readClaims(connection, places)
+  const others = places.filter((_, n) => {
+    const kv = claims[n]
+    return !kv || !isLiftable(kv)
+  })
+  if (others.length > 0)
+    throw new Refusal('NOT_BLOCKED', {
+      places: others.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot })),
+    })
+  return claims.filter(kv => kv !== undefined)
 }

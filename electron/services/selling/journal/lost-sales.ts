@@ -40,23 +40,6 @@ export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise
 
   const wasRestored = () => replica.state.settings.has(keyspace.config.restored.key())
 
-  /** Another terminal may know more of an order, since it changed it later. */
-  async function write(lost: StoredLostSale): Promise<void> {
-    const key = keyspace.lost.key(lost.terminalId, lost.lostId)
-    for (;;) {
-      const kv = await connection.get(key)
-      const there = kv && keyspace.lost.edit(kv)
-      if (there?.settled) return
-      const isNews = !there || (lost.order?.operations.length ?? 0) > (there.order?.operations.length ?? 0)
-      const given = there && isNews ? await keptFor(connection, there) : []
-      const { succeeded, revision } = await connection.txn(
-        keepingTxn(replica.state, isNews ? lost : there, kv, given),
-      )
-      if (succeeded) return
-      await replica.reached(revision)
-    }
-  }
-
   async function compare(): Promise<void> {
     // Where the cluster has forgotten something, whoever reads the ledger anew asks for the comparison.
     await book.inTurn(() => {
@@ -78,7 +61,7 @@ export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise
       stranger = clusterId
       return
     }
-    for (const lost of missing) await write(lost)
+    for (const lost of missing) await write(options, lost)
     if (missing.length > 0)
       log.warn(
         { 'event.action': 'sales-lost', count: missing.length },
@@ -140,5 +123,22 @@ export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise
       closing.abort()
       await noted.catch(() => {})
     },
+  }
+}
+
+/** Another terminal may know more of an order, since it changed it later. */
+async function write({ connection, replica }: KeepLostSalesOptions, lost: StoredLostSale): Promise<void> {
+  const key = keyspace.lost.key(lost.terminalId, lost.lostId)
+  for (;;) {
+    const kv = await connection.get(key)
+    const there = kv && keyspace.lost.edit(kv)
+    if (there?.settled) return
+    const isNews = !there || (lost.order?.operations.length ?? 0) > (there.order?.operations.length ?? 0)
+    const given = there && isNews ? await keptFor(connection, there) : []
+    const { succeeded, revision } = await connection.txn(
+      keepingTxn(replica.state, isNews ? lost : there, kv, given),
+    )
+    if (succeeded) return
+    await replica.reached(revision)
   }
 }

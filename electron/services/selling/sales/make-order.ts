@@ -72,30 +72,6 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
       )
     })
 
-  const begin = async (orderId: string, deal: Deal) => {
-    try {
-      await journal.begin({ orderId, at: instantOf(clock), deal })
-    } catch (error) {
-      log.error(
-        { 'event.action': 'journal-failed', 'order.id': orderId, err: error },
-        'could not write to the journal; nothing was sold',
-      )
-      throw new Refusal('DISK_FAILED', {}, { cause: error })
-    }
-  }
-
-  /** What the cluster says stands, written down here or not: the next start settles an id without an end. */
-  const noteEnd = async (orderId: string, how: Order | NotSold) => {
-    try {
-      await journal.ended(orderId, how, book.mark)
-    } catch (error) {
-      log.error(
-        { 'event.action': 'journal-failed', 'order.id': orderId, err: error },
-        'could not close a journal entry; the next start will',
-      )
-    }
-  }
-
   /** One try. @returns the order, or undefined to plan again. */
   const attempt = async (
     orderId: string,
@@ -140,10 +116,10 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     const found = kv && keyspace.order.read(kv)
     doubtful.delete(orderId)
     if (found && found.status !== 'abandoned') {
-      await noteEnd(orderId, found)
+      await noteEnd(options, orderId, found)
       return found
     }
-    await noteEnd(orderId, 'tombstone')
+    await noteEnd(options, orderId, 'tombstone')
     return undefined
   }
 
@@ -161,21 +137,13 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     throw new Refusal('ORDER_ABANDONED', { orderId }, { cause })
   }
 
-  const begun = async (orderId: string): Promise<Order | undefined> => {
-    const known = journal.sold.get(orderId)
-    if (known || !journal.open.has(orderId)) return known
-    const kv = await connection.get(keyspace.order.key(orderId))
-    const order = kv && keyspace.order.read(kv)
-    return order && order.status !== 'abandoned' ? order : undefined
-  }
-
   return {
     once(orderId, make, isSame) {
       const already = running.get(orderId)
       if (already) return already
       const sale = book
         .inTurn(async () => {
-          const known = await begun(orderId)
+          const known = await begun(options, orderId)
           if (known && !isSame(known)) throw new Refusal('ORDER_EXISTS', { orderId, number: known.number })
           if (known) return known
           requireSettled()
@@ -194,17 +162,17 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
       try {
         for (let tries = 0; tries < planTries; tries++) {
           const next = plan()
-          if (tries === 0) await begin(orderId, next.deal)
+          if (tries === 0) await begin(options, orderId, next.deal)
           const order = await attempt(orderId, next, doubtfulBefore)
           if (!order) continue
           doubtful.delete(orderId)
-          await noteEnd(orderId, order)
+          await noteEnd(options, orderId, order)
           return order
         }
         throw new Refusal('SEAT_TAKEN', { taken: [] })
       } catch (error) {
         if (!doubtful.has(orderId)) {
-          if (journal.open.has(orderId)) await noteEnd(orderId, 'refused')
+          if (journal.open.has(orderId)) await noteEnd(options, orderId, 'refused')
           throw error
         }
         if (!(error instanceof Refusal)) throw error
@@ -218,5 +186,42 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
         const known = journal.open.has(orderId) ? undefined : journal.sold.get(orderId)
         return known ?? bury(orderId)
       }),
+  }
+}
+
+async function begun(
+  { journal, connection }: OrderMakerOptions,
+  orderId: string,
+): Promise<Order | undefined> {
+  const known = journal.sold.get(orderId)
+  if (known || !journal.open.has(orderId)) return known
+  const kv = await connection.get(keyspace.order.key(orderId))
+  const order = kv && keyspace.order.read(kv)
+  return order && order.status !== 'abandoned' ? order : undefined
+}
+
+/** What the cluster says stands, written down here or not: the next start settles an id without an end. */
+async function noteEnd(options: OrderMakerOptions, orderId: string, how: Order | NotSold) {
+  const { journal, book, log } = options
+  try {
+    await journal.ended(orderId, how, book.mark)
+  } catch (error) {
+    log.error(
+      { 'event.action': 'journal-failed', 'order.id': orderId, err: error },
+      'could not close a journal entry; the next start will',
+    )
+  }
+}
+
+async function begin(options: OrderMakerOptions, orderId: string, deal: Deal) {
+  const { journal, clock, log } = options
+  try {
+    await journal.begin({ orderId, at: instantOf(clock), deal })
+  } catch (error) {
+    log.error(
+      { 'event.action': 'journal-failed', 'order.id': orderId, err: error },
+      'could not write to the journal; nothing was sold',
+    )
+    throw new Refusal('DISK_FAILED', {}, { cause: error })
   }
 }

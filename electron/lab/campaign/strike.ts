@@ -1,0 +1,85 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { type Random, seededRandom } from '../../demo/random'
+import { sharedNow } from '../bench/clock'
+import { series } from './faults'
+import type { Arena, Fault } from './faults/fault'
+import type { CampaignOptions } from './options'
+
+export interface Struck {
+  name: string
+  at: number
+}
+
+const pauseBetweenFaultsMs = 1_500
+/** What the last fault broke is whole again by then. */
+const healWithinMs = 90_000
+
+/** Lets every series of faults loose, until enough has happened. */
+export async function strike(
+  options: CampaignOptions,
+  arena: Omit<Arena, 'random' | 'strike'>,
+  made: ReadonlySet<string>,
+  elapsed: () => number,
+) {
+  const { orders, seed, signal, onProgress = () => {} } = options
+  const struck: Struck[] = []
+  const failed = new AbortController()
+  const isOver = () =>
+    signal?.aborted ||
+    failed.signal.aborted ||
+    elapsed() > options.mostMs ||
+    (elapsed() > options.leastMs && made.size >= orders && struck.length >= options.leastFaults)
+  const failing = Promise.all(
+    Object.entries(series).map(([name, faults]) => {
+      const chosen = faults.filter(fault => options.faults?.includes(fault.name) ?? true)
+      return keepFailing(chosen, arena, seededRandom(seed, name), isOver, fault => {
+        struck.push({ name: fault.name, at: sharedNow() })
+        onProgress(`${Math.round(elapsed() / 1_000)} s, ${made.size} orders: ${fault.name}`)
+      }).catch((error: unknown) => failed.abort(error))
+    }),
+  )
+  // What one series waits for, such as a terminal that starts, may never come when the other one has failed.
+  await Promise.race([
+    withTimeLimit(failing, options.mostMs + healWithinMs, 'a fault has no end'),
+    once(failed),
+  ])
+  failed.signal.throwIfAborted()
+  return struck
+}
+
+/** One fault after another, each kind as often as the others, until it is over. */
+async function keepFailing(
+  faults: readonly Fault[],
+  arena: Omit<Arena, 'random' | 'strike'>,
+  random: Random,
+  isOver: () => boolean | undefined,
+  onStrike: (fault: Fault) => void,
+): Promise<void> {
+  let bag: Fault[] = []
+  while (!isOver()) {
+    if (bag.length === 0) bag = random.shuffled(faults)
+    const fault = bag.pop()
+    if (!fault) {
+      await pause(pauseBetweenFaultsMs)
+      continue
+    }
+    try {
+      await fault.run({ ...arena, random, strike: () => onStrike(fault) })
+    } catch (error) {
+      throw new Error(`“${fault.name}” could not be made good: ${error}`, { cause: error })
+    }
+    await pause(random.below(2 * pauseBetweenFaultsMs))
+  }
+}
+
+const once = ({ signal }: AbortController) =>
+  new Promise<void>(resolve => signal.addEventListener('abort', () => resolve(), { once: true }))
+
+export async function withTimeLimit<T>(work: Promise<T>, ms: number, otherwise: string): Promise<T> {
+  const late = new AbortController()
+  const limit = pause(ms, undefined, { signal: late.signal, ref: false }).then(() => {
+    throw new Error(otherwise)
+  })
+  limit.catch(() => undefined)
+  return Promise.race([work, limit]).finally(() => late.abort())
+}

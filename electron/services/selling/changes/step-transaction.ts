@@ -1,0 +1,101 @@
+import type { Action } from '#shared/contract/actions'
+import type { Order } from '#shared/domain/order'
+import { givenBetween } from '#shared/domain/yes'
+import type { KeyValue, Txn } from '../../../cluster/model'
+import { get, packed, put, unchanged } from '../../../cluster/txn'
+import { keyspace, type Ledger } from '../../../keyspace'
+import type { Entry, LedgerSnapshot } from '../../book'
+import { instantOf } from '../../clock'
+import type { Uses } from '../../uses'
+import { dealOfStep } from '../journal/deals'
+import { type Approved, approvalOf } from '../seller'
+import { withAsked } from './asked-cards'
+import type { StepId } from './change-order'
+import { merged, type OrderStep, opsOf, orderKey, type PlanStep, type StepNumbers } from './order-step'
+import { vouchersFreed } from './vouchers'
+
+type Planning = Uses<'connection' | 'terminalId' | 'clock' | 'book'>
+
+/** An order as it was read, for the transaction to compare. */
+export interface Stored {
+  kv: KeyValue
+  order: Order
+}
+
+/** Works a step out on the order and the ledger as they were read: the order after it, and its transaction. */
+export async function planned(
+  options: Planning,
+  by: Approved,
+  { operationId }: StepId,
+  before: Stored,
+  latest: LedgerSnapshot,
+  plan: PlanStep,
+) {
+  const { clock, terminalId, connection } = options
+  const at = instantOf(clock)
+  let ledger = latest.ledger
+  const mark: StepNumbers['mark'] = action => ({
+    operationId,
+    action,
+    at,
+    by: by.username,
+    terminalId,
+    record: latest.ledger.lastAudit + 1,
+  })
+  const step = await plan(before.order, {
+    at,
+    mark,
+    receipt() {
+      if (ledger === latest.ledger) ledger = { ...ledger, lastReceipt: ledger.lastReceipt + 1 }
+      return `${terminalId}-R${String(ledger.lastReceipt).padStart(6, '0')}`
+    },
+  })
+  const given = { ...givenBetween(before.order, step.order), isLate: step.isLate ?? false }
+  const entry = entryOf(by, step, { operationId, ...approvalOf(by, step.action, given) })
+  const operations = [...before.order.operations, operationId]
+  const steps = [...(before.order.steps ?? []), mark(step.action)]
+  const order = { ...step.order, operations, steps }
+  const others = [...(step.others ?? []), ...(await vouchersFreed(connection, before.order, order))]
+  ledger = withAsked(ledger, terminalId, order)
+  const deal = step.isUnattended ? undefined : dealOfStep(before.order, order, step.action)
+  return { order, deal, others, ...txnOf(options, before, latest, ledger, entry, { order, others }) }
+}
+
+function txnOf(
+  { book }: Planning,
+  before: Stored,
+  latest: LedgerSnapshot,
+  numbered: Ledger,
+  entry: Entry,
+  step: Pick<OrderStep, 'order' | 'others'>,
+) {
+  const { order, others = [] } = step
+  const { key, modRevision } = before.kv
+  const { ops, ledger } = book.record(numbered, entry)
+  const txn: Txn = packed({
+    compare: [
+      unchanged(key, modRevision),
+      unchanged(book.key, latest.modRevision),
+      ...others.map(other => unchanged(other.key, other.modRevision)),
+    ],
+    success: merged([
+      put(key, keyspace.order.encode(order)),
+      ...opsOf(before.order, order),
+      ...others.flatMap(other => other.ops),
+      ...ops,
+    ]),
+    failure: [get(key), get(book.key), ...others.map(other => get(other.key))],
+  })
+  return { txn, ledger }
+}
+
+/** The audit record of a step, with what the engine knows beside the step's own detail. */
+function entryOf(
+  by: Approved,
+  { order, action, detail }: OrderStep,
+  more: { operationId: string; approvedBy?: string },
+): Entry {
+  // The detail stays that of its action: the compiler cannot follow that through a spread.
+  const done = { action, detail: { number: order.number, ...detail, ...more } } as Action
+  return { actor: by.username, subject: orderKey(order.orderId), ...done }
+}

@@ -1,0 +1,115 @@
+import type { Wanted } from '#shared/contract/selling'
+import type { Input } from '#shared/contract/service'
+import type { Order, Place, TicketLine } from '#shared/domain/order'
+import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { maxOps } from '../../../cluster/txn'
+import { instantOf } from '../../clock'
+import type { Other } from '../changes/order-step'
+import { requirePaid, type Tender } from '../changes/tenders'
+import { dealOfSale } from '../journal/deals'
+import { createSpread } from '../places/best'
+import { choose } from '../places/choose'
+import { takenPlaces } from '../places/conflicts'
+import { isPictureWhole } from '../places/sold-out'
+import type { Approved } from '../seller'
+import type { OrderMaker } from './make-order'
+import { type Making, sellAtOnceTxn } from './order-transactions'
+import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
+
+/** How often a house that seems sold out is looked at anew. */
+const soldOutTries = 8
+
+/** Finds, claims and sells places in one transaction, without a basket. */
+export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
+  const { replica, clock, book, random } = options
+  const spread = createSpread()
+  return (seller: Approved, { orderId, wanted, expectedMinor, payments }: Input<'selling', 'sellAtOnce'>) => {
+    const startedAt = instantOf(clock)
+    const avoid: Place[] = []
+    const making: Making = { status: 'sold', payments }
+    const tryIt = async () => {
+      let others: Other[] | undefined
+      return orders.make(orderId, () => {
+        const { state } = replica
+        const choice = choose(state, wanted, {
+          nowMs: houseNow(options),
+          taken: avoid,
+          already: [],
+          random,
+          few: spread.few,
+        })
+        const { lines, alternatives, ticketTypes, currency } = choice
+        requireOneStep(lines, ticketTypes, payments)
+        let asked: readonly TicketLine[] = lines
+        const { charges, totalMinor: actualMinor } = priced(options, { currency, lines, discounts: [] })
+        if (actualMinor !== expectedMinor)
+          throw new Refusal('PRICE_CHANGED', { expectedMinor, actualMinor, currency })
+        requirePaid(payments, actualMinor, currency)
+        return {
+          deal: dealOfSale(lines, { currency, making }),
+          async plan(page) {
+            others ??= await spend(options, making, currency)
+            const what = { lines, currency, startedAt, making, discounts: [], charges, others }
+            const sale = saleOf(options, seller, orderId, what)
+            const step = sellAtOnceTxn(book, page, sale, alternatives, ticketTypes)
+            asked = step.asked
+            return {
+              ...step,
+              made(result) {
+                if (alternatives.length > 1) spread.met(step.taken(result) !== 0)
+                return step.made(result)
+              },
+            }
+          },
+          async refused(read, doubtful) {
+            const claims = read.slice(ticketTypes.length + (others?.length ?? 0))
+            others = undefined
+            const taken = takenPlaces(asked, claims)
+            if (doubtful || (taken.length > 0 && !choice.random))
+              return { refusal: new Refusal('SEAT_TAKEN', { taken }), copiesAreDead: false }
+            avoid.push(...taken)
+            // A ticket type may have been edited: look at it as it is now before anything is told.
+            const edits = read.slice(0, ticketTypes.length).map(type => type?.modRevision ?? 0)
+            await replica.reached(Math.max(0, ...edits))
+            return undefined
+          },
+        }
+      })
+    }
+    return orders.once(
+      orderId,
+      () => unlessSoldOut(options, wanted, tryIt),
+      order => order.totalMinor === expectedMinor,
+    )
+  }
+}
+
+/** "Sold out" is said only by a picture that has what the cluster counts. */
+async function unlessSoldOut(
+  options: SalesOptions,
+  wanted: Wanted[],
+  tryIt: () => Promise<Order>,
+): Promise<Order> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await tryIt()
+    } catch (error) {
+      const isLast = attempt >= soldOutTries
+      if (!isRefusal(error, 'SOLD_OUT') || isLast || (await isPictureWhole(options, wanted))) throw error
+    }
+  }
+}
+
+/**
+ * A sale without a basket compares each of its places, its ticket types and gift cards, the order and the ledger, all in
+ * one transaction. What is too much for it can be held first.
+ */
+function requireOneStep(
+  lines: readonly unknown[],
+  ticketTypes: readonly unknown[],
+  payments: readonly Tender[],
+): void {
+  const gifts = payments.filter(({ method }) => method === 'gift').length
+  const limit = maxOps - 2 - ticketTypes.length - gifts
+  if (lines.length > limit) throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit })
+}

@@ -1,0 +1,57 @@
+import { charged } from '#shared/domain/charges'
+import type { Order } from '#shared/domain/order'
+import { owedMinor, type Priced } from '#shared/domain/order-rules'
+import { compsIn } from '#shared/domain/yes'
+import { houseCharges } from '../../../replica'
+import { instantOf } from '../../clock'
+import type { TerminalParts } from '../../uses'
+import type { OpenBaskets } from '../baskets/open-baskets'
+import { giftsSpent } from '../changes/gifts'
+import type { Journal } from '../journal'
+import { type Approved, approvalOf } from '../seller'
+import { houseClockMs } from '../time/house-clock'
+import { actionOf, type Making, type Sale } from './order-transactions'
+
+export interface SalesOptions extends TerminalParts {
+  journal: Journal
+  baskets: OpenBaskets
+  random: () => number
+  /** Called before an order is made. @throws ClusterFailure when none may be yet */
+  requireSettled(): void
+  onMade(order: Order): void
+}
+
+export function saleOf(
+  { terminalId, clock }: SalesOptions,
+  seller: Approved,
+  orderId: string,
+  what: Pick<
+    Sale,
+    'lines' | 'currency' | 'startedAt' | 'buyer' | 'making' | 'discounts' | 'charges' | 'others'
+  >,
+): Sale {
+  return {
+    orderId,
+    terminalId,
+    seller: seller.username,
+    sellerName: seller.name,
+    at: instantOf(clock),
+    ...approvalOf(seller, actionOf(what.making), { comps: compsIn(what.lines) }),
+    ...what,
+  }
+}
+
+/** A till whose clock is off sells what the others do, for as long as they do. */
+export const houseNow = ({ replica, clock }: SalesOptions) =>
+  houseClockMs(replica.state.presences, clock.now())
+
+/** What these tickets cost with what the house puts on them now. */
+export const priced = ({ replica }: SalesOptions, tickets: Priced & { currency: string }) => {
+  const charges = houseCharges(replica.state)
+  const { fees, taxes } = charged(tickets, charges)
+  return { charges, fees, taxes, totalMinor: owedMinor({ ...tickets, fees }) }
+}
+
+/** A gift card beside a device's payment is taken at once: nobody else spends it until the device's last word. */
+export const spend = ({ connection }: SalesOptions, making: Making, currency: string) =>
+  making.status === 'reserved' ? Promise.resolve([]) : giftsSpent(connection, making.payments, currency)

@@ -1,0 +1,164 @@
+import type { TerminalClient } from '#shared/contract/index'
+import type { Basket, Wanted } from '#shared/contract/selling'
+import type { TicketLine } from '#shared/domain/order'
+import { isSamePlace } from '#shared/domain/order-rules'
+import { isRefusal } from '#shared/errors/refusals'
+import { mayStillOpen } from '../../transport/failures'
+import type { Elsewhere } from '../rules/elsewhere'
+import type { NearSeat } from '../rules/nearest-seats'
+import { type Failed, type Notice, noticeOf, releasedNotice, type SeatChoice } from '../rules/notices'
+import { type Picked, wantedOf } from '../rules/picks'
+import { type PlaceId, placeOf } from '../rules/places'
+import { type Asked, saleIds, stillAsked, type TillStore } from '../till-store'
+
+export interface PlacesOptions {
+  till: TillStore
+  selling: Pick<TerminalClient['selling'], 'hold' | 'retype' | 'drop' | 'release'>
+  /** The basket of this page as the terminal tells it. */
+  basket: () => Basket | undefined
+  /** Resolves when the screen shows a basket as it was answered. */
+  shown: (basket: Basket) => Promise<void>
+  notify: (notice: Notice | undefined) => void
+  /** Free seats in place of one that is gone, the nearest first. */
+  nearest: (gone: PlaceId) => NearSeat[]
+  /** The house's. */
+  timeZone: () => string
+  /** Whether so few places are left for what is picked that it is held at once. */
+  areFewLeft: (picks: readonly Picked[]) => boolean
+  /** What can be had where there is not enough of what was wanted. `own`: what the basket has of it already. */
+  elsewhere: (wanted: readonly Wanted[], own: readonly PlaceId[]) => Promise<Elsewhere[]>
+}
+
+/** Sends the messages about a basket one after another, in the order of the clicks. */
+export function createMessages(options: PlacesOptions) {
+  const { till, selling, basket, shown, notify, nearest, elsewhere, timeZone } = options
+  let queue = Promise.resolve()
+
+  const lines = () => basket()?.lines ?? []
+
+  /** Runs `work` after what was asked before it; a refusal becomes a notice about `about`. */
+  function inTurn(
+    about: readonly TicketLine[],
+    asked: Omit<Asked, 'answered'>[],
+    work: () => Promise<void>,
+    otherwise: (failure: unknown) => Promise<Pick<Failed, 'nearest' | 'elsewhere'>> = async () => ({}),
+  ) {
+    notify(undefined)
+    till.setState(state => ({
+      underWay: state.underWay + 1,
+      asked: [...state.asked, ...asked.map(own => ({ ...own, answered: false }))],
+    }))
+    const refers = (own: PlaceId) => asked.some(place => isSamePlace(place, own))
+    queue = queue.then(async () => {
+      try {
+        await work()
+        till.setState(state => ({
+          asked: stillAsked(
+            state.asked.map(own => (refers(own) ? { ...own, answered: true } : own)),
+            lines(),
+          ),
+        }))
+      } catch (failure) {
+        till.setState(state => ({ asked: state.asked.filter(own => !refers(own)) }))
+        if (isRefusal(failure, 'HOLD_EXPIRED') && !basket()) till.setState({ basketId: undefined })
+        notify(noticeOf({ failure, lines: about, ...(await otherwise(failure)) }))
+      } finally {
+        till.setState(state => ({ underWay: state.underWay - 1 }))
+      }
+    })
+    return queue
+  }
+
+  /**
+   * Holds `wanted`, and with it what was only picked so far: a basket is held as a whole.
+   * @param instead places that are given back in the same step, or taken again
+   */
+  function hold(
+    wanted: readonly Wanted[],
+    about: readonly TicketLine[] = [],
+    instead?: readonly PlaceId[],
+    onHeld: (basket: Basket) => unknown = shown,
+    ask = selling.hold,
+    /** What is looked for elsewhere when there is not enough of it. */
+    wish = wanted,
+  ) {
+    const asked = wanted.flatMap(want =>
+      want.pick === 'slot' ? [{ ...placeOf(want), doing: 'hold' as const }] : [],
+    )
+    return inTurn(
+      about.length > 0 ? about : lines(),
+      asked,
+      async () => {
+        const { picks } = till.getState()
+        // What was to be held is not wanted any more.
+        if (picks.length + wanted.length === 0) return
+        const ids = saleIds(till)
+        try {
+          const held = await ask({
+            ...ids,
+            wanted: [...wantedOf(picks), ...wanted],
+            ...(instead && { instead: instead.map(placeOf) }),
+          })
+          till.setState({ picks: [] })
+          await onHeld(held)
+          for (const own of held.released ?? []) notify(releasedNotice(own, timeZone()))
+        } catch (failure) {
+          // An id whose basket never opened is not used again, unless it may still open.
+          if (mayStillOpen(failure)) till.setState({ picks: [] })
+          else if (!basket()) till.setState({ basketId: undefined })
+          throw failure
+        }
+      },
+      async failure => {
+        const seat = soleSeat(wanted)
+        return {
+          nearest: seat ? insteadOf(seat) : [],
+          elsewhere: isRefusal(failure, 'SOLD_OUT') ? await elsewhere(wish, instead ?? []) : [],
+        }
+      },
+    )
+  }
+
+  /** Holds what was only picked. What the house has no room for any more is out of the basket: its sum cannot be sold. */
+  function holdPicks() {
+    const { picks } = till.getState()
+    const ask: typeof selling.hold = async input => {
+      try {
+        return await selling.hold(input)
+      } catch (failure) {
+        if (isRefusal(failure, 'SOLD_OUT')) till.setState({ picks: [] })
+        throw failure
+      }
+    }
+    return hold([], [], undefined, undefined, ask, wantedOf(picks))
+  }
+
+  /** What is offered in place of a seat that is gone: the same ticket, beside it. */
+  function insteadOf(seat: SeatChoice) {
+    const { ticketType, priceType } = seat
+    return nearest(seat).map(near => ({ ...near, ticketType, priceType }))
+  }
+
+  function drop(places: readonly PlaceId[]) {
+    const { basketId } = till.getState()
+    if (basketId === undefined || places.length === 0) return queue
+    const plain = places.map(placeOf)
+    return inTurn(
+      lines(),
+      plain.map(place => ({ ...place, doing: 'drop' as const })),
+      async () => {
+        const answer = await selling.drop({ basketId, places: plain })
+        if (answer.basket) await shown(answer.basket)
+        else till.setState({ basketId: undefined })
+      },
+    )
+  }
+
+  return { inTurn, hold, holdPicks, drop, lines, settled: () => queue }
+}
+
+/** The seat that was asked for, where it is one and nothing else. */
+function soleSeat([first, ...others]: readonly Wanted[]): SeatChoice | undefined {
+  if (first?.pick !== 'slot' || others.length > 0) return undefined
+  return { ...placeOf(first), ticketType: first.ticketType, priceType: first.priceType }
+}

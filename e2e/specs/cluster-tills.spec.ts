@@ -16,6 +16,9 @@ test('an admin invites a till, which enters the code on its first screen and sel
     `--endpoints ${till.endpoints.join()}`,
   )
   await expectAccessible(page)
+  await page.getByRole('button', { name: 'Raise the level…' }).click()
+  await page.getByRole('button', { name: /^Raise to level/ }).click()
+  await expect(page.getByText('the highest that this version knows')).toBeVisible()
   await page.getByRole('button', { name: 'Create a code' }).click()
   const code = (await page.getByRole('status', { name: 'Code' }).textContent()) ?? ''
   await expectAccessible(page)

@@ -31,6 +31,9 @@ it.each([1, 9])(
       code: 'UPDATE_NEEDED',
     })
     await expect(page.paper.pdf({ orderId, what: 'tickets' })).rejects.toMatchObject({ code: 'ORDER_IS' })
+    expect(await page.paper.pdf({ orderId, what: 'receipt' })).toMatchObject({
+      fileName: expect.stringContaining('T01-'),
+    })
     await expect(sellSeats(page, 1)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
 
     for await (const { phase } of await page.reports.state()) if (phase === 'live') break

@@ -15,9 +15,7 @@ export function LevelCard({ state: { level, tills } }: { state: InvitationsState
   const [isAsking, setAsking] = useState(false)
   const { state, busy, run } = useAction(raise)
   const { house, release, olderTills } = level
-  const stopped = tills
-    .filter(till => !till.running)
-    .map(till => till.name ?? till.terminalId ?? till.computer)
+  const stopped = tills.filter(till => !till.running).map(till => till.terminalId ?? till.computer)
   const mayRise = house < release && olderTills.length === 0
   return (
     <Card title={text.title}>

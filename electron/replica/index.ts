@@ -190,6 +190,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
         state,
         query,
         eventId => summarise(state.houses.get(eventId), now())?.left ?? 0,
+        now(),
       )
       return { eventIds, why: search.why(state, query.text, eventIds) }
     },

@@ -1,5 +1,9 @@
 import MiniSearch from 'minisearch'
+import { daysNamed } from '#shared/domain/day-words'
+import { isListed } from '#shared/domain/event'
+import { answersTo, typedWords, wordsOnwards } from '#shared/domain/folded'
 import type { HouseState, ReplicaState } from './state'
+import { venueOf } from './views'
 
 export interface EventQuery {
   text: string
@@ -19,7 +23,9 @@ const shown = new Set(['name', 'type'])
 export function createEventSearch() {
   const index = new MiniSearch<{ id: string } & Record<string, string>>({
     fields: ['name', 'presenter', 'type', 'location', 'description'],
+    tokenize: text => [...new Set([...wordsOnwards(text, 1), ...wordsOnwards(text, 3)])],
     searchOptions: {
+      tokenize: typedWords,
       prefix: true,
       combineWith: 'AND',
       boost: { name: 4, presenter: 2 },
@@ -42,20 +48,29 @@ export function createEventSearch() {
       const hits = text.trim() === '' ? [] : index.search(text).filter(({ id }) => wanted.has(id))
       return Object.fromEntries(
         hits.flatMap(({ id, match }) => {
-          const [term] = Object.keys(match).filter(own => !match[own]?.some(field => shown.has(field)))
+          const inSight = Object.keys(match).filter(own => match[own]?.some(field => shown.has(field)))
+          const term = typedWords(text).find(word => !inSight.some(own => own.startsWith(word)))
           const { presenter, location, description } = state.houses.get(id)?.event?.value ?? {}
           const parts = [presenter, location, ...(description?.split(/[.,;:!?–\n]+/) ?? [])]
-          const words = term && parts.find(part => part?.toLowerCase().includes(term))
+          const words = term && parts.find(part => part && answersTo(term, part))
           return words ? [[id, words.trim()]] : []
         }),
       )
     },
     /** Ids, best match first; without text, by start. `left` tells how many tickets of an event are left. */
-    find(state: ReplicaState, query: EventQuery, left: (eventId: string) => number): string[] {
+    find(state: ReplicaState, query: EventQuery, left: (eventId: string) => number, nowMs: number): string[] {
       const starts = (eventId: string) => state.houses.get(eventId)?.event?.value.start ?? ''
-      const candidates = query.text.trim()
-        ? index.search(query.text).map(hit => hit.id as string)
-        : [...state.houses.keys()].sort((a, b) => (starts(a) < starts(b) ? -1 : 1))
+      const byWords = (text: string) =>
+        text.trim()
+          ? index.search(text).map(hit => hit.id as string)
+          : [...state.houses.keys()].sort((a, b) => (starts(a) < starts(b) ? -1 : 1))
+      const days = daysNamed(query.text, nowMs, venueOf(state)?.timeZone ?? 'UTC')
+      const isOn = (eventId: string) => {
+        const event = state.houses.get(eventId)?.event?.value
+        return event && isListed(event, nowMs) && days?.isOn(event)
+      }
+      // "Sun" may begin a name as well as a Sunday.
+      const candidates = new Set([...byWords(query.text), ...(days ? byWords(days.rest).filter(isOn) : [])])
       const same = (a: string | undefined, b: string) =>
         a !== undefined && a.toLowerCase() === b.toLowerCase()
       const found: string[] = []

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { discount } from '../domain/discount'
 import { instant } from '../domain/event'
-import { id } from '../domain/ids'
+import { id, nameId } from '../domain/ids'
 import { amountMinor, currency, priceMinor } from '../domain/money'
 import { refusing } from '../errors/refusals'
 import { reads, writes } from './procedure'
@@ -56,11 +56,11 @@ const partOfList = z.strictObject({
 /** Vouchers and gift cards: what is typed or scanned at the till instead of money. */
 export const codesContract = {
   gift: reads('cashier')
-    .input(z.strictObject({ code: id }))
+    .input(z.strictObject({ code: nameId }))
     .output(gift)
     .errors(refusing('NOT_FOUND')),
   voucher: reads('cashier')
-    .input(z.strictObject({ code: id }))
+    .input(z.strictObject({ code: nameId }))
     .output(voucher)
     .errors(refusing('NOT_FOUND')),
 

@@ -4,11 +4,19 @@ import { refusing } from '../errors/refusals'
 import { buyerName } from './find-orders'
 import { reads, writes } from './procedure'
 
+/** As people write one: at least four figures, with whatever stands between them. */
+export const phoneNumber = z
+  .string()
+  .trim()
+  .max(40)
+  .regex(/^[+(\s]*(?:\d[\s()./-]*){4,}$/)
+
 export const newCustomer = z.strictObject({
   /** Drawn by the page: the same sent again is the same customer. */
   username: id,
   name: z.string().trim().min(1).max(120),
   email: z.email().max(254).optional(),
+  phone: phoneNumber.optional(),
 })
 export type NewCustomer = z.infer<typeof newCustomer>
 

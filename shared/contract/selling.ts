@@ -6,6 +6,7 @@ import { amountMinor, priceMinor } from '../domain/money'
 import { order, ticketLine } from '../domain/order'
 import { refusing } from '../errors/refusals'
 import { approval } from './approvals'
+import { phoneNumber } from './customers'
 import { invoiceTo } from './invoices'
 import { feedOf, reads, resume, writes, writesStep } from './procedure'
 import { tender } from './tender'
@@ -97,7 +98,7 @@ const fromBasket = z.strictObject({
   orderId: id,
   buyer: nameId.optional(),
   /** Codes, in the order in which they take off. */
-  vouchers: z.array(id).max(5).optional(),
+  vouchers: z.array(nameId).max(5).optional(),
   /** A supervisor's yes to tickets that are given away, `about` the order. */
   approval: approval.optional(),
 })
@@ -207,7 +208,7 @@ export const sellingContract = {
 
   /** What a basket costs with these vouchers. Nothing is spent. */
   quote: reads('cashier')
-    .input(z.strictObject({ basketId: id, vouchers: z.array(id).max(5) }))
+    .input(z.strictObject({ basketId: id, vouchers: z.array(nameId).max(5) }))
     .output(order.pick({ discounts: true, fees: true, taxes: true, totalMinor: true }))
     .errors(refusing('VOUCHER_UNUSABLE', 'HOLD_EXPIRED', 'BASKET_CHANGED', 'BASKET_TAKEN', 'NOT_ON_SALE')),
   /** Sells a basket. The prices are those of the hold. */
@@ -217,7 +218,13 @@ export const sellingContract = {
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE') }),
   /** Keeps a basket's places until a time, for whoever comes to pay and fetch them. Nothing is paid yet. */
   reserve: writesStep('sale')
-    .input(fromBasket.extend({ until: instant, customerName: z.string().trim().min(1).max(80).optional() }))
+    .input(
+      fromBasket.extend({
+        until: instant,
+        customerName: z.string().trim().min(1).max(80).optional(),
+        customerPhone: phoneNumber.optional(),
+      }),
+    )
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
   /**

@@ -167,6 +167,7 @@ export const order = z.looseObject({
   reservedUntil: instant.optional(),
   /** Who fetches it, as the cashier was told: not a customer of the house. */
   customerName: z.string().max(80).optional(),
+  customerPhone: z.string().max(40).optional(),
   invoice: invoice.optional(),
   currency,
   lines: z.array(ticketLine),

@@ -1,9 +1,12 @@
 import type { VoucherSettings } from '#shared/contract/codes'
 import type { Input, Service } from '#shared/contract/service'
+import { joined } from '#shared/domain/folded'
 import { Refusal } from '#shared/errors/refusals'
-import { type Decoded, keyspace } from '../../keyspace'
+import type { Compare, Connection } from '../../cluster/model'
+import { type Decoded, keyspace, prefixEnd } from '../../keyspace'
 import { withChangedFields } from '../changed-fields'
 import { type EditOptions, editRecord, found } from '../edit-record'
+import { allCodes, type CodeKind, storedCode } from '../stored-code'
 
 /**
  * Vouchers and gift cards, as a manager makes them. Selling spends them. A step sent again with its `operationId` is the
@@ -15,14 +18,15 @@ export function createCodes(options: EditOptions): Codes {
   const { connection } = options
   /** Those of a part that can be read: the others are the admin's to look at. */
   const listed = async <T>(
-    kind: { prefix(): string; parts(key: string): string[] | undefined; decode(text: string): Decoded<T> },
+    kind: CodeKind & { decode(text: string): Decoded<T> },
     { startsWith, after, limit }: Input<'codes', 'gifts'>,
   ) => {
-    const from = kind.prefix() + startsWith
-    // What comes first after a code is that code and the smallest character.
-    const first = after === undefined ? from : `${kind.prefix()}${after}\0`
-    // '~' comes after every character a code may have.
-    const { kvs, more } = await connection.range(first > from ? first : from, `${from}~`, { limit })
+    const typed = joined(startsWith)
+    const { codes } = await allCodes(connection, kind)
+    const fitting = codes.filter(code => code > (after ?? '') && joined(code).startsWith(typed))
+    const more = fitting.length > limit
+    const read = await Promise.all(fitting.slice(0, limit).map(code => connection.get(kind.key(code))))
+    const kvs = read.filter(kv => kv !== undefined)
     const readable = kvs.flatMap(kv => {
       const [code] = kind.parts(kv.key) ?? []
       const decoded = kind.decode(kv.value)
@@ -42,14 +46,16 @@ export function createCodes(options: EditOptions): Codes {
       return { gifts: readable, more }
     },
 
-    async gift({ code }) {
+    async gift({ code: typed }) {
+      const code = await storedCode(connection, keyspace.gift, typed)
       const kv = await connection.get(keyspace.gift.key(code))
       if (!kv) throw new Refusal('NOT_FOUND', { what: 'gift card', id: code })
       const { balanceMinor, issuedMinor, currency } = keyspace.gift.read(kv)
       return { code, balanceMinor, issuedMinor, currency }
     },
 
-    async voucher({ code }) {
+    async voucher({ code: typed }) {
+      const code = await storedCode(connection, keyspace.voucher, typed)
       const kv = await connection.get(keyspace.voucher.key(code))
       if (!kv) throw new Refusal('NOT_FOUND', { what: 'voucher', id: code })
       return { code, ...keyspace.voucher.read(kv) }
@@ -57,19 +63,24 @@ export function createCodes(options: EditOptions): Codes {
 
     async issueGift(by, { operationId, code, amountMinor, currency }) {
       const edit = { kind: keyspace.gift, key: keyspace.gift.key(code), by, what: code, operationId }
-      const gift = await editRecord(options, edit, taken => {
-        if (taken) throw new Refusal('CODE_TAKEN', { code })
+      const gift = await editRecord(options, edit, async () => {
+        const compare = await unused(connection, keyspace.gift, code)
         const value = { balanceMinor: amountMinor, issuedMinor: amountMinor, currency }
-        return { value, action: 'gift-issued', detail: { amountMinor, currency } }
+        return { value, compare, action: 'gift-issued', detail: { amountMinor, currency } }
       })
       return { code, balanceMinor: gift.balanceMinor, issuedMinor: gift.issuedMinor, currency: gift.currency }
     },
 
     async setVoucher(by, { operationId, code, seen, wanted }) {
       const edit = { kind: keyspace.voucher, key: keyspace.voucher.key(code), by, what: code, operationId }
-      const voucher = await editRecord(options, edit, stored => {
-        if (stored && !seen) throw new Refusal('CODE_TAKEN', { code })
-        if (!seen) return { value: { uses: 0, ...wanted }, action: 'voucher-set', detail: wanted }
+      const voucher = await editRecord(options, edit, async stored => {
+        if (!seen)
+          return {
+            value: { uses: 0, ...wanted },
+            compare: await unused(connection, keyspace.voucher, code),
+            action: 'voucher-set',
+            detail: wanted,
+          }
         const before = found(stored, 'voucher', code)
         const next = withChangedFields(code, { now: allOf(before), seen: allOf(seen), wanted: allOf(wanted) })
         return next
@@ -84,4 +95,21 @@ export function createCodes(options: EditOptions): Codes {
 /** With the fields that say nothing: one that was emptied is a change, too. */
 function allOf({ name, discount, maxUses, from, until, eventIds }: VoucherSettings) {
   return { name, discount, maxUses, from, until, eventIds }
+}
+
+/** @returns the compare that no code was made since. @throws Refusal `CODE_TAKEN` where one differs only in capitals or hyphens */
+async function unused(connection: Connection, kind: CodeKind, wanted: string): Promise<Compare[]> {
+  const { codes, revision } = await allCodes(connection, kind)
+  const meant = joined(wanted)
+  const code = codes.find(own => joined(own) === meant)
+  if (code !== undefined) throw new Refusal('CODE_TAKEN', { code })
+  return [
+    {
+      key: kind.prefix(),
+      rangeEnd: prefixEnd(kind.prefix()),
+      target: 'create',
+      is: '<',
+      revision: revision + 1,
+    },
+  ]
 }

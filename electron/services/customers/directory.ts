@@ -1,11 +1,11 @@
 import type { BuyerName } from '#shared/contract/find-orders'
-import { folded, wordStarts } from '#shared/domain/folded'
+import { searchText, seeker, typedWords } from '#shared/domain/folded'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'
 import type { Log } from '../../logging/log'
 
-/** A customer, and the text that is searched: a space before each word, folded. */
+/** A customer, and the text that is searched. */
 interface Entry {
   person: BuyerName
   text: string
@@ -16,15 +16,15 @@ export interface Directory {
   /** Settles with the first whole picture. */
   readonly ready: Promise<void>
   readonly size: number
-  /** Those in whose name, e-mail, telephone number or username every word of `text` begins a word. */
+  /** The customers whose name, e-mail, telephone number or username fits what was typed. */
   find(text: string, limit: number): BuyerName[]
   withEmail(email: string): BuyerName | undefined
   close(): void
 }
 
 /**
- * Reads every customer once, and follows them from then on. A search looks through all of them: 100,000 texts are
- * 38 MB and take 6 to 21 ms, where a full-text index of them took 166 MB and up to 800 ms.
+ * Reads every customer once, and follows them from then on. A search looks through all of them: a full-text index of
+ * 100,000 took 166 MB and up to 800 ms.
  */
 export function openDirectory({ connection, log }: { connection: Connection; log: Log }): Directory {
   let entries = new Map<string, Entry>()
@@ -40,7 +40,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
       return
     }
     const person = { username, name, ...(email && { email }), ...(phone && { phone }) }
-    into.set(kv.key, { person, text: searchText(person) })
+    into.set(kv.key, { person, text: searchText(name, { handles: [email ?? '', username], phone }) })
   }
   const watching = mirror({
     connection,
@@ -70,14 +70,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
     get size() {
       return entries.size
     },
-    find(text, limit) {
-      const sought = wordStarts(text)
-      if (sought.length === 0) return []
-      const hits: Entry[] = []
-      for (const entry of entries.values())
-        if (sought.every(word => entry.text.includes(word))) hits.push(entry)
-      return best(hits, sought, limit)
-    },
+    find: (text, limit) => best(entries.values(), text, limit),
     withEmail(email) {
       const asked = email.toLowerCase()
       for (const { person } of entries.values()) if (person.email?.toLowerCase() === asked) return person
@@ -87,16 +80,18 @@ export function openDirectory({ connection, log }: { connection: Connection; log
   }
 }
 
-/** Whoever's name begins with what was typed comes first, then by name. */
-function best(hits: Entry[], [first = '']: string[], limit: number): BuyerName[] {
+/** Whoever's name begins with what was typed comes first, then by name. One letter fits thousands, so only the best are kept. */
+function best(entries: Iterable<Entry>, typed: string, limit: number): BuyerName[] {
+  const fits = seeker(typed)
+  const first = ` ${typedWords(typed)[0]}`
   const rank = ({ text }: Entry) => (text.startsWith(first) ? 0 : 1)
-  return hits
-    .sort((one, other) => rank(one) - rank(other) || (one.text < other.text ? -1 : 1))
-    .slice(0, limit)
-    .map(({ person }) => person)
-}
-
-function searchText({ name, email = '', phone = '', username }: BuyerName): string {
-  const digits = phone.replace(/\D/g, '')
-  return ` ${folded([name, email, phone, digits, username].filter(Boolean).join(' '))}`
+  const isBefore = (one: Entry, other: Entry) =>
+    (rank(one) - rank(other) || (one.text < other.text ? -1 : 1)) < 0
+  const kept: Entry[] = []
+  for (const entry of entries) {
+    if (!fits(entry.text)) continue
+    kept.splice(kept.findLastIndex(other => isBefore(other, entry)) + 1, 0, entry)
+    if (kept.length > limit) kept.pop()
+  }
+  return kept.map(({ person }) => person)
 }

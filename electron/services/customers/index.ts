@@ -43,9 +43,9 @@ export function createCustomers(options: { connection: Connection; book: Book; l
       return new Map(people.flatMap(person => (person ? [[person.username, person]] : [])))
     },
 
-    async create(by, { username, name, email }) {
+    async create(by, { username, name, email, phone }) {
       const key = keyspace.user.key(username)
-      const person = { username, name, ...(email && { email }) }
+      const person = { username, name, ...(email && { email }), ...(phone && { phone }) }
       // Customers of other beginnings than a counter have no key for their address: those the directory knows.
       const known = email === undefined ? undefined : (await directory()).withEmail(email)
       if (email !== undefined && known && known.username !== username)

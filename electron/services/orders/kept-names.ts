@@ -1,4 +1,4 @@
-import { folded, wordStarts } from '#shared/domain/folded'
+import { searchText, seeker } from '#shared/domain/folded'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 import { ordersKeptBetween, trailEnds } from './trail'
@@ -14,7 +14,7 @@ const readAtOnce = 32
  */
 export interface KeptNames {
   /**
-   * The orders whose name every word of `text` begins a word of, the one that was made last first.
+   * The orders whose name or telephone number fits `text`, the one that was made last first.
    * @param others keys of orders that are surely kept, however long ago they were made
    */
   find(text: string, others: readonly string[]): Promise<string[]>
@@ -34,8 +34,8 @@ export function createKeptNames({ connection }: { connection: Connection }): Kep
       for (const kv of await Promise.all(some.map(key => connection.get(key)))) {
         const order = kv && keyspace.order.decode(kv.value)
         if (!kv || !order?.ok || order.value.status === 'abandoned') continue
-        const { customerName = '', invoice } = order.value
-        names.set(kv.key, ` ${folded(`${customerName} ${invoice?.buyer.name ?? ''}`)}`)
+        const { customerName = '', customerPhone: phone, invoice } = order.value
+        names.set(kv.key, searchText(`${customerName} ${invoice?.buyer.name ?? ''}`, { phone }))
       }
     }
   }
@@ -55,15 +55,14 @@ export function createKeptNames({ connection }: { connection: Connection }): Kep
 
   return {
     async find(text, others) {
-      const sought = wordStarts(text)
-      if (sought.length === 0) return []
+      const fits = seeker(text)
       const read = turn.catch(() => {}).then(readOn)
       turn = read
       await read
       await learn(others)
       // Ids begin with the time at which they were drawn.
       return [...names]
-        .flatMap(([key, name]) => (sought.every(word => name.includes(word)) ? [key] : []))
+        .flatMap(([key, name]) => (fits(name) ? [key] : []))
         .sort()
         .reverse()
     },

@@ -1,4 +1,5 @@
 import type { SeatNotSold } from '#shared/contract/find-orders'
+import { answersTo } from '#shared/domain/folded'
 import { slotState } from '#shared/domain/occupancy'
 import type { Place } from '#shared/domain/order'
 import { keyspace } from '../../keyspace'
@@ -64,7 +65,7 @@ function eventsFor(state: ReplicaState, words: readonly string[], nowMs: number)
   }
   return events
     .filter(({ start }) => Date.parse(start) > nowMs - lookBackMs)
-    .filter(({ name }) => words.every(word => name.toLowerCase().includes(word)))
+    .filter(({ name }) => answersTo(words.join(' '), name))
     .sort((one, other) => distance(one) - distance(other))
     .slice(0, eventsAtMost)
 }

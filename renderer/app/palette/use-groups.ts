@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { useLocation } from 'wouter'
+import { answersTo } from '#shared/domain/folded'
 import { possibleNow } from '../../features/counter/keys/commands'
 import { capsOf } from '../../features/counter/keys/keys'
 import { closeOverlay } from '../../ui/overlay'
@@ -40,11 +41,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
     navigate(path)
     closeOverlay()
   }
-  const matches = (title: string) =>
-    text
-      .toLowerCase()
-      .split(/\s+/)
-      .every(word => title.toLowerCase().includes(word))
+  const matches = (title: string) => answersTo(text, title)
   const actions = location.startsWith('/counter')
     ? possibleNow().map(
         ({ row, run }): Entry => ({

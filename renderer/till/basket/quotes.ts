@@ -69,8 +69,9 @@ export function createQuoting({ till, quotes, selling, basket, onUnusable }: Quo
       // The sum is not certain meanwhile.
       till.setState(({ underWay }) => ({ underWay: underWay + 1 }))
       try {
-        await selling.quote({ basketId, vouchers: [...vouchers, code] })
-        till.setState({ vouchers: [...till.getState().vouchers, code] })
+        const { discounts } = await selling.quote({ basketId, vouchers: [...vouchers, code] })
+        // As the house spells it.
+        till.setState(now => ({ vouchers: [...new Set([...now.vouchers, discounts.at(-1)?.code ?? code])] }))
         await renew()
       } finally {
         till.setState(({ underWay }) => ({ underWay: underWay - 1 }))

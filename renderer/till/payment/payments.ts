@@ -25,7 +25,7 @@ type InvoiceTo = Parameters<TerminalClient['selling']['invoice']>[0]['to']
  */
 export type Ask =
   | { way: 'cash' | 'card' | 'split' | 'gift'; tenders: readonly Tender[] }
-  | { way: 'reserve'; until: string; customerName?: string }
+  | { way: 'reserve'; until: string; customerName?: string; customerPhone?: string | undefined }
   | { way: 'invoice'; to: InvoiceTo; dueAt: string }
 
 export interface PaymentsOptions {
@@ -148,8 +148,8 @@ export function createPayments(options: PaymentsOptions) {
       ...(buyer && { buyer: buyer.username }),
     }
     if (ask.way === 'reserve') {
-      const { until, customerName } = ask
-      return selling.reserve({ ...from, until, ...(customerName && { customerName }) })
+      const { way: _reserve, ...kept } = ask
+      return selling.reserve({ ...from, ...kept })
     }
     if (ask.way === 'invoice') return selling.invoice({ ...from, to: ask.to, dueAt: ask.dueAt })
     const payments = [...ask.tenders]

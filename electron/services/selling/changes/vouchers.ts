@@ -5,6 +5,7 @@ import { Refusal } from '#shared/errors/refusals'
 import type { Connection, KeyValue } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
+import { storedCode } from '../../stored-code'
 import type { Other } from './order-step'
 
 /** What vouchers take off some tickets, and what counts their uses in the same transaction. */
@@ -26,7 +27,8 @@ export async function discounted(
   nowMs: number,
 ): Promise<Discounted> {
   const found: Discounted = { discounts: [], others: [] }
-  for (const code of new Set(codes)) {
+  const stored = await Promise.all(codes.map(typed => storedCode(connection, keyspace.voucher, typed)))
+  for (const code of new Set(stored)) {
     const kv = await connection.get(keyspace.voucher.key(code))
     if (!kv) throw new Refusal('VOUCHER_UNUSABLE', { code, reason: 'unknown' })
     const voucher = keyspace.voucher.edit(kv)

@@ -98,8 +98,8 @@ export function createSales(options: SalesOptions): Sales {
     },
     async reserve(seller, input) {
       requireAhead(input.until, houseNow(options))
-      const { until, customerName } = input
-      return makeOrderOf(seller, input, { status: 'reserved', until, customerName })
+      const { until, customerName, customerPhone } = input
+      return makeOrderOf(seller, input, { status: 'reserved', until, customerName, customerPhone })
     },
     async invoice(seller, input) {
       const { to, dueAt } = input

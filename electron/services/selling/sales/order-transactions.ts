@@ -26,7 +26,12 @@ import { type OneOf, oneOf } from '../places/best-transaction'
 export type Making =
   | { status: 'sold'; payments: readonly Tender[] }
   | { status: 'paying'; payments: readonly Tender[] }
-  | { status: 'reserved'; until: string; customerName?: string | undefined }
+  | {
+      status: 'reserved'
+      until: string
+      customerName?: string | undefined
+      customerPhone?: string | undefined
+    }
   | { status: 'reserved'; invoice: Pick<Invoice, 'dueAt' | 'buyer'> }
 
 export interface Sale {
@@ -82,6 +87,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     ...(making.status === 'sold' && { settledAt: at }),
     ...('until' in making && { reservedUntil: making.until }),
     ...('customerName' in making && making.customerName && { customerName: making.customerName }),
+    ...('customerPhone' in making && making.customerPhone && { customerPhone: making.customerPhone }),
     ...(invoice && { invoice }),
     lines,
     discounts,

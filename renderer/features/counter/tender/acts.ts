@@ -59,8 +59,8 @@ export function payParts(parts: readonly Part[]): void {
   void payments.take({ way: only ?? 'split', tenders: tendersOf(parts) })
 }
 
-export function reserve(until: string, customerName: string): void {
-  if (canTender()) void payments.take({ way: 'reserve', until, customerName })
+export function reserve(until: string, customerName: string, customerPhone: string | undefined): void {
+  if (canTender()) void payments.take({ way: 'reserve', until, customerName, customerPhone })
 }
 
 export function issueInvoice(

@@ -8,6 +8,7 @@ import { DateTimeField } from '../../../ui/date-time-field'
 import { dayAndTime } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { commonText } from '../../../ui/text/common'
+import { isPhoneOrEmpty, PhoneField } from '../basket/buyer/phone-field'
 import { counterText } from '../text'
 import { reserve } from './acts'
 import { ChoiceRow } from './choice-row'
@@ -31,6 +32,7 @@ export function ReservePanel({ account, isShown }: { account: Account; isShown: 
   const choices = untilChoices(starts, openedAt)
   const [until, setUntil] = useState(() => localAt(choices[0]?.at ?? openedAt + 3_600_000, timeZone))
   const [name, setName] = useState('')
+  const [phone, setPhone] = useState('')
   const [isTried, setTried] = useState(false)
   const first = useRef<HTMLInputElement>(null)
   useEffect(() => first.current?.focus(), [])
@@ -49,22 +51,25 @@ export function ReservePanel({ account, isShown }: { account: Account; isShown: 
   const submit = (event: FormEvent) => {
     event.preventDefault()
     setTried(true)
-    if (isPast || name.trim() === '' || nameProblem) return
-    reserve(new Date(at).toISOString(), name.trim())
+    if (isPast || name.trim() === '' || nameProblem || !isPhoneOrEmpty(phone)) return
+    reserve(new Date(at).toISOString(), name.trim(), phone.trim() || undefined)
   }
   const chosen = choices.find(choice => localAt(choice.at, timeZone) === until)?.at
   return (
     <TenderPanel title={text.title} isShown={isShown}>
       <form onSubmit={submit} className="grid grid-cols-1 gap-1.5">
-        <TextField
-          ref={first}
-          label={text.who}
-          value={name}
-          onValue={setName}
-          error={nameProblem}
-          size="touch"
-          autoComplete="off"
-        />
+        <div className="grid grid-cols-[3fr_2fr] gap-1.5">
+          <TextField
+            ref={first}
+            label={text.who}
+            value={name}
+            onValue={setName}
+            error={nameProblem}
+            size="touch"
+            autoComplete="off"
+          />
+          <PhoneField value={phone} onValue={setPhone} checked={isTried} />
+        </div>
         <ChoiceRow
           label={text.until}
           choices={choices.map(choice => ({ value: choice.at, name: nameOf(choice) }))}

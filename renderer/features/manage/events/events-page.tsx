@@ -2,6 +2,7 @@ import { Plus, Search } from 'lucide-react'
 import { useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import type { ManagedEvent } from '#shared/contract/make-events'
+import { answersTo } from '#shared/domain/folded'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
@@ -28,10 +29,8 @@ export function EventsPage() {
   const [, navigate] = useLocation()
   const coming = useEvents(state => state.ids.length)
   const { events, state, more, showMore } = useEventList(which)
-  const sought = wanted.trim().toLowerCase()
-  const rows = events?.filter(({ name, location, type }) =>
-    `${name} ${location} ${type}`.toLowerCase().includes(sought),
-  )
+  const sought = wanted.trim()
+  const rows = events?.filter(({ name, location, type }) => answersTo(sought, `${name} ${location} ${type}`))
   return (
     <Page
       title={text.title}

@@ -12,7 +12,7 @@ import { type CollectPart, type CollectWay, nextPart, openMinor } from '../rules
 import { ordersText } from '../text'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form, Sum } from './form'
-import { leaveWhenDone, steps } from './steps'
+import { leaveWhenDone, steps, withStoredCode } from './steps'
 
 /**
  * Takes the money for a reservation or an invoice, in one part or several, and with it the order is sold. With a card
@@ -56,7 +56,8 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
           did: firstCard ? ordersText.did.atCard(number) : ordersText.did.collect(number),
           next: changeMinor > 0 && !firstCard ? ordersText.changeDue(changeMinor, currency) : undefined,
         },
-        ids => terminal.orders.collect({ ...ids, payments }),
+        async ids =>
+          terminal.orders.collect({ ...ids, payments: await Promise.all(payments.map(withStoredCode)) }),
       )
       .then(askCard)
       .then(leaveWhenDone(onLeave))

@@ -17,7 +17,7 @@ import { placesOf } from '../rules/refund'
 import { ordersText } from '../text'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form } from './form'
-import { leaveWhenDone, steps } from './steps'
+import { leaveWhenDone, steps, withStoredCode } from './steps'
 
 type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
 const ways: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
@@ -61,7 +61,7 @@ export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll
             approval: await supervisor.approve(orderId),
             places: placesOf(chosen),
             amountMinor,
-            to,
+            to: await withStoredCode(to),
             ...(reason.trim() && { reason: reason.trim() }),
           }),
       )

@@ -104,6 +104,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
           <span dir="auto" className="font-[550] text-ink">
             {buyer?.name ?? order.customerName ?? order.buyer ?? ordersText.noBuyer}
           </span>
+          {order.customerPhone && ` · ${order.customerPhone}`}
           {buyer?.email && ` · ${buyer.email}`}
           {buyer?.phone && ` · ${buyer.phone}`}
           {' · '}

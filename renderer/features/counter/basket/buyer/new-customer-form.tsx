@@ -8,6 +8,7 @@ import { FailureNotice } from '../../../../ui/failure-notice'
 import { TextField } from '../../../../ui/field'
 import { useFormAction } from '../../keys/use-form-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
+import { isPhoneOrEmpty, PhoneField } from './phone-field'
 import { buyerText } from './text'
 
 /** A name and perhaps an address: enough to find somebody by, and to write to them. */
@@ -17,6 +18,7 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
   const [username] = useState(newId)
   const [name, setName] = useState(props.name)
   const [email, setEmail] = useState('')
+  const [phone, setPhone] = useState('')
   const [checked, setChecked] = useState(false)
   const form = useOwnKeys<HTMLFormElement>({ Escape: onBack, Enter: () => form.current?.requestSubmit() })
   const isNamed = name.trim() !== ''
@@ -25,14 +27,19 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
   const { state, busy, run } = useFormAction(async () => {
     const address = email.trim()
     onMade(
-      await terminal.customers.create({ username, name: name.trim(), ...(address && { email: address }) }),
+      await terminal.customers.create({
+        username,
+        name: name.trim(),
+        ...(address && { email: address }),
+        phone: phone.trim() || undefined,
+      }),
     )
   })
 
   function submit(event: FormEvent) {
     event.preventDefault()
     setChecked(true)
-    if (isNamed && isAddress) void run()
+    if (isNamed && isAddress && isPhoneOrEmpty(phone)) void run()
   }
 
   return (
@@ -53,16 +60,19 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
         onValue={setName}
         error={checked && !isNamed ? buyerText.nameMissing : undefined}
       />
-      <TextField
-        label={buyerText.email}
-        name="email"
-        type="email"
-        size="touch"
-        maxLength={254}
-        value={email}
-        onValue={setEmail}
-        error={checked && !isAddress ? buyerText.badEmail : undefined}
-      />
+      <div className="grid grid-cols-[3fr_2fr] gap-1.5">
+        <TextField
+          label={buyerText.email}
+          name="email"
+          type="email"
+          size="touch"
+          maxLength={254}
+          value={email}
+          onValue={setEmail}
+          error={checked && !isAddress ? buyerText.badEmail : undefined}
+        />
+        <PhoneField value={phone} onValue={setPhone} checked={checked} />
+      </div>
       <FailureNotice state={state} />
       <div className="grid grid-cols-[minmax(0,1fr)_auto] gap-1.5">
         <Button type="submit" kind="primary" size="touch" busy={busy} keys={buyerText.keys.enter}>

@@ -1,0 +1,28 @@
+import { phoneNumber } from '#shared/contract/customers'
+import { TextField } from '../../../../ui/field'
+import { buyerText } from './text'
+
+export const isPhoneOrEmpty = (typed: string) => typed.trim() === '' || phoneNumber.safeParse(typed).success
+
+/** A telephone number that may be left out. `checked`: the form was to be sent. */
+export function PhoneField({
+  checked,
+  ...field
+}: {
+  value: string
+  onValue(value: string): void
+  checked: boolean
+}) {
+  const error = checked && !isPhoneOrEmpty(field.value) ? buyerText.badPhone : undefined
+  return (
+    <TextField
+      {...field}
+      label={buyerText.phone}
+      placeholder={buyerText.optional}
+      type="tel"
+      size="touch"
+      autoComplete="off"
+      error={error}
+    />
+  )
+}

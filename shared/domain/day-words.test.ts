@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest'
+import { daysNamed } from './day-words'
+
+const named = (typed: string) => daysNamed(typed, Date.parse('2026-12-25T01:00:00Z'), 'Pacific/Auckland')
+/** Saturday 26 December, 09:30 in Auckland. */
+const start = '2026-12-25T20:30:00Z'
+
+it('reads days and times on the clock of the house', () => {
+  const isOn = (typed: string) => named(typed)?.isOn({ start })
+  const meant = ['Saturday', 'sat', '26 dec', 'December 26th', 'tomorrow', '9:30']
+  expect(meant.filter(isOn)).toEqual(meant)
+  expect(['friday', '2 dec', '26 jan', 'today', '20:30'].filter(isOn)).toEqual([])
+  expect(named('salt road sat')?.rest).toBe('salt road')
+  expect(named('salt')).toBeUndefined()
+})
+
+it('finds a festival by each of its days', () => {
+  const isOn = (typed: string) => named(typed)?.isOn({ start, end: '2026-12-28T09:00:00Z' })
+  expect(['sunday', '28 dec', '29 dec', 'sunday 28'].map(isOn)).toEqual([true, true, false, false])
+})

@@ -1,0 +1,53 @@
+import { joined } from './folded'
+import { localAt } from './local-time'
+
+const weekdays = 'sunday monday tuesday wednesday thursday friday saturday'.split(' ')
+const months = 'january february march april may june july august september october november december'.split(
+  ' ',
+)
+const dayMs = 86_400_000
+const daysAhead = new Map([
+  ['today', 0],
+  ['tonight', 0],
+  ['tomorrow', 1],
+])
+
+/** Asked of a day (`2026-12-26`) on which an event is on, and of the time (`19:30`) at which it begins. */
+type Test = (day: string, time: string) => boolean
+
+const dayAfter = (day: string, days: number) =>
+  new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
+
+function testOf(typed: string, today: string): Test | undefined {
+  if (/^\d{1,2}:\d\d$/.test(typed)) return (_, time) => time === typed.padStart(5, '0')
+  const word = joined(typed)
+  if (/^\d{1,2}(st|nd|rd|th)?$/.test(word)) return day => Number(day.slice(8)) === Number.parseInt(word, 10)
+  const ahead = daysAhead.get(word)
+  if (ahead !== undefined) return day => day === dayAfter(today, ahead)
+  const among = (names: string[]) => (word.length < 3 ? -1 : names.findIndex(name => name.startsWith(word)))
+  if (among(weekdays) >= 0) return day => new Date(day).getUTCDay() === among(weekdays)
+  return among(months) >= 0 ? day => new Date(day).getUTCMonth() === among(months) : undefined
+}
+
+/**
+ * Reads `saturday`, `26 dec`, `tomorrow` and `20:00` in a search.
+ * @returns the other words, and whether an event is on then; undefined where no word names a day or a time
+ */
+export function daysNamed(typed: string, nowMs: number, timeZone: string) {
+  const local = (ms: number) => localAt(ms, timeZone).split('T')
+  const [today = ''] = local(nowMs)
+  const words = typed.trim().split(/[\s,]+/)
+  const tests = words.flatMap(word => testOf(word, today) ?? [])
+  if (tests.length === 0) return undefined
+  return {
+    rest: words.filter(word => !testOf(word, today)).join(' '),
+    isOn({ start, end = start }: { start: string; end?: string | undefined }): boolean {
+      const [first = '', time = ''] = local(Date.parse(start))
+      const [last = ''] = local(Date.parse(end))
+      // After a year every word has come up.
+      for (let n = 0; n <= 366 && dayAfter(first, n) <= last; n++)
+        if (tests.every(test => test(dayAfter(first, n), time))) return true
+      return false
+    },
+  }
+}

@@ -44,7 +44,7 @@ test('a row leads on to what it is about, by mouse and by keyboard, and the addr
 
   // The first bar is as long as the picture allows: its middle is in it, once it has grown so far.
   await expect(async () => {
-    await page.getByRole('img', { name: /^After refunds: / }).click({ position: { x: 560, y: 12 } })
+    await page.getByRole('img', { name: /^Kept: / }).click({ position: { x: 560, y: 12 } })
     await expect(reports.heading('Which orders were made?')).toBeVisible({ timeout: 2_000 })
   }).toPass()
   await expect(page.getByRole('button', { name: 'Show all again: One price' })).toBeVisible()

@@ -10,6 +10,7 @@ import { createEventSearch, type EventQuery } from './search'
 import { emptyState, nothingTouched, type ReplicaState, type Touched } from './state'
 import { houseChange, houseView, summarise } from './views'
 
+export { withEventsNow } from './as-now'
 export type { BasketEndDetail } from './basket-ends'
 export { takenIn } from './counts'
 export { Feed, type FeedItem, type Resume } from './feed'

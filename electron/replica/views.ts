@@ -1,5 +1,5 @@
 import type { EventSummary, House, HouseChange } from '#shared/contract/events'
-import { isListed } from '#shared/domain/event'
+import { isListed, placeCount, withdrawnOf } from '#shared/domain/event'
 import type { Venue } from '#shared/domain/venue'
 import { keyspace } from '../keyspace'
 import { settingOf } from './house-settings'
@@ -18,10 +18,10 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
   const event = house?.event?.value
   if (!house || !event) return undefined
   // Made anew for every sale of the event, and written out in full: spreads would take a hundred times as long.
-  const { eventId, name, presenter, type, location, start, status, currency } = event
-  const { capacity, sold, held, blocked } = occupancy(house)
+  const { eventId, name, presenter, type, location, start, end, salesUntil, status, currency } = event
+  const { capacity, sold, reserved, held, blocked } = occupancy(house)
   const fromMinor = lowestPaidMinor(house)
-  const left = Math.max(0, capacity - sold - held - blocked)
+  const left = Math.max(0, capacity - sold - reserved - held - blocked)
   return {
     eventId,
     name,
@@ -29,6 +29,8 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
     type,
     location,
     start,
+    end,
+    salesUntil,
     status,
     currency,
     fromMinor,
@@ -49,12 +51,13 @@ function lowestPaidMinor(house: HouseState): number | undefined {
 }
 
 function occupancy(house: HouseState) {
-  const total = { capacity: 0, sold: 0, held: 0, blocked: 0 }
+  const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0 }
   for (const { area, claims } of house.areas.values()) {
-    total.capacity += area?.value.capacity ?? 0
-    total.sold += claims.counts.sold + claims.counts.reserved
+    total.capacity += area ? placeCount(area.value) : 0
+    total.sold += claims.counts.sold
+    total.reserved += claims.counts.reserved
     total.held += claims.counts.held
-    total.blocked += claims.counts.blocked
+    total.blocked += claims.counts.blocked - (area ? withdrawnOf(area.value) : 0)
   }
   return total
 }

@@ -1,7 +1,8 @@
+import { currencyCodes } from '#shared/domain/currencies'
 import { Select } from './select'
 
 const names = new Intl.DisplayNames('en', { type: 'currency' })
-const options = Intl.supportedValuesOf('currency').map(code => ({
+const options = currencyCodes.map(code => ({
   value: code,
   label: `${code} · ${names.of(code) ?? code}`,
 }))

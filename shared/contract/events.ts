@@ -9,7 +9,7 @@ import { refusing } from '../errors/refusals'
 import { makeEventsContract } from './make-events'
 import { feedOf, reads, resume, writes } from './procedure'
 
-/** A row of the events list, with its availability. Counts are slots: `left` = capacity − sold − held − blocked. */
+/** A row of the events list, with its availability. Counts are slots: `left` = capacity − sold − reserved − held − blocked. */
 export const eventSummary = z.looseObject({
   eventId: z.string(),
   name: z.string(),
@@ -17,6 +17,8 @@ export const eventSummary = z.looseObject({
   type: z.string(),
   location: z.string(),
   start: z.string(),
+  end: z.string().optional(),
+  salesUntil: z.string().optional(),
   status: eventStatus,
   currency: z.string(),
   fromMinor: z.number().optional(),

@@ -38,6 +38,8 @@ export const orderRow = z.looseObject({
   buyer: buyerName.optional(),
   /** Under whose name it is kept, where that is no customer's. */
   customerName: z.string().optional(),
+  customerPhone: z.string().optional(),
+  keptTickets: z.number(),
   events: z.array(eventInShort),
   totalMinor: z.number(),
   /** What was given back of it, and what still has to be. */
@@ -66,6 +68,7 @@ export const findOrders = z.strictObject({
   of: z.discriminatedUnion('by', [
     z.strictObject({ by: z.literal('text'), text: z.string().trim().min(1).max(400) }),
     z.strictObject({ by: z.literal('buyer'), username: z.string().min(1).max(120) }),
+    z.strictObject({ by: z.literal('event'), eventId: id }),
     z.strictObject({ by: z.literal('recent'), at: z.enum(['this-terminal', 'all']) }),
   ]),
   after: z.string().max(4_000).optional(),

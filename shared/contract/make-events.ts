@@ -63,6 +63,8 @@ const managedEvent = z.looseObject({
   type: z.string(),
   location: z.string(),
   start: z.string(),
+  end: z.string().optional(),
+  salesUntil: z.string().optional(),
   status: eventStatus,
   currency: z.string(),
   capacity: z.number(),

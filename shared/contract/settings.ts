@@ -14,6 +14,9 @@ export const houseSettings = z.strictObject({
   name: z.string().trim().min(1).max(120),
   city: z.string().trim().max(120),
   address: z.string().trim().max(300),
+  /** Both stand on invoices and receipts. */
+  taxNumber: z.string().trim().max(40),
+  bankAccount: z.string().trim().max(120),
   /** A sentence at the foot of every paper. */
   paperNote: z.string().trim().max(160),
   /** The colour of the house on its documents, such as `#1f4fd6`; empty: the application's. */

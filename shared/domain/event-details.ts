@@ -14,10 +14,15 @@ export const eventDetails = z
     location: z.string().trim().min(1).max(120),
     description: z.string().trim().max(4_000),
     start: instant,
+    end: instant.nullable().default(null),
     doors: instant.nullable(),
     salesFrom: instant.nullable(),
     salesUntil: instant.nullable(),
     currency,
+  })
+  .refine(({ start, end }) => !end || Date.parse(end) > Date.parse(start), {
+    path: ['end'],
+    message: 'ends before it starts',
   })
   .refine(({ doors, start }) => !doors || Date.parse(doors) <= Date.parse(start), {
     path: ['doors'],
@@ -38,8 +43,8 @@ export const eventFields = eventDetails.keyof().options satisfies (keyof typeof 
 /** What a form would say of this event. */
 export function detailsOf(event: Event): EventDetails {
   const { name, presenter = '', type, location, description, start, currency } = event
-  const { doors = null, salesFrom = null, salesUntil = null } = event
-  return { name, presenter, type, location, description, start, doors, salesFrom, salesUntil, currency }
+  const { end = null, doors = null, salesFrom = null, salesUntil = null } = event
+  return { name, presenter, type, location, description, start, end, doors, salesFrom, salesUntil, currency }
 }
 
 /** The event as a form says it; everything else of it stays. */
@@ -47,12 +52,20 @@ export function withDetails(
   event: Pick<Event, 'eventId' | 'slug' | 'venueId' | 'status'> & Partial<Event>,
   details: EventDetails,
 ): Event {
-  const { presenter: _presenter, doors: _doors, salesFrom: _from, salesUntil: _until, ...others } = event
-  const { presenter, doors, salesFrom, salesUntil, ...always } = details
+  const {
+    presenter: _presenter,
+    end: _end,
+    doors: _doors,
+    salesFrom: _from,
+    salesUntil: _until,
+    ...others
+  } = event
+  const { presenter, end, doors, salesFrom, salesUntil, ...always } = details
   return {
     ...others,
     ...always,
     ...(presenter && { presenter }),
+    ...(end && { end }),
     ...(doors && { doors }),
     ...(salesFrom && { salesFrom }),
     ...(salesUntil && { salesUntil }),

@@ -29,6 +29,8 @@ export const event = z.looseObject({
   location: z.string().min(1).max(120),
   type: z.string().min(1).max(60),
   start: instant,
+  /** Of what people come to at any time: a festival, an exhibition. It is sold and listed until then. */
+  end: instant.optional(),
   doors: instant.optional(),
   venueId: id,
   status: eventStatus,
@@ -101,6 +103,12 @@ export const ticketTypesAtMost = 500
  */
 const salesAfterStartMs = 30 * 60_000
 
+type Timed = Pick<Event, 'start' | 'end' | 'salesUntil'>
+
+/** When an event stops selling, in epoch milliseconds. */
+export const salesEndMs = ({ start, end, salesUntil = end }: Timed): number =>
+  salesUntil ? Date.parse(salesUntil) : Date.parse(start) + salesAfterStartMs
+
 /** Why `type` of `event` cannot be sold at `nowMs` (epoch milliseconds), or undefined when it can. */
 export function whyNotOnSale(
   event: Event,
@@ -111,15 +119,21 @@ export function whyNotOnSale(
   if (event.status !== 'on-sale' || type.state === 'closed') return 'closed'
   const from = [event.salesFrom, type.salesFrom].filter(at => at !== undefined)
   if (from.some(at => Date.parse(at) > nowMs)) return 'not-yet'
-  const end = event.salesUntil ? Date.parse(event.salesUntil) : Date.parse(event.start) + salesAfterStartMs
-  if (end <= nowMs || (type.salesUntil && Date.parse(type.salesUntil) <= nowMs)) return 'ended'
+  if (salesEndMs(event) <= nowMs || (type.salesUntil && Date.parse(type.salesUntil) <= nowMs)) return 'ended'
   return undefined
 }
 
-/** How long after its start an event stays in the list, for late buyers and for questions at the window. */
+/** How long after its start, or its end, an event stays in the list, for late buyers and for questions at the window. */
 const listedAfterStartMs = 12 * 3_600_000
 
-/** Whether an event that starts then still belongs in the list at `nowMs` (epoch milliseconds). */
-export function isListed({ start }: Pick<Event, 'start'>, nowMs: number): boolean {
-  return Date.parse(start) + listedAfterStartMs >= nowMs
+/** Whether an event still belongs in the list at `nowMs` (epoch milliseconds). */
+export function isListed(event: Timed, nowMs: number): boolean {
+  return Math.max(Date.parse(event.end ?? event.start) + listedAfterStartMs, salesEndMs(event)) >= nowMs
 }
+
+/** How many numbers an area was made smaller by. They are stored as blocks, and count neither as places nor as blocked. */
+export const withdrawnOf = (area: Area): number =>
+  area.kind === 'general-admission' ? (area.withdrawn?.length ?? 0) : 0
+
+/** How many places an area has: the number that was typed. */
+export const placeCount = (area: Area): number => area.capacity - withdrawnOf(area)

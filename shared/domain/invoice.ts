@@ -29,3 +29,13 @@ export const invoice = z.looseObject({
   cancelled: z.looseObject({ at: instant, by: nameId, reason: z.string().max(300) }).optional(),
 })
 export type Invoice = z.infer<typeof invoice>
+
+/** Stands for the postcode of an address without one: earlier releases cannot read an empty one. */
+export const noPostalCode = '-'
+
+/** Countries that have no postcodes, or deliver without them. */
+const withoutPostalCodes =
+  `AE AG AO AW BF BI BJ BO BQ BS BW BZ CD CF CG CI CK CM CW DJ DM ER FJ GA GD GH GM GQ GY HK IE JM KI KM KP LY ML
+  MO MR MW NR NU PA QA RW SB SC SL SO SR SS ST SX SY TD TG TK TL TO TV UG VU YE ZW`.split(/\s+/)
+
+export const needsPostalCode = (country: string): boolean => !withoutPostalCodes.includes(country)

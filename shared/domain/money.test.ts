@@ -1,9 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { largestGroup } from '../contract/group'
+import { currencyCodes, currencyDigits } from './currencies'
 import {
   amountMinor,
-  currencyDigits,
+  amountText,
   formatMoney,
   likelyTenders,
   priceMinor,
@@ -62,6 +63,11 @@ describe('typedMinor', () => {
     ['7.5', 'EUR', 750],
     ['7,50', 'EUR', 750],
     ['7.', 'EUR', 700],
+    ['1.000,50', 'EUR', 100_050],
+    ['1,000.50', 'EUR', 100_050],
+    ['1 000', 'EUR', 100_000],
+    ['1.000', 'KWD', 1_000],
+    ['1.000.50', 'EUR', undefined],
     ['5000', 'JPY', 5_000],
     ['7.555', 'EUR', undefined],
     ['7.5', 'JPY', undefined],
@@ -72,4 +78,24 @@ describe('typedMinor', () => {
   ])('reads %j in %s as %j', (typed, currency, minor) => {
     expect(typedMinor(typed, currency)).toBe(minor)
   })
+})
+
+it('types, stores and prints a price of every currency without a changed digit', () => {
+  for (const code of currencyCodes) {
+    expect(typedMinor(amountText(1_234_567, code), code), code).toBe(1_234_567)
+    expect(formatMoney(1_234_567, code).replace(/\D/g, ''), code).toBe('1234567')
+  }
+  expect(['RSD', 'HUF', 'EUR', 'KWD'].map(code => amountText(1_200, code))).toEqual([
+    '1200',
+    '1200',
+    '12.00',
+    '1.200',
+  ])
+})
+
+it('offers notes that exist', () => {
+  expect(likelyTenders(3_500, 'JPY')).toEqual([4_000, 5_000, 10_000])
+  expect(likelyTenders(8_080, 'HUF')).toEqual([8_500, 9_000, 10_000])
+  expect(likelyTenders(8_90, 'CHF')).toEqual([10_00, 20_00, 50_00])
+  expect(likelyTenders(135_000, 'VND')).toEqual([200_000, 500_000, 1_000_000])
 })

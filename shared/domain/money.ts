@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { currencyDigits, notesMinor } from './currencies'
 
 /** An amount in the currency's smallest unit (cents), never negative. Capped so that sums stay exact integers. */
 export const amountMinor = z.number().int().min(0).max(1_000_000_000_000)
@@ -9,19 +10,6 @@ export const priceMinor = amountMinor.max(250_000_000)
 /** ISO 4217 code. */
 export const currency = z.string().regex(/^[A-Z]{3}$/)
 
-const digitsByCode = new Map<string, number>()
-
-/** How many decimals a currency's smallest unit has: 2 for EUR, 0 for JPY. Source: the runtime's CLDR tables. */
-export function currencyDigits(code: string): number {
-  let digits = digitsByCode.get(code)
-  if (digits === undefined) {
-    const format = new Intl.NumberFormat('en', { style: 'currency', currency: code })
-    digits = format.resolvedOptions().maximumFractionDigits ?? 2
-    digitsByCode.set(code, digits)
-  }
-  return digits
-}
-
 /**
  * What somebody typed means in minor units: `50` is fifty of the currency, `7.5` or `7,50` has cents.
  *
@@ -29,11 +17,18 @@ export function currencyDigits(code: string): number {
  */
 export function typedMinor(typed: string, currency: string): number | undefined {
   const digits = currencyDigits(currency)
-  const match = /^(\d{1,9})(?:[.,](\d*))?$/.exec(typed)
+  const match = /^(\d{1,9})(?:[.,](\d*))?$/.exec(ungrouped(typed))
   const fraction = match?.[2] ?? ''
   if (!match || fraction.length > digits) return undefined
   const minor = Number(`${match[1]}${fraction.padEnd(digits, '0')}`)
   return amountMinor.safeParse(minor).success ? minor : undefined
+}
+
+/** `1.000,50`, `1,000.50` and `1 000` without what parts their thousands. `1.000` alone could be either, and stays. */
+function ungrouped(typed: string): string {
+  const [, whole, mark = '', fraction = ''] =
+    /^([1-9]\d{0,2}([.,'’\s])\d{3}(?:\2\d{3})*)((?!\2)[.,]\d*)?$/.exec(typed) ?? []
+  return whole === undefined || /^\d+[.,]\d+$/.test(typed) ? typed : whole.replaceAll(mark, '') + fraction
 }
 
 /** The same for what one ticket costs: undefined, too, for more than a ticket may cost. */
@@ -80,23 +75,14 @@ export function formatMoney(
   return format.format(minor / 10 ** digits)
 }
 
-/** The notes a drawer of this currency usually takes, in minor units, ascending. */
-const notesMajor: Record<string, readonly number[]> = {
-  EUR: [5, 10, 20, 50, 100, 200],
-  GBP: [5, 10, 20, 50],
-  USD: [1, 5, 10, 20, 50, 100],
-}
-
 /**
  * Up to `count` amounts a customer is likely to hand over for `totalMinor`, ascending, all above the total: the total
  * rounded up to each note. What the quick buttons of the tender offer.
  */
 export function likelyTenders(totalMinor: number, code: string, count = 3): number[] {
   if (totalMinor <= 0) return []
-  const unit = 10 ** currencyDigits(code)
-  const notes = (notesMajor[code] ?? [10, 50, 100, 200]).map(note => note * unit)
   const offers = new Set<number>()
-  for (const note of notes) {
+  for (const note of notesMinor(code, totalMinor)) {
     const rounded = Math.ceil(totalMinor / note) * note
     if (rounded > totalMinor) offers.add(rounded)
   }

@@ -54,7 +54,7 @@ export function dueBackMinor({ payments, refunds }: Pick<Order, 'payments' | 're
 
 /** Tickets at their prices, and what is taken off them together. */
 export interface Priced {
-  lines: readonly Pick<TicketLine, 'eventId' | 'priceMinor'>[]
+  lines: readonly Pick<TicketLine, 'eventId' | 'priceMinor' | 'offMinor'>[]
   discounts: Order['discounts']
 }
 
@@ -86,18 +86,39 @@ export function spreadMinor(sumMinor: number, weights: readonly number[]): numbe
 }
 
 /**
- * What each discount takes off each line, in the order of both. One after another takes off the tickets that it is for
- * what those cost by then, in proportion, and never more than that.
+ * What each discount takes off each line, in the order of both: as the lines say it. Where they do not, because they are still
+ * in a basket or an earlier release sold or exchanged them, it is shared out in proportion to what it can take off each.
  */
 function sharesMinor({ lines, discounts }: Priced): number[][] {
+  const said = discounts.map((_, n) => lines.map(({ offMinor }) => offMinor?.[n] ?? 0))
+  if (said.every((shares, n) => shares.reduce((sum, share) => sum + share, 0) === discounts[n]?.amountMinor))
+    return said
   const left = lines.map(({ priceMinor }) => priceMinor)
-  return discounts.map(({ amountMinor, eventIds }) => {
-    const meant = lines.map(({ eventId }, n) => (eventIds?.includes(eventId) === false ? 0 : (left[n] ?? 0)))
+  return discounts.map(({ amountMinor, eventIds, setPriceMinor = 0 }) => {
+    const above = (leastMinor: number) =>
+      lines.map(({ eventId }, n) =>
+        eventIds?.includes(eventId) === false ? 0 : Math.max(0, (left[n] ?? 0) - leastMinor),
+      )
+    // After an exchange there may be more to share out than stands above the set price.
+    const meant = above(
+      above(setPriceMinor).reduce((sum, minor) => sum + minor, 0) >= amountMinor ? setPriceMinor : 0,
+    )
     const costMinor = meant.reduce((sum, minor) => sum + minor, 0)
     const shares = spreadMinor(Math.min(amountMinor, costMinor), meant)
     for (const [n, share] of shares.entries()) left[n] = (left[n] ?? 0) - share
     return shares
   })
+}
+
+/** The lines, each saying what the discounts take off it: so a discount stays with its ticket, whatever becomes of the others. */
+export function withShares<Line extends Priced['lines'][number]>(
+  lines: readonly Line[],
+  discounts: Order['discounts'],
+): Line[] {
+  const shares = sharesMinor({ lines, discounts })
+  return lines.map((line, n) =>
+    shares.length === 0 ? line : { ...line, offMinor: shares.map(own => own[n] ?? 0) },
+  )
 }
 
 /** What each line cost after its share of the order's discounts, in the order of the lines; the sum is exact. */
@@ -124,9 +145,20 @@ export function feesOf({
   )
 }
 
+/** The tax in a sum that includes it, rounded half up. */
+export const taxIn = (grossMinor: number, basisPoints: number): number =>
+  Math.round((grossMinor * basisPoints) / (10_000 + basisPoints))
+
 /**
- * The taxes of an order as its lines stand: what is in each ticket's price after discounts, and in each fee, rounded half
- * up, for every tax whose rate is known.
+ * The taxes of an order as screens, papers and reports tell them: once for its total, as EN 16931 asks. An order of a release
+ * up to 0.4.0 keeps the amount that was printed.
+ */
+export const taxesIn = ({ taxes, totalMinor }: Pick<Order, 'taxes' | 'totalMinor'>): Order['taxes'] =>
+  taxes.map(tax => (tax.isOfTotal ? { ...tax, amountMinor: taxIn(totalMinor, tax.basisPoints ?? 0) } : tax))
+
+/**
+ * The taxes as an order stores them: rounded for each ticket and each fee, with discounts shared out by price. Tills of
+ * release 0.4.0 work them out so at an exchange, and their audit accepts no other amount.
  */
 export function taxesOf({
   lines,
@@ -134,12 +166,15 @@ export function taxesOf({
   fees,
   taxes,
 }: Priced & Pick<Order, 'fees' | 'taxes'>): Order['taxes'] {
-  const paid = [...paidPricesMinor({ lines, discounts }), ...fees.map(({ amountMinor }) => amountMinor)]
+  const byPrice = {
+    lines: lines.map(({ eventId, priceMinor }) => ({ eventId, priceMinor })),
+    discounts: discounts.map(discount => ({ ...discount, setPriceMinor: 0 })),
+  }
+  const paid = [...paidPricesMinor(byPrice), ...fees.map(({ amountMinor }) => amountMinor)]
   return taxes.map(tax => {
     const { basisPoints } = tax
     if (basisPoints === undefined) return tax
-    const inPrice = (priceMinor: number) => Math.round((priceMinor * basisPoints) / (10_000 + basisPoints))
-    return { ...tax, amountMinor: paid.reduce((sum, priceMinor) => sum + inPrice(priceMinor), 0) }
+    return { ...tax, amountMinor: paid.reduce((sum, priceMinor) => sum + taxIn(priceMinor, basisPoints), 0) }
   })
 }
 
@@ -150,7 +185,7 @@ type Account<Line = TicketLine> = Pick<Order, 'discounts' | 'fees' | 'taxes' | '
 
 /** An order that is not paid yet without some of its lines: what was off their prices is not off the others'. */
 export function withoutLines(order: Order, gone: readonly TicketLine[]): Account & { discountMinor: number } {
-  const lines = order.lines.filter(line => !gone.includes(line))
+  const lines = linesBut(order, gone)
   const discounts = discountsLessened(order, gone)
   const discountMinor = sumMinor(order.discounts) - sumMinor(discounts)
   return { ...accountOf(order, lines, discounts), discountMinor }
@@ -165,7 +200,7 @@ export function withLinesInstead<Line extends Priced['lines'][number]>(
   gone: readonly TicketLine[],
   instead: readonly Line[],
 ): Account<TicketLine | Line> {
-  const kept = order.lines.filter(line => !gone.includes(line))
+  const kept = linesBut(order, gone)
   const lessened = discountsLessened(order, gone)
   const moved = order.discounts.map((discount, n) => ({
     ...discount,
@@ -176,8 +211,11 @@ export function withLinesInstead<Line extends Priced['lines'][number]>(
     ...discount,
     amountMinor: (taken[n] ?? []).reduce((sum, share) => sum + share, discount.amountMinor),
   }))
-  return accountOf(order, [...kept, ...instead], discounts)
+  return accountOf(order, [...kept, ...withShares(instead, moved)], discounts)
 }
+
+const linesBut = ({ lines, discounts }: Order, gone: readonly TicketLine[]) =>
+  withShares(lines, discounts).filter((_, n) => !gone.some(line => line === lines[n]))
 
 /** The discounts of an order without what they took off some of its lines. */
 function discountsLessened(order: Order, gone: readonly TicketLine[]): Order['discounts'] {
@@ -238,3 +276,9 @@ export function refundableMinor(order: Order, lines: readonly TicketLine[]): num
   const prices = paidPricesMinor(order)
   return order.lines.reduce((sum, line, n) => (lines.includes(line) ? sum + (prices[n] ?? 0) : sum), 0)
 }
+
+/** The name that an order itself has: of who collects it, or of whom its invoice is made out to. */
+export const nameOn = ({
+  customerName,
+  invoice,
+}: Pick<Order, 'customerName' | 'invoice'>): string | undefined => customerName ?? invoice?.buyer.name

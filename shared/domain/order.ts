@@ -28,6 +28,8 @@ export const ticketLine = place.extend({
   repriced: z
     .looseObject({ listedMinor: amountMinor, reason: z.string().max(300), approvedBy: nameId })
     .optional(),
+  /** What each discount of its order took off this ticket, in the order of the discounts. */
+  offMinor: z.array(amountMinor).optional(),
   /** It is free where others pay, by the house's own list: whoever sells it needs a yes. */
   isComp: z.boolean().optional(),
   /** Which paper of this ticket is good at the door: the first one unless it was printed again. */
@@ -145,6 +147,10 @@ const adjustment = z.looseObject({
   eventIds: z.array(id).optional(),
   /** Of a tax: its rate, in hundredths of a percent of the price without it. */
   basisPoints: z.number().int().min(0).optional(),
+  /** Of a discount: it takes off what each ticket costs above this price. */
+  setPriceMinor: amountMinor.optional(),
+  /** Of a tax: it is worked out once, for the total. Read its amount with `taxesIn`. */
+  isOfTotal: z.boolean().optional(),
   /** Of a fee: what each ticket that costs anything bears of it. */
   perTicketMinor: amountMinor.optional(),
 })

@@ -1,7 +1,8 @@
 import type { CellObject, Sheet } from 'write-excel-file/universal'
 import type { ReportValue } from '../contract/reports'
+import { currencyDigits } from './currencies'
 import { localAt } from './local-time'
-import { currencyDigits, currencySymbol } from './money'
+import { currencySymbol } from './money'
 import {
   columnsOf,
   type ReportColumnKind,
@@ -9,6 +10,7 @@ import {
   reports,
   reportWords,
   type TableColumn,
+  totalRow,
   weekdays,
 } from './reports'
 
@@ -59,11 +61,17 @@ export function sheetOf(told: ToldReport, sheet = nameOfSheet(told.name)): Sheet
     })),
   ]
   const rows = told.rows.map(row => columns.map(column => cellOf(row[column.at] ?? null, column.kind, told)))
+  const total = totalRow(columns, told.rows)?.map(
+    (value, n): CellObject => ({
+      ...cellOf(value, n === 0 ? 'text' : (columns[n]?.kind ?? 'text'), told),
+      fontWeight: 'bold',
+    }),
+  )
   return {
     sheet,
     stickyRowsCount: above.length,
     columns: columns.map(column => ({ width: widthOf(column, told.rows) })),
-    data: [...above, ...rows],
+    data: [...above, ...rows, ...(total ? [total] : [])],
   }
 }
 

@@ -38,10 +38,11 @@ const taken = {
   tickets: sum('Tickets', 'count'),
   gross: sum('Taken', 'money'),
   refunds: sum('Given back', 'money'),
-  net: sum('After refunds', 'money'),
+  due: sum('Due back', 'money'),
+  net: sum('Kept', 'money'),
 }
 const takenAbout =
-  'Fees and tax included; a sale counts on the day it was made, a refund on the day it was paid.'
+  'Fees and tax included; a sale counts on the day it was made, a refund on the day it was paid or became due.'
 
 export const reports = {
   overview: {
@@ -93,13 +94,13 @@ export const reports = {
   },
   'by-method': {
     question: 'How do people pay?',
-    about: 'Money received and given back, on the day it happened. It adds up to the ticket revenue.',
+    about: 'Money taken and given back, on the day it happened. The balance includes what is still due back.',
     columns: {
       method: text('Method'),
       payments: sum('Payments', 'count'),
-      gross: sum('Received', 'money'),
+      gross: sum('Taken', 'money'),
       refunds: sum('Given back', 'money'),
-      net: sum('Kept', 'money'),
+      net: sum('Balance', 'money'),
     },
   },
   'by-day': {
@@ -173,9 +174,9 @@ export const reports = {
       capacity: sum('Places', 'count'),
       sold: sum('Sold', 'count'),
       reserved: sum('Reserved', 'count'),
-      held: sum('Held back', 'count'),
+      held: sum('Blocked', 'count'),
       left: sum('Left', 'count'),
-      full: { title: 'Sold', kind: 'share' },
+      full: { title: 'House sold', kind: 'share' },
     },
   },
   stock: {
@@ -189,8 +190,8 @@ export const reports = {
       capacity: sum('Places', 'count'),
       sold: sum('Sold', 'count'),
       reserved: sum('Reserved', 'count'),
-      held: sum('Held back', 'count'),
-      heldFor: text('Held back for'),
+      held: sum('Blocked', 'count'),
+      heldFor: text('Blocked for'),
       left: sum('Left', 'count'),
     },
   },
@@ -205,7 +206,7 @@ export const reports = {
       sold: sum('Sold', 'count'),
       ...soldInRange,
       reserved: sum('Reserved', 'count'),
-      held: sum('Held back', 'count'),
+      held: sum('Blocked', 'count'),
       left: sum('Left', 'count'),
     },
   },
@@ -216,7 +217,7 @@ export const reports = {
       'JSON lists, one of each kind per part of the house; the first place has the first value of each list.',
     columns: {
       areaId: id('Area id'),
-      standing: text('Sold, reserved, or why it is held back'),
+      standing: text('Sold, reserved, or why it is blocked'),
       slots: text('Places'),
       ranges: text('Ranges, 0 the earliest'),
       instants: text('Sold at, in seconds since 1970'),
@@ -225,7 +226,8 @@ export const reports = {
   },
   settlement: {
     question: 'What is due for this event?',
-    about: 'All its sales up to now. Gross is what people paid; net is that without fees and tax.',
+    about:
+      'All its sales up to now. Net is what was kept, without the fees and without the tax in the tickets.',
     columns: {
       ticket: text('Ticket'),
       price: text('Price'),
@@ -234,9 +236,37 @@ export const reports = {
       comps: sum('Comps', 'count'),
       discounts: sum('Discounts', 'money'),
       fees: sum('Fees', 'money'),
-      gross: sum('Gross', 'money'),
-      tax: sum('Tax included', 'money'),
+      gross: sum('Kept', 'money'),
+      tax: sum('Tax in tickets', 'money'),
       net: sum('Net', 'money'),
+    },
+  },
+  statement: {
+    question: 'What does the promoter get?',
+    about: 'All sales up to now. Net is what was kept, without the fees and without the tax in the tickets.',
+    columns: {
+      eventId: id('Event id'),
+      event: text('Event'),
+      starts: { title: 'Performance', kind: 'instant' },
+      presenter: text('Presented by'),
+      tickets: sum('Tickets', 'count'),
+      gross: sum('Kept', 'money'),
+      fees: sum('Fees', 'money'),
+      tax: sum('Tax in tickets', 'money'),
+      net: sum('Net', 'money'),
+    },
+  },
+  'due-back': {
+    question: 'Who still gets money back?',
+    about: 'As it stands now. Open an order to record that it was paid back.',
+    columns: {
+      orderId: id('Order id'),
+      number: text('Order'),
+      buyer: text('Buyer'),
+      phone: text('Telephone'),
+      events: text('Cancelled'),
+      due: sum('Due back', 'money'),
+      mischarged: sum('Charged in error', 'money'),
     },
   },
   pace: {
@@ -282,3 +312,32 @@ export const reportWords: Record<string, string | undefined> = {
 
 /** From Monday, which is 1 in the reports. */
 export const weekdays = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'] as const
+
+/** What a word means wherever it stands above a figure. */
+export const meanings: Record<string, string | undefined> = {
+  Sold: 'Places that were paid for or given away, and not given back.',
+  Reserved: 'Places that wait for payment: reservations, open invoices and open card payments.',
+  Blocked: 'Places that the house keeps from sale.',
+  Left: 'Places that are neither sold, reserved nor blocked.',
+  Tickets: 'Tickets sold, less those that came back.',
+  Payments: 'How often somebody paid this way. Refunds and free orders are not counted.',
+  Taken: 'What people paid, with fees and tax. An exchange counts with its difference.',
+  'Given back': 'Money that has gone back to people.',
+  'Due back':
+    'Money of cancelled events that people have yet to get. On the day it is paid, it moves to Given back.',
+  Kept: 'Taken, less what was given back and what is due back.',
+  Balance: 'Taken, less what was given back.',
+  Net: 'Kept, less the fees and the tax in the tickets.',
+  'Charged in error': 'Card payments for which nobody got a ticket. They are in no other figure.',
+}
+
+/** The row below a table that leaves the application: the sums, under the word Total. Undefined where there is nothing to add up. */
+export function totalRow(
+  columns: readonly TableColumn[],
+  rows: readonly (readonly unknown[])[],
+): (number | string | null)[] | undefined {
+  if (rows.length === 0 || !columns.some(({ isSummed }) => isSummed) || columns[0]?.isSummed) return undefined
+  return columns.map(({ at, isSummed }, n) =>
+    isSummed ? rows.reduce((sum, row) => sum + Number(row[at] ?? 0), 0) : n === 0 ? 'Total' : null,
+  )
+}

@@ -47,6 +47,8 @@ export const venue = z.looseObject({
   venueId: id,
   name: z.string().min(1).max(120),
   city: z.string().max(120),
+  taxNumber: z.string().max(40).optional(),
+  bankAccount: z.string().max(120).optional(),
   address: z.string().max(300).optional(),
   capacity: z.number().int().min(0),
   timeZone: z.string().min(1).max(60),

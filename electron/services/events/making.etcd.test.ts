@@ -42,6 +42,7 @@ const newEvent = (change: Partial<NewEvent> = {}): NewEvent => ({
     location: 'Cellar',
     description: '',
     start: inADay(),
+    end: null,
     doors: null,
     salesFrom: null,
     salesUntil: null,

@@ -1,7 +1,9 @@
 import type { FindOrders, FoundOrders, OrderRow } from '#shared/contract/find-orders'
 import type { Order, Place } from '#shared/domain/order'
 import { scannedTicket } from '#shared/domain/ticket-code'
+import type { KeyValue } from '../../cluster/model'
 import { claimKey, keyspace, prefixEnd, type StoredOrder } from '../../keyspace'
+import { withEventsNow } from '../../replica'
 import type { Uses } from '../uses'
 import { createKeptNames } from './kept-names'
 import { type Reading, readingsOf, terminalForm } from './readings'
@@ -96,6 +98,8 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
         return recent(options, of.at, after)
       case 'buyer':
         return { ...(await pageOf(options, await byBuyer(options, [of.username]), after)), notSold: [] }
+      case 'event':
+        return { ...(await pageOf(options, await byEvent(options, of.eventId), after)), notSold: [] }
       case 'text': {
         const { candidates, notSold } = await byText(of.text)
         return { ...(await pageOf(options, candidates, after)), notSold }
@@ -143,14 +147,16 @@ async function pageOf(options: FindOptions, candidates: readonly Candidate[], af
 
 /** Reads a page of candidates; those whose order was never made are left out. */
 async function rowsOf(
-  { connection, buyers }: FindOptions,
+  { connection, replica, buyers }: FindOptions,
   candidates: readonly Candidate[],
 ): Promise<OrderRow[]> {
   const kvs = await Promise.all(candidates.map(({ orderKey }) => connection.get(orderKey)))
   const read = kvs.flatMap((kv, n): { order: Order; matched: OrderRow['matched'] }[] => {
     const decoded = kv && keyspace.order.decode(kv.value)
     if (!decoded?.ok || decoded.value.status === 'abandoned') return []
-    return [{ order: decoded.value, matched: candidates[n]?.matched ?? 'recent' }]
+    return [
+      { order: withEventsNow(replica.state, decoded.value), matched: candidates[n]?.matched ?? 'recent' },
+    ]
   })
   const names = await buyers.named(read.flatMap(({ order }) => order.buyer ?? []))
   return read.map(({ order, matched }) =>
@@ -177,6 +183,16 @@ async function byBuyer({ connection }: FindOptions, usernames: readonly string[]
 
 async function byPlaces({ connection }: FindOptions, places: readonly Place[]): Promise<Candidate[]> {
   const claims = await Promise.all(places.map(place => connection.get(claimKey(place))))
+  return ownersOf(claims)
+}
+
+async function byEvent({ connection }: FindOptions, eventId: string): Promise<Candidate[]> {
+  const owners: Candidate[] = []
+  for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId))) owners.push(...ownersOf(kvs))
+  return owners
+}
+
+function ownersOf(claims: readonly (KeyValue | undefined)[]): Candidate[] {
   return claims.flatMap(kv => {
     const claim = kv && keyspace.claim.decode(kv.value)
     return claim?.ok && (claim.value.state === 'sale' || claim.value.state === 'reservation')

@@ -1,6 +1,6 @@
 import type { BuyerName, OrderRow } from '#shared/contract/find-orders'
 import type { Order } from '#shared/domain/order'
-import { dueBackMinor, keptLines, returnedMinor } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, nameOn, returnedMinor } from '#shared/domain/order-rules'
 
 /** How many places of an event a list names. */
 const namedPlaces = 8
@@ -20,7 +20,9 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     totalMinor,
     currency,
     ...(buyer && { buyer }),
-    ...(order.customerName && { customerName: order.customerName }),
+    customerName: nameOn(order),
+    customerPhone: order.customerPhone,
+    keptTickets: keptLines(order).length,
     events: eventsOf(order),
     returnedMinor: returnedMinor({ refunds: order.refunds.filter(refund => refund.status !== 'due') }),
     dueBackMinor: dueBackMinor(order),

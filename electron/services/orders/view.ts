@@ -4,6 +4,7 @@ import type { KeyValue } from '../../cluster/model'
 import { mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'
 import type { FeedItem } from '../../replica'
+import { withEventsNow } from '../../replica'
 import type { Uses } from '../uses'
 import type { Buyers } from './find'
 import { readOrder } from './read'
@@ -27,7 +28,7 @@ export function createOrderViews({ connection, replica, buyers, limits, log }: V
     ])
     const buyer = order.buyer === undefined ? undefined : names.get(order.buyer)
     return {
-      order,
+      order: withEventsNow(replica.state, order),
       ...(buyer && { buyer }),
       people: Object.fromEntries(
         [...peopleIn(order), ...said.flatMap(record => approverIn(record?.detail))].flatMap(username => {
@@ -81,12 +82,18 @@ export function createOrderViews({ connection, replica, buyers, limits, log }: V
         },
         onState: () => {},
       })
+      let shown: typeof now
+      const stopListening = replica.onChange(({ edited }) => {
+        if (!now && shown && [...edited].some(eventId => shown?.kv.value.includes(eventId)))
+          changed(shown.kv, shown.revision)
+      })
       const stop = () => wake()
       signal?.addEventListener('abort', stop)
       try {
         while (!signal?.aborted) {
           const next = now
           now = undefined
+          shown = next ?? shown
           const order = next && keyspace.order.read(next.kv)
           if (next && order && order.status !== 'abandoned')
             yield { kind: 'snapshot', epoch, revision: next.revision, value: await viewOf(order) }
@@ -98,6 +105,7 @@ export function createOrderViews({ connection, replica, buyers, limits, log }: V
         }
       } finally {
         signal?.removeEventListener('abort', stop)
+        stopListening()
         watching.close()
       }
     },

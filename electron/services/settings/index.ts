@@ -145,9 +145,9 @@ async function chosenHouse({ connection, replica }: SettingsOptions) {
 }
 
 function houseOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaState): HouseSettings {
-  const { name, city, address = '', timeZone } = venue
+  const { name, city, address = '', taxNumber = '', bankAccount = '', timeZone } = venue
   const { paperNote = '', accent = '', currency = currencyOf(state) } = choice ?? {}
-  return { name, city, address, paperNote, accent, currency, timeZone }
+  return { name, city, address, taxNumber, bankAccount, paperNote, accent, currency, timeZone }
 }
 
 /** Where nobody said it: what the events of the house are priced in. */

@@ -11,6 +11,8 @@ const house = {
   name: 'The Mill',
   city: 'Cork',
   address: '',
+  taxNumber: 'DE 123456789',
+  bankAccount: '',
   paperNote: 'Music by the water',
   accent: '',
   currency: 'EUR',

@@ -1,5 +1,6 @@
+import { isAction } from '#shared/contract/actions'
 import type { Exchange, Order, Refund, TicketLine } from '#shared/domain/order'
-import { isSamePlace } from '#shared/domain/order-rules'
+import { isSamePlace, taxIn } from '#shared/domain/order-rules'
 import { countsAsRevenue } from '#shared/domain/order-states'
 import { givingBack, negative, nothing, sum, type Worth, worthOf } from './worth'
 
@@ -9,6 +10,8 @@ export interface Movement {
   line: TicketLine
   quantity: 1 | -1 | 0
   worth: Worth
+  /** What of its worth is owed and not yet handed back, below zero; above zero where that debt is paid. */
+  dueMinor?: number
   at: string
   /** The step that did it; undefined for the sale itself. */
   operationId?: string
@@ -23,7 +26,7 @@ interface Had {
 /**
  * Everything that came into an order that was sold, and went out of it, in the order it happened. An order says how it
  * stands now: what stood there before an exchange is found by undoing them, the last one first. The amounts of all
- * movements add up to what was taken less what was given back.
+ * movements add up to what was taken less what was given back or is due back.
  */
 export function movementsOf(order: Order): Movement[] {
   if (!countsAsRevenue(order)) return []
@@ -40,20 +43,38 @@ export function movementsOf(order: Order): Movement[] {
     worth,
     at: soldAt,
   }))
-  for (const [n, exchange] of exchanges.entries()) {
-    movements.push(...exchanged(order, had, exchange, taken[n] ?? []))
-  }
-  for (const parts of refundsByStep(order)) movements.push(...refunded(had, parts))
-  return movements
+  const steps = [
+    ...exchanges.map((exchange, n) => ({
+      id: exchange.operationId,
+      move: () => exchanged(order, had, exchange, taken[n] ?? []),
+    })),
+    ...refundsByStep(order).map(([id, parts]) => ({ id, move: () => refunded(order, had, parts) })),
+  ].sort((one, other) => order.operations.indexOf(one.id) - order.operations.indexOf(other.id))
+  for (const { move } of steps) movements.push(...move())
+  const [tax] = order.taxes
+  return tax?.isOfTotal ? withTaxOfTotal(movements, tax.basisPoints ?? 0) : movements
+}
+
+/** Each movement bears what it changes of the tax in the order's sum, so together they are the tax on its receipt. */
+function withTaxOfTotal(movements: readonly Movement[], basisPoints: number): Movement[] {
+  let keptMinor = 0
+  return movements.map(movement => {
+    const beforeMinor = taxIn(keptMinor, basisPoints)
+    keptMinor += movement.worth.paidMinor
+    return {
+      ...movement,
+      worth: { ...movement.worth, taxMinor: taxIn(keptMinor, basisPoints) - beforeMinor },
+    }
+  })
 }
 
 /** What an exchange gave back stands in its difference. */
-function refundsByStep({ refunds, exchanges = [] }: Order): Iterable<Refund[]> {
+function refundsByStep({ refunds, exchanges = [] }: Order): [string, Refund[]][] {
   const bySteps = new Map<string, Refund[]>()
   for (const refund of refunds)
     bySteps.set(refund.operationId, [...(bySteps.get(refund.operationId) ?? []), refund])
   for (const exchange of exchanges) bySteps.delete(exchange.operationId)
-  return bySteps.values()
+  return [...bySteps]
 }
 
 /** The tickets an order was sold with, and those that each exchange brought. */
@@ -90,31 +111,34 @@ function exchanged(
 }
 
 /**
- * What one step gave back, perhaps in several ways. The tickets come back when it is made; money that is due counts on
- * the day it is paid.
+ * What one step gave back, perhaps in several ways. Money that is due stops being the house's with the step, and leaves the
+ * drawer with the later step that pays it.
  */
-function refunded(had: Had[], parts: readonly Refund[]): Movement[] {
+function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Movement[] {
   const back = parts.flatMap(part => part.lines).flatMap(place => takeOut(had, place))
   const giveBack = givingBack(back.map(({ worth }) => worth))
   return parts.flatMap(({ amountMinor, status, at, dueSince, lines, operationId }) => {
-    const amounts = giveBack(status === 'due' ? 0 : amountMinor)
-    const step = { kind: 'refund', operationId } as const
-    const paid = back.map(({ line }, n) => ({ ...step, at, line, worth: amounts[n] ?? nothing }))
-    const isNow = lines.length > 0 && dueSince === undefined
-    const money = paid.map(own => ({ ...own, quantity: isNow ? (-1 as const) : (0 as const) }))
-    const tickets =
-      lines.length > 0 && dueSince !== undefined
-        ? back.map(({ line }) => ({
-            ...step,
-            at: dueSince,
-            line,
-            worth: nothing,
-            quantity: -1 as const,
-          }))
-        : []
-    return [...tickets, ...money.filter(({ quantity, worth }) => quantity !== 0 || worth.paidMinor !== 0)]
+    const amounts = giveBack(amountMinor)
+    const quantity = lines.length > 0 ? -1 : 0
+    return back
+      .flatMap(({ line }, n): Movement[] => {
+        const worth = amounts[n] ?? nothing
+        const returned: Movement = { kind: 'refund', operationId, at: dueSince ?? at, line, worth, quantity }
+        const owed = { ...returned, dueMinor: worth.paidMinor }
+        if (dueSince === undefined) return [status === 'due' ? owed : returned]
+        const paying = payingStep(steps, at) ?? operationId
+        return [
+          owed,
+          { ...returned, operationId: paying, at, worth: nothing, quantity: 0, dueMinor: -worth.paidMinor },
+        ]
+      })
+      .filter(own => own.quantity !== 0 || own.worth.paidMinor !== 0 || own.dueMinor)
   })
 }
+
+/** The id of the step that paid at this instant what was due. */
+export const payingStep = (steps: Order['steps'], at: string): string | undefined =>
+  steps?.find(step => step.at === at && isAction(step.action, 'paid-back'))?.operationId
 
 /** Takes the ticket on a place out of `had`; of two that were there one after the other, the later one. */
 function takeOut(had: Had[], place: Pick<TicketLine, 'eventId' | 'areaId' | 'slot'>): Had[] {

@@ -1,9 +1,9 @@
 import type { HouseMoment } from '#shared/domain/business-day'
 import type { Order, OrderStep } from '#shared/domain/order'
-import { keptLines } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, nameOn } from '#shared/domain/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/domain/order-states'
 import type { OrderRow, PaymentRow, ReservationRow, TicketRow } from '../schema/tables'
-import { type Movement, movementsOf } from './movements'
+import { type Movement, movementsOf, payingStep } from './movements'
 
 /** What an order says in the warehouse. */
 export interface OrderFacts {
@@ -57,12 +57,15 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
     ticket_count: ticketCount,
     total_minor: order.totalMinor,
     reserved_until: order.reservedUntil === undefined ? undefined : Date.parse(order.reservedUntil),
+    name: nameOn(order),
+    phone: order.customerPhone,
+    mischarged_minor: dueBackMinor({ payments: order.payments, refunds: [] }),
     invoice: order.invoice?.number,
   }
 }
 
 function ticketRow(order: Order, movement: Movement, momentOf: MomentOf): TicketRow {
-  const { kind, line, quantity, worth, at, operationId } = movement
+  const { kind, line, quantity, worth, dueMinor = 0, at, operationId } = movement
   const when = momentOf(Date.parse(at))
   const step = stepOf(order, operationId)
   const listedMinor = line.repriced?.listedMinor ?? line.priceMinor
@@ -76,7 +79,7 @@ function ticketRow(order: Order, movement: Movement, momentOf: MomentOf): Ticket
     weekday: when.weekday,
     hour: when.hour,
     terminal_id: step?.terminalId ?? order.settledBy ?? order.terminalId,
-    seller: step?.by ?? order.seller,
+    seller: sellerOf(order, step),
     customer: order.buyer,
     event_id: line.eventId,
     area_id: line.areaId,
@@ -86,14 +89,18 @@ function ticketRow(order: Order, movement: Movement, momentOf: MomentOf): Ticket
     price_type: line.priceType,
     price_name: line.priceName,
     price_key: `${line.eventId}:${line.ticketType}:${line.priceType}`,
-    is_comp: line.repriced !== undefined && line.priceMinor === 0,
+    is_comp:
+      line.priceMinor === 0 &&
+      (line.repriced !== undefined || line.isComp === true || line.priceType === 'comp'),
     listed_minor: quantity === 0 ? 0 : quantity * listedMinor,
     price_minor: worth.priceMinor,
     discount_minor: worth.discountMinor,
     fee_minor: worth.feeMinor,
     tax_minor: worth.taxMinor,
-    paid_minor: worth.paidMinor,
-    refunded_minor: kind === 'refund' ? worth.paidMinor : 0,
+    tax_rate: order.taxes[0]?.basisPoints ?? 0,
+    paid_minor: worth.paidMinor - dueMinor,
+    due_minor: dueMinor,
+    refunded_minor: kind === 'refund' ? worth.paidMinor - dueMinor : 0,
   }
 }
 
@@ -112,17 +119,24 @@ function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
       weekday: when.weekday,
       hour: when.hour,
       terminal_id: step?.terminalId ?? order.settledBy ?? order.terminalId,
-      seller: step?.by ?? order.seller,
+      seller: sellerOf(order, step),
       receipt: paid.receipt,
       amount_minor: amountMinor,
     }
   }
-  const taken = order.payments.filter(({ status }) => status === 'captured')
+  const taken = order.payments.filter(({ status, amountMinor }) => status === 'captured' && amountMinor > 0)
   const returned = order.refunds.filter(({ status, amountMinor }) => status !== 'due' && amountMinor > 0)
   return [
     // A step's payments are numbered under its id.
     ...taken.map(own => row(own, own.paymentId, own.paymentId.replace(/\.\d+$/, ''), own.amountMinor)),
-    ...returned.map(own => row(own, own.refundId, own.operationId, -own.amountMinor)),
+    ...returned.map(own =>
+      row(
+        own,
+        own.refundId,
+        (own.dueSince && payingStep(order.steps, own.at)) || own.operationId,
+        -own.amountMinor,
+      ),
+    ),
   ]
 }
 
@@ -132,3 +146,7 @@ type PaidOrReturned = Pick<Order['payments'][number], 'at' | 'method' | 'receipt
 function stepOf({ steps }: Order, operationId: string | undefined): OrderStep | undefined {
   return operationId === undefined ? undefined : steps?.find(own => own.operationId === operationId)
 }
+
+/** A void undoes its seller's sale, whoever pressed the key. */
+const sellerOf = (order: Order, step: OrderStep | undefined) =>
+  step && order.status !== 'void' ? step.by : order.seller

@@ -1,5 +1,6 @@
 import type { HouseMoment } from '#shared/domain/business-day'
 import type { Area, Event, TicketType } from '#shared/domain/event'
+import { placeCount } from '#shared/domain/event'
 import { orderStates } from '#shared/domain/order-states'
 import type { Venue } from '#shared/domain/venue'
 import {
@@ -66,9 +67,9 @@ const all: readonly Telling[] = [
     kind: keyspace.event,
     tables: [tables.events],
     rows(value, momentOf) {
-      const { eventId, name, type, venueId, location, status, currency, start } = value as Event
+      const { eventId, name, presenter, type, venueId, location, status, currency, start } = value as Event
       const { at, ...day } = momentOf(Date.parse(start))
-      const own = { event_id: eventId, name, type, venue_id: venueId, location, status, currency }
+      const own = { event_id: eventId, name, presenter, type, venue_id: venueId, location, status, currency }
       return [[tables.events, [{ ...own, starts_at: at, ...day }]]]
     },
   },
@@ -84,7 +85,8 @@ const all: readonly Telling[] = [
     kind: keyspace.area,
     tables: [tables.areas],
     rows(value, _momentOf, key) {
-      const { eventId, areaId, name, capacity } = value as Area
+      const { eventId, areaId, name } = value as Area
+      const capacity = placeCount(value as Area)
       return [[tables.areas, [{ area_key: key, event_id: eventId, area_id: areaId, name, capacity }]]]
     },
   },
@@ -102,7 +104,7 @@ const all: readonly Telling[] = [
     isSilent: text => !text.includes('"block"'),
     rows(value, _momentOf, key) {
       const claim = value as Claim
-      if (claim.state !== 'block') return []
+      if (claim.state !== 'block' || claim.kind === 'withdrawn') return []
       const [eventId = '', areaId = '', slot = ''] = key.split(':')
       const place = { claim_key: key, event_id: eventId, area_id: areaId, slot: Number(slot) }
       return [[tables.blocks, [{ ...place, kind: claim.kind, reason: claim.reason }]]]

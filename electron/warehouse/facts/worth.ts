@@ -12,7 +12,7 @@ export interface Worth {
 
 /**
  * What each of `lines` cost when all of them together cost `totalMinor`, to the cent.
- * @param discounts those that were taken off them, where it is known; else what is missing is spread over all
+ * @param discounts those that were taken off them, where it is known; else the lines say what is missing, or it is spread over all
  */
 export function worthOf(
   { fees, taxes }: Pick<Order, 'fees' | 'taxes'>,
@@ -24,7 +24,8 @@ export function worthOf(
   const feeMinor = sum(ownFees.map(fee => fee.amountMinor))
   const costMinor = sum(lines.map(line => line.priceMinor))
   const off = discounts ?? [{ name: '', amountMinor: Math.max(0, costMinor + feeMinor - totalMinor) }]
-  const prices = paidPricesMinor({ lines, discounts: off })
+  const saying = discounts ? lines : lines.map(line => ({ ...line, offMinor: [sum(line.offMinor ?? [])] }))
+  const prices = paidPricesMinor({ lines: saying, discounts: off })
   const feeParts = spreadMinor(
     feeMinor,
     lines.map(line => Number(line.priceMinor > 0)),
@@ -32,7 +33,7 @@ export function worthOf(
   const paid = prices.map((price, n) => price + (feeParts[n] ?? 0))
   const included = taxesOf({ lines, discounts: off, fees: ownFees, taxes })
   const taxParts = spreadMinor(sum(included.map(tax => tax.amountMinor)), paid)
-  // An exchange spreads what is off an order over all its tickets anew: the rest is told of the first that came.
+  // An exchange of an earlier release spread what is off an order over all its tickets anew: the rest is told of the first that came.
   const restMinor = totalMinor - sum(paid)
   return lines.map(({ priceMinor }, n) => {
     const ownRestMinor = n === 0 ? restMinor : 0
@@ -51,13 +52,15 @@ export function worthOf(
  * their fees.
  */
 export function givingBack(worths: readonly Worth[]): (amountMinor: number) => Worth[] {
-  const weights = worths.map(({ paidMinor }) => Math.max(0, paidMinor))
-  const isFree = weights.every(weight => weight === 0)
+  const weights = worths.map(({ paidMinor, feeMinor }) => Math.max(0, paidMinor - feeMinor))
+  const fees = worths.map(({ feeMinor }) => feeMinor)
   let givenMinor = 0
   let given = worths.map(() => nothing)
   return amountMinor => {
     givenMinor += amountMinor
-    const shares = spreadMinor(givenMinor, isFree ? weights.map(() => 1) : weights)
+    const ofPricesMinor = Math.min(givenMinor, sum(weights))
+    const ofFees = spreadMinor(givenMinor - ofPricesMinor, sum(fees) > 0 ? fees : fees.map(() => 1))
+    const shares = spreadMinor(ofPricesMinor, weights).map((share, n) => share + (ofFees[n] ?? 0))
     const before = given
     given = worths.map((worth, n) => backOf(worth, shares[n] ?? 0))
     return given.map((own, n) => less(own, before[n] ?? nothing))

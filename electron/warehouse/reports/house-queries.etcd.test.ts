@@ -120,7 +120,7 @@ it('tells of each place how it stands, when it sold and for how much', async () 
     expect(Math.abs(Date.now() / 1_000 - seconds)).toBeLessThan(600)
 })
 
-it('tells what is left of each part of a house, and what the rest is held back for', async () => {
+it('tells what is left of each part of a house, and what the rest is blocked for', async () => {
   const event = expect.objectContaining({ eventId, event: 'A Recital' })
   const rows = await house.read('stock')
   expect(rows).toEqual([event, event])

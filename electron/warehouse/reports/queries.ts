@@ -55,17 +55,18 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     counted AS NOT MATERIALIZED (${filter.method === undefined ? countedTickets : countedPayments})`
 }
 
-/** The four figures that every report of sales tells, of `chosen`. */
+/** The figures that every report of sales tells, of `chosen`. */
 const summed = `coalesce(sum(quantity), 0) AS tickets, coalesce(sum(paid_minor) - sum(refunded_minor), 0) AS gross,
-    coalesce(sum(refunded_minor), 0) AS refunds, coalesce(sum(paid_minor), 0) AS net`
+    coalesce(sum(refunded_minor), 0) AS refunds, coalesce(sum(due_minor), 0) AS due,
+    coalesce(sum(paid_minor) + sum(due_minor), 0) AS net`
 const countedTickets = `
       SELECT order_id, happened_at, quantity AS tickets, paid_minor - refunded_minor AS gross, refunded_minor AS refunds,
-        paid_minor AS net
+        due_minor AS due, paid_minor + due_minor AS net
       FROM chosen`
 /** A payment is for the whole order: it says nothing of tickets. */
 const countedPayments = `
       SELECT order_id, happened_at, NULL::INTEGER AS tickets, greatest(amount_minor, 0) AS gross,
-        least(amount_minor, 0) AS refunds, amount_minor AS net
+        least(amount_minor, 0) AS refunds, 0 AS due, amount_minor AS net
       FROM chosen_payments`
 
 /** The orders of so many movements are listed one by one; of the earlier ones the list has the sum. */
@@ -73,8 +74,23 @@ const mostListed = 5_000
 
 /** Sales told apart by some columns, which then have their names, the highest first. */
 const by = (columns: string, names: string, joins: string, more = '') => `
-    SELECT ${names}, tickets, gross, refunds, net${more} FROM (SELECT ${columns}, ${summed} FROM chosen GROUP BY ALL) ${joins}
+    SELECT ${names}, tickets, gross, refunds, due, net${more} FROM (SELECT ${columns}, ${summed} FROM chosen GROUP BY ALL) ${joins}
     ORDER BY net DESC, 1, 2`
+
+/**
+ * What the chosen events earned, by price. The fees stay with the house, and their tax with them. The tax in the rest is rounded
+ * once for each event and rate: a row bears what it adds to the tax of the rows before it.
+ */
+const settled = `
+    , priced AS (
+        SELECT event_id, price_key, tax_rate, any_value(price_name) AS price, sum(quantity) AS tickets, sum(listed_minor) AS listed,
+          coalesce(sum(quantity) FILTER (is_comp), 0) AS comps, -sum(discount_minor) AS discounts, sum(fee_minor) AS fees,
+          sum(paid_minor) + sum(due_minor) AS gross
+        FROM tickets SEMI JOIN chosen_events USING (event_id) WHERE currency = $currency GROUP BY ALL),
+      settled AS (
+        SELECT *, (round(so_far * tax_rate / (10000 + tax_rate))
+          - round((so_far - gross + fees) * tax_rate / (10000 + tax_rate)))::BIGINT AS tax
+        FROM (SELECT *, sum(gross - fees) OVER (PARTITION BY event_id, tax_rate ORDER BY price_key) AS so_far FROM priced))`
 
 /** The query of each report, after `chosen`. Its columns stand in the order of shared/domain/reports.ts. */
 export const queries: Record<ReportName, string> = {
@@ -86,9 +102,9 @@ export const queries: Record<ReportName, string> = {
           SELECT order_id FROM reservations SEMI JOIN chosen_events USING (event_id)))
     FROM chosen`,
   'by-event-type': `
-    SELECT coalesce(type, '?'), sum(tickets), sum(gross), sum(refunds), sum(net)
+    SELECT coalesce(type, '?'), sum(tickets), sum(gross), sum(refunds), sum(due), sum(net)
     FROM (SELECT event_id, ${summed} FROM chosen GROUP BY event_id) LEFT JOIN events USING (event_id)
-    GROUP BY 1 ORDER BY 5 DESC, 1`,
+    GROUP BY 1 ORDER BY 6 DESC, 1`,
   'by-event': by(
     'event_id',
     'event_id, coalesce(name, event_id), starts_at, type',
@@ -108,7 +124,7 @@ export const queries: Record<ReportName, string> = {
     'LEFT JOIN terminals USING (terminal_id)',
   ),
   'by-method': `
-    SELECT method, count(*), coalesce(sum(amount_minor) FILTER (direction = 'in'), 0),
+    SELECT method, count(*) FILTER (direction = 'in'), coalesce(sum(amount_minor) FILTER (direction = 'in'), 0),
       coalesce(sum(amount_minor) FILTER (direction = 'out'), 0), sum(amount_minor)
     FROM chosen_payments GROUP BY method ORDER BY 5 DESC`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,
@@ -129,27 +145,28 @@ export const queries: Record<ReportName, string> = {
     SELECT 'Discounts and vouchers', count(*) FILTER (discount_minor > 0), -coalesce(sum(discount_minor), 0) FROM chosen
     UNION ALL SELECT 'Comps, at list price', count(*), -coalesce(sum(listed_minor), 0) FROM chosen WHERE is_comp AND movement = 'sale'
     UNION ALL SELECT 'Given back', -coalesce(sum(quantity), 0), coalesce(sum(paid_minor), 0) FROM chosen WHERE movement = 'refund'
+    UNION ALL SELECT 'Due back', NULL, coalesce(sum(due_minor), 0) FROM chosen
     UNION ALL SELECT 'Exchanges', count(*) FILTER (quantity > 0), coalesce(sum(paid_minor), 0) FROM chosen WHERE movement = 'exchange'
-    UNION ALL SELECT 'Fees, in what was taken', count(*) FILTER (fee_minor > 0), coalesce(sum(fee_minor), 0) FROM chosen
-    UNION ALL SELECT 'Tax, in what was taken', count(*) FILTER (tax_minor > 0), coalesce(sum(tax_minor), 0) FROM chosen`,
+    UNION ALL SELECT 'Fees, in what was kept', NULL, coalesce(sum(fee_minor), 0) FROM chosen
+    UNION ALL SELECT 'Tax, in what was kept', NULL, coalesce(sum(tax_minor), 0) FROM chosen`,
   orders: `
     , latest AS MATERIALIZED (
         SELECT DISTINCT order_id FROM (SELECT order_id FROM counted ORDER BY happened_at DESC LIMIT ${mostListed})),
       listed AS MATERIALIZED (
         SELECT order_id, count(*) AS movements, sum(tickets) AS tickets, sum(gross) AS gross, sum(refunds) AS refunds,
-          sum(net) AS net
+          sum(due) AS due, sum(net) AS net
         FROM counted SEMI JOIN latest USING (order_id) GROUP BY order_id)
     SELECT order_id, number, happened_at, coalesce(people.name, seller), coalesce(terminals.name, terminal_id),
-      coalesce(tickets, ticket_count), gross, refunds, net
+      coalesce(tickets, ticket_count), gross, refunds, due, net
     FROM listed JOIN orders USING (order_id) LEFT JOIN people ON username = seller LEFT JOIN terminals USING (terminal_id)
     UNION ALL
     SELECT NULL, 'Earlier orders', NULL, NULL, NULL, every.tickets - own.tickets, every.gross - own.gross,
-      every.refunds - own.refunds, every.net - own.net
+      every.refunds - own.refunds, every.due - own.due, every.net - own.net
     FROM
-      (SELECT count(*) AS movements, sum(tickets) AS tickets, sum(gross) AS gross, sum(refunds) AS refunds, sum(net) AS net
+      (SELECT count(*) AS movements, sum(tickets) AS tickets, sum(gross) AS gross, sum(refunds) AS refunds, sum(due) AS due, sum(net) AS net
         FROM counted) AS every,
       (SELECT sum(movements) AS movements, sum(tickets) AS tickets, sum(gross) AS gross, sum(refunds) AS refunds,
-        sum(net) AS net FROM listed) AS own
+        sum(due) AS due, sum(net) AS net FROM listed) AS own
     WHERE every.movements > own.movements
     ORDER BY 3 DESC NULLS LAST, 1 DESC`,
   abandoned: `
@@ -179,15 +196,21 @@ export const queries: Record<ReportName, string> = {
       LEFT JOIN reserved USING (event_id)
     WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled'
     ORDER BY starts_at, name`,
-  settlement: `
-    SELECT coalesce(name, ids[2]), price, tickets, listed, comps, discounts, fees, gross, tax, gross - fees - tax
-    FROM (
-      SELECT string_split(price_key, ':') AS ids, any_value(price_name) AS price, sum(quantity) AS tickets,
-        sum(listed_minor) AS listed, coalesce(sum(quantity) FILTER (is_comp), 0) AS comps, -sum(discount_minor) AS discounts,
-        sum(fee_minor) AS fees, sum(paid_minor) AS gross, sum(tax_minor) AS tax
-      FROM tickets WHERE event_id = $eventId AND currency = $currency GROUP BY price_key)
-      LEFT JOIN ticket_types ON type_key = ids[1] || ':' || ids[2]
-    ORDER BY 1, 4 DESC, 2`,
+  settlement: `${settled}
+    SELECT coalesce(any_value(name), split_part(price_key, ':', 2)), any_value(price), sum(tickets), sum(listed), sum(comps),
+      sum(discounts), sum(fees), sum(gross), sum(tax), sum(gross - fees - tax)
+    FROM settled LEFT JOIN ticket_types ON type_key = settled.event_id || ':' || split_part(price_key, ':', 2)
+    WHERE settled.event_id = $eventId GROUP BY price_key ORDER BY 1, 4 DESC, 2`,
+  statement: `${settled}
+    SELECT event_id, name, starts_at, presenter, sum(tickets), sum(gross), sum(fees), sum(tax), sum(gross - fees - tax)
+    FROM settled JOIN events USING (event_id) GROUP BY ALL ORDER BY starts_at, name`,
+  'due-back': `
+    , owed AS (
+        SELECT order_id, string_agg(DISTINCT name, ', ' ORDER BY name) AS events, -sum(due_minor) AS due
+        FROM tickets JOIN chosen_events USING (event_id) WHERE due_minor <> 0 GROUP BY order_id)
+    SELECT order_id, number, coalesce(people.name, orders.name), phone, events, coalesce(due, 0), mischarged_minor
+    FROM orders LEFT JOIN owed USING (order_id) LEFT JOIN people ON username = customer
+    WHERE currency = $currency AND (due > 0 OR (mischarged_minor > 0 AND $eventId IS NULL)) ORDER BY number`,
   pace: `
     , days AS (
         SELECT greatest(0, events.day - tickets.day) AS days, sum(quantity) AS more

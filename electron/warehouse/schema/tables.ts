@@ -43,12 +43,16 @@ export const tickets = table(
     price_type: text('Which of its prices: adult, child…'),
     price_name: text('The same in words, as the ticket says it.'),
     price_key: text('Event, ticket type and price type with colons between them: quick to group by.'),
-    is_comp: flag('Whether it was given away with a reason.'),
+    is_comp: flag('Whether it was given away.'),
     listed_minor: minor('What it is listed at.'),
     price_minor: minor('What was asked for it, before discounts and fees.'),
     discount_minor: minor('What discounts and vouchers took off that.'),
     fee_minor: minor('The fee on it.'),
-    tax_minor: minor('The tax that is in paid_minor.'),
+    tax_minor: minor('The tax that is in paid_minor + due_minor.'),
+    tax_rate: count('The rate of its order, in hundredths of a percent.'),
+    due_minor: minor(
+      'Below zero what became due back; above zero when that was paid. paid_minor + due_minor is kept.',
+    ),
     paid_minor: minor('What was taken for it, tax and fee included; below zero what was given back.'),
     refunded_minor: minor(
       'paid_minor where the movement is a refund, else 0: its sum is what was given back.',
@@ -87,6 +91,9 @@ export const orders = table('orders', 'order_id', 'Every order as it stands now,
   ticket_count: count('How many tickets it keeps.'),
   total_minor: minor('What its tickets cost after discounts, with fees.'),
   reserved_until: optional(instant('When its reservation ends.')),
+  name: optional(text('The name on its reservation or invoice.')),
+  phone: optional(text('The telephone number on its reservation.')),
+  mischarged_minor: minor('What cards paid for no ticket, and has not gone back yet.'),
   invoice: optional(text('The number of its invoice.')),
 })
 export type OrderRow = RowOf<typeof orders.columns>
@@ -135,6 +142,7 @@ export type HoldRow = RowOf<typeof holds.columns>
 export const events = table('events', 'event_id', 'What tickets are sold for, as it is called now.', {
   event_id: event,
   name: text('Its name.'),
+  presenter: optional(text('Who presents it.')),
   type: text('Concert, theatre…'),
   venue_id: text('The venue it is in: venues has its name.'),
   location: text('Where it is, as the ticket says it.'),
@@ -230,4 +238,4 @@ export const sales = {
 }
 
 /** Of the tables and of how their rows are worked out: a file of another one is made anew. */
-export const schemaVersion = 4
+export const schemaVersion = 5

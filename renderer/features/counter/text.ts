@@ -35,6 +35,7 @@ export const counterText = {
     archived: 'Closed',
     other: 'Not on sale at this till: update it',
   },
+  until: (end: string) => `until ${end}`,
   doors: (time: string) => `doors ${time}`,
   sold: (n: number, capacity: number) => `${count(n)} of ${count(capacity)} sold`,
   asOf: (time: string) => `as of ${time}`,

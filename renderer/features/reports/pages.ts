@@ -119,6 +119,17 @@ export const reportPages: Record<Exclude<ReportName, 'overview' | 'seats-packed'
     needsEvent: true,
     chart: { as: 'bars', by: ['ticket', 'price'], value: 'gross' },
   },
+  statement: { name: 'Promoter’s statement', group: 'house', period: 'none' },
+  'due-back': {
+    name: 'Due back',
+    group: 'corrections',
+    period: 'none',
+    leadsTo: { order: 'orderId' },
+    none: {
+      title: 'Nobody is owed money',
+      body: 'Orders of cancelled events stand here until they are paid back.',
+    },
+  },
   corrections: { name: 'Refunds and comps', group: 'corrections' },
   abandoned: {
     name: 'Abandoned baskets',

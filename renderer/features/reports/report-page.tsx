@@ -75,7 +75,7 @@ export function ReportPage({ name, page }: { name: ReportName; page: PageOfRepor
           <ExportMenu
             page={answer}
             days={isOfNow ? undefined : filter}
-            {...{ name, when: subject, chart, told }}
+            {...{ name, when: subject, event: event && `${event.name} ${event.when}`, chart, told }}
           />
         )}
       </ReportHead>

@@ -1,6 +1,6 @@
 import { type Charges, charged } from '#shared/domain/charges'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/domain/order'
-import { owedMinor } from '#shared/domain/order-rules'
+import { owedMinor, taxesIn } from '#shared/domain/order-rules'
 import { tillText } from '../text'
 import type { ExchangePart } from './exchange-account'
 import { type Picked, sameKind } from './picks'
@@ -77,7 +77,7 @@ export function accountOf(
     ticketsMinor: ticketsMinor(lines),
     discounts,
     fees,
-    taxes,
+    taxes: taxesIn({ taxes, totalMinor: owedMinor({ lines, discounts, fees }) }),
     totalMinor: owedMinor({ lines, discounts, fees }),
     currency,
   }

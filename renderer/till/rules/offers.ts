@@ -1,5 +1,5 @@
 import type { House } from '#shared/contract/events'
-import { type Price, type TicketType, whyNotOnSale } from '#shared/domain/event'
+import { type Price, placeCount, type TicketType, whyNotOnSale } from '#shared/domain/event'
 import { countSlots, slotState } from '#shared/domain/occupancy'
 
 /** A ticket type as the counter offers it now: `whyNot` says why it cannot be sold. */
@@ -55,5 +55,5 @@ export function placesOf(
 ): { capacity: number; left: number } | undefined {
   const { sells } = type
   const found = sells.by === 'area' ? areas.find(({ area }) => area.areaId === sells.areaId) : undefined
-  return found && { capacity: found.area.capacity, left: countSlots(found.states, slotState.free) }
+  return found && { capacity: placeCount(found.area), left: countSlots(found.states, slotState.free) }
 }

@@ -1,6 +1,8 @@
+import { noPostalCode } from '#shared/domain/invoice'
 import { formatMoney } from '#shared/domain/money'
 import type { Order, Payment, TicketLine } from '#shared/domain/order'
 import { methodWords, ticketsMinor } from '#shared/domain/order'
+import { taxesIn } from '#shared/domain/order-rules'
 import { orderStates, stateOf } from '#shared/domain/order-states'
 import { longDate, shortDate, timeOfDay } from './dates'
 import type { PaperHouse } from './house'
@@ -26,6 +28,8 @@ export interface Item {
 /** What stands on a receipt or an invoice, as text. */
 export interface AccountPaper {
   house: PaperHouse
+  /** The house's tax number and bank account, a line each. */
+  issuer: string[]
   title: string
   number: string
   facts: { label: string; value: string }[]
@@ -81,7 +85,12 @@ export function invoicePaper(order: Order, house: PaperHouse): AccountPaper | un
       ...(buyer.reference ? [{ label: text.yourReference, value: buyer.reference }] : []),
     ],
     billTo: [
-      ...[buyer.name, buyer.street, `${buyer.postalCode} ${buyer.city}`, countryName(buyer.country)],
+      ...[
+        buyer.name,
+        buyer.street,
+        buyer.postalCode === noPostalCode ? buyer.city : `${buyer.postalCode} ${buyer.city}`,
+        countryName(buyer.country),
+      ],
       ...(buyer.taxId ? [text.taxId(buyer.taxId)] : []),
     ],
     closing: stateOf(order).owes ? text.payBy(dueDate) : (house.note ?? text.thanks),
@@ -94,6 +103,10 @@ function common(order: Order, house: PaperHouse) {
   const adjusted = order.discounts.length + order.fees.length > 0
   return {
     house,
+    issuer: [
+      house.taxNumber && text.taxNumber(house.taxNumber),
+      house.bankAccount && text.bankAccount(house.bankAccount),
+    ].flatMap(line => line || []),
     items: itemsOf(order, house),
     sums: adjusted
       ? [
@@ -106,10 +119,10 @@ function common(order: Order, house: PaperHouse) {
         ]
       : [],
     total: { name: text.total, amount: money(order.totalMinor) },
-    taxes: order.taxes.map(({ name, basisPoints, amountMinor }) => ({
-      name: text.includes(name, basisPoints),
-      amount: money(amountMinor),
-    })),
+    taxes: taxesIn(order).flatMap(({ name, basisPoints, amountMinor }) => [
+      { name: text.includes(name, basisPoints), amount: money(amountMinor) },
+      { name: text.net, amount: money(order.totalMinor - amountMinor) },
+    ]),
     settlement: settlementOf(order),
     code: order.number,
   }

@@ -5,6 +5,8 @@ export interface PaperHouse {
   name: string
   /** Street and town, where the house says them. */
   address?: string | undefined
+  taxNumber?: string | undefined
+  bankAccount?: string | undefined
   /** An IANA zone: the one times are told in. */
   timeZone: string
   /** The colour of the house, such as `#1f4fd6`. */
@@ -23,6 +25,8 @@ export function paperHouse(state: ReplicaState, venueId?: string): PaperHouse {
   return {
     name: venue?.name ?? 'Box office',
     ...(address && { address }),
+    taxNumber: venue?.taxNumber,
+    bankAccount: venue?.bankAccount,
     timeZone: venue?.timeZone ?? 'UTC',
     accent: chosen?.accent ?? defaultAccent,
     ...(chosen?.paperNote && { note: chosen.paperNote }),

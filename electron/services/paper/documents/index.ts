@@ -1,9 +1,10 @@
 import type { DocumentKind } from '#shared/contract/paper'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
-import { isSamePlace, keptLines } from '#shared/domain/order-rules'
+import { isSamePlace, keptLines, paidPricesMinor } from '#shared/domain/order-rules'
 import { hasValidTickets } from '#shared/domain/order-states'
 import { Refusal } from '#shared/errors/refusals'
 import type { Replica } from '../../../replica'
+import { withEventsNow } from '../../../replica'
 import type { Signer } from '../code/signature'
 import { accountPdf, ticketsPdf } from '../drawing/pdf'
 import type { StoredJob } from '../journal'
@@ -39,10 +40,15 @@ export function documentsOf(options: {
     const event = replica.state.houses.get(order.lines[0]?.eventId ?? '')?.event?.value
     return paperHouse(replica.state, event?.venueId)
   }
-  const ticketOf = (order: Order, line: TicketLine): TicketPaper => {
+  const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketPaper => {
     const event = replica.state.houses.get(line.eventId)?.event?.value
     const house = paperHouse(replica.state, event?.venueId)
-    return ticketPaper(order, line, { house, event: event ?? {}, signer: signer() })
+    return ticketPaper(order, line, {
+      house,
+      event: event ?? {},
+      signer: signer(),
+      paidMinor: paid[order.lines.indexOf(line)],
+    })
   }
   const ticketsOf = (order: Order, places?: readonly Place[]): TicketLine[] => {
     if (!hasValidTickets(order)) throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
@@ -57,7 +63,8 @@ export function documentsOf(options: {
     ticketsOf,
     async piece({ places }, piece, order, widthMm) {
       const place = places[piece]
-      if (!place) return rollAccount(receiptPaper(order, houseOf(order)), widthMm)
+      if (!place)
+        return rollAccount(receiptPaper(withEventsNow(replica.state, order), houseOf(order)), widthMm)
       const line = keptLines(order).find(
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
@@ -65,11 +72,12 @@ export function documentsOf(options: {
     },
     testPage: widthMm => rollTest(paperHouse(replica.state), widthMm),
     async pdf({ orderId, what, places }) {
-      const order = await readOrder(orderId)
+      const order = withEventsNow(replica.state, await readOrder(orderId))
       if (what === 'tickets' || what === 'sheets') {
         const lines = ticketsOf(order, places)
+        const paid = paidPricesMinor(order)
         const bytes = await ticketsPdf(
-          lines.map(line => ticketOf(order, line)),
+          lines.map(line => ticketOf(order, line, paid)),
           what === 'sheets',
         )
         return { fileName: `tickets-${order.number}.pdf`, base64: bytes.toString('base64') }

@@ -34,7 +34,7 @@ export interface TicketPaper {
   code: string
 }
 
-/** What an event says that an order does not keep. */
+/** The event as it is now; nothing where it is gone. */
 type EventFacts = Partial<Pick<Event, EventField>>
 
 /** How each field of an event comes onto its tickets. A function gives the field's words in the byline. */
@@ -48,6 +48,7 @@ const onTicket: Record<
   location: 'not-printed',
   description: 'not-printed',
   start: 'own-place',
+  end: 'own-place',
   doors: 'own-place',
   salesFrom: 'not-printed',
   salesUntil: 'not-printed',
@@ -58,26 +59,33 @@ const onTicket: Record<
 export function ticketPaper(
   order: Pick<Order, 'orderId' | 'number' | 'currency'>,
   line: TicketLine,
-  { house, event, signer }: { house: PaperHouse; event: EventFacts; signer: Signer },
+  {
+    house,
+    event,
+    signer,
+    paidMinor = line.priceMinor,
+  }: { paidMinor?: number | undefined; house: PaperHouse; event: EventFacts; signer: Signer },
 ): TicketPaper {
   const { eventId, areaId, slot, issue = 1 } = line
   const { timeZone } = house
+  const { name = line.eventName, start = line.eventStart, end = start } = event
+  const days = [...new Set([start, end].map(instant => shortDate(instant, timeZone)))]
   return {
     house,
-    eventName: line.eventName,
+    eventName: name,
     byline: Object.values(onTicket)
       .flatMap(how => (typeof how === 'function' && how(event)) || [])
       .join(' · '),
-    date: longDate(line.eventStart, timeZone),
-    time: timeOfDay(line.eventStart, timeZone),
-    shortDate: `${shortDate(line.eventStart, timeZone)} · ${timeOfDay(line.eventStart, timeZone)}`,
+    date: days.length > 1 ? days.join(' – ') : longDate(start, timeZone),
+    time: timeOfDay(start, timeZone),
+    shortDate: `${shortDate(start, timeZone)} · ${timeOfDay(start, timeZone)}`,
     doors: event.doors && timeOfDay(event.doors, timeZone),
     areaName: line.areaName,
     seat: seatOf(line.placeLabel),
     placeLabel: line.placeLabel,
     ticketName: line.ticketName,
     priceName: line.priceName,
-    price: formatMoney(line.priceMinor, order.currency),
+    price: formatMoney(paidMinor, order.currency),
     orderNumber: order.number,
     issue,
     code: signer.sign({ eventId, areaId, slot, orderId: order.orderId, issue }),

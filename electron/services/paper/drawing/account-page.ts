@@ -34,7 +34,7 @@ export function drawAccount(nextPage: () => Sheet, paper: AccountPaper): void {
   }
   y = drawColumns(pen, y)
   for (const item of paper.items) {
-    room(62)
+    room(100)
     y = drawItem(pen, item, y)
   }
   room(26 + 20 * (paper.sums.length + paper.taxes.length + paper.settlement.length) + 40)
@@ -52,13 +52,24 @@ function drawHead(pen: Pen, paper: AccountPaper): number {
   if (house.address) pen.line(house.address, left, 83, width * 0.6, { size: 9.5, color: ink.faint })
   pen.line(title, left, 66, width, { size: 17, weight: 700, align: 'right', color: house.accent })
   pen.line(number, left, 83, width, { size: 9.5, weight: 600, align: 'right' })
-  let y = 128
+  let y = 83
+  for (const line of paper.issuer)
+    y = pen.lines(
+      line,
+      { x: left, y: y + 13, width: width * 0.7, most: 2, lead: 13 },
+      { size: 9.5, color: ink.faint },
+    )
+  y += 45
   for (const [n, line] of billTo.entries()) {
     if (n === 0) {
       pen.line(text.billTo.toUpperCase(), left, y, width * 0.5, label)
       y += 16
     }
-    pen.line(line, left, y, width * 0.5, { size: 10.5, weight: n === 0 ? 600 : 400 })
+    y = pen.lines(
+      line,
+      { x: left, y, width: width * 0.5, most: 4, lead: 15 },
+      { size: 10.5, weight: n === 0 ? 600 : 400 },
+    )
     y += 15
   }
   if (billTo.length > 0) y += 14
@@ -83,10 +94,14 @@ function drawColumns(pen: Pen, y: number): number {
 function drawItem(pen: Pen, item: AccountPaper['items'][number], y: number): number {
   const figure = { size: 10.5, align: 'right' as const }
   pen.line(String(item.quantity), left + 8, y, 32, { size: 10.5, weight: 600 })
-  pen.line(item.name, left + 44, y, width - 44 - 176, { size: 10.5, weight: 600 })
+  const named = pen.lines(
+    item.name,
+    { x: left + 44, y, width: width - 44 - 176, most: 4, lead: 13 },
+    { size: 10.5, weight: 600 },
+  )
   pen.line(item.each, right - 168, y, 80, { ...figure, color: ink.soft })
   pen.line(item.amount, right - 88, y, 80, { ...figure, weight: 600 })
-  const at = { x: left + 44, y: y + 14, width: width - 44 - 176, most: 3, lead: 12 }
+  const at = { x: left + 44, y: named + 14, width: width - 44 - 176, most: 3, lead: 12 }
   const foot = pen.lines(item.detail, at, { size: 9, color: ink.faint })
   pen.rule(left, foot + 11, width)
   return foot + 28

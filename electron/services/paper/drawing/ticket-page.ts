@@ -72,7 +72,10 @@ function drawHead(pen: Pen, { eventName, byline, date, time, doors }: TicketPape
   const width = stub - left - 20
   if (byline) pen.line(byline, left, 36, width, { size: 10, weight: 600, color: ink.soft })
   const at = { x: left, y: byline ? 64 : 56, width, most: 2, lead: 28 }
-  pen.lines(eventName, at, { size: 26, weight: 800, spacing: -0.5 })
+  const large = { size: 26, weight: 800 as const, spacing: -0.5 }
+  // A long name gets smaller letters and more lines in the same room.
+  if (pen.measure(eventName, large) < 1.6 * width) pen.lines(eventName, at, large)
+  else pen.lines(eventName, { ...at, y: at.y - 12, most: 4, lead: 14 }, { size: 13, weight: 800 })
   const facts = [
     // As wide as a Wednesday in September.
     { name: text.date, value: date, x: left, width: 226 },
@@ -93,7 +96,15 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel }: TicketPaper): void 
   if (!seat) {
     pen.line(text.entry.toUpperCase(), left + 14, y + 19, 300, label)
     const name = placeLabel === areaName ? areaName : `${areaName} ${placeLabel}`
-    pen.line(name, left + 14, y + 55, stub - left - 48, large)
+    const width = stub - left - 48
+    const fits = (large.size * width * 0.98) / pen.measure(name, { ...large, spacing: 0 })
+    pen.line(
+      name,
+      left + 14,
+      y + 55,
+      width,
+      fits < large.size ? { ...large, size: Math.max(7, fits), spacing: 0 } : large,
+    )
     return
   }
   const seatWidth = 86

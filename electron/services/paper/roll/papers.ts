@@ -14,7 +14,8 @@ export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<
   roll.space()
   if (paper.byline) await roll.text(paper.byline, { align: 'center' })
   roll.space()
-  await roll.text(paper.eventName, { size: 2, bold: true, align: 'center' }, 3)
+  const isLong = paper.eventName.length > rollWidth[widthMm].columns
+  await roll.text(paper.eventName, { size: isLong ? 1 : 2, bold: true, align: 'center' }, 6)
   roll.space()
   await roll.text(paper.date, { bold: true, align: 'center' })
   const doors = paper.doors ? ` · ${text.doors(paper.doors)}` : ''
@@ -54,10 +55,11 @@ export async function rollAccount(paper: AccountPaper, widthMm: WidthMm): Promis
   const { house, title, number, facts, items } = paper
   await roll.text(house.name, { bold: true, size: 2, align: 'center' }, 2)
   if (house.address) await roll.text(house.address, { align: 'center' }, 2)
+  for (const line of paper.issuer) await roll.text(line, { align: 'center' }, 5)
   roll.space()
   await roll.pair(title, number, { bold: true })
   for (const { label, value } of facts) await roll.pair(label, value)
-  for (const line of paper.billTo) await roll.text(line)
+  for (const line of paper.billTo) await roll.text(line, {}, 5)
   roll.rule()
   for (const { quantity, name, detail, amount } of items) {
     await roll.pair(`${quantity} × ${name}`, amount, { bold: true })

@@ -5,7 +5,7 @@ import { owedMinor } from '#shared/domain/order-rules'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import type { KeyValue, Txn, TxnResult } from '../../../cluster/model'
 import { keyspace, type StoredBasket } from '../../../keyspace'
-import { type BasketEndDetail, houseCharges } from '../../../replica'
+import { type BasketEndDetail, houseCharges, withEventsNow } from '../../../replica'
 import type { Uses } from '../../uses'
 import { readBack } from '../places/conflicts'
 import { sendUntilAnswered } from '../send'
@@ -193,7 +193,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
     isSpent: over.has,
     list: () => [...open.values()].filter(basket => !basket.stored.aside).map(baskets.view),
     view({ stored, deadline, growingTo }) {
-      const { basketId, orderId, currency, lines } = stored
+      const { basketId, orderId, currency, lines } = withEventsNow(replica.state, stored)
       const { fees, taxes } = charged({ currency, lines, discounts: [] }, houseCharges(replica.state))
       return {
         ...(growingTo !== undefined && { growingTo }),
@@ -258,6 +258,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
   // A supervisor on another till, a lease that ran out, a cancelled event: the picture says that a basket is another
   // one now, and its queue goes and looks.
   const stopWatching = replica.onChange(touched => {
+    if (touched.edited.size > 0 && open.size > 0) onChange()
     if (!touched.baskets.has(terminalId)) return
     for (const [key, { value, modRevision }] of replica.state.baskets)
       if (value.terminalId === terminalId && over.has(value.basketId))

@@ -34,11 +34,17 @@ export async function discounted(
     const voucher = keyspace.voucher.edit(kv)
     const reason = whyNotUsable(voucher, lines, nowMs)
     if (reason) throw new Refusal('VOUCHER_UNUSABLE', { code, reason })
-    const { name, eventIds } = voucher
+    const { name, eventIds, discount } = voucher
     const paid = paidPricesMinor({ lines, discounts: found.discounts })
     const left = lines.map((line, n) => ({ ...line, priceMinor: paid[n] ?? 0 }))
     const amountMinor = discountMinor(voucher, left)
-    found.discounts.push({ name, amountMinor, code, ...(eventIds && { eventIds }) })
+    found.discounts.push({
+      name,
+      amountMinor,
+      code,
+      ...(eventIds && { eventIds }),
+      ...(discount.kind === 'set-price' && { setPriceMinor: discount.priceMinor }),
+    })
     found.others.push(counted(kv, voucher, 1))
   }
   return found

@@ -2,7 +2,7 @@ import { type Charges, charged } from '#shared/domain/charges'
 import type { TicketType } from '#shared/domain/event'
 import type { Invoice } from '#shared/domain/invoice'
 import type { Order, TicketLine } from '#shared/domain/order'
-import { owedMinor } from '#shared/domain/order-rules'
+import { owedMinor, withShares } from '#shared/domain/order-rules'
 import type { Op, Txn, TxnResult } from '../../../cluster/model'
 import { absent, get, packed, put, remove, unchanged } from '../../../cluster/txn'
 import { claimsOf, keyspace, type Ledger, purchasesOf } from '../../../keyspace'
@@ -70,7 +70,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     lastReceipt,
     ...(invoice && { lastInvoice: (ledger.lastInvoice ?? 0) + 1 }),
   }
-  const lines = [...sale.lines]
+  const lines = withShares(sale.lines, sale.discounts)
   const { discounts } = sale
   const { fees, taxes } = charged({ currency, lines, discounts }, sale.charges)
   const receipt = `${terminalId}-R${String(lastReceipt).padStart(6, '0')}`

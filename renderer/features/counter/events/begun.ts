@@ -2,13 +2,14 @@ interface Listed {
   eventId: string
   name: string
   start: string
+  end?: string | undefined
   status: string
   left: number
 }
 
-/** Whether it began before `nowMs`: whoever buys a ticket now comes late. */
-export const hasBegun = ({ start }: Pick<Listed, 'start'>, nowMs: number): boolean =>
-  Date.parse(start) <= nowMs
+/** Whether it began before `nowMs`: whoever buys a ticket now comes late. Nobody is late for a festival before its end. */
+export const hasBegun = ({ start, end = start }: Pick<Listed, 'start' | 'end'>, nowMs: number): boolean =>
+  Date.parse(end) <= nowMs
 
 /**
  * What to offer instead of an event that has begun: the next time the same show is on, else the next event; of those that

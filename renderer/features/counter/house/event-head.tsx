@@ -1,3 +1,4 @@
+import { placeCount } from '#shared/domain/event'
 import { slotState } from '#shared/domain/occupancy'
 import { areasNow, type HouseFacts, useHouse } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
@@ -18,15 +19,19 @@ export function EventHead({ house: { event } }: { house: HouseFacts }) {
   // The end of the line is cut first, so the time stands at its beginning.
   const about = [
     dayAndTime(event.start, now, timeZone),
+    event.end && counterText.until(dayAndTime(event.end, now, timeZone)),
     event.doors && counterText.doors(timeOfDay(event.doors, timeZone)),
     event.location,
     event.presenter,
+    event.description,
   ]
   return (
     <header className="flex h-15 low:h-12 shrink-0 items-center gap-4 border-line border-b bg-surface px-4">
       <div className="min-w-0 grow">
         <h1 className="truncate text-title">{event.name}</h1>
-        <p className="truncate text-ink-faint text-meta">{about.filter(Boolean).join(' · ')}</p>
+        <p className="truncate text-ink-faint text-meta" title={event.description}>
+          {about.filter(Boolean).join(' · ')}
+        </p>
       </div>
       <div className="shrink-0 text-right">
         {event.status === 'on-sale' ? (
@@ -52,6 +57,6 @@ const left = () => counterText.left(placesIn(areasNow(), slotState.free))
 
 function sold(): string {
   const areas = areasNow()
-  const capacity = areas.reduce((sum, { area }) => sum + area.capacity, 0)
-  return counterText.sold(placesIn(areas, slotState.sold, slotState.reserved), capacity)
+  const capacity = areas.reduce((sum, { area }) => sum + placeCount(area), 0)
+  return counterText.sold(placesIn(areas, slotState.sold), capacity)
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { emptyInvoice, invoiceProblems, invoiceTo } from './invoice-form'
+import { dueChoices, emptyInvoice, invoiceProblems, invoiceTo } from './invoice-form'
 
 const filled = {
   ...emptyInvoice,
@@ -34,4 +34,18 @@ it('gives the terminal what was typed, trimmed, and nothing that is empty', () =
     city: 'Dublin',
     country: 'IE',
   })
+})
+
+it('asks for a postcode only where the country has them', () => {
+  const form = { ...emptyInvoice, name: 'A', street: 'B', city: 'C' }
+  expect(invoiceProblems({ ...form, country: 'HK' })).toEqual({})
+  expect(invoiceProblems({ ...form, country: 'DE' })).toEqual({ postalCode: 'missing' })
+})
+
+it('proposes a due date before the first show', () => {
+  const proposed = (...starts: string[]) =>
+    new Date(dueChoices(starts, Date.parse('2026-12-23T10:00Z'))[0]?.at ?? 0).toISOString().slice(0, 10)
+  expect(proposed('2027-03-01T19:00Z')).toBe('2027-01-06')
+  expect(proposed('2027-03-01T19:00Z', '2026-12-26T19:00Z')).toBe('2026-12-25')
+  expect(proposed('2026-12-23T19:00Z')).toBe('2026-12-23')
 })

@@ -1,4 +1,5 @@
 import { invoiceTo as taken } from '#shared/contract/invoices'
+import { needsPostalCode, noPostalCode } from '#shared/domain/invoice'
 import { textProblem } from '../../../ui/text-problem'
 
 /** What the cashier types of an invoice. */
@@ -25,7 +26,8 @@ export function invoiceProblems(form: InvoiceForm): Partial<Record<keyof Invoice
   const problems: ReturnType<typeof invoiceProblems> = {}
   for (const field of Object.keys(texts) as (keyof typeof texts)[]) {
     const problem = textProblem(texts[field], form[field], found)
-    if (problem) problems[field] = problem
+    const mayLack = problem === 'missing' && field === 'postalCode' && !needsPostalCode(form.country)
+    if (problem && !mayLack) problems[field] = problem
   }
   if (!country.safeParse(form.country).success) problems.country = 'missing'
   return problems
@@ -37,10 +39,25 @@ export function invoiceTo(form: InvoiceForm) {
   return {
     name: name.trim(),
     street: street.trim(),
-    postalCode: postalCode.trim(),
+    postalCode: postalCode.trim() || noPostalCode,
     city: city.trim(),
     country,
     ...(taxId.trim() && { taxId: taxId.trim() }),
     ...(reference.trim() && { reference: reference.trim() }),
   }
+}
+
+const dayMs = 86_400_000
+
+/**
+ * When an invoice may be due, the proposed choice first: in 14 days, unless the first show is sooner; then the day before it, or
+ * today. `days` is absent of that choice.
+ */
+export function dueChoices(starts: readonly string[], nowMs: number): { at: number; days?: number }[] {
+  const showMs = Math.min(...starts.map(Date.parse))
+  const after = (days: number) => ({ days, at: nowMs + days * dayMs })
+  // An hour is left for filling in the form: the terminal refuses a date in the past.
+  const soonestMs = nowMs + 3_600_000
+  const beforeShow = { at: Math.max(soonestMs, showMs - dayMs) }
+  return beforeShow.at < after(14).at ? [beforeShow, after(14), after(30)] : [14, 7, 30].map(after)
 }

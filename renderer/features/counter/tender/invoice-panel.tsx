@@ -5,6 +5,7 @@ import { useTill } from '../../../till/page-till'
 import type { Account } from '../../../till/rules/account'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
+import { shortDay } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
 import { Select } from '../../../ui/select'
@@ -13,13 +14,11 @@ import { counterText } from '../text'
 import { issueInvoice } from './acts'
 import { ChoiceRow } from './choice-row'
 import { countries, countryOfTimeZone } from './countries'
-import { emptyInvoice, type InvoiceForm, invoiceProblems, invoiceTo } from './invoice-form'
+import { dueChoices, emptyInvoice, type InvoiceForm, invoiceProblems, invoiceTo } from './invoice-form'
 import { Problem, TenderPanel } from './panel'
 import { tenderText } from './text'
 
 const text = tenderText.invoice
-const dueDays: readonly number[] = [7, 14, 30]
-const dayMs = 86_400_000
 
 /** Places kept on an invoice, which is no money until it is paid. */
 export function InvoicePanel(props: { account: Account; currency: string; isShown: boolean }) {
@@ -31,7 +30,13 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
     ...emptyInvoice,
     country: countryOfTimeZone(timeZone),
   }))
-  const [days, setDays] = useState(14)
+  const [choices] = useState(() =>
+    dueChoices(
+      account.groups.map(group => group.eventStart),
+      Date.now(),
+    ),
+  )
+  const [dueAt, setDueAt] = useState(choices[0]?.at ?? 0)
   const [isTried, setTried] = useState(false)
   const first = useRef<HTMLInputElement>(null)
   useEffect(() => first.current?.focus(), [])
@@ -44,7 +49,7 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
     event.preventDefault()
     setTried(true)
     if (Object.keys(problems).length > 0) focusProblem(event.currentTarget, problems)
-    else issueInvoice(invoiceTo(form), new Date(Date.now() + days * dayMs).toISOString())
+    else issueInvoice(invoiceTo(form), new Date(dueAt).toISOString())
   }
   const field = (name: keyof InvoiceForm) => ({
     name,
@@ -89,9 +94,14 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
           <span className="text-label">{text.due}</span>
           <ChoiceRow
             label={text.due}
-            choices={dueDays.map(value => ({ value, name: text.days(value) }))}
-            chosen={days}
-            onChoose={setDays}
+            choices={choices
+              .toSorted((one, other) => one.at - other.at)
+              .map(({ at, days }) => ({
+                value: at,
+                name: days ? text.days(days) : shortDay(new Date(at).toISOString(), timeZone),
+              }))}
+            chosen={dueAt}
+            onChoose={setDueAt}
           />
         </div>
         {Object.keys(problems).some(name => isMarked(name as keyof InvoiceForm)) ? (

@@ -149,7 +149,7 @@ export const tenderText = {
     country: 'Country',
     taxId: 'VAT number',
     reference: 'Their reference',
-    due: 'Due in',
+    due: 'Due',
     days: (n: number) => `${n} days`,
     missing: (fields: string) => `Fill in ${fields}.`,
     tooLong: (field: string, most: number) => `${field}: at most ${most} characters.`,

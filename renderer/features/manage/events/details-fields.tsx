@@ -62,6 +62,7 @@ export function DetailsFields({ details, choices, problems, currencyFixed, onDet
     ),
     salesFrom: <DateTimeField {...field('salesFrom')} timeZone={timeZone} hint={text.salesFromHint} />,
     salesUntil: <DateTimeField {...field('salesUntil')} timeZone={timeZone} hint={text.salesUntilHint} />,
+    end: <DateTimeField {...field('end')} timeZone={timeZone} hint={text.endHint} />,
     description: (
       <div className="col-span-2">
         <TextArea {...field('description')} />

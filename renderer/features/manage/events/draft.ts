@@ -1,5 +1,6 @@
 import type { House } from '#shared/contract/events'
 import type { EventChoices } from '#shared/contract/make-events'
+import { placeCount } from '#shared/domain/event'
 import { detailsOf, type EventField } from '#shared/domain/event-details'
 import { amountText } from '#shared/domain/money'
 import { byField, fieldKinds } from './field-kinds'
@@ -70,10 +71,7 @@ export function draftOf({ event, areas, ticketTypes }: House, timeZone: string):
       areaId: area.areaId,
       kind: area.kind,
       name: area.name,
-      // Numbers that were withdrawn are none that can be sold.
-      capacity: String(
-        area.capacity - (area.kind === 'general-admission' ? (area.withdrawn?.length ?? 0) : 0),
-      ),
+      capacity: String(placeCount(area)),
     })),
     columns: [...columns.values()],
     tickets: ticketTypes.map(({ type, name, note = '', sells, prices, limits }) => ({
@@ -92,7 +90,7 @@ export function draftOf({ event, areas, ticketTypes }: House, timeZone: string):
 /** The form of another event like this one, on a day that is still to be said. */
 export function copyOf(draft: EventDraft): EventDraft {
   const { details } = draft
-  return { ...draft, details: { ...details, start: '', doors: '', salesFrom: '', salesUntil: '' } }
+  return { ...draft, details: { ...details, start: '', end: '', doors: '', salesFrom: '', salesUntil: '' } }
 }
 
 /** One more ticket, with an id that is none of these. */

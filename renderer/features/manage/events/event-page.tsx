@@ -15,6 +15,7 @@ import { SaveBar } from '../save-bar'
 import { eventsText } from '../text/events'
 import { draftOf, type EventDraft, saysTheSame } from './draft'
 import { EventForm } from './event-form'
+import { HoldersCard } from './holders-card'
 import { BackLink } from './new-event-page'
 import { SaleCard } from './sale-card'
 import { stepsBetween } from './steps'
@@ -52,6 +53,8 @@ function LiveEvent({ house, choices }: { house: House; choices: EventChoices }) 
   const now = draftOf(house, timeZone)
   /** The event as it was when what is typed here began, and what is typed; without any, the form is the event as it is. */
   const [edited, setEdited] = useState<{ seen: EventDraft; wanted: EventDraft }>()
+  // The list of who has tickets stays after the move is saved: they are still to be told.
+  const [firstStart] = useState(now.details.start)
   const [saved, setSaved] = useState(false)
   const draft = edited?.wanted ?? now
   const isDirty = edited !== undefined && !saysTheSame(edited.seen, edited.wanted)
@@ -76,7 +79,16 @@ function LiveEvent({ house, choices }: { house: House; choices: EventChoices }) 
       }}
       onSend={() => void (edited && action.run(edited.seen, edited.wanted))}
       locked={isCancelled}
-      aside={<SaleCard house={house} />}
+      aside={
+        draft.details.start === firstStart ? (
+          <SaleCard house={house} />
+        ) : (
+          <div className="grid gap-3">
+            <HoldersCard eventId={eventId} />
+            <SaleCard house={house} />
+          </div>
+        )
+      }
       bar={
         <SaveBar
           label={text.bar.label}

@@ -37,6 +37,7 @@ export const fieldKinds: { [Field in EventField]: FieldKind<EventDetails[Field]>
   location: words(shape.location),
   description: words(shape.description),
   start: { ...moment, read: (typed, timeZone) => moment.read(typed, timeZone) ?? '' },
+  end: moment,
   doors: moment,
   salesFrom: moment,
   salesUntil: moment,

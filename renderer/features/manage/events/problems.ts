@@ -38,6 +38,7 @@ export function draftProblems(
   if (start === undefined) say('start', text.start)
   else if (start <= nowMs && details.start !== standing.start) say('start', text.past)
   if (start !== undefined && doors !== undefined && doors > start) say('doors', text.doors)
+  if (start !== undefined && (at(details.end) ?? Infinity) <= start) say('end', text.end)
   if (from !== undefined && until !== undefined && until <= from) say('salesUntil', text.window)
 
   for (const [n, { areaId, kind, name, capacity }] of areas.entries()) {

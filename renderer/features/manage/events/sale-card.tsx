@@ -2,6 +2,7 @@ import { Ban, Copy, Lock, LockOpen, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import type { House } from '#shared/contract/events'
+import { meanings } from '#shared/domain/reports'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -39,7 +40,7 @@ export function SaleCard({ house }: { house: House }) {
     navigate('/manage/events')
   })
   const isOpen = status === 'on-sale'
-  const nobodyHasAny = totals.sold + totals.held + totals.blocked === 0
+  const nobodyHasAny = totals.left === totals.capacity
   const { cancellation } = event
   return (
     <Card
@@ -53,6 +54,7 @@ export function SaleCard({ house }: { house: House }) {
           <dl className="grid grid-cols-[1fr_auto] gap-y-1 pt-1">
             <Figure label={text.left} value={totals.left} strong />
             <Figure label={text.soldCount} value={totals.sold} />
+            <Figure label={text.reserved} value={totals.reserved} />
             <Figure label={text.held} value={totals.held} />
             <Figure label={text.blocked} value={totals.blocked} />
             <Figure label={text.capacity} value={totals.capacity} />
@@ -113,7 +115,9 @@ export function SaleCard({ house }: { house: House }) {
 function Figure({ label, value, strong = false }: { label: string; value: number; strong?: boolean }) {
   return (
     <>
-      <dt className="text-ink-soft">{label}</dt>
+      <dt className="text-ink-soft" title={meanings[label]}>
+        {label}
+      </dt>
       <dd className={strong ? 'text-right text-label' : 'text-right'}>{count(value)}</dd>
     </>
   )

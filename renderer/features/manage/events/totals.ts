@@ -1,11 +1,13 @@
 import type { House } from '#shared/contract/events'
+import { placeCount, withdrawnOf } from '#shared/domain/event'
 import { countSlots, type SlotState, slotState } from '#shared/domain/occupancy'
 
-/** The slots of an event by what became of them; `sold` counts those reserved, too. */
+/** The slots of an event by what became of them. */
 export interface Totals {
   capacity: number
   left: number
   sold: number
+  reserved: number
   held: number
   blocked: number
 }
@@ -14,10 +16,11 @@ export interface Totals {
 export function totalsOf({ areas }: House): Totals {
   const of = (state: SlotState) => areas.reduce((sum, { states }) => sum + countSlots(states, state), 0)
   return {
-    capacity: areas.reduce((sum, { area }) => sum + area.capacity, 0),
+    capacity: areas.reduce((sum, { area }) => sum + placeCount(area), 0),
     left: of(slotState.free),
-    sold: of(slotState.sold) + of(slotState.reserved),
+    sold: of(slotState.sold),
+    reserved: of(slotState.reserved),
     held: of(slotState.held),
-    blocked: of(slotState.blocked),
+    blocked: areas.reduce((sum, { area }) => sum - withdrawnOf(area), of(slotState.blocked)),
   }
 }

@@ -21,6 +21,8 @@ const noHouse: HouseSettings = {
   name: '',
   city: '',
   address: '',
+  taxNumber: '',
+  bankAccount: '',
   paperNote: '',
   accent: '',
   currency: 'EUR',
@@ -64,6 +66,8 @@ export function HouseCard({
           <TextField {...field('city', problems)} dir="auto" />
           <TextField {...field('address', problems)} dir="auto" />
           <TextField {...field('paperNote', problems)} dir="auto" />
+          <TextField {...field('taxNumber', problems)} maxLength={40} />
+          <TextField {...field('bankAccount', problems)} maxLength={120} />
           <SuggestField {...field('timeZone', problems)} offers={zones} spellCheck={false} />
           <div className="grid grid-cols-2 gap-3">
             <CurrencySelect

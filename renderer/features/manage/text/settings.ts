@@ -17,6 +17,8 @@ export const settingsText = {
     name: 'Name',
     city: 'City',
     address: 'Street',
+    taxNumber: 'Tax number',
+    bankAccount: 'Bank account',
     paperNote: 'Note at the bottom of tickets and receipts',
     accent: 'Colour on documents',
     accentHint: 'For example #1f4fd6',

@@ -99,8 +99,7 @@ function Row({ row }: { row: OrderRow }) {
   const now = useNow(minuteMs)
   const { orderId, number, status, startedAt, sellerName, terminalId, buyer, currency } = row
   const [event, ...others] = row.events
-  const refunded =
-    row.returnedMinor === 0 ? undefined : row.returnedMinor >= row.totalMinor ? 'all' : 'partly'
+  const refunded = row.returnedMinor === 0 ? undefined : row.keptTickets === 0 ? 'all' : 'partly'
   return (
     <tr className="relative h-12 transition-colors focus-within:bg-accent-soft hover:bg-hover/60">
       <td className={classes(cell, 'whitespace-nowrap')}>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatMoney } from '#shared/domain/money'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/domain/order'
-import { capturedMinor, dueBackMinor, returnedMinor } from '#shared/domain/order-rules'
+import { capturedMinor, dueBackMinor, returnedMinor, taxesIn } from '#shared/domain/order-rules'
 import { orderStates } from '#shared/domain/order-states'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
@@ -15,7 +15,7 @@ const minuteMs = 60_000
 
 /** What it costs, what was paid and how, what went back, and what is open either way. */
 export function MoneyCard({ order }: { order: Order }) {
-  const { currency, discounts, fees, taxes, payments, refunds, lines, totalMinor, invoice, status } = order
+  const { currency, discounts, fees, payments, refunds, lines, totalMinor, invoice, status } = order
   const isOpen = orderStates[status].owes
   const returned = returnedMinor(order)
   const due = dueBackMinor(order)
@@ -30,7 +30,7 @@ export function MoneyCard({ order }: { order: Order }) {
           <Row key={name} name={name} minor={amountMinor} currency={currency} />
         ))}
         <Row name={ordersText.total} minor={totalMinor} currency={currency} look="strong" />
-        {taxes.map(({ name, amountMinor }) => (
+        {taxesIn(order).map(({ name, amountMinor }) => (
           <Row
             key={name}
             name={ordersText.included(name)}

@@ -2,7 +2,7 @@ import { ArrowLeft, FileQuestion } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
 import type { OrderView } from '#shared/contract/find-orders'
-import { dueBackMinor, keptLines, returnedMinor } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, nameOn, returnedMinor } from '#shared/domain/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
@@ -102,7 +102,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
         </div>
         <p className="mt-0.5 select-text text-ink-soft">
           <span dir="auto" className="font-[550] text-ink">
-            {buyer?.name ?? order.customerName ?? order.buyer ?? ordersText.noBuyer}
+            {buyer?.name ?? nameOn(order) ?? order.buyer ?? ordersText.noBuyer}
           </span>
           {order.customerPhone && ` · ${order.customerPhone}`}
           {buyer?.email && ` · ${buyer.email}`}

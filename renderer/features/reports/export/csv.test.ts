@@ -8,7 +8,7 @@ const linesOf = (csv: string) => csv.replace('\uFEFF', '').trimEnd().split('\r\n
 it('tells amounts as figures that can be added up, and times as the house’s clock shows them', () => {
   const row = ['ferry', 'Ferry', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 8_050, 0.5]
   expect(linesOf(csvOf('by-event', [row], told))).toEqual([
-    'Event id,Event,Performance,Type,Tickets,Taken (EUR),Given back (EUR),After refunds (EUR),House sold',
+    'Event id,Event,Performance,Type,Tickets,Taken (EUR),Given back (EUR),Kept (EUR),House sold',
     'ferry,Ferry,2026-07-20 19:30,Theatre,3,90.50,-10.00,80.50,0.5',
   ])
 })

@@ -1,7 +1,7 @@
 import type { ReportValue } from '#shared/contract/reports'
 import { localAt } from '#shared/domain/local-time'
 import { amountText } from '#shared/domain/money'
-import { columnsOf, type ReportName, type TableColumn } from '#shared/domain/reports'
+import { columnsOf, type ReportName, type TableColumn, totalRow } from '#shared/domain/reports'
 import type { ReportRow } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 
@@ -9,7 +9,7 @@ import { type Telling, valueText } from '../rules/value-text'
 const formula = /^[=+\-@\t\r]/
 
 /**
- * A table as spreadsheets and programs read it: the names of the columns, then the rows, figures without signs of their
+ * A table as spreadsheets and programs read it: the names of the columns, the rows and their sums, figures without signs of their
  * currency. It begins with a mark that says how its letters are written: without one some spreadsheets guess wrong.
  */
 export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Telling): string {
@@ -18,6 +18,11 @@ export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Tellin
     quoted(kind === 'money' ? `${title} (${told.currency})` : title),
   )
   const lines = rows.map(row => columns.map(column => field(row[column.at] ?? null, column, told)))
+  const total = totalRow(columns, rows)
+  if (total)
+    lines.push(
+      columns.map((column, n) => (n === 0 ? String(total[n]) : field(total[n] ?? null, column, told))),
+    )
   return `\uFEFF${[head, ...lines].map(line => `${line.join(',')}\r\n`).join('')}`
 }
 

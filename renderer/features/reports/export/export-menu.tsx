@@ -32,6 +32,7 @@ export interface ExportMenuProps {
   when: string
   /** Absent where the report is told as it stands now. */
   days: Days | undefined
+  event?: string | undefined
   chart: ChartData | undefined
   told: Telling
 }
@@ -41,12 +42,12 @@ const text = reportsText.out
 const menuClosed = () => new Promise(resolve => setTimeout(resolve, 100))
 
 /** Takes what the page shows away from it: as a table, as a picture, on paper. */
-export function ExportMenu({ page, name, when, days, chart, told }: ExportMenuProps) {
+export function ExportMenu({ page, name, when, event, days, chart, told }: ExportMenuProps) {
   const { revision, at } = page
   const rows = rowsOf(page, name)
   const report = { ...told, name, rows, when, revision, at }
   const save = async (ending: Ending, content: Blob | Promise<Blob>) =>
-    saveFile(await content, fileNameOf({ name, days, revision }, ending))
+    saveFile(await content, fileNameOf({ name, event, days, revision }, ending))
   const csv = () => new Blob([csvOf(name, rows, told)], { type: 'text/csv;charset=utf-8' })
   const parquet = async () => new Blob([await parquetOf(report)], { type: 'application/vnd.apache.parquet' })
   const picture = (data: ChartData) =>

@@ -1,3 +1,4 @@
+import { folded } from '#shared/domain/folded'
 import { type ReportName, reports } from '#shared/domain/reports'
 import type { Days } from '../rules/days'
 
@@ -8,6 +9,8 @@ interface Told {
   name: ReportName
   /** Absent where the report is told as it stands now. */
   days: Days | undefined
+  /** The one event that it is about. */
+  event?: string | undefined
   revision: number
 }
 
@@ -15,11 +18,11 @@ interface Told {
  * What a file answers, for which days, and at which revision:
  * `report-who-sells-how-much_2026-11-14_2026-11-20_r1284907.csv`.
  */
-export function fileNameOf({ name, days, revision }: Told, ending: Ending): string {
+export function fileNameOf({ name, event, days, revision }: Told, ending: Ending): string {
   const question = reports[name].question
     .toLowerCase()
     .replace(/[^a-z]+/g, '-')
     .replace(/^-|-$/g, '')
   const when = days ? [...new Set([days.from, days.until])] : []
-  return `${[`report-${question}`, ...when, `r${revision}`].join('_')}.${ending}`
+  return `${[`report-${question}`, ...(event ? [[...folded(event).replaceAll(' ', '-')].slice(0, 50).join('')] : []), ...when, `r${revision}`].join('_')}.${ending}`
 }

@@ -1,8 +1,11 @@
 import { ArrowDown, ArrowUp } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { Link } from 'wouter'
 import type { ReportPage } from '#shared/contract/reports'
+import { meanings } from '#shared/domain/reports'
 import { classes } from '../../../ui/classes'
 import { count } from '../../../ui/text/common'
+import { pathOf } from '../pages'
 import { changeOf, type Sold, soldByNow } from '../rules/compare'
 import type { HouseMoment } from '../rules/days'
 import { columnOf } from '../rules/table'
@@ -25,7 +28,7 @@ const mostLetters = 10
 
 /** What came in and went out, each beside what makes sense of it. */
 export function Figures({ now, earlier, upTo, told }: FiguresProps) {
-  const { gross, refunds, net, tickets, orders, reserved } = figuresOf(now)
+  const { gross, refunds, due, net, tickets, orders, reserved } = figuresOf(now)
   const money = (minor: number) => moneyText(minor, told.currency)
   const amount = (minor: number) => {
     const exact = money(minor)
@@ -42,7 +45,13 @@ export function Figures({ now, earlier, upTo, told }: FiguresProps) {
         <Change now={sold.grossMinor} before={before?.grossMinor} text={money} />
       </Figure>
       <Figure name={text.refunds} {...amount(refunds)}>
-        {gross > 0 && text.ofTaken(shareText(Math.abs(refunds / gross)))}
+        {due === 0 ? (
+          gross > 0 && text.ofTaken(shareText(Math.abs(refunds / gross)))
+        ) : (
+          <Link href={pathOf('due-back')} className="text-warn underline">
+            {due < 0 ? text.due(money(-due)) : text.wasDue(money(due))}
+          </Link>
+        )}
       </Figure>
       <Figure name={text.net} {...amount(net)}>
         {tickets > 0 && text.perTicket(money(Math.round(net / tickets)))}
@@ -60,7 +69,7 @@ export function Figures({ now, earlier, upTo, told }: FiguresProps) {
   )
 }
 
-const keys = ['gross', 'refunds', 'net', 'tickets', 'orders', 'reserved'] as const
+const keys = ['gross', 'refunds', 'due', 'net', 'tickets', 'orders', 'reserved'] as const
 
 function figuresOf(page: ReportPage): Record<(typeof keys)[number], number> {
   const [row = []] = rowsOf(page, 'overview')
@@ -85,7 +94,9 @@ interface FigureProps {
 function Figure({ name, value, exact, children }: FigureProps) {
   return (
     <div className="-mt-px -ml-px min-w-0 border-line border-t border-l px-3.5 py-2.5">
-      <dt className="truncate text-ink-soft text-meta">{name}</dt>
+      <dt className="truncate text-ink-soft text-meta" title={meanings[name]}>
+        {name}
+      </dt>
       <dd className="truncate text-figure" title={exact}>
         {value}
       </dd>

@@ -1,5 +1,6 @@
 import type { ReportValue } from '#shared/contract/reports'
-import { currencyDigits, formatMoney } from '#shared/domain/money'
+import { currencyDigits } from '#shared/domain/currencies'
+import { formatMoney } from '#shared/domain/money'
 import { type ReportColumnKind, reportWords, weekdays } from '#shared/domain/reports'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { count } from '../../../ui/text/common'
@@ -47,7 +48,10 @@ export function wholeMoneyText(minor: number, currency: string): string {
 
 /** `56%`; of less than a hundredth a decimal is told, too: a house of 5,000 that sold 12 is not empty. */
 export function shareText(share: number): string {
-  return withMinus((Math.abs(share) < 0.01 ? smallShares : shares).format(share))
+  // A house with places left is never 100% sold.
+  return withMinus(
+    (Math.abs(share) < 0.01 ? smallShares : shares).format(share < 1 ? Math.min(share, 0.99) : share),
+  )
 }
 
 /** So far from now a day is told with its year, in milliseconds. */

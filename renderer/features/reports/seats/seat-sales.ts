@@ -14,7 +14,7 @@ export interface SeatSales {
   /** Milliseconds since 1970. */
   soldAt: Float64Array
   paidMinor: Float64Array
-  /** What a seat is held back for. */
+  /** What a seat is blocked for. */
   heldFor: ReadonlyMap<number, string>
 }
 

@@ -1,5 +1,6 @@
 import { ArrowDown, ArrowUp } from 'lucide-react'
 import type { TableColumn } from '#shared/domain/reports'
+import { meanings } from '#shared/domain/reports'
 import { classes } from '../../../ui/classes'
 import { isFigure, type Order } from '../rules/table'
 
@@ -28,6 +29,7 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
             >
               <button
                 type="button"
+                title={meanings[column.title]}
                 onClick={() => onOrder({ key: column.key, direction: next })}
                 className={classes(
                   // Chromium puts no button into a head that it repeats on the next sheet.

@@ -1,0 +1,14 @@
+import type { TicketLine } from '#shared/domain/order'
+import type { ReplicaState } from './state'
+
+/** An order or a basket whose tickets have the name and the start that their events have now. For showing, never for storing. */
+export function withEventsNow<Owner extends { lines: readonly TicketLine[] }>(
+  { houses }: Pick<ReplicaState, 'houses'>,
+  owner: Owner,
+): Owner {
+  const lines = owner.lines.map(line => {
+    const event = houses.get(line.eventId)?.event?.value
+    return event ? { ...line, eventName: event.name, eventStart: event.start } : line
+  })
+  return { ...owner, lines }
+}

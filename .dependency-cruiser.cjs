@@ -21,6 +21,14 @@ const mayImport = {
     'electron/replica',
     'electron/warehouse',
   ],
+  // It reads the reports to compare them, and takes none of their arithmetic.
+  'electron/book-keeper': [
+    'electron/cluster',
+    'electron/keyspace',
+    'electron/warehouse/read-now.ts',
+    'electron/warehouse/reports/read.ts',
+    'electron/warehouse/store.ts',
+  ],
   'electron/demo': ['electron/cluster', 'electron/keyspace', 'electron/services', 'resources/demo'],
   // Reports are read as they are: a service between router and warehouse would have nothing to do.
   'electron/router': [
@@ -60,6 +68,7 @@ const mayImport = {
   ],
   'electron/preload.ts': [],
   'electron/cli': [
+    'electron/book-keeper',
     'electron/audit',
     'electron/cluster',
     'electron/data-folder',

@@ -35,6 +35,10 @@ const commands: Record<string, { summary: string; load(): Promise<Command> }> = 
     summary: 'lets an admin in who has forgotten their password',
     load: async () => (await import('./new-password')).newPasswordCommand,
   },
+  'check-figures': {
+    summary: 'works the reports out again from the orders, and compares',
+    load: async () => (await import('./check-figures')).checkFiguresCommand,
+  },
   report: {
     summary: 'prints what was sold, by event, day, seller…',
     load: async () => (await import('./report')).reportCommand,

@@ -56,6 +56,8 @@ export const config = {
       /** The tax that is in every price and in the fee. */
       tax: tax.optional(),
       fee: fee.optional(),
+      /** Cash in euro is rounded to five cents. */
+      roundsEuro: z.boolean().optional(),
       /** Names of price types whose free tickets take nobody's yes: a carer's, a small child's. */
       freeToAll: z.array(z.string().max(40)).max(40).optional(),
       /** How long after its sale an order may be voided. */

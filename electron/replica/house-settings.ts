@@ -11,8 +11,8 @@ export const settingOf = <Name extends keyof Config>({ settings }: Settings, nam
 
 /** The tax and the fee that the house puts on tickets. */
 export function houseCharges(state: Settings): Charges {
-  const { tax, fee } = settingOf(state, 'selling') ?? {}
-  return { ...(tax && { tax }), ...(fee && { fee }) }
+  const { tax, fee, roundsEuro } = settingOf(state, 'selling') ?? {}
+  return { ...(tax && { tax }), ...(fee && { fee }), ...(roundsEuro && { roundsEuro }) }
 }
 
 export const houseLevel = (state: Settings): number => settingOf(state, 'level')?.level ?? levels.first

@@ -1,28 +1,42 @@
 import type { ReportPage, ReportQuestion } from '#shared/contract/reports'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
-import { houseDays } from './house-days'
+import { type HouseDays, houseDays } from './house-days'
 import { startLoader } from './loader'
 import { readReports } from './reports/read'
-import { openStore } from './store'
+import { openStore, type Store } from './store'
 
-/** Reads reports from a copy that is made for them in memory, of the cluster as it is now. */
+interface Copy extends Pick<HouseDays, 'momentOf'> {
+  store: Store
+  revision: number
+}
+
+/** Runs `work` on a copy that is made for it in memory, of the cluster as it is now. The copy stands still meanwhile. */
+export async function withCopyNow<T>(
+  connection: Connection,
+  log: Log,
+  work: (copy: Copy) => Promise<T>,
+): Promise<T> {
+  const { revision: now } = await connection.range('', '\0', { limit: 1 })
+  const { name, momentOf } = await houseDays(connection)
+  const store = await openStore(':memory:', name)
+  try {
+    const loader = await startLoader({ connection, store, momentOf, log, onState: () => {} })
+    await loader.reached(now).finally(loader.close)
+    const loaded = await store.read(reader => reader.runAndReadAll('SELECT revision FROM loaded'))
+    return await work({ store, momentOf, revision: Number(loaded.getRows()[0]?.[0] ?? now) })
+  } finally {
+    store.close()
+  }
+}
+
+/** Reads reports from such a copy. */
 export async function readNow(
   connection: Connection,
   question: ReportQuestion,
   log: Log,
 ): Promise<ReportPage> {
-  const { revision } = await connection.range('', '\0', { limit: 1 })
-  const { name, momentOf } = await houseDays(connection)
-  const store = await openStore(':memory:', name)
-  const loader = await startLoader({ connection, store, momentOf, log, onState: () => {} })
-  try {
-    await loader.reached(revision)
-    const [page] = await readReports(store, [question], Date.now())
-    if (!page) throw new Error('A question has an answer')
-    return page
-  } finally {
-    await loader.close()
-    store.close()
-  }
+  const [page] = await withCopyNow(connection, log, ({ store }) => readReports(store, [question], Date.now()))
+  if (!page) throw new Error('A question has an answer')
+  return page
 }

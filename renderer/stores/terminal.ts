@@ -1,5 +1,6 @@
 import { create } from 'zustand'
 import type { TerminalStatus, Welcome } from '#shared/contract/system'
+import { coinOf, inCoins } from '#shared/domain/cash'
 import { isRefusal } from '#shared/errors/refusals'
 import { Disconnected, isCallFailure, pause, terminal } from '../transport'
 import { followFeed } from './follow-feed'
@@ -50,3 +51,7 @@ export async function refreshWelcomeUntilKnown(signal: AbortSignal): Promise<voi
     }
   }
 }
+
+/** A sum as this house takes it in cash, or gives it back. */
+export const inCash = (minor: number, currency = ''): number =>
+  inCoins(minor, coinOf(currency, useTerminal.getState().welcome?.charges ?? {}))

@@ -122,7 +122,7 @@ const eventActions = {
   'area-removed': named,
   'capacity-set': fromTo(number),
   'ticket-type-added': z.object(newTicketType.shape),
-  'ticket-type-edited': fromTo(named.extend({ note: text })),
+  'ticket-type-edited': fromTo(named.extend({ note: text, validOn: z.array(text).optional() })),
   'ticket-types-ordered': z.object({ types: z.array(text) }),
   'ticket-type-removed': named,
   'sale-state-set': z.object({ state: text }),

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { area, event, eventStatus, price, ticketType } from '../domain/event'
+import { area, event, eventStatus, instant, price, ticketType } from '../domain/event'
 import { eventDetails } from '../domain/event-details'
 import { id } from '../domain/ids'
 import { amountMinor, priceMinor } from '../domain/money'
@@ -35,6 +35,7 @@ export const newTicketType = z.strictObject({
   type: id,
   name: z.string().trim().min(1).max(80),
   note: z.string().trim().max(160),
+  validOn: z.array(instant).max(62).optional(),
   sells: z.discriminatedUnion('by', [
     z.strictObject({ by: z.literal('area'), areaId: id }),
     z.strictObject({ by: z.literal('zones'), zones: z.array(id).min(1).max(40) }),
@@ -53,6 +54,7 @@ export type NewTicketType = z.infer<typeof newTicketType>
 const ticketTypeWords = z.strictObject({
   name: z.string().trim().min(1).max(80),
   note: z.string().trim().max(160),
+  validOn: z.array(instant).max(62).optional(),
 })
 export type TicketTypeWords = z.infer<typeof ticketTypeWords>
 

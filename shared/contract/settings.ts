@@ -43,6 +43,8 @@ export const sellingSettings = z.strictObject({
       basisPoints: z.number().int().min(0).max(10_000),
     })
     .nullable(),
+  /** Cash in euro is rounded to five cents. */
+  roundsEuro: z.boolean(),
   /** Names of price types whose free tickets take nobody's yes. */
   freeToAll: z.array(z.string().trim().min(1).max(40)).max(40),
   voidWithinMs: z.number().int().min(0).max(dayMs),

@@ -17,7 +17,11 @@ export const fee = z.looseObject({
 })
 
 /** What a house puts on an order's tickets, and what of it is tax. */
-export const charges = z.looseObject({ tax: tax.optional(), fee: fee.optional() })
+export const charges = z.looseObject({
+  tax: tax.optional(),
+  fee: fee.optional(),
+  roundsEuro: z.boolean().optional(),
+})
 export type Charges = z.infer<typeof charges>
 
 /** The fees and the taxes of tickets that are sold now. */

@@ -89,6 +89,8 @@ export const ticketType = z.looseObject({
   ]),
   prices: z.array(price).min(1).max(8),
   limits: z.looseObject({ perOrder: z.number().int().min(1).optional() }).default({}),
+  /** Of a pass for some days of its event: when each of them begins on the house's clock. */
+  validOn: z.array(instant).optional(),
   state: z.enum(['on-sale', 'closed']),
   salesFrom: instant.optional(),
   salesUntil: instant.optional(),
@@ -120,7 +122,8 @@ export function whyNotOnSale(
   const from = [event.salesFrom, type.salesFrom].filter(at => at !== undefined)
   if (from.some(at => Date.parse(at) > nowMs)) return 'not-yet'
   if (salesEndMs(event) <= nowMs || (type.salesUntil && Date.parse(type.salesUntil) <= nowMs)) return 'ended'
-  return undefined
+  const isOver = (day: string) => Date.parse(day) + 86_400_000 <= nowMs
+  return type.validOn?.length && type.validOn.every(isOver) ? 'ended' : undefined
 }
 
 /** How long after its start, or its end, an event stays in the list, for late buyers and for questions at the window. */

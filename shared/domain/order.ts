@@ -63,7 +63,10 @@ export const payment = z.looseObject({
    */
   status: z.enum(['pending', 'captured', 'refunded', 'refund-due', 'declined']),
   amountMinor,
+  /** Without the rounding, so that the change is the same in every release: see `handedMinor`. */
   tenderedMinor: amountMinor.optional(),
+  /** Of cash: what the drawer got more than `amountMinor`, for want of smaller coins; below zero less. */
+  roundingMinor: z.number().int().optional(),
   reference: z.string().max(80).optional(),
   cardLastFour: z
     .string()
@@ -86,6 +89,8 @@ export const refund = z.looseObject({
   operationId: id,
   method: paymentMethod,
   amountMinor,
+  /** Of cash: what the drawer gave more than `amountMinor`; below zero less. */
+  roundingMinor: z.number().int().optional(),
   lines: z.array(place),
   /** The gift card that was credited, or what the card device printed. */
   reference: z.string().max(80).optional(),

@@ -94,7 +94,8 @@ export const reports = {
   },
   'by-method': {
     question: 'How do people pay?',
-    about: 'Money taken and given back, on the day it happened. The balance includes what is still due back.',
+    about:
+      'Money taken and given back, on the day it happened. The balance includes cash rounding, and what is still due back.',
     columns: {
       method: text('Method'),
       payments: sum('Payments', 'count'),
@@ -304,11 +305,12 @@ type AbandonedAt = 'put-back' | 'ran-out' | 'not-paid' | 'not-collected'
 /** What the reports have by its id, in words; every other text is a name. */
 export const reportWords: Record<string, string | undefined> = {
   ...methodWords,
+  rounding: 'Cash rounding',
   'put-back': 'Put back by the seller',
   'ran-out': 'Time ran out',
   'not-paid': 'Not paid',
   'not-collected': 'Reserved, not collected',
-} satisfies Record<PaymentMethod | AbandonedAt, string>
+} satisfies Record<PaymentMethod | 'rounding' | AbandonedAt, string>
 
 /** From Monday, which is 1 in the reports. */
 export const weekdays = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'] as const

@@ -97,12 +97,16 @@ function ticketTypeEdits(
     editTicketType: (by, { seen, wanted, ...step }) =>
       editType(options, by, step, value => {
         const { note: before, ...rest } = value
-        const now = { name: value.name, note: before ?? '' }
-        const next = withChangedFields(value.name, { now, seen, wanted })
+        const now = { name: value.name, note: before ?? '', validOn: value.validOn }
+        const next = withChangedFields(value.name, {
+          now,
+          seen: { validOn: undefined, ...seen },
+          wanted: { validOn: undefined, ...wanted },
+        })
         if (!next) return { value }
-        const { name, note } = next
+        const { name, note, validOn } = next
         return {
-          value: { ...rest, name, ...(note && { note }) },
+          value: { ...rest, name, validOn, ...(note && { note }) },
           action: 'ticket-type-edited',
           detail: { from: now, to: next },
         }

@@ -166,6 +166,7 @@ function sellingOf(stored: Partial<StoredSelling>, defaults: SellingDefaults): S
     asideTtlMs: said('asideTtlMs'),
     fee: fee ? { name: fee.name, perTicketMinor: fee.perTicketMinor, currency: fee.currency } : null,
     tax: tax ? { name: tax.name, basisPoints: tax.basisPoints } : null,
+    roundsEuro: stored.roundsEuro ?? false,
     freeToAll: said('freeToAll'),
     voidWithinMs: said('voidWithinMs'),
     correctWithinMs: said('correctWithinMs'),

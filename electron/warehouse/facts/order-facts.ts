@@ -121,6 +121,7 @@ function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
       terminal_id: step?.terminalId ?? order.settledBy ?? order.terminalId,
       seller: sellerOf(order, step),
       receipt: paid.receipt,
+      rounding_minor: Math.sign(amountMinor) * (paid.roundingMinor ?? 0) || 0,
       amount_minor: amountMinor,
     }
   }
@@ -140,7 +141,7 @@ function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
   ]
 }
 
-type PaidOrReturned = Pick<Order['payments'][number], 'at' | 'method' | 'receipt'>
+type PaidOrReturned = Pick<Order['payments'][number], 'at' | 'method' | 'receipt' | 'roundingMinor'>
 
 /** The step that did something to the order; undefined for the sale itself, which its seller made. */
 function stepOf({ steps }: Order, operationId: string | undefined): OrderStep | undefined {

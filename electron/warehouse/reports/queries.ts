@@ -15,7 +15,7 @@ const conditions = {
   terminalId: 'terminal_id = $terminalId',
   weekday: 'weekday = $weekday',
   hour: 'hour = $hour',
-  method: 'method = $method',
+  method: "(method = $method OR ($method = 'rounding' AND rounding_minor <> 0))",
 } satisfies Partial<Record<keyof ReportFilter, string>>
 type Part = keyof typeof conditions
 
@@ -126,7 +126,11 @@ export const queries: Record<ReportName, string> = {
   'by-method': `
     SELECT method, count(*) FILTER (direction = 'in'), coalesce(sum(amount_minor) FILTER (direction = 'in'), 0),
       coalesce(sum(amount_minor) FILTER (direction = 'out'), 0), sum(amount_minor)
-    FROM chosen_payments GROUP BY method ORDER BY 5 DESC`,
+    FROM chosen_payments GROUP BY method
+    UNION ALL SELECT 'rounding', NULL, coalesce(sum(rounding_minor) FILTER (direction = 'in'), 0),
+      coalesce(sum(rounding_minor) FILTER (direction = 'out'), 0), sum(rounding_minor)
+    FROM chosen_payments WHERE rounding_minor <> 0 HAVING count(*) > 0
+    ORDER BY 5 DESC`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,
   'by-hour': `
     SELECT weekday, hour, sum(quantity), sum(paid_minor)

@@ -73,6 +73,7 @@ export const payments = table(
     ...when,
     ...who,
     receipt: optional(text('The number of its receipt.')),
+    rounding_minor: minor('What the drawer has more than amount_minor, for want of smaller coins.'),
     amount_minor: minor('What it settled; below zero what was given back.'),
   },
 )

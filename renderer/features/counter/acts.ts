@@ -2,6 +2,7 @@ import type { Price, TicketType } from '#shared/domain/event'
 import { amountText } from '#shared/domain/money'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
+import { inCash } from '../../stores/terminal'
 import {
   currentAccount,
   currentBasket,
@@ -233,7 +234,7 @@ export function payCash(tenderedMinor: number): void {
   }
   const { totalMinor, currency = '' } = currentAccount()
   // More came into the basket since it was pressed: what is still missing stands beside the sum.
-  const isEnough = tenderedMinor >= totalMinor
+  const isEnough = tenderedMinor >= inCash(totalMinor, currency)
   useDesk.setState({ typed: isEnough ? '' : amountText(tenderedMinor, currency) })
   if (isEnough) void payments.pay(tenderedMinor)
 }
@@ -276,7 +277,8 @@ export function remedy(offered: Remedy): void {
   const { typed } = useDesk.getState()
   const tender = typedTender(typed, totalMinor, offered.currency)
   // What was typed since the notice came counts; else what had been handed over.
-  const given = typed !== '' && tender.says === 'enough' ? tender.tenderedMinor : tenderedMinor
+  const given =
+    typed !== '' && tender.says === 'enough' ? tender.tenderedMinor : inCash(tenderedMinor, offered.currency)
   useDesk.setState({ typed: '' })
   void payments.pay(given, totalMinor)
 }

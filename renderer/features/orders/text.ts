@@ -330,6 +330,7 @@ export const ordersText = {
     settle: 'The payment is settled',
     'paid-back': 'The money was paid back',
   },
+  rounding: 'Cash rounding',
   handOut: (minor: number, currency: string) => `Give back ${formatMoney(minor, currency)} from the drawer.`,
   toCard: (minor: number, currency: string) => `Refund ${formatMoney(minor, currency)} at the card terminal.`,
   changeDue: (minor: number, currency: string) => `Change due: ${formatMoney(minor, currency)}.`,

@@ -8,6 +8,7 @@ import { Overview } from './overview/overview'
 import { type ReportPage as PageOfReport, pathOf, reportPages } from './pages'
 import { ReportPage } from './report-page'
 import { ReportsNav } from './reports-nav'
+import { StatementPage } from './statement/statement-page'
 import { useAsked } from './use-asked'
 
 const pages = Object.entries(reportPages) as [ReportName, PageOfReport][]
@@ -30,6 +31,9 @@ function Pages() {
     <Switch>
       <Route path={pathOf('overview')}>
         <Overview />
+      </Route>
+      <Route path={pathOf('statement')}>
+        <StatementPage />
       </Route>
       {pages.map(([name, page]) => (
         <Route key={name} path={pathOf(name)}>

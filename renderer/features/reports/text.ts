@@ -121,6 +121,23 @@ export const reportsText = {
     details: 'What went wrong',
   },
 
+  statement: {
+    title: 'Promoter’s statement',
+    between: (house: string, presenters: string) =>
+      presenters ? `From ${house} to ${presenters}` : `From ${house}`,
+    print: 'Print',
+    choose: 'Tick the events',
+    chooseHint: 'Name or presenter',
+    none: 'No such event has sold a ticket.',
+    share: 'Promoter’s share',
+    noShare: 'From 0 to 100.',
+    costs: 'Costs',
+    costsFor: 'What the costs are for',
+    noAmount: 'Type an amount such as 250.',
+    net: 'Net',
+    payOut: 'To pay out',
+    owed: 'The promoter owes the house',
+  },
   figures: {
     label: 'Figures',
     gross: 'Taken, including fees and tax',

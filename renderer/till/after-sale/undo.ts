@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import type { TerminalClient } from '#shared/contract/index'
+import { movedMinor } from '#shared/domain/cash'
 import { id, newId } from '#shared/domain/ids'
 import { currency } from '#shared/domain/money'
 import type { Order } from '#shared/domain/order'
@@ -38,7 +39,7 @@ export interface UndoingOptions {
 
 /** What of a voided order goes back to the customer. */
 export function backOf({ refunds }: Pick<Order, 'refunds'>): MoneyBack[] {
-  return refunds.map(({ method, amountMinor: backMinor }) => ({ method, amountMinor: backMinor }))
+  return refunds.map(refund => ({ method: refund.method, amountMinor: movedMinor(refund) }))
 }
 
 /** Taking the last sale of this page back. */

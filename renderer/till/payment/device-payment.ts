@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { handedMinor, movedMinor } from '#shared/domain/cash'
 import { instant } from '#shared/domain/event'
 import { id } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
@@ -32,7 +33,7 @@ export function devicePaymentOf(order: Order): DevicePayment {
   const { orderId, number, currency: code, totalMinor, lines, startedAt } = order
   const card = openCard(order)
   const cash = order.payments.filter(({ method, status }) => method === 'cash' && status === 'pending')
-  const handedMinor = cash.reduce((sum, paid) => sum + (paid.tenderedMinor ?? paid.amountMinor), 0)
+  const cashMinor = cash.reduce((sum, paid) => sum + handedMinor(paid), 0)
   const ofCards = order.payments.filter(
     ({ method, status }) =>
       method === 'card' && (status === 'pending' || (status === 'captured' && order.status === 'paying')),
@@ -49,8 +50,8 @@ export function devicePaymentOf(order: Order): DevicePayment {
       amountMinor: minor,
       isCharged: status === 'captured',
     })),
-    cashMinor: handedMinor,
-    changeMinor: cash.reduce((left, paid) => left - paid.amountMinor, handedMinor),
+    cashMinor,
+    changeMinor: cash.reduce((left, paid) => left - movedMinor(paid), cashMinor),
     isCollected: isCollected(order),
     label: labelOf(accountOf({ lines, currency: code }, [])),
     begunAt: card?.at ?? startedAt,

@@ -4,6 +4,7 @@ import type { TicketType } from '#shared/domain/event'
 import { newId } from '#shared/domain/ids'
 import { stateOf } from '#shared/domain/order-states'
 import { isRefusal } from '#shared/errors/refusals'
+import { inCash } from '../../stores/terminal'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'
 import type { AskedYes } from '../prompts'
@@ -63,7 +64,8 @@ export function createPayments(options: PaymentsOptions) {
    */
   function pay(tenderedMinor: number, totalMinor?: number) {
     const dueMinor = totalMinor ?? costMinor()
-    if (dueMinor === undefined || tenderedMinor < dueMinor) return Promise.resolve()
+    if (dueMinor === undefined || tenderedMinor < inCash(dueMinor, account().currency))
+      return Promise.resolve()
     return take(
       { way: 'cash', tenders: [{ method: 'cash', amountMinor: dueMinor, tenderedMinor }] },
       dueMinor,

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import type { SaleReceipt } from '#shared/contract/selling'
+import { handedMinor, movedMinor, roundingIn } from '#shared/domain/cash'
 import { instant } from '#shared/domain/event'
 import { id } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
@@ -130,9 +131,10 @@ export type LastSale = z.infer<typeof lastSale>
 
 /** What of `receipt` stays on the screen. */
 export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean): LastSale {
-  const { orderId, number, currency, totalMinor } = order
+  const { orderId, number, currency } = order
+  const totalMinor = order.totalMinor + roundingIn(order)
   const payments = order.payments.filter(({ status }) => status !== 'declined')
-  const tenderedMinor = payments.reduce((sum, paid) => sum + (paid.tenderedMinor ?? paid.amountMinor), 0)
+  const tenderedMinor = payments.reduce((sum, paid) => sum + handedMinor(paid), 0)
   const known = {
     orderId,
     number,
@@ -142,8 +144,10 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
     changeMinor,
     checked,
     about: aboutOf(order),
-    back: payments.flatMap(({ method, status, amountMinor: minor }) =>
-      status === 'captured' && minor > 0 ? [{ method, amountMinor: minor }] : [],
+    back: payments.flatMap(paid =>
+      paid.status === 'captured' && paid.amountMinor > 0
+        ? [{ method: paid.method, amountMinor: movedMinor(paid) }]
+        : [],
     ),
   }
   if (order.status === 'reserved')

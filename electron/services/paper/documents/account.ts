@@ -1,3 +1,4 @@
+import { handedMinor } from '#shared/domain/cash'
 import { noPostalCode } from '#shared/domain/invoice'
 import { formatMoney } from '#shared/domain/money'
 import type { Order, Payment, TicketLine } from '#shared/domain/order'
@@ -159,10 +160,13 @@ function settlementOf({ payments, refunds, currency, status, totalMinor }: Order
     0,
   )
   const isOpen = orderStates[status].owes
+  const rounding = (minor = 0) =>
+    minor === 0 ? [] : [{ name: text.rounding, amount: `${minor < 0 ? '−' : '+'}${money(Math.abs(minor))}` }]
   return [
+    ...taken.flatMap(({ roundingMinor }) => rounding(roundingMinor)),
     ...taken.map(payment => ({
       name: paymentName(payment),
-      amount: money(payment.tenderedMinor ?? payment.amountMinor),
+      amount: money(handedMinor(payment)),
     })),
     ...(changeMinor > 0 ? [{ name: text.change, amount: money(changeMinor) }] : []),
     ...payments.flatMap(({ method, status: stands, amountMinor }) =>
@@ -174,6 +178,7 @@ function settlementOf({ payments, refunds, currency, status, totalMinor }: Order
       name: [refundName(method, stands === 'due'), ...(receipt ? [receipt] : [])].join(' · '),
       amount: `−${money(amountMinor)}`,
     })),
+    ...refunds.flatMap(({ roundingMinor = 0 }) => rounding(-roundingMinor)),
     ...(isOpen ? [{ name: text.toPay, amount: money(totalMinor) }] : []),
   ]
 }

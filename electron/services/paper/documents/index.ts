@@ -47,6 +47,7 @@ export function documentsOf(options: {
       house,
       event: event ?? {},
       signer: signer(),
+      validOn: replica.state.houses.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value.validOn,
       paidMinor: paid[order.lines.indexOf(line)],
     })
   }

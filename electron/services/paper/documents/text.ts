@@ -9,6 +9,7 @@ export const paperText = {
   starts: 'Starts',
   doorsOpen: 'Doors',
   doors: (time: string) => `Doors ${time}`,
+  validOn: (days: readonly string[]) => `Valid on ${days.join(', ')}`,
   order: 'Order',
   issue: 'Issue',
   reprint: 'REPRINT',
@@ -39,6 +40,7 @@ export const paperText = {
   total: 'Total',
   includes: (name: string, basisPoints?: number) =>
     basisPoints === undefined ? `Includes ${name}` : `Includes ${name} ${basisPoints / 100} %`,
+  rounding: 'Cash rounding',
   change: 'Change',
   tendered: 'Cash given',
   refunded: (method: string) => `Refunded, ${method.toLowerCase()}`,

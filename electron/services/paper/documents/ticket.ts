@@ -6,6 +6,7 @@ import type { Signer } from '../code/signature'
 import { longDate, shortDate, timeOfDay } from './dates'
 import type { PaperHouse } from './house'
 import { seatOf } from './places'
+import { paperText } from './text'
 
 /** What stands on one ticket, as text. How it looks is its printer's matter. */
 export interface TicketPaper {
@@ -64,21 +65,31 @@ export function ticketPaper(
     event,
     signer,
     paidMinor = line.priceMinor,
-  }: { paidMinor?: number | undefined; house: PaperHouse; event: EventFacts; signer: Signer },
+    validOn,
+  }: {
+    validOn?: string[] | undefined
+    paidMinor?: number | undefined
+    house: PaperHouse
+    event: EventFacts
+    signer: Signer
+  },
 ): TicketPaper {
   const { eventId, areaId, slot, issue = 1 } = line
   const { timeZone } = house
   const { name = line.eventName, start = line.eventStart, end = start } = event
-  const days = [...new Set([start, end].map(instant => shortDate(instant, timeZone)))]
+  const days = [
+    ...new Set([validOn?.[0] ?? start, validOn?.at(-1) ?? end].map(instant => shortDate(instant, timeZone))),
+  ]
   return {
     house,
     eventName: name,
     byline: Object.values(onTicket)
       .flatMap(how => (typeof how === 'function' && how(event)) || [])
+      .concat(validOn ? paperText.validOn(validOn.map(day => shortDate(day, timeZone))) : [])
       .join(' · '),
-    date: days.length > 1 ? days.join(' – ') : longDate(start, timeZone),
+    date: days.length > 1 ? days.join(' – ') : longDate(validOn?.[0] ?? start, timeZone),
     time: timeOfDay(start, timeZone),
-    shortDate: `${shortDate(start, timeZone)} · ${timeOfDay(start, timeZone)}`,
+    shortDate: `${days[0]} · ${timeOfDay(start, timeZone)}`,
     doors: event.doors && timeOfDay(event.doors, timeZone),
     areaName: line.areaName,
     seat: seatOf(line.placeLabel),

@@ -6,7 +6,7 @@ import { put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { instantOf } from '../../clock'
 import { isUnanswered, unknownAfter } from '../../refusing'
-import type { Uses } from '../../uses'
+import type { TerminalParts } from '../../uses'
 import type { Journal } from '../journal'
 import { readBack } from '../places/conflicts'
 import type { Approved } from '../seller'
@@ -43,7 +43,7 @@ const resendForMs = 8_000
 /** How often a step is planned anew because the order, the ledger or another key moved. */
 const planTries = 12
 
-interface OrderChangerOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'book' | 'log'> {
+interface OrderChangerOptions extends TerminalParts {
   journal: Journal
 }
 

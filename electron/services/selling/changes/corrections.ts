@@ -1,3 +1,4 @@
+import { handedMinor, movedMinor } from '#shared/domain/cash'
 import type { Order, Payment, PaymentMethod } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import type { AgoMs } from './change-limits'
@@ -18,7 +19,13 @@ export function correctPaymentPlan(
   const { paymentId, method, agoMs, voidWithinMs } = step
   return order => {
     const payment = correctable(order, step, ['cash', 'card'])
-    const { tenderedMinor: _cash, cardLastFour: _card, reference: _reference, ...kept } = payment
+    const {
+      tenderedMinor: _cash,
+      roundingMinor: _coins,
+      cardLastFour: _card,
+      reference: _reference,
+      ...kept
+    } = payment
     return {
       order: withPayment(order, payment, { ...kept, method }),
       action: 'payment-corrected',
@@ -38,12 +45,15 @@ export function correctTenderedPlan(
   const { paymentId, tenderedMinor, reason } = step
   return order => {
     const payment = correctable(order, step, ['cash'])
-    const { amountMinor, tenderedMinor: fromMinor = amountMinor } = payment
+    const [amountMinor, fromMinor] = [movedMinor(payment), handedMinor(payment)]
     const { currency } = order
     if (tenderedMinor < amountMinor)
       throw new Refusal('PAYMENT_WRONG', { dueMinor: amountMinor, paidMinor: tenderedMinor, currency })
     return {
-      order: withPayment(order, payment, { ...payment, tenderedMinor }),
+      order: withPayment(order, payment, {
+        ...payment,
+        tenderedMinor: tenderedMinor - (payment.roundingMinor ?? 0),
+      }),
       action: 'tendered-corrected',
       detail: {
         paymentId,

@@ -1,9 +1,11 @@
 import type { Action } from '#shared/contract/actions'
+import { withCashRounded } from '#shared/domain/cash'
 import type { Order } from '#shared/domain/order'
 import { givenBetween } from '#shared/domain/yes'
 import type { KeyValue, Txn } from '../../../cluster/model'
 import { get, packed, put, unchanged } from '../../../cluster/txn'
 import { keyspace, type Ledger } from '../../../keyspace'
+import { houseCharges } from '../../../replica'
 import type { Entry, LedgerSnapshot } from '../../book'
 import { instantOf } from '../../clock'
 import type { Uses } from '../../uses'
@@ -14,7 +16,7 @@ import type { StepId } from './change-order'
 import { merged, type OrderStep, opsOf, orderKey, type PlanStep, type StepNumbers } from './order-step'
 import { vouchersFreed } from './vouchers'
 
-type Planning = Uses<'connection' | 'terminalId' | 'clock' | 'book'>
+type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'book'>
 
 /** An order as it was read, for the transaction to compare. */
 export interface Stored {
@@ -54,7 +56,11 @@ export async function planned(
   const entry = entryOf(by, step, { operationId, ...approvalOf(by, step.action, given) })
   const operations = [...before.order.operations, operationId]
   const steps = [...(before.order.steps ?? []), mark(step.action)]
-  const order = { ...step.order, operations, steps }
+  const order = withCashRounded(
+    { ...step.order, operations, steps },
+    houseCharges(options.replica.state),
+    before.order,
+  )
   const others = [...(step.others ?? []), ...(await vouchersFreed(connection, before.order, order))]
   ledger = withAsked(ledger, terminalId, order)
   const deal = step.isUnattended ? undefined : dealOfStep(before.order, order, step.action)

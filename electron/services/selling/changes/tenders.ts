@@ -15,18 +15,10 @@ export function wayBack({ method, reference }: Payment): RefundMethod {
   return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
 }
 
-/** @throws Refusal `PAYMENT_WRONG` unless the tenders settle exactly `dueMinor`. */
+/** @throws Refusal `PAYMENT_WRONG` unless the tenders settle exactly `dueMinor`. Whether cash is enough, `withCashRounded` says. */
 export function requirePaid(tenders: readonly Tender[], dueMinor: number, currency: string): void {
   const paidMinor = tenders.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
-  const short = tenders.some(tender => tender.method === 'cash' && tender.tenderedMinor < tender.amountMinor)
-  if (paidMinor === dueMinor && !short) return
-  const handedMinor = tenders.reduce(
-    (sum, tender) =>
-      sum +
-      (tender.method === 'cash' ? Math.min(tender.amountMinor, tender.tenderedMinor) : tender.amountMinor),
-    0,
-  )
-  throw new Refusal('PAYMENT_WRONG', { dueMinor, paidMinor: handedMinor, currency })
+  if (paidMinor !== dueMinor) throw new Refusal('PAYMENT_WRONG', { dueMinor, paidMinor, currency })
 }
 
 /**

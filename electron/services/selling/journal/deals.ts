@@ -1,3 +1,4 @@
+import { handedMinor, movedMinor } from '#shared/domain/cash'
 import type { Deal, DealPart } from '#shared/domain/deal'
 import type { Order, TicketLine } from '#shared/domain/order'
 import { keptLines } from '#shared/domain/order-rules'
@@ -29,6 +30,10 @@ function ticketsOf(lines: readonly TicketLine[]) {
   return { eventNames: [...new Set(lines.map(({ eventName }) => eventName))], tickets: lines.length }
 }
 
-function partOf({ method, amountMinor, tenderedMinor }: DealPart): DealPart {
-  return { method, amountMinor, ...(tenderedMinor !== undefined && { tenderedMinor }) }
+function partOf(part: DealPart & { roundingMinor?: number | undefined }): DealPart {
+  return {
+    method: part.method,
+    amountMinor: movedMinor(part),
+    ...(part.tenderedMinor !== undefined && { tenderedMinor: handedMinor(part) }),
+  }
 }

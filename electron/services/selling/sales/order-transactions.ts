@@ -1,3 +1,4 @@
+import { withCashRounded } from '#shared/domain/cash'
 import { type Charges, charged } from '#shared/domain/charges'
 import type { TicketType } from '#shared/domain/event'
 import type { Invoice } from '#shared/domain/invoice'
@@ -99,7 +100,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     refunds: [],
     operations: [],
   }
-  return { order, ledger: withAsked(next, terminalId, order) }
+  return { order: withCashRounded(order, sale.charges), ledger: withAsked(next, terminalId, order) }
 
   function invoiceOf({ invoice: { dueAt, buyer: to } }: Extract<Making, { invoice: unknown }>): Invoice {
     const number = `${terminalId}-I${String((ledger.lastInvoice ?? 0) + 1).padStart(6, '0')}`

@@ -1,6 +1,7 @@
 import { ArrowLeftRight, Clock, X } from 'lucide-react'
 import { Link } from 'wouter'
 import { formatMoney } from '#shared/domain/money'
+import { inCash } from '../../../stores/terminal'
 import type { Exchanged } from '../../../till/exchange/exchange-store'
 import { useExchange } from '../../../till/page-till'
 import { IconButton } from '../../../ui/button'
@@ -13,7 +14,12 @@ import { exchangeText } from './text'
 /** What the exchange before left to be done with the money, until the next sale. */
 export function ExchangedStrip({ done }: { done: Exchanged }) {
   const { orderId, number, tickets, differenceMinor, changeMinor, back, currency, checked } = done
-  const backMinor = differenceMinor < 0 ? -differenceMinor : changeMinor
+  const backMinor =
+    differenceMinor >= 0
+      ? changeMinor
+      : back === 'cash'
+        ? inCash(-differenceMinor, currency)
+        : -differenceMinor
   const what =
     differenceMinor < 0
       ? exchangeText.handBack(back ?? 'cash')

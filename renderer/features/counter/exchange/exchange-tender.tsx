@@ -1,7 +1,7 @@
 import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
 import { formatMoney } from '#shared/domain/money'
 import { usualWayBack } from '#shared/domain/order-rules'
-import { useTerminal } from '../../../stores/terminal'
+import { inCash, useTerminal } from '../../../stores/terminal'
 import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
 import { exchanging, useExchange, useNotice, useTill } from '../../../till/page-till'
 import type { DeviceWord } from '../../../till/payment/card-device'
@@ -90,7 +90,11 @@ function GivesBack({ exchange, account }: { exchange: Exchange; account: Account
               ? `${exchangeText.giveBack}, ${exchangeText.inWay[usual.method].toLowerCase()}`
               : exchangeText.exchange}
         </span>
-        {gives && <span className="tabular-nums">{formatMoney(-totalMinor, currency)}</span>}
+        {gives && (
+          <span className="tabular-nums">
+            {formatMoney(usual.method === 'cash' ? inCash(-totalMinor, currency) : -totalMinor, currency)}
+          </span>
+        )}
       </Button>
       {gives && (
         <fieldset aria-label={exchangeText.waysBack} className="grid auto-cols-fr grid-flow-col gap-1.5">

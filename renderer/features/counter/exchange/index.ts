@@ -1,5 +1,6 @@
 import { navigate } from 'wouter/use-hash-location'
 import { usualWayBack } from '#shared/domain/order-rules'
+import { inCash } from '../../../stores/terminal'
 import { type Exchange, exchangeInForce, type Settlement } from '../../../till/exchange/exchange-store'
 import { currentAccount, exchanging, notify, useExchange, useTill } from '../../../till/page-till'
 import { stillWanted } from '../../../till/rules/exchange-account'
@@ -38,8 +39,8 @@ export function settleExchange(settlement: Partial<Settlement>, isSure = false):
 
 /** What is due in cash. */
 export function exchangeForCash(tenderedMinor: number): void {
-  const { totalMinor: amountMinor } = currentAccount()
-  if (tenderedMinor >= amountMinor)
+  const { totalMinor: amountMinor, currency } = currentAccount()
+  if (tenderedMinor >= inCash(amountMinor, currency))
     settleExchange({ payments: [{ method: 'cash', amountMinor, tenderedMinor }] })
 }
 

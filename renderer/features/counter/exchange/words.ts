@@ -1,4 +1,5 @@
 import { usualWayBack } from '#shared/domain/order-rules'
+import { inCash } from '../../../stores/terminal'
 import type { Account } from '../../../till/rules/account'
 import { exchangeNow } from '.'
 import { exchangeText } from './text'
@@ -13,5 +14,6 @@ export function sumName({ totalMinor, ticketCount }: Account): string {
 export function whatExchangeDoes({ totalMinor, currency = '' }: Account): string {
   const order = exchangeNow()?.order
   if (totalMinor === 0 || !order) return exchangeText.exchangeNow
-  return exchangeText.gives(-totalMinor, currency, usualWayBack(order).method)
+  const { method } = usualWayBack(order)
+  return exchangeText.gives(method === 'cash' ? inCash(-totalMinor, currency) : -totalMinor, currency, method)
 }

@@ -1,6 +1,6 @@
 import type { TicketType } from '#shared/domain/event'
 import type { HouseFacts } from '../../../stores/house'
-import { useTimeZone } from '../../../stores/terminal'
+import { timeZoneNow, useTimeZone } from '../../../stores/terminal'
 import { fullness, placesStanding } from '../../../till/rules/availability'
 import type { Offer } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
@@ -79,7 +79,13 @@ export function TicketTypeCard({ house, offer, isChosen }: TicketTypeCardProps) 
 
 function notes(type: TicketType): string {
   const { perOrder } = type.limits
-  return [type.note, perOrder && counterText.perOrder(perOrder)].filter(Boolean).join(' · ')
+  return [
+    type.validOn?.map(day => shortDay(day, timeZoneNow())).join(', '),
+    type.note,
+    perOrder && counterText.perOrder(perOrder),
+  ]
+    .filter(Boolean)
+    .join(' · ')
 }
 
 function Prices({ type, currency }: { type: TicketType; currency: string }) {

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { useEvent } from '../../../stores/events'
 import type { HouseFacts } from '../../../stores/house'
+import { inCash } from '../../../stores/terminal'
 import { useAccount, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
 import type { Account } from '../../../till/rules/account'
 import { eventStanding } from '../../../till/rules/availability'
@@ -114,7 +115,10 @@ function WhatEnterSells({ account, typed }: { account: Account; typed: string })
           hasSum
           what={
             typed === ''
-              ? (account.exchange ? exchangeText.forCash : counterText.sellsForCash)(totalMinor, currency)
+              ? (account.exchange ? exchangeText.forCash : counterText.sellsForCash)(
+                  inCash(totalMinor, currency),
+                  currency,
+                )
               : counterText.takesCash(tender.tenderedMinor, tender.changeMinor, currency)
           }
         />

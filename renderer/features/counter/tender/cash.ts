@@ -1,4 +1,5 @@
 import { typedMinor } from '#shared/domain/money'
+import { inCash } from '../../../stores/terminal'
 import type { Tender } from '../../../ui/quick-notes'
 
 /** What Enter takes for `totalMinor`, going by what was typed. */
@@ -8,7 +9,8 @@ export type TypedTender =
   | { says: 'no-amount' }
 
 /** Nothing typed means the exact sum. */
-export function typedTender(typed: string, totalMinor: number, currency: string): TypedTender {
+export function typedTender(typed: string, exactMinor: number, currency: string): TypedTender {
+  const totalMinor = inCash(exactMinor, currency)
   const tenderedMinor = typed === '' ? totalMinor : typedMinor(typed, currency)
   if (tenderedMinor === undefined) return { says: 'no-amount' }
   if (tenderedMinor < totalMinor) return { says: 'too-little', missingMinor: totalMinor - tenderedMinor }

@@ -1,3 +1,4 @@
+import { inCash } from '../../../stores/terminal'
 import type { Account } from '../../../till/rules/account'
 import { QuickNotes as Notes } from '../../../ui/quick-notes'
 import { payCash } from '../acts'
@@ -9,7 +10,7 @@ export function QuickNotes(props: { account: Account; currency: string; disabled
   const { totalMinor, ticketCount } = account
   return (
     <Notes
-      totalMinor={totalMinor}
+      totalMinor={inCash(totalMinor, currency)}
       isEmpty={ticketCount === 0}
       currency={currency}
       disabled={disabled}

@@ -44,7 +44,7 @@ export function SplitPanel(props: {
       setProblem(text.notAnAmount)
       return false
     }
-    const result = withPart(parts, totalMinor, further, asked, cards)
+    const result = withPart(parts, totalMinor, further, asked, cards, currency)
     setProblem('refused' in result ? text.refused[result.refused] : undefined)
     if ('refused' in result) return false
     useTender.setState({ parts: result.parts })
@@ -138,7 +138,7 @@ export function SplitPanel(props: {
 function PartLine({ part, currency, onTakeBack }: { part: Part; currency: string; onTakeBack: () => void }) {
   const Icon = icons[part.method]
   const name = text.part[part.method]
-  const changeMinor = part.method === 'cash' ? part.tenderedMinor - part.amountMinor : 0
+  const { changeMinor } = cashOf([part], currency)
   const detail =
     part.method === 'gift'
       ? `${part.code} · ${text.leaves(formatMoney(part.balanceMinor - part.amountMinor, currency))}`
@@ -164,7 +164,7 @@ function SellParts(props: { parts: readonly Part[]; currency: string; isBusy: bo
   const { parts, currency, isBusy, onSell } = props
   const cards = parts.filter(part => part.method === 'card')
   const [card] = cards
-  const { changeMinor } = cashOf(parts)
+  const { changeMinor } = cashOf(parts, currency)
   return (
     <Button kind="primary" size="tender" keys={counterText.keys.enter} busy={isBusy} onClick={onSell}>
       <span className="grow text-left">

@@ -1,3 +1,4 @@
+import { inCash } from '../../../stores/terminal'
 /** A part of a payment, as the cashier put it together. `tenderedMinor`: the cash that was handed over for it. */
 export type Part =
   | { method: 'cash'; amountMinor: number; tenderedMinor: number }
@@ -20,10 +21,19 @@ export function dueMinor(parts: readonly Part[], totalMinor: number): number {
 }
 
 /** The cash that was handed over, and the change of it. */
-export function cashOf(parts: readonly Part[]): { tenderedMinor: number; changeMinor: number } {
+export function cashOf(
+  parts: readonly Part[],
+  currency = '',
+): { tenderedMinor: number; changeMinor: number } {
   const cash = parts.filter(part => part.method === 'cash')
   const tenderedMinor = cash.reduce((sum, part) => sum + part.tenderedMinor, 0)
-  return { tenderedMinor, changeMinor: tenderedMinor - cash.reduce((sum, part) => sum + part.amountMinor, 0) }
+  return {
+    tenderedMinor,
+    changeMinor: cash.reduce(
+      (sum, part) => sum + Math.max(0, part.tenderedMinor - inCash(part.amountMinor, currency)),
+      0,
+    ),
+  }
 }
 
 /**
@@ -39,13 +49,19 @@ export function withPart(
   further: { method: 'cash' } | { method: 'card' } | { method: 'gift'; gift: LookedUpGift },
   askedMinor?: number,
   cards: 'one' | 'any' = 'any',
+  currency = '',
 ): { parts: Part[] } | { refused: PartRefused } {
   const left = dueMinor(parts, totalMinor)
   const wanted = askedMinor ?? left
   if (left <= 0) return { refused: 'nothing-due' }
   if (wanted <= 0) return { refused: 'no-amount' }
   if (further.method === 'cash') {
-    const part: Part = { method: 'cash', amountMinor: Math.min(wanted, left), tenderedMinor: wanted }
+    const tenderedMinor = askedMinor ?? inCash(left, currency)
+    const part: Part = {
+      method: 'cash',
+      amountMinor: tenderedMinor >= inCash(left, currency) ? left : Math.min(wanted, left),
+      tenderedMinor,
+    }
     return { parts: [...parts, part] }
   }
   if (further.method === 'card') {

@@ -2,6 +2,7 @@ import type { House } from '#shared/contract/events'
 import type { EventChoices } from '#shared/contract/make-events'
 import { placeCount } from '#shared/domain/event'
 import { detailsOf, type EventField } from '#shared/domain/event-details'
+import { instantAt } from '#shared/domain/local-time'
 import { amountText } from '#shared/domain/money'
 import { byField, fieldKinds } from './field-kinds'
 
@@ -26,6 +27,7 @@ export interface TicketDraft {
   type: string
   name: string
   note: string
+  validOn?: string[] | undefined
   sells: SellsDraft | undefined
   /** By price type, as it is typed; one without any text is not offered. */
   prices: Record<string, string>
@@ -74,10 +76,11 @@ export function draftOf({ event, areas, ticketTypes }: House, timeZone: string):
       capacity: String(placeCount(area)),
     })),
     columns: [...columns.values()],
-    tickets: ticketTypes.map(({ type, name, note = '', sells, prices, limits }) => ({
+    tickets: ticketTypes.map(({ type, name, note = '', validOn, sells, prices, limits }) => ({
       type,
       name,
       note,
+      validOn,
       sells: sells.by === 'area' ? { by: 'area', areaId: sells.areaId } : { by: 'zones', zones: sells.zones },
       prices: Object.fromEntries(
         prices.map(({ priceType, priceMinor }) => [priceType, amountText(priceMinor, event.currency)]),
@@ -90,7 +93,11 @@ export function draftOf({ event, areas, ticketTypes }: House, timeZone: string):
 /** The form of another event like this one, on a day that is still to be said. */
 export function copyOf(draft: EventDraft): EventDraft {
   const { details } = draft
-  return { ...draft, details: { ...details, start: '', end: '', doors: '', salesFrom: '', salesUntil: '' } }
+  return {
+    ...draft,
+    tickets: draft.tickets.map(ticket => ({ ...ticket, validOn: undefined })),
+    details: { ...details, start: '', end: '', doors: '', salesFrom: '', salesUntil: '' },
+  }
 }
 
 /** One more ticket, with an id that is none of these. */
@@ -120,4 +127,16 @@ export function freeId(wanted: string, taken: readonly string[]): string {
 /** Whether two parts of a draft say the same: they are plain lists and records, made in one order. */
 export function saysTheSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
+}
+
+/** When each day of an event with an end begins, for its passes: of the first two months. None for an event of one day. */
+export function daysOf({ start, end }: EventDraft['details'], timeZone: string): string[] {
+  if (instantAt(start, timeZone) === undefined || instantAt(end, timeZone) === undefined) return []
+  const days = Array.from({ length: 62 }, (_, n) =>
+    new Date(Date.parse(start.slice(0, 10)) + n * 86_400_000).toISOString().slice(0, 10),
+  )
+    .filter(day => day <= end)
+    // Where clocks go forward at midnight, the day begins at one.
+    .flatMap(day => instantAt(`${day}T00:00`, timeZone) ?? instantAt(`${day}T01:00`, timeZone) ?? [])
+  return days.length > 1 ? days.map(ms => new Date(ms).toISOString()) : []
 }

@@ -5,6 +5,7 @@ import { useChecked } from '../../../ui/use-form'
 import { AreaFields } from './area-fields'
 import { DetailsFields } from './details-fields'
 import type { EventDraft } from './draft'
+import { PassDays } from './pass-days'
 import { draftProblems, type Standing } from './problems'
 import { TicketFields } from './ticket-fields'
 
@@ -57,6 +58,7 @@ export function EventForm(props: EventFormProps) {
               onAreas={areas => onDraft({ ...draft, areas })}
             />
             <TicketFields {...{ draft, choices, problems, made, onDraft }} />
+            <PassDays {...{ draft, problems, onDraft }} />
           </fieldset>
           {aside}
         </div>

@@ -6,6 +6,7 @@ import { typedCount } from '../../../ui/number-field'
 import { textProblem } from '../../../ui/text-problem'
 import { eventsText } from '../text/events'
 import type { EventDraft, TicketDraft } from './draft'
+import { daysOf } from './draft'
 import { fieldKinds } from './field-kinds'
 
 /** What is wrong with an event's form, by the name of the field. */
@@ -39,6 +40,8 @@ export function draftProblems(
   else if (start <= nowMs && details.start !== standing.start) say('start', text.past)
   if (start !== undefined && doors !== undefined && doors > start) say('doors', text.doors)
   if (start !== undefined && (at(details.end) ?? Infinity) <= start) say('end', text.end)
+  const days = daysOf(details, timeZone)
+  if (tickets.some(({ validOn }) => validOn?.some(day => !days.includes(day)))) say('end', text.passDays)
   if (from !== undefined && until !== undefined && until <= from) say('salesUntil', text.window)
 
   for (const [n, { areaId, kind, name, capacity }] of areas.entries()) {

@@ -16,7 +16,7 @@ export function areaFrom({ kind, areaId, name, capacity }: AreaDraft): NewArea {
 }
 
 export function ticketFrom(
-  { type, name, note, sells, prices, limit }: TicketDraft,
+  { type, name, note, validOn, sells, prices, limit }: TicketDraft,
   { columns, details: { currency } }: Pick<EventDraft, 'columns' | 'details'>,
 ): NewTicketType {
   if (!sells) throw new Error(`${name} sells nothing`)
@@ -24,6 +24,7 @@ export function ticketFrom(
     type,
     name: name.trim(),
     note: note.trim(),
+    validOn,
     sells,
     prices: columns.flatMap(({ priceType, name }) => {
       const priceMinor = typedMinor(prices[priceType]?.trim() ?? '', currency)

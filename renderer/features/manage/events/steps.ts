@@ -91,8 +91,16 @@ function ticketSteps(
 ): Step[] {
   const of = { eventId, type: after.type }
   const steps: Step[] = []
-  if (before.name !== after.name || before.note !== after.note) {
-    const words = ({ name, note }: TicketDraft) => ({ name: name.trim(), note: note.trim() })
+  if (
+    before.name !== after.name ||
+    before.note !== after.note ||
+    before.validOn?.join() !== after.validOn?.join()
+  ) {
+    const words = ({ name, note, validOn }: TicketDraft) => ({
+      validOn,
+      name: name.trim(),
+      note: note.trim(),
+    })
     steps.push(events => events.editTicketType({ ...of, seen: words(before), wanted: words(after) }))
   }
   if (before.limit.trim() !== after.limit.trim()) {

@@ -22,9 +22,11 @@ interface ChargesDraft {
   hasTax: boolean
   taxName: string
   rate: string
+  roundsEuro: boolean
 }
 
-const chargesOf = ({ fee, tax }: SellingSettings): ChargesDraft => ({
+const chargesOf = ({ fee, tax, roundsEuro }: SellingSettings): ChargesDraft => ({
+  roundsEuro,
   hasFee: fee !== null,
   feeName: fee?.name ?? '',
   fee: fee ? amountText(fee.perTicketMinor, fee.currency) : '',
@@ -35,6 +37,7 @@ const chargesOf = ({ fee, tax }: SellingSettings): ChargesDraft => ({
 
 const withCharges = (selling: SellingSettings, draft: ChargesDraft, currency: string): SellingSettings => ({
   ...selling,
+  roundsEuro: draft.roundsEuro,
   fee: draft.hasFee
     ? {
         name: draft.feeName.trim(),
@@ -123,6 +126,13 @@ export function ChargesCard({
               />
             </>
           )}
+          <div className="col-span-2 border-line border-t pt-2">
+            <CheckBox
+              label={text.roundsEuro}
+              checked={draft.roundsEuro}
+              onChecked={roundsEuro => set({ roundsEuro })}
+            />
+          </div>
         </>
       )}
     </SettingsCard>

@@ -105,6 +105,7 @@ export const eventsText = {
     start: 'Say when it starts.',
     past: 'This time has passed.',
     sameName: 'This name is already used.',
+    passDays: 'A ticket is valid on a day on which the event is not on. Change its days under “Valid on”.',
     end: 'The end must be after the start.',
     doors: 'Doors must open before the start.',
     window: 'The sale must close after it opens.',
@@ -134,6 +135,7 @@ export const eventsText = {
     theirs: 'Discard your changes to see theirs, or save: only the fields you changed are saved.',
   },
 
+  passes: { title: 'Valid on', hint: 'A ticket without a chosen day is valid on all days.' },
   holders: {
     title: 'Tickets for the old date',
     why: 'They stay valid, and reprints show the new date. Please tell these people.',

@@ -52,6 +52,7 @@ export const settingsText = {
     feeNameHint: 'Shown in the basket and on the receipt.',
     fee: 'Fee per ticket',
     feeHint: (currency: string) => `For orders in ${currency}.`,
+    roundsEuro: 'Round cash in euro to five cents',
     hasTax: 'Tax is included in every price and in the fee',
     taxName: 'Name of the tax',
     taxNameHint: 'For example VAT 9 %.',

@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { amountText, formatMoney, typedMinor } from '#shared/domain/money'
+import { inCash } from '../../../stores/terminal'
 import { devicePayments } from '../../../till/page-till'
 import { terminal } from '../../../transport'
 import { IconButton } from '../../../ui/button'
@@ -28,9 +29,11 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const [typed, setTyped] = useState('')
   const [reference, setReference] = useState('')
   const leftMinor = openMinor(totalMinor, parts)
+  const askedMinor = way === 'cash' ? inCash(leftMinor, currency) : leftMinor
   const isTyped = typed.trim() !== ''
   const givenMinor = isTyped ? (typedMinor(typed.trim(), currency) ?? 0) : undefined
-  const partOf = (minor: number | undefined) => nextPart(leftMinor, { way, typedMinor: minor, reference })
+  const partOf = (minor: number | undefined) =>
+    nextPart(leftMinor, { way, typedMinor: minor, reference }, currency)
   const next = partOf(givenMinor)
   const isPart = typeof next === 'object'
   const isLast = isPart && next.openMinor === 0
@@ -86,7 +89,7 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
           ? ordersText.part(next.part.amountMinor, currency, way)
           : firstCard
             ? ordersText.confirm.thenCard(firstCard.amountMinor, currency)
-            : ordersText.confirm.collect(leftMinor, currency, way)
+            : ordersText.confirm.collect(askedMinor, currency, way)
       }
       disabled={!isPart}
       busy={busy}
@@ -109,7 +112,7 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
       />
       {way === 'cash' && leftMinor > 0 && (
         <QuickNotes
-          totalMinor={leftMinor}
+          totalMinor={askedMinor}
           currency={currency}
           disabled={busy}
           onGiven={minor => confirm(partOf(minor))}
@@ -120,7 +123,7 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
         data-takes-digits
         inputMode="decimal"
         size="touch"
-        placeholder={amountText(leftMinor, currency)}
+        placeholder={amountText(askedMinor, currency)}
         value={typed}
         onValue={setTyped}
         error={problem}

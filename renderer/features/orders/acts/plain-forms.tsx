@@ -4,6 +4,7 @@ import type { PaymentMethod } from '#shared/domain/order'
 import { capturedMinor, dueBackMinor, keptLines } from '#shared/domain/order-rules'
 import { isRefusal } from '#shared/errors/refusals'
 import { useSupervisor } from '../../../stores/approvals'
+import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'
 import { useNow } from '../../../ui/use-now'
@@ -44,7 +45,7 @@ function drawerText(parts: readonly Part[], currency: string): string | undefine
     .filter(({ method }) => method === 'card')
     .reduce((sum, part) => sum + part.amountMinor, 0)
   const told = [
-    cash > 0 && ordersText.handOut(cash, currency),
+    cash > 0 && ordersText.handOut(inCash(cash, currency), currency),
     card > 0 && ordersText.toCard(card, currency),
   ].filter(Boolean)
   return told.length > 0 ? told.join(' ') : undefined

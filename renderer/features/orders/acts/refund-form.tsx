@@ -9,6 +9,7 @@ import {
   usualWayBack,
 } from '#shared/domain/order-rules'
 import { useSupervisor } from '../../../stores/approvals'
+import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Notice } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -48,7 +49,7 @@ export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll
           : { method: way, ...(said && { reference: said }) }
     const next =
       way === 'cash'
-        ? ordersText.handOut(amountMinor, currency)
+        ? ordersText.handOut(inCash(amountMinor, currency), currency)
         : way === 'card'
           ? ordersText.toCard(amountMinor, currency)
           : undefined

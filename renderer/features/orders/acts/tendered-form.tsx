@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { handedMinor, movedMinor } from '#shared/domain/cash'
 import { amountText, formatMoney, typedMinor } from '#shared/domain/money'
 import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'
@@ -22,7 +23,7 @@ export function TenderedForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const [reason, setReason] = useState('')
   const payment = payments.find(each => each.paymentId === paymentId) ?? payments.at(-1)
   if (!payment) return null
-  const { amountMinor, tenderedMinor: beforeMinor = amountMinor } = payment
+  const [amountMinor, beforeMinor] = [movedMinor(payment), handedMinor(payment)]
   const tenderedMinor = typedMinor(typed.trim(), currency)
   const changeMinor = (tenderedMinor ?? beforeMinor) - amountMinor
   const problem =

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { handedMinor, roundingIn } from '#shared/domain/cash'
 import { formatMoney } from '#shared/domain/money'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/domain/order'
 import { capturedMinor, dueBackMinor, returnedMinor, taxesIn } from '#shared/domain/order-rules'
@@ -16,6 +17,7 @@ const minuteMs = 60_000
 /** What it costs, what was paid and how, what went back, and what is open either way. */
 export function MoneyCard({ order }: { order: Order }) {
   const { currency, discounts, fees, payments, refunds, lines, totalMinor, invoice, status } = order
+  const roundingMinor = roundingIn(order)
   const isOpen = orderStates[status].owes
   const returned = returnedMinor(order)
   const due = dueBackMinor(order)
@@ -52,6 +54,7 @@ export function MoneyCard({ order }: { order: Order }) {
         {refunds.map(refund => (
           <RefundRow key={refund.refundId} refund={refund} currency={currency} />
         ))}
+        {roundingMinor !== 0 && <Row name={ordersText.rounding} minor={roundingMinor} currency={currency} />}
         {isOpen && (
           <Row
             name={ordersText.openSum}
@@ -82,7 +85,7 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
   const state = ordersText.paymentStatus[status]
   const change = (tenderedMinor ?? amountMinor) - amountMinor
   const details = [
-    change > 0 && ordersText.tendered(tenderedMinor ?? 0, change, currency),
+    change > 0 && ordersText.tendered(handedMinor(payment), change, currency),
     cardLastFour && ordersText.lastFour(cardLastFour),
     reference,
     receipt,

@@ -1,4 +1,5 @@
 import type { TerminalClient } from '#shared/contract/index'
+import { inCash } from '../../../stores/terminal'
 
 /** A part of what is collected, as the terminal takes it. */
 export type CollectPart = Parameters<TerminalClient['orders']['collect']>[0]['payments'][number]
@@ -31,14 +32,16 @@ export function openMinor(totalMinor: number, parts: readonly CollectPart[]): nu
 export function nextPart(
   leftMinor: number,
   typed: TypedPart,
+  currency = '',
 ): NextPart | 'no-amount' | 'too-much' | 'no-code' {
-  const { way, typedMinor = leftMinor, reference } = typed
+  const allMinor = typed.way === 'cash' ? inCash(leftMinor, currency) : leftMinor
+  const { way, typedMinor = allMinor, reference } = typed
   const said = reference.trim()
-  if (typedMinor <= 0 && leftMinor > 0) return 'no-amount'
+  if (typedMinor <= 0 && allMinor > 0) return 'no-amount'
   if (way !== 'cash' && typedMinor > leftMinor) return 'too-much'
   if (way === 'gift' && said === '') return 'no-code'
-  const amountMinor = Math.min(typedMinor, leftMinor)
-  const rest = { openMinor: leftMinor - amountMinor, changeMinor: typedMinor - amountMinor }
+  const amountMinor = typedMinor >= allMinor ? leftMinor : Math.min(typedMinor, leftMinor)
+  const rest = { openMinor: leftMinor - amountMinor, changeMinor: Math.max(0, typedMinor - allMinor) }
   if (way === 'cash') return { part: { method: way, amountMinor, tenderedMinor: typedMinor }, ...rest }
   if (way === 'gift') return { part: { method: way, amountMinor, code: said }, ...rest }
   return { part: { method: way, amountMinor, ...(said && { reference: said }) }, ...rest }

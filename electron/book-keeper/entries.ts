@@ -1,0 +1,158 @@
+import type { Order, Place, Refund, TicketLine } from '#shared/domain/order'
+
+/*
+ * The second book-keeper's journal: what each order means, worked out from its stored fields. It shares no arithmetic with
+ * selling, the reports or the papers, so that it finds their mistakes.
+ */
+
+/** When something was booked, and to whom. */
+export interface Booked {
+  at: string
+  seller: string
+  till: string
+}
+
+/** A ticket that came or went. `kept` is what the house keeps more by it, with the fee. */
+export interface TicketEntry extends Booked {
+  line: TicketLine
+  tickets: number
+  kept: number
+  fee: number
+}
+
+export const total = (amounts: readonly number[]): number => amounts.reduce((sum, amount) => sum + amount, 0)
+
+/** Whole parts in proportion to `weights`; the largest remainders get what is left, the first first. */
+function shareOut(amount: number, weights: readonly number[]): number[] {
+  const whole = total(weights)
+  if (whole === 0) return weights.map(() => 0)
+  const parts = weights.map((weight, n) => ({
+    n,
+    part: Math.floor((weight * amount) / whole),
+    rest: (weight * amount) % whole,
+  }))
+  const left = amount - total(parts.map(({ part }) => part))
+  for (const lucky of parts.toSorted((a, b) => b.rest - a.rest || a.n - b.n).slice(0, left)) lucky.part++
+  return parts.map(({ part }) => part)
+}
+
+/** The step with this id; the sale itself where there is none. A void is booked to the seller of its sale. */
+export function bookedAs(order: Order, at: string, operationId?: string): Booked {
+  const step = order.steps?.find(own => own.operationId === operationId)
+  const seller = step && order.status !== 'void' ? step.by : order.seller
+  return { at, seller, till: step?.terminalId ?? order.settledBy ?? order.terminalId }
+}
+
+const isAt = (place: Place) => (line: Place) =>
+  line.eventId === place.eventId && line.areaId === place.areaId && line.slot === place.slot
+
+/** What is off each of these tickets, which together have `offMinor` off. */
+function offEach(order: Order, lines: readonly TicketLine[], offMinor: number): number[] {
+  const prices = lines.map(line => line.priceMinor)
+  if (order.exchanges || order.cancelled) {
+    // The discounts have changed since, and only the tickets still say what they were.
+    const said = lines.map(line => total(line.offMinor ?? []))
+    if (total(said) === offMinor) return said
+    if (order.exchanges) return shareOut(Math.max(0, Math.min(offMinor, total(prices))), prices)
+  }
+  let left = prices
+  for (const { amountMinor, eventIds, setPriceMinor = 0 } of order.discounts) {
+    const isFor = (n: number) => eventIds?.includes(lines[n]?.eventId ?? '') ?? true
+    const off = shareOut(
+      amountMinor,
+      left.map((price, n) => (isFor(n) ? Math.max(0, price - setPriceMinor) : 0)),
+    )
+    left = left.map((price, n) => price - (off[n] ?? 0))
+  }
+  return prices.map((price, n) => price - (left[n] ?? 0))
+}
+
+/** Tickets that came together, for `paidMinor`. */
+function bought(
+  order: Order,
+  lines: readonly TicketLine[],
+  paidMinor: number,
+  booked: Booked,
+): TicketEntry[] {
+  const feeMinor = total(order.fees.map(fee => fee.perTicketMinor ?? 0))
+  const feeOn = (line: TicketLine) => (line.priceMinor > 0 ? feeMinor : 0)
+  const offMinor = total(lines.map(line => line.priceMinor + feeOn(line))) - paidMinor
+  const off = offEach(order, lines, offMinor)
+  // What an exchange of an earlier release left unexplained stands with the first ticket.
+  off[0] = (off[0] ?? 0) + offMinor - total(off)
+  return lines.map((line, n) => ({
+    ...booked,
+    line,
+    tickets: 1,
+    fee: feeOn(line),
+    kept: line.priceMinor - (off[n] ?? 0) + feeOn(line),
+  }))
+}
+
+/** Money goes back for the prices first, then for the fees. */
+function returned(gone: readonly TicketEntry[], backMinor: number, booked: Booked): TicketEntry[] {
+  const prices = gone.map(({ kept, fee }) => Math.max(0, kept - fee))
+  const ofPrices = shareOut(Math.min(backMinor, total(prices)), prices)
+  const hasFees = gone.some(({ fee }) => fee > 0)
+  const ofFees = shareOut(
+    backMinor - total(ofPrices),
+    gone.map(({ fee }) => (hasFees ? fee : 1)),
+  )
+  return gone.map(({ line }, n) => ({
+    ...booked,
+    line,
+    tickets: -1,
+    fee: -(ofFees[n] ?? 0),
+    kept: -(ofPrices[n] ?? 0) - (ofFees[n] ?? 0),
+  }))
+}
+
+/** Every ticket that came into a paid order or went out of it. */
+export function ticketEntries(order: Order): TicketEntry[] {
+  const { exchanges = [], refunds } = order
+  const first = [...order.lines]
+  const came = new Map<string, TicketLine[]>()
+  for (const { operationId, from, to } of exchanges.toReversed()) {
+    came.set(
+      operationId,
+      to.flatMap(place => first.splice(first.findLastIndex(isAt(place)), 1)),
+    )
+    first.push(...from)
+  }
+  const firstMinor = order.totalMinor - total(exchanges.map(own => own.differenceMinor))
+  const held = bought(order, first, firstMinor, bookedAs(order, order.settledAt ?? order.startedAt))
+  const entries = [...held]
+  const takeBack = (place: Place) => {
+    const at = held.findLastIndex(({ line }) => isAt(place)(line))
+    return at < 0 ? [] : held.splice(at, 1)
+  }
+  for (const id of new Set([...order.operations, ...refunds.map(own => own.operationId)])) {
+    const exchange = exchanges.find(own => own.operationId === id)
+    const parts: Refund[] = refunds.filter(own => own.operationId === id)
+    if (exchange) {
+      const booked = bookedAs(order, exchange.at, id)
+      const gone = exchange.from.flatMap(takeBack)
+      const instead = bought(
+        order,
+        came.get(id) ?? [],
+        total(gone.map(own => own.kept)) + exchange.differenceMinor,
+        booked,
+      )
+      held.push(...instead)
+      entries.push(
+        ...gone.map(own => ({ ...own, ...booked, tickets: -1, kept: -own.kept, fee: -own.fee })),
+        ...instead,
+      )
+    } else if (parts[0]) {
+      const booked = bookedAs(order, parts[0].dueSince ?? parts[0].at, id)
+      entries.push(
+        ...returned(
+          parts.flatMap(part => part.lines).flatMap(takeBack),
+          total(parts.map(part => part.amountMinor)),
+          booked,
+        ),
+      )
+    }
+  }
+  return entries
+}

@@ -1,0 +1,36 @@
+import { checkFigures } from '../book-keeper'
+import { withCluster } from './cluster-access'
+import { type Command, CommandFailure } from './command'
+
+const namedOrders = 10
+
+/** `cli check-figures`: the second book-keeper on a house's own data. */
+export const checkFiguresCommand: Command = {
+  usage: '',
+  help: `Works the reports out again from the orders alone, with other code, and names each figure that differs and the orders
+that count towards it. Amounts are in minor units. The exit status is 0 only if none differs.
+
+With --json the last line is {"ok","orders","figures","differences":[{"currency","report","row","column","says","right","orders"}]}.`,
+  options: {},
+
+  async run(invocation) {
+    const { flags, positionals, io } = invocation
+    if (positionals.length > 0)
+      throw new CommandFailure(`check-figures takes flags only, not "${positionals[0]}".`, 2)
+    const checked = await withCluster(invocation, checkFigures)
+    const ok = checked.differences.length === 0
+    if (flags.json) io.out(JSON.stringify({ ok, ...checked }))
+    else {
+      for (const { currency, report, row, column, says, right, orders } of checked.differences) {
+        const named = orders.slice(0, namedOrders).join(', ') + (orders.length > namedOrders ? ' …' : '')
+        io.out(
+          `${report} ${row}, ${column} (${currency}): the report says ${says}, the orders ${right}: ${named}`,
+        )
+      }
+      io.out(
+        `${checked.figures} figures of ${checked.orders} orders: ${ok ? 'all agree' : `${checked.differences.length} differ`}.`,
+      )
+    }
+    return ok ? 0 : 1
+  },
+}

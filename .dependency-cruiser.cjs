@@ -28,6 +28,7 @@ const mayImport = {
     'electron/warehouse/read-now.ts',
     'electron/warehouse/reports/read.ts',
     'electron/warehouse/store.ts',
+    'electron/warehouse/summary/workbook.ts',
   ],
   'electron/demo': ['electron/cluster', 'electron/keyspace', 'electron/services', 'resources/demo'],
   // Reports are read as they are: a service between router and warehouse would have nothing to do.

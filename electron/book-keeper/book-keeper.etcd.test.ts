@@ -4,7 +4,7 @@ import { put } from '../cluster/txn'
 import { seededRandom } from '../demo/random'
 import { keyspace } from '../keyspace'
 import { systemClock } from '../services/clock'
-import { receiptPaper } from '../services/paper/documents/account'
+import { invoicePaper, receiptPaper } from '../services/paper/documents/account'
 import { houseForEachTest } from '../testing/house-for-each-test'
 import { quietLog } from '../testing/log'
 import { changeSomehow, sellSome, tradingHouse } from '../testing/random-trade'
@@ -49,21 +49,27 @@ const minorOf = ({ amount }: { amount: string }) =>
   Number(amount.replace(/\D/g, '')) * (amount.startsWith('−') ? -1 : 1)
 
 it.each(seeds)(
-  'finds every figure of the reports and the receipts again in random trade (seed %i)',
+  'finds every figure of reports, summaries, receipts and invoices again in random trade (seed %i)',
   async seed => {
     const orders = await trade(seed)
     const { differences, figures } = await checkFigures(house.keys, quietLog)
     expect(differences).toEqual([])
     expect(figures).toBeGreaterThan(300)
 
-    for (const order of orders.filter(({ status }) => status === 'sold')) {
-      const paper = receiptPaper(order, { name: 'House', timeZone: 'UTC', accent: '' })
+    const papers = orders.flatMap(order =>
+      [receiptPaper, invoicePaper].flatMap(paperOf => {
+        const paper = paperOf(order, { name: 'House', timeZone: 'UTC', accent: '' })
+        return paper ? { order, paper } : []
+      }),
+    )
+    for (const { order, paper } of papers) {
       const grossMinor = minorOf(paper.total)
       const taxMinor = includedTax(grossMinor, order.taxes[0]?.basisPoints ?? 0)
       const lines = (names: RegExp) =>
         total(paper.settlement.filter(({ name }) => names.test(name)).map(minorOf))
       expect(total([...paper.items, ...paper.sums.slice(1)].map(minorOf))).toBe(grossMinor)
       expect(paper.taxes.map(minorOf)).toEqual([taxMinor, grossMinor - taxMinor])
+      if (order.status !== 'sold') continue
       const roundedMinor = total(order.payments.map(({ roundingMinor = 0 }) => roundingMinor))
       expect(lines(/^(?!Change|Cash rounding)/) - lines(/^Change/) - roundedMinor).toBe(
         total(ticketEntries(order).map(({ kept }) => kept)),
@@ -72,3 +78,38 @@ it.each(seeds)(
     }
   },
 )
+
+it('names the order because of which a figure differs', async () => {
+  const till = await house.start('T01')
+  const random = seededRandom(1)
+  await house.keys.txn({ compare: [], success: tradingHouse(random) })
+  await till.caughtUp()
+  const orders: Order[] = []
+  while (orders.length < 6) orders.push(await sellSome(till, random))
+  const order = orders.findLast(own => own.status === 'sold') as Order
+  // Money that went back for no ticket: the reports of tickets miss it.
+  const refund = {
+    refundId: 'r',
+    operationId: 'r',
+    method: 'cash' as const,
+    amountMinor: 7,
+    lines: [],
+    at: order.startedAt,
+    by: 'ines',
+    reason: '',
+  }
+  const store = (value: Order) =>
+    house.keys.txn({
+      compare: [],
+      success: [put(keyspace.order.key(order.orderId), keyspace.order.encode(value))],
+    })
+  await store({ ...order, refunds: [refund] })
+  const { differences } = await checkFigures(house.keys, quietLog).finally(() => store(order))
+  expect(differences[0]).toMatchObject({
+    report: 'overview',
+    column: 'refunds',
+    says: 0,
+    right: -7,
+    orders: [order.number],
+  })
+})

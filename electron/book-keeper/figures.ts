@@ -1,61 +1,56 @@
+import type { HouseMoment } from '#shared/domain/business-day'
 import type { Order } from '#shared/domain/order'
-import { type Booked, bookedAs, ticketEntries, total } from './entries'
+import type { ReportName } from '#shared/domain/reports'
+import { type Booked, bookedAs, type TicketEntry, ticketEntries, total } from './entries'
+import { addTo, type Figures } from './reported'
 
-/** The reports that are worked out again. The first column of each names its rows; the overview has one row without a name. */
-export const checkedReports = [
-  'overview',
-  'by-day',
-  'by-seller',
-  'by-terminal',
-  'by-event',
-  'by-ticket-type',
-  'by-method',
-  'statement',
-  'due-back',
-] as const
-export type CheckedReport = (typeof checkedReports)[number]
+type Amounts = Record<string, number>
 
-/** Figures by report, row and column, with a tab between these. */
-export type Figures = Map<string, number>
-type Add = (report: CheckedReport, row: string, amounts: Record<string, number>) => void
+interface Books {
+  /** Adds to a row; with `at`, only if that is on the day that is asked for. */
+  add(report: ReportName, row: string, amounts: Amounts, at?: string): void
+  /** Adds to every report that tells whole orders apart. */
+  book(order: Order, booked: Booked, amounts: Amounts): void
+  when(at: string): HouseMoment
+}
+
+export const dayName = ({ day }: HouseMoment): string => new Date(day * 86_400_000).toISOString().slice(0, 10)
 
 /** The tax in a sum that includes it. */
 export const includedTax = (grossMinor: number, basisPoints: number): number =>
   Math.floor((2 * grossMinor * basisPoints + 10_000 + basisPoints) / (2 * (10_000 + basisPoints)))
 
-/** What the reports must say of these orders, which are of one currency. */
-export function figuresOf(orders: readonly Order[], dayOf: (at: string) => string): Figures {
+/** What the reports must say of these orders, which are of one currency: of one day, or of all. */
+export function figuresOf(
+  orders: readonly Order[],
+  momentOf: (at: number) => HouseMoment,
+  day?: string,
+): Figures {
   const figures: Figures = new Map()
-  const add: Add = (report, row, amounts) => {
-    for (const [column, amount] of Object.entries(amounts)) {
-      const name = [report, row, column].join('\t')
-      figures.set(name, (figures.get(name) ?? 0) + amount)
-    }
+  const when = (at: string) => momentOf(Date.parse(at))
+  const add: Books['add'] = (report, row, amounts, at) => {
+    if (!day || (at && dayName(when(at)) === day)) addTo(figures, report, row, amounts)
   }
-  const book = ({ at, seller, till }: Booked, amounts: Record<string, number>) => {
-    add('overview', '', amounts)
-    add('by-day', dayOf(at), amounts)
-    add('by-seller', seller, amounts)
-    add('by-terminal', till, amounts)
+  const book: Books['book'] = ({ orderId }, { at, seller, till }, amounts) => {
+    add('overview', '', amounts, at)
+    add('by-event-type', '', amounts, at)
+    add('by-day', dayName(when(at)), amounts, at)
+    add('by-seller', seller, amounts, at)
+    add('by-terminal', till, amounts, at)
+    add('orders', orderId, amounts, at)
+    add('corrections', 'Given back', { amount: amounts.refunds ?? 0 }, at)
+    add('corrections', 'Due back', { amount: amounts.due ?? 0 }, at)
   }
-  const taxable = new Map<string, number>()
-  for (const order of orders.filter(wasPaid)) {
-    bookMoney(order, add, book)
-    for (const { line, tickets, kept, fee, ...booked } of ticketEntries(order)) {
-      const { eventId, ticketType, priceType } = line
-      book(booked, { tickets, net: kept })
-      add('by-event', eventId, { tickets, net: kept })
-      add('by-ticket-type', [eventId, ticketType, priceType].join(':'), { tickets, net: kept })
-      add('statement', eventId, { tickets, gross: kept, fees: fee, net: kept - fee })
-      const rate = `${eventId} ${order.taxes[0]?.basisPoints ?? 0}`
-      taxable.set(rate, (taxable.get(rate) ?? 0) + kept - fee)
-    }
+  const books = { add, book, when }
+  const paid = orders.filter(wasPaid).map(order => ({ order, entries: ticketEntries(order) }))
+  for (const { order, entries } of paid) {
+    bookTaken(order, books)
+    bookGivenBack(order, books)
+    for (const entry of entries) bookTicket(order, entry, books)
   }
-  for (const [rate, minor] of taxable) {
-    const [eventId = '', basisPoints] = rate.split(' ')
-    const tax = includedTax(minor, Number(basisPoints))
-    add('statement', eventId, { tax, net: -tax })
-  }
+  for (const { status, totalMinor } of orders)
+    add('overview', '', { reserved: status === 'reserved' ? totalMinor : 0 })
+  bookTax(paid, books)
   return figures
 }
 
@@ -64,41 +59,83 @@ const wasPaid = ({ status, payments }: Order) =>
   status === 'void' ||
   (status === 'other' && payments.some(own => own.status === 'captured'))
 
-/** Taken, given back and due back come from the payments alone, where the reports have them from the tickets. */
-function bookMoney(
+function bookTicket(
   order: Order,
-  add: Add,
-  book: (booked: Booked, amounts: Record<string, number>) => void,
+  { line, tickets, kept, fee, ...booked }: TicketEntry,
+  { add, book }: Books,
 ): void {
-  const { exchanges = [] } = order
-  for (const { method, status, amountMinor, roundingMinor = 0 } of order.payments) {
-    if (status !== 'captured') continue
-    add('by-method', method, {
-      payments: Math.sign(amountMinor),
-      gross: amountMinor,
-      refunds: 0,
-      net: amountMinor,
-    })
-    add('by-method', 'rounding', { gross: roundingMinor, net: roundingMinor })
+  const { eventId, ticketType, priceType } = line
+  book(order, booked, { tickets, net: kept })
+  add('by-event', eventId, { tickets, net: kept }, booked.at)
+  add('by-ticket-type', [eventId, ticketType, priceType].join(':'), { tickets, net: kept }, booked.at)
+  add('corrections', 'Fees, in what was kept', { amount: fee }, booked.at)
+  for (const report of ['statement', 'settlement'] as const)
+    add(report, eventId, { tickets, gross: kept, fees: fee, net: kept - fee })
+  for (const report of ['occupancy', 'stock', 'seats'] as const) add(report, eventId, { sold: tickets })
+}
+
+/** The house owes the tax of each receipt; a promoter bears that of each event's tickets. */
+function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { add }: Books): void {
+  const taxable = new Map<string, number>()
+  // Releases up to 0.4.0 rounded for each ticket, and their receipts stay as they were printed.
+  const isOneRule = paid.every(({ order }) => order.taxes.every(tax => tax.isOfTotal))
+  for (const { order, entries } of paid) {
+    const basisPoints = order.taxes[0]?.basisPoints ?? 0
+    const amount = includedTax(total(entries.map(({ kept }) => kept)), basisPoints)
+    if (isOneRule) add('corrections', 'Tax, in what was kept', { amount })
+    for (const { line, kept, fee } of entries) {
+      const rate = `${line.eventId} ${basisPoints}`
+      taxable.set(rate, (taxable.get(rate) ?? 0) + kept - fee)
+    }
   }
-  const gross = order.totalMinor - total(exchanges.map(own => own.differenceMinor))
-  book(bookedAs(order, order.settledAt ?? order.startedAt), { gross, refunds: 0, due: 0 })
-  for (const { at, operationId, differenceMinor } of exchanges)
-    book(bookedAs(order, at, operationId), { gross: differenceMinor })
+  for (const [rate, minor] of taxable) {
+    const [eventId = '', basisPoints] = rate.split(' ')
+    const tax = includedTax(minor, Number(basisPoints))
+    for (const report of ['statement', 'settlement'] as const) add(report, eventId, { tax, net: -tax })
+  }
+}
+
+/** Taken, given back and due back come from the order's money alone, where the reports have them from the tickets. */
+function bookTaken(order: Order, { add, book, when }: Books): void {
+  const { exchanges = [], settledAt = order.startedAt } = order
+  for (const { method, status, amountMinor, roundingMinor = 0, at } of order.payments) {
+    if (status !== 'captured') continue
+    add(
+      'by-method',
+      method,
+      { payments: Math.sign(amountMinor), gross: amountMinor, refunds: 0, net: amountMinor },
+      at,
+    )
+    add('by-method', 'rounding', { gross: roundingMinor, net: roundingMinor }, at)
+  }
+  const take = (gross: number, at: string, operationId?: string) => {
+    book(order, bookedAs(order, at, operationId), { gross, refunds: 0, due: 0 })
+    add('by-hour', `${when(at).weekday} ${when(at).hour}`, { gross }, at)
+  }
+  take(order.totalMinor - total(exchanges.map(own => own.differenceMinor)), settledAt)
+  add('overview', '', { orders: 1 }, settledAt)
+  add('load', String(when(settledAt).hour), { orders: 1 }, settledAt)
+  for (const { at, operationId, differenceMinor } of exchanges) {
+    take(differenceMinor, at, operationId)
+    add('corrections', 'Exchanges', { amount: differenceMinor }, at)
+  }
+}
+
+function bookGivenBack(order: Order, { add, book }: Books): void {
   add('due-back', order.orderId, {
     due: total(order.refunds.map(own => (own.status === 'due' ? own.amountMinor : 0))),
   })
   for (const { method, status, amountMinor, roundingMinor = 0, at, dueSince, operationId } of order.refunds) {
     if (status === 'due' || dueSince)
-      book(bookedAs(order, dueSince ?? at, operationId), { due: -amountMinor })
+      book(order, bookedAs(order, dueSince ?? at, operationId), { due: -amountMinor })
     if (status === 'due') continue
-    add('by-method', method, { refunds: -amountMinor, net: -amountMinor })
-    add('by-method', 'rounding', { refunds: -roundingMinor, net: -roundingMinor })
-    if (exchanges.some(own => own.operationId === operationId)) continue
+    add('by-method', method, { refunds: -amountMinor, net: -amountMinor }, at)
+    add('by-method', 'rounding', { refunds: -roundingMinor, net: -roundingMinor }, at)
+    if (order.exchanges?.some(own => own.operationId === operationId)) continue
     const paying = dueSince
       ? order.steps?.find(step => step.at === at && step.action === 'paid-back')
       : undefined
-    book(bookedAs(order, at, paying?.operationId ?? operationId), {
+    book(order, bookedAs(order, at, paying?.operationId ?? operationId), {
       refunds: -amountMinor,
       due: dueSince ? amountMinor : 0,
     })

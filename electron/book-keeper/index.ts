@@ -1,65 +1,102 @@
 import type { Order } from '#shared/domain/order'
-import { columnsOf } from '#shared/domain/reports'
+import type { ReportName } from '#shared/domain/reports'
 import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import type { Log } from '../logging/log'
-import { withCopyNow } from '../warehouse/read-now'
-import { readReports } from '../warehouse/reports/read'
-import type { Store } from '../warehouse/store'
-import { checkedReports, type Figures, figuresOf } from './figures'
+import { type Copy, keepOnly, withCopyNow } from '../warehouse/read-now'
+import { summarySheets } from '../warehouse/summary/workbook'
+import { dayName, figuresOf } from './figures'
+import { checks, reported, type Scope } from './reported'
 
-/** A figure in which a report and the orders disagree. */
-export interface Difference {
-  currency: string
-  report: string
+/** A figure as a report says it, and as the orders do. */
+interface Compared extends Scope {
+  report: ReportName
   row: string
   column: string
   says: number
   right: number
-  /** The numbers of the orders that count towards it. */
+}
+
+/** A figure in which they disagree. */
+export interface Difference extends Compared {
+  /** The numbers of the first orders that cause it. */
   orders: string[]
 }
+
+/** The summaries of so many days with a sale are checked, the latest. */
+const summaryDays = 7
+/** So many differences are traced, each to so many orders: tracing reads the reports again and again. */
+export const traced = { differences: 5, orders: 3 }
 
 /** Works the reports out again from the orders alone, and compares figure by figure. */
 export function checkFigures(
   connection: Connection,
   log: Log,
 ): Promise<{ orders: number; figures: number; differences: Difference[] }> {
-  return withCopyNow(connection, log, async ({ store, revision, momentOf }) => {
-    const dayOf = (at: string) =>
-      new Date(momentOf(Date.parse(at)).day * 86_400_000).toISOString().slice(0, 10)
-    const all = await ordersAt(connection, revision)
-    const checked = { orders: all.length, figures: 0, differences: [] as Difference[] }
-    for (const currency of new Set(all.map(order => order.currency))) {
-      const orders = all.filter(order => order.currency === currency)
-      const [said, right] = [await reported(store, currency), figuresOf(orders, dayOf)]
-      const columns = new Set([...right.keys()].map(withoutRow))
-      const names = [...new Set([...right.keys(), ...said.keys()])].filter(name =>
-        columns.has(withoutRow(name)),
-      )
-      checked.figures += names.length
-      const wrong = names.filter(name => (said.get(name) ?? 0) !== (right.get(name) ?? 0))
-      const each =
-        wrong.length === 0 ? [] : orders.map(order => ({ order, figures: figuresOf([order], dayOf) }))
-      for (const name of wrong) {
-        const [report = '', row = '', column = ''] = name.split('\t')
-        const numbers = each.flatMap(({ order, figures }) => (figures.has(name) ? order.number : []))
-        checked.differences.push({
-          currency,
-          report,
-          row,
-          column,
-          says: said.get(name) ?? 0,
-          right: right.get(name) ?? 0,
-          orders: numbers,
-        })
-      }
+  return withCopyNow(connection, log, async copy => {
+    const all = await ordersAt(connection, copy.revision)
+    const inScope = ({ currency }: Scope) => all.filter(order => order.currency === currency)
+    const days = [...new Set(all.map(order => dayName(copy.momentOf(Date.parse(order.startedAt)))))]
+      .sort()
+      .slice(-summaryDays)
+    const scopes = [...new Set(all.map(order => order.currency))].flatMap(currency => [
+      { currency },
+      ...days.map(day => ({ currency, day })),
+    ])
+    let compared: Compared[] = []
+    for (const scope of scopes) compared = compared.concat(await compare(copy, scope, inScope(scope)))
+
+    const differences = compared.filter(isWrong).map((own): Difference => ({ ...own, orders: [] }))
+    for (const wrong of differences.slice(0, traced.differences)) {
+      const isIt = (own: Compared) =>
+        own.report === wrong.report && own.row === wrong.row && own.column === wrong.column
+      const causes = await causesAmong(inScope(wrong), traced.orders, async some => {
+        await keepOnly(copy, all, some)
+        return (await compare(copy, wrong, some)).filter(isIt).some(isWrong)
+      })
+      wrong.orders = causes.map(order => order.number)
     }
-    return checked
+    return { orders: all.length, figures: compared.length, differences }
   })
 }
 
-const withoutRow = (name: string) => name.replace(/\t.*\t/, '\t')
+const isWrong = ({ says, right }: Compared) => says !== right
+
+async function compare(
+  { store, momentOf }: Copy,
+  scope: Scope,
+  orders: readonly Order[],
+): Promise<Compared[]> {
+  const lines = orders.flatMap(({ lines, exchanges = [] }) => [
+    ...lines,
+    ...exchanges.flatMap(own => own.from),
+  ])
+  const said = await reported(store, scope, [...new Set(lines.map(line => line.eventId))])
+  const right = figuresOf(orders, momentOf, scope.day)
+  const withoutRow = (name: string) => name.replace(/\t.*\t/, '\t')
+  const columns = new Set([...right.keys()].map(withoutRow))
+  return [...new Set([...right.keys(), ...said.keys()])].flatMap(name => {
+    const [report, row, column] = name.split('\t') as [ReportName, string, string]
+    const isCompared = checks[report]?.isPartial
+      ? said.has(name) && right.has(name)
+      : columns.has(withoutRow(name))
+    if (!isCompared || (scope.day && !summarySheets.includes(report))) return []
+    return { ...scope, report, row, column, says: said.get(name) ?? 0, right: right.get(name) ?? 0 }
+  })
+}
+
+/** Halves the orders until single ones are left that show the difference alone. */
+async function causesAmong(
+  orders: Order[],
+  most: number,
+  showsIt: (some: Order[]) => Promise<boolean>,
+): Promise<Order[]> {
+  if (most === 0 || !(await showsIt(orders))) return []
+  if (orders.length === 1) return orders
+  const half = orders.length >> 1
+  const first = await causesAmong(orders.slice(0, half), most, showsIt)
+  return [...first, ...(await causesAmong(orders.slice(half), most - first.length, showsIt))]
+}
 
 async function ordersAt(connection: Connection, revision: number): Promise<Order[]> {
   const orders: Order[] = []
@@ -69,15 +106,4 @@ async function ordersAt(connection: Connection, revision: number): Promise<Order
       if (decoded.ok && decoded.value.status !== 'abandoned') orders.push(decoded.value)
     }
   return orders
-}
-
-async function reported(store: Store, currency: string): Promise<Figures> {
-  const filter = { from: '1970-01-01', until: '9999-12-31', currency }
-  const [page] = await readReports(store, [{ names: [...checkedReports], filter }], Date.now())
-  const figures: Figures = new Map()
-  for (const { name, rows } of page?.reports ?? [])
-    for (const row of rows)
-      for (const { key, at } of columnsOf(name))
-        figures.set([name, name === 'overview' ? '' : row[0], key].join('\t'), Number(row[at]))
-  return figures
 }

@@ -1,16 +1,14 @@
-import { checkFigures } from '../book-keeper'
+import { checkFigures, traced } from '../book-keeper'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'
-
-const namedOrders = 10
 
 /** `cli check-figures`: the second book-keeper on a house's own data. */
 export const checkFiguresCommand: Command = {
   usage: '',
-  help: `Works the reports out again from the orders alone, with other code, and names each figure that differs and the orders
-that count towards it. Amounts are in minor units. The exit status is 0 only if none differs.
+  help: `Works the reports out again from the orders alone, with other code, and names each figure that differs. The first
+${traced.differences} are traced to the orders that cause them. Amounts are in minor units. The exit status is 0 only if none differs.
 
-With --json the last line is {"ok","orders","figures","differences":[{"currency","report","row","column","says","right","orders"}]}.`,
+With --json the last line is {"ok","orders","figures","differences":[{"currency","day","report","row","column","says","right","orders"}]}.`,
   options: {},
 
   async run(invocation) {
@@ -21,10 +19,10 @@ With --json the last line is {"ok","orders","figures","differences":[{"currency"
     const ok = checked.differences.length === 0
     if (flags.json) io.out(JSON.stringify({ ok, ...checked }))
     else {
-      for (const { currency, report, row, column, says, right, orders } of checked.differences) {
-        const named = orders.slice(0, namedOrders).join(', ') + (orders.length > namedOrders ? ' …' : '')
+      for (const { currency, day, report, row, column, says, right, orders } of checked.differences) {
+        const named = orders.length > 0 ? `, because of ${orders.join(', ')}` : ''
         io.out(
-          `${report} ${row}, ${column} (${currency}): the report says ${says}, the orders ${right}: ${named}`,
+          `${day ? `summary of ${day}: ` : ''}${report} ${row}, ${column} (${currency}): the report says ${says}, the orders ${right}${named}`,
         )
       }
       io.out(

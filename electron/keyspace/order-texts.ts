@@ -32,7 +32,16 @@ export function purchasesOf(order: Order): Map<string, string> {
       const kind = `${ticketType} ${priceType}`
       tickets.set(kind, { ticketType, priceType, quantity: (tickets.get(kind)?.quantity ?? 0) + 1 })
     }
-    const summary = { orderId, number, status, at: startedAt, totalMinor, currency }
+    const givenBack = order.refunds.flatMap(own => own.lines).filter(line => line.eventId === eventId).length
+    const summary = {
+      orderId,
+      number,
+      status,
+      at: startedAt,
+      totalMinor,
+      currency,
+      ...(givenBack > 0 && { givenBack }),
+    }
     purchases.set(
       purchase.key(buyer, eventId, orderId),
       purchase.encode({ ...summary, tickets: [...tickets.values()] }),

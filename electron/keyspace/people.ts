@@ -45,6 +45,8 @@ export const purchase = aggregate(
     totalMinor: z.number().int(),
     currency: z.string(),
     tickets: z.array(z.looseObject({ ticketType: id, priceType: id, quantity: z.number().int().min(1) })),
+    /** How many of them have come back since. */
+    givenBack: z.number().int().min(1).optional(),
   }),
 )
 

@@ -99,8 +99,11 @@ export async function sellSome(till: TestTerminal, random: Random): Promise<Orde
     code => code !== 'FIRST' || lines.some(line => line.eventId.endsWith('0')),
   )
   const sale = { ...ids, vouchers: random.shuffled(usable).slice(0, random.below(3)) }
-  if (random.below(6) === 0)
-    return (await selling.reserve(seller, { ...sale, until: '2999-01-01T00:00:00Z' })).order
+  const way = random.below(8)
+  const until = '2999-01-01T00:00:00Z'
+  const to = { name: 'A School', street: 'Lane 1', postalCode: '1010', city: 'Town', country: 'AT' }
+  if (way === 0) return (await selling.reserve(seller, { ...sale, until })).order
+  if (way === 1) return (await selling.invoice(seller, { ...sale, to, dueAt: until })).order
   const payments = tenders(random, (await selling.quote(sale)).totalMinor, currency)
   return (await selling.commit(seller, { ...sale, payments })).order
 }

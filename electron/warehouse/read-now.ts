@@ -1,12 +1,15 @@
 import type { ReportPage, ReportQuestion } from '#shared/contract/reports'
+import type { Order } from '#shared/domain/order'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
+import { factsOf } from './facts/order-facts'
 import { type HouseDays, houseDays } from './house-days'
 import { startLoader } from './loader'
 import { readReports } from './reports/read'
+import { orders, payments, reservations, tickets } from './schema/tables'
 import { openStore, type Store } from './store'
 
-interface Copy extends Pick<HouseDays, 'momentOf'> {
+export interface Copy extends Pick<HouseDays, 'momentOf'> {
   store: Store
   revision: number
 }
@@ -39,4 +42,20 @@ export async function readNow(
   const [page] = await withCopyNow(connection, log, ({ store }) => readReports(store, [question], Date.now()))
   if (!page) throw new Error('A question has an answer')
   return page
+}
+
+/** Makes such a copy know `kept` alone, of `all` orders. */
+export function keepOnly(
+  { store, momentOf }: Copy,
+  all: readonly Order[],
+  kept: readonly Order[],
+): Promise<void> {
+  const gone = all.map(order => order.orderId)
+  const facts = kept.map(order => factsOf(order, momentOf))
+  return store.write([
+    { table: orders, gone, rows: facts.map(own => own.order) },
+    { table: tickets, gone, rows: facts.flatMap(own => own.tickets) },
+    { table: payments, gone, rows: facts.flatMap(own => own.payments) },
+    { table: reservations, gone, rows: facts.flatMap(own => own.reservations) },
+  ])
 }

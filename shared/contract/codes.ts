@@ -44,11 +44,7 @@ export type VoucherSettings = z.infer<typeof voucherSettings>
 
 /** A part of the codes that begin with `startsWith`, in the order of the codes; the next part is `after` its last. */
 const partOfList = z.strictObject({
-  startsWith: z
-    .string()
-    .regex(/^[A-Za-z0-9._-]*$/)
-    .max(120)
-    .default(''),
+  startsWith: z.string().max(120).default(''),
   after: id.optional(),
   limit: z.number().int().min(1).max(200).default(100),
 })

@@ -50,7 +50,7 @@ async function opened(report: ToldReport) {
 }
 const entities: Record<string, string> = { quot: '"', amp: '&', lt: '<', gt: '>', apos: "'" }
 
-const row = ['ferry', 'Ferry', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 8_050, 0.5]
+const row = ['ferry', 'Ferry', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 0, 8_050, 0.5]
 
 describe('a report as a sheet', () => {
   it('has figures that can be added up, in the format of their currency', async () => {
@@ -59,7 +59,8 @@ describe('a report as a sheet', () => {
     expect(cells.get('D5')).toMatchObject({ value: 3, format: '#,##0' })
     expect(cells.get('E5')).toMatchObject({ value: 90.5, format: money })
     expect(cells.get('F5')).toMatchObject({ value: -10, format: money })
-    expect(cells.get('H5')).toMatchObject({ value: 0.5, format: '0.0%' })
+    expect(cells.get('I5')).toMatchObject({ value: 0.5, format: '0.0%' })
+    expect(['A6', 'H6'].map(cell => cells.get(cell)?.value)).toEqual(['Total', 80.5])
     const yen = await opened({ ...told, currency: 'JPY', rows: [row] })
     expect(yen.cells.get('E5')).toMatchObject({ value: 9_050, format: '[$¥]#,##0;-[$¥]#,##0' })
   })

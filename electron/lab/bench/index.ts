@@ -30,6 +30,10 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'a second npm start to a counter that answers, beside bare etcd and a bare page',
     load: async () => (await import('./start')).benchStart,
   },
+  search: {
+    summary: 'a search among 100,000 customers, letter by letter, beside a plain scan of their names',
+    load: async () => (await import('./search')).benchSearch,
+  },
   import: {
     summary: 'populate, beside one put after another',
     load: async () => (await import('./import')).benchImport,

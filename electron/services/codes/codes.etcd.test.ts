@@ -123,3 +123,13 @@ it('lists the codes of each kind in parts, without those that cannot be read', a
     more: false,
   })
 })
+
+it('finds a code in any capitals, and issues none that differs in nothing else', async () => {
+  const issue = (code: string) =>
+    codes.issueGift(manager, { operationId: newId(), code, amountMinor: 50_00, currency: 'EUR' })
+  await issue('GS-2025-00417')
+  await expect(issue('gs-2025-00417')).rejects.toMatchObject({ code: 'CODE_TAKEN' })
+  expect(await codes.gift({ code: 'gs202500417' })).toMatchObject({ code: 'GS-2025-00417' })
+  const race = await Promise.allSettled([issue('XMAS'), issue('xmas')])
+  expect(race.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
+})

@@ -74,6 +74,20 @@ describe('an order is found', () => {
     expect(await numbersFor('0')).toEqual([])
   })
 
+  it('by the name and the telephone number of its reservation, as people type them', async () => {
+    const sale = newSale()
+    await north.selling.hold(north.seller, { ...sale, wanted: seats(0) })
+    const who = { customerName: 'Søren O’Connor', customerPhone: '+353 87 550 4321' }
+    const { order } = await north.selling.reserve(north.seller, {
+      ...sale,
+      ...who,
+      until: '2999-01-01T00:00:00Z',
+    })
+    await north.caughtUp()
+    for (const typed of ['oconnor', 'soren', '087 5504321'])
+      expect(await numbersFor(typed)).toEqual([order.number])
+  })
+
   it('by its number beside a record that nobody can read', async () => {
     const made: string[] = []
     for (let n = 0; n < 40; n++) made.push((await sellStanding(north)).number)

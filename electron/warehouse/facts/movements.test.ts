@@ -207,11 +207,15 @@ describe('the movements of an order', () => {
   it('take the tickets of a cancelled event back at once, and the money on the day it is paid', async () => {
     const order = soldOrder({ lines: [line(1, 20_00)] })
     const cancelled = await cancel(order, 5)
-    expect(movementsOf(cancelled).at(-1)).toMatchObject({ quantity: -1, worth: { paidMinor: 0 } })
+    expect(movementsOf(cancelled).at(-1)).toMatchObject({
+      quantity: -1,
+      dueMinor: -20_00,
+      worth: { paidMinor: -20_00 },
+    })
     const paid = await afterStep(cancelled, 9, paidBackPlan(by))
     expect(movementsOf(paid).slice(1)).toMatchObject([
-      { quantity: -1, at: '2026-12-05T12:00:00Z', worth: { paidMinor: 0 } },
-      { quantity: 0, at: '2026-12-09T12:00:00Z', worth: { paidMinor: -20_00 } },
+      { quantity: -1, at: '2026-12-05T12:00:00Z', dueMinor: -20_00, worth: { paidMinor: -20_00 } },
+      { quantity: 0, at: '2026-12-09T12:00:00Z', dueMinor: 20_00, worth: { paidMinor: 0 } },
     ])
   })
 
@@ -264,11 +268,12 @@ describe('the movements of an order', () => {
           const facts = factsOf(order, momentOf)
           const refundsPaid = order.refunds.filter(({ status }) => status !== 'due')
           const expected = capturedMinor(order) - sum(refundsPaid.map(({ amountMinor }) => amountMinor))
-          expect(paidMinor(order)).toBe(expected)
+          expect(sum(facts.tickets.map(row => row.paid_minor))).toBe(expected)
+          expect(paidMinor(order)).toBe(capturedMinor(order) - sum(order.refunds.map(own => own.amountMinor)))
           expect(sum(facts.payments.map(row => row.amount_minor))).toBe(expected)
           expect(sum(facts.tickets.map(row => row.quantity))).toBe(keptLines(order).length)
           for (const row of facts.tickets)
-            expect(row.paid_minor).toBe(row.price_minor - row.discount_minor + row.fee_minor)
+            expect(row.paid_minor + row.due_minor).toBe(row.price_minor - row.discount_minor + row.fee_minor)
         },
       ),
       { numRuns: 150, examples: [discountSpreadAnew] },

@@ -1,5 +1,6 @@
 import type { HouseMoment } from '#shared/domain/business-day'
 import type { Order, OrderStep } from '#shared/domain/order'
+import { methodWords } from '#shared/domain/order'
 import { dueBackMinor, keptLines, nameOn } from '#shared/domain/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/domain/order-states'
 import type { OrderRow, PaymentRow, ReservationRow, TicketRow } from '../schema/tables'
@@ -113,7 +114,7 @@ function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
       currency: order.currency,
       payment_id: id,
       direction: amountMinor < 0 ? 'out' : 'in',
-      method: paid.method,
+      method: Object.hasOwn(methodWords, paid.method) ? paid.method : 'other',
       happened_at: when.at,
       day: when.day,
       weekday: when.weekday,

@@ -21,5 +21,5 @@ it('lists the latest of many orders, and has the sum of all others', async () =>
   store.close()
   expect(rows[0]?.slice(0, 2)).toEqual(['order-5999', 'T01-5999'])
   expect(rows).toHaveLength(5_001)
-  expect(rows.at(-1)).toEqual([null, 'Earlier orders', null, null, null, 1_000, 10_000, 0, 10_000])
+  expect(rows.at(-1)).toEqual([null, 'Earlier orders', null, null, null, 1_000, 10_000, 0, 0, 10_000])
 })

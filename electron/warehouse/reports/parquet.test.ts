@@ -46,8 +46,8 @@ async function opened(report: ToldReport) {
 }
 
 it('has whole amounts with their currency, and times as times', async () => {
-  const ferry = ['ferry', 'Ferry 🎭', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 8_050, 0.5]
-  const unknown = ['gone', 'gone', null, null, 1, 5_000_000_000, 0, 5_000_000_000, null]
+  const ferry = ['ferry', 'Ferry 🎭', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 0, 8_050, 0.5]
+  const unknown = ['gone', 'gone', null, null, 1, 5_000_000_000, 0, 0, 5_000_000_000, null]
   const { types, rows, about } = await opened({ ...told, rows: [ferry, unknown] })
   expect(types).toEqual({
     event_id: 'VARCHAR',
@@ -57,6 +57,7 @@ it('has whole amounts with their currency, and times as times', async () => {
     tickets: 'INTEGER',
     gross_minor: 'BIGINT',
     refunds_minor: 'BIGINT',
+    due_minor: 'BIGINT',
     net_minor: 'BIGINT',
     sold: 'DOUBLE',
     currency: 'VARCHAR',
@@ -70,6 +71,7 @@ it('has whole amounts with their currency, and times as times', async () => {
       tickets: 3,
       gross_minor: 9_050n,
       refunds_minor: -1_000n,
+      due_minor: 0n,
       net_minor: 8_050n,
       sold: 0.5,
       currency: 'EUR',

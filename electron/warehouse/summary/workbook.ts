@@ -4,9 +4,14 @@ import type { ReportName } from '#shared/domain/reports'
 import type { WarehouseCalls } from '../protocol'
 
 /** The sheets of a summary, in their order. */
-const names = [
-  ...(['overview', 'by-event', 'by-ticket-type', 'by-method', 'by-seller', 'corrections'] as const),
-] satisfies ReportName[]
+export const summarySheets: ReportName[] = [
+  'overview',
+  'by-event',
+  'by-ticket-type',
+  'by-method',
+  'by-seller',
+  'corrections',
+]
 
 /** Reads what a summary tells of one day: a page for each currency, and only the first where nothing moved in the others. */
 export async function readDay(read: WarehouseCalls['read'], day: string): Promise<ReportPage[]> {
@@ -14,10 +19,13 @@ export async function readDay(read: WarehouseCalls['read'], day: string): Promis
   const [house] = await read([{ names: ['overview'], filter }])
   const currencies = house && house.currencies.length > 0 ? house.currencies : [house?.currency]
   const pages = await read(
-    currencies.map(currency => ({ names, filter: { ...filter, ...(currency && { currency }) } })),
+    currencies.map(currency => ({
+      names: summarySheets,
+      filter: { ...filter, ...(currency && { currency }) },
+    })),
   )
   const hasMoved = ({ reports }: ReportPage) =>
-    reports.some(({ name, rows }) => name === 'by-method' && rows.length > 0)
+    reports.some(({ name, rows }) => name === 'by-event' && rows.length > 0)
   return pages.filter((page, at) => at === 0 || hasMoved(page))
 }
 

@@ -28,7 +28,6 @@ export const adminText = {
       cashier: 'Sells at the counter.',
       manager: 'Sells, edits prices and closes sales.',
       admin: 'Can do everything.',
-      customer: 'Cannot use a till.',
     },
     again: 'Try again',
     change: (name: string) => `Change ${name}`,

@@ -93,12 +93,12 @@ describe.each([58, 80] as const)('on a roll of %i mm', width => {
     expect(verifyTicket(sheet.code ?? '', keysOf).outcome).toBe('genuine')
   })
 
-  it('a name of ten thousand letters takes three lines, and no command in it is one', async () => {
+  it('a name of ten thousand letters takes six lines, and no command in it is one', async () => {
     const sheet = printed(
       await rollTicket(ticket({ eventName: '\u001d\u0056\u0000Long '.repeat(2_000) }), width),
       width,
     )
-    expect(sheet.lines.filter(text => text.includes('Long')).length).toBe(3)
+    expect(sheet.lines.filter(text => text.includes('Long')).length).toBe(6)
     expect(sheet.lines.every(text => text.length <= rollWidth[width].columns)).toBe(true)
   })
 

@@ -44,7 +44,7 @@ const beat = (terminalId: string, aheadMs = 0) =>
     ],
   })
 
-const { claimOf } = house
+const claimOf = async (slot: number) => (await house.claimOf(slot))?.state
 
 const actions = async () => {
   const found = []

@@ -1,6 +1,5 @@
 import { useRef, useState } from 'react'
-import type { UserSummary } from '#shared/contract/users'
-import type { Role } from '#shared/domain/roles'
+import { type StaffRecord, staffRecord, type UserSummary } from '#shared/contract/users'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { type AccountDraft, accountProblems } from '../../../ui/account'
@@ -17,11 +16,11 @@ import { adminText } from '../text'
 const text = adminText.users
 
 interface Draft extends AccountDraft {
-  role: Role
+  role: StaffRecord['role']
 }
 
 const emptyDraft: Draft = { name: '', username: '', role: 'cashier', password: '' }
-const roles: readonly Role[] = ['cashier', 'manager', 'admin', 'customer']
+const roles = staffRecord.shape.role.options
 
 /** One more user. After it is made the form is empty again for the next one. */
 export function NewUserForm({ onMade }: { onMade(user: UserSummary): void }) {

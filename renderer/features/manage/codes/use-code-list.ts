@@ -34,7 +34,7 @@ export function useCodeList<T extends { code: string }>(
     startsWith,
     /** Only what may be in a code is looked for. */
     find(typed: string) {
-      const begins = typed.replace(/[^A-Za-z0-9._-]/g, '').slice(0, 120)
+      const begins = typed.slice(0, 120)
       setStartsWith(begins)
       void run(begins, [])
     },

@@ -4,7 +4,7 @@ import { Link } from 'wouter'
 import type { OrderView } from '#shared/contract/find-orders'
 import { dueBackMinor, keptLines, nameOn, returnedMinor } from '#shared/domain/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, shortDay } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { KeysWait } from '../../../ui/next-screen'
 import { useNow } from '../../../ui/use-now'
@@ -95,9 +95,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
             </span>
           )}
           {invoice && status === 'reserved' && (
-            <span className="text-ink-soft">
-              {ordersText.dueOn(dayAndTime(invoice.dueAt, now, timeZone))}
-            </span>
+            <span className="text-ink-soft">{ordersText.dueOn(shortDay(invoice.dueAt, timeZone))}</span>
           )}
         </div>
         <p className="mt-0.5 select-text text-ink-soft">

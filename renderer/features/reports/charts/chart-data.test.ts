@@ -14,8 +14,8 @@ function drawn(name: keyof typeof reportPages, rows: (string | number)[][], befo
 describe('a line of days', () => {
   it('falls to nothing on a day without a sale, and goes on until the last day', () => {
     const chart = drawn('by-day', [
-      ['2026-11-17', 1, 500, 0, 500],
-      ['2026-11-19', 1, 700, 0, 700],
+      ['2026-11-17', 1, 500, 0, 0, 500],
+      ['2026-11-19', 1, 700, 0, 0, 700],
     ])
     expect(chart).toMatchObject({ points: [500, 0, 700, 0].map(value => ({ value })) })
   })
@@ -47,14 +47,14 @@ describe('the pace of an event', () => {
 describe('bars', () => {
   it('are named by what tells them apart', () => {
     const chart = drawn('by-ticket-type', [
-      ['Ferry', 'Zone A', 'Adult', 1, 500, 0, 500],
-      ['Ferry', 'Zone A', 'Child', 1, 300, 0, 300],
+      ['Ferry', 'Zone A', 'Adult', 1, 500, 0, 0, 500],
+      ['Ferry', 'Zone A', 'Child', 1, 300, 0, 0, 300],
     ])
     expect(chart).toMatchObject({ points: [{ label: 'Adult' }, { label: 'Child' }] })
   })
 
   it('are described in words, with how many more there are', () => {
-    const rows = Array.from({ length: 12 }, (_, at) => [`Type ${at}`, 1, 1_000, 0, 1_000])
+    const rows = Array.from({ length: 12 }, (_, at) => [`Type ${at}`, 1, 1_000, 0, 0, 1_000])
     expect(drawn('by-event-type', rows)?.description).toMatch(/^Kept: Type 0 €10, .* 12 in all\.$/)
   })
 })

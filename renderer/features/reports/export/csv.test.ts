@@ -6,24 +6,25 @@ const told = { currency: 'EUR', timeZone: 'Europe/Dublin', businessDayStartsAt: 
 const linesOf = (csv: string) => csv.replace('\uFEFF', '').trimEnd().split('\r\n')
 
 it('tells amounts as figures that can be added up, and times as the house’s clock shows them', () => {
-  const row = ['ferry', 'Ferry', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 8_050, 0.5]
+  const row = ['ferry', 'Ferry', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 0, 8_050, 0.5]
   expect(linesOf(csvOf('by-event', [row], told))).toEqual([
-    'Event id,Event,Performance,Type,Tickets,Taken (EUR),Given back (EUR),Kept (EUR),House sold',
-    'ferry,Ferry,2026-07-20 19:30,Theatre,3,90.50,-10.00,80.50,0.5',
+    'Event id,Event,Performance,Type,Tickets,Taken (EUR),Given back (EUR),Due back (EUR),Kept (EUR),House sold',
+    'ferry,Ferry,2026-07-20 19:30,Theatre,3,90.50,-10.00,0.00,80.50,0.5',
+    'Total,,,,3,90.50,-10.00,0.00,80.50,',
   ])
 })
 
 it.each(['=1+1', '+49 30', '-2 for 1', '@home', '\tTab'])(
   'hands a spreadsheet %j as a text, never as a formula',
   name => {
-    const [, line] = linesOf(csvOf('by-event-type', [[name, 1, 0, 0, 0]], told))
-    expect(line).toBe(`'${name},1,0.00,0.00,0.00`)
+    const [, line] = linesOf(csvOf('by-event-type', [[name, 1, 0, 0, 0, 0]], told))
+    expect(line).toBe(`'${name},1,0.00,0.00,0.00,0.00`)
   },
 )
 
 it('keeps commas, quotes and lines of a name in its field', () => {
-  const [, line] = linesOf(csvOf('by-event-type', [['Song, "Dance"', 1, 0, 0, 0]], told))
-  expect(line).toBe('"Song, ""Dance""",1,0.00,0.00,0.00')
+  const [, line] = linesOf(csvOf('by-event-type', [['Song, "Dance"', 1, 0, 0, 0, 0]], told))
+  expect(line).toBe('"Song, ""Dance""",1,0.00,0.00,0.00,0.00')
 })
 
 it('names a file by question, days and revision', () => {

@@ -1,0 +1,59 @@
+import { editEvent } from '../drivers/edit-event'
+import { expect, test } from '../fixtures'
+import { inDays, ManagePage } from '../pages/manage-page'
+import { ReportsPage } from '../pages/reports-page'
+import { SignInPage } from '../pages/sign-in-page'
+
+test('a festival is made smaller, moved, sold on its second day, and settled with its promoter', async ({
+  till,
+  counter,
+}) => {
+  const name = 'Céilí Days'
+  const page = await till.openWindow()
+  await new SignInPage(page).signInAs('manager')
+  const manage = new ManagePage(page)
+  await manage.fillNewEvent({ name, start: inDays(40, '12:00'), adult: '30', child: '10' })
+  await page.getByText('Presenter, description').click()
+  await page.getByLabel('Presented by').fill('Folk Ltd')
+  await page.getByLabel('Ends', { exact: true }).fill(inDays(42, '22:00'))
+  const secondDay = page.getByRole('region', { name: 'Valid on' }).getByRole('button').nth(1)
+  await secondDay.click()
+  const day = await secondDay.innerText()
+  await manage.putOnSale()
+  await expect(manage.changes).toBeVisible()
+
+  await counter.openEvent(name)
+  await expect(counter.page.getByRole('main')).toContainText(day)
+  for (const key of ['F1', 'F1', 'Enter']) await counter.page.keyboard.press(key)
+  const number = await counter.orderNumber()
+
+  await page.getByLabel('Places in area 1').fill('10')
+  await page.getByLabel('Starts', { exact: true }).fill(inDays(40, '14:00'))
+  await expect(page.getByRole('list', { name: 'Tickets for the old date' })).toContainText(
+    `${number} · 2 tickets`,
+  )
+  await manage.save()
+  await expect(counter.page.getByRole('main')).toContainText('8 of 10 left')
+
+  const edit = await editEvent(till, counter.page)
+  try {
+    await edit.event(event => ({ ...event, start: new Date(Date.now() - 2 * 86_400_000).toISOString() }))
+    await counter.page.reload()
+    await counter.openEvent(name)
+    for (const key of ['F2', 'Enter']) await counter.page.keyboard.press(key)
+    await expect(counter.page.getByRole('main')).toContainText('7 of 10 left')
+  } finally {
+    await edit.back()
+  }
+
+  const reports = new ReportsPage(page)
+  await reports.open()
+  await reports.openReport('Promoter’s statement', 'Promoter’s statement')
+  await page.getByLabel('Tick the events').fill('ceili')
+  await page.getByRole('checkbox', { name }).check()
+  await page.getByLabel('Promoter’s share').fill('70')
+  await page.getByLabel('Costs', { exact: true }).fill('9')
+  await expect(page.getByRole('main')).toContainText('to Folk Ltd')
+  await expect.poll(() => reports.figure('To pay out'), { timeout: 15_000 }).toBe(40)
+  await page.context().close()
+})

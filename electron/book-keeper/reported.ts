@@ -1,0 +1,88 @@
+import type { ReportPage, ReportQuestion } from '#shared/contract/reports'
+import { columnsOf, type ReportName } from '#shared/domain/reports'
+import { readReports } from '../warehouse/reports/read'
+import type { Store } from '../warehouse/store'
+import { readDay } from '../warehouse/summary/workbook'
+
+/** Figures by report, row and column, with a tab between these. */
+export type Figures = Map<string, number>
+
+/** The reports of one currency; with `day`, the summary of that day. */
+export interface Scope {
+  currency: string
+  day?: string
+}
+
+interface Checked {
+  /** The columns that name a row. Rows of one name are added up. */
+  by?: string[]
+  /** It is read for each event, which names its rows. */
+  isOfEvent?: true
+  /** Only the rows that both sides have are compared: the report lists the latest orders, or the events ahead. */
+  isPartial?: true
+}
+
+/** How each report is compared; null for one that cannot be worked out from orders alone. */
+export const checks: Record<ReportName, Checked | null> = {
+  overview: {},
+  'by-day': { by: ['day'] },
+  'by-hour': { by: ['weekday', 'hour'] },
+  'by-seller': { by: ['seller'] },
+  'by-terminal': { by: ['terminal'] },
+  'by-event': { by: ['eventId'] },
+  'by-event-type': {},
+  'by-ticket-type': { by: ['priceKey'] },
+  'by-method': { by: ['method'] },
+  load: { by: ['hour'] },
+  corrections: { by: ['what'], isPartial: true },
+  orders: { by: ['orderId'], isPartial: true },
+  occupancy: { by: ['eventId'], isPartial: true },
+  stock: { by: ['eventId'], isPartial: true },
+  seats: { isOfEvent: true },
+  settlement: { isOfEvent: true },
+  statement: { by: ['eventId'] },
+  'due-back': { by: ['orderId'] },
+  abandoned: null,
+  pace: null,
+  'seats-packed': null,
+}
+const checkedNames = (Object.keys(checks) as ReportName[]).filter(name => checks[name])
+
+/** What the reports say. */
+export async function reported(store: Store, { currency, day }: Scope, eventIds: string[]): Promise<Figures> {
+  const read = (questions: readonly ReportQuestion[]) => readReports(store, questions, Date.now())
+  if (day) return figuresIn((await readDay(read, day)).filter(page => page.currency === currency))
+  const filter = { from: '1970-01-01', until: '9999-12-31', currency }
+  const ofEvent = checkedNames.filter(name => checks[name]?.isOfEvent)
+  const pages = await read([
+    ...eventIds.map(eventId => ({ names: ofEvent, filter: { ...filter, eventId } })),
+    { names: checkedNames.filter(name => !ofEvent.includes(name)), filter },
+  ])
+  return figuresIn(pages, eventIds)
+}
+
+function figuresIn(pages: readonly ReportPage[], eventIds: string[] = []): Figures {
+  const figures: Figures = new Map()
+  for (const [n, { reports }] of pages.entries())
+    for (const { name, rows } of reports) {
+      const columns = columnsOf(name)
+      const naming = columns.filter(({ key }) => checks[name]?.by?.includes(key))
+      for (const row of rows) {
+        const amounts = Object.fromEntries(columns.map(({ key, at }) => [key, Number(row[at])]))
+        addTo(figures, name, eventIds[n] ?? naming.map(({ at }) => row[at]).join(' '), amounts)
+      }
+    }
+  return figures
+}
+
+export function addTo(
+  figures: Figures,
+  report: ReportName,
+  row: string,
+  amounts: Record<string, number>,
+): void {
+  for (const [column, amount] of Object.entries(amounts)) {
+    const name = [report, row, column].join('\t')
+    figures.set(name, (figures.get(name) ?? 0) + amount)
+  }
+}

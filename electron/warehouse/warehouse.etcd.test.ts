@@ -65,7 +65,7 @@ const sell = (count: number) =>
 const taken = async () => {
   const filter = { from: '2020-01-01', until: today }
   const [page] = await warehouse.read([{ names: ['overview'], filter }])
-  return page?.reports[0]?.rows[0]?.[3]
+  return page?.reports[0]?.rows[0]?.[4]
 }
 const untilTaken = (minor: number) =>
   vi.waitFor(async () => expect(await taken()).toBe(minor), { timeout: 50_000, interval: 100 })

@@ -34,7 +34,7 @@ export async function measureBesideKeys(
 async function fromCopy(store: Store): Promise<Answer> {
   const filter = { from: '1970-01-01', until: '9999-12-31' }
   const rows = await readReport(store, 'by-event-type', filter)
-  return new Map(rows.map(row => [String(row[0]), Number(row[4])]))
+  return new Map(rows.map(row => [String(row[0]), Number(row.at(-1))]))
 }
 
 /** As TickETCD did: every order is read and added up, page by page; nothing of it is checked. */

@@ -22,6 +22,7 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
   await manage.putOnSale()
   await expect(manage.changes).toBeVisible()
 
+  await counter.page.keyboard.type('/ceili')
   await counter.openEvent(name)
   await expect(counter.page.getByRole('main')).toContainText(day)
   for (const key of ['F1', 'F1', 'Enter']) await counter.page.keyboard.press(key)
@@ -33,7 +34,7 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
     `${number} · 2 tickets`,
   )
   await manage.save()
-  await expect(counter.page.getByRole('main')).toContainText('8 of 10 left')
+  await expect(counter.page.getByRole('main')).toContainText('2 of 10 sold')
 
   const edit = await editEvent(till, counter.page)
   try {
@@ -41,7 +42,7 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
     await counter.page.reload()
     await counter.openEvent(name)
     for (const key of ['F2', 'Enter']) await counter.page.keyboard.press(key)
-    await expect(counter.page.getByRole('main')).toContainText('7 of 10 left')
+    await expect(counter.page.getByRole('main')).toContainText('3 of 10 sold')
   } finally {
     await edit.back()
   }

@@ -25,6 +25,8 @@ export function QuickNotes(props: {
   onGiven(tenderedMinor: number): void
 }) {
   const { totalMinor, currency, isEmpty = false, disabled = false, onGiven } = props
+  // A button has room for a sign such as €, but not for a code such as CHF.
+  const narrow = (minor: number) => formatMoney(minor, currency, 'short').replace(currency, '').trim()
   return (
     <fieldset aria-label={cashText.given} className="grid auto-cols-fr grid-flow-col gap-1.5">
       {quickTenders(isEmpty ? 1 : totalMinor, currency).map(({ tenderedMinor, changeMinor }, place) => (
@@ -36,13 +38,11 @@ export function QuickNotes(props: {
           className="grid h-11 place-content-center rounded-control border border-line-strong bg-surface text-center transition-colors enabled:hover:bg-hover disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off"
         >
           <span className="text-panel leading-4.5">
-            {place === 0 ? cashText.exact : formatMoney(tenderedMinor, currency, 'short')}
+            {place === 0 ? cashText.exact : narrow(tenderedMinor)}
           </span>
           {!isEmpty && (
             <span className="text-key leading-3.5 opacity-80">
-              {changeMinor === 0
-                ? cashText.noChange
-                : cashText.back(formatMoney(changeMinor, currency, 'short'))}
+              {changeMinor === 0 ? cashText.noChange : cashText.back(narrow(changeMinor))}
             </span>
           )}
         </button>

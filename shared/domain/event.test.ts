@@ -49,3 +49,12 @@ it('stays in the list for half a day after its start', () => {
   expect(isListed(event, Date.parse('2026-12-02T07:00:00Z'))).toBe(true)
   expect(isListed(event, Date.parse('2026-12-02T07:00:01Z'))).toBe(false)
 })
+
+it('lists and sells a festival on its second day, but no pass for its first', () => {
+  const festival = { ...event, end: '2026-12-03T22:00:00Z' }
+  const secondDay = Date.parse('2026-12-02T15:00:00Z')
+  const passFor = (day: string) =>
+    whyNotOnSale(festival, { ...type, validOn: [`${day}T00:00:00Z`] }, secondDay)
+  expect([isListed(event, secondDay), isListed(festival, secondDay)]).toEqual([false, true])
+  expect([passFor('2026-12-01'), passFor('2026-12-02')]).toEqual(['ended', undefined])
+})

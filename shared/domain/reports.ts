@@ -17,6 +17,8 @@ export interface ReportColumn {
   isId?: boolean
   /** Its sum over all rows means something, and stands below them. */
   isSummed?: boolean
+  /** A page shows it only while some row has something in it. */
+  isRare?: boolean
 }
 
 export interface Report {
@@ -38,7 +40,7 @@ const taken = {
   tickets: sum('Tickets', 'count'),
   gross: sum('Taken', 'money'),
   refunds: sum('Given back', 'money'),
-  due: sum('Due back', 'money'),
+  due: { ...sum('Due back', 'money'), isRare: true },
   net: sum('Kept', 'money'),
 }
 const takenAbout =
@@ -267,7 +269,7 @@ export const reports = {
       phone: text('Telephone'),
       events: text('Cancelled'),
       due: sum('Due back', 'money'),
-      mischarged: sum('Charged in error', 'money'),
+      mischarged: { ...sum('Charged in error', 'money'), isRare: true },
     },
   },
   pace: {

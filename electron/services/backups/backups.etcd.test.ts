@@ -60,7 +60,7 @@ async function takenMinor(): Promise<unknown> {
     if (copy.phase === 'live' && copy.revision >= revision) break
   const filter = { from: '2020-01-01', until: '2099-12-31' }
   const [page] = await chief.reports.read([{ names: ['by-event'], filter }])
-  return page?.reports[0]?.rows[0]?.at(-1)
+  return page?.reports[0]?.rows[0]?.[5]
 }
 
 /** The first state in which `found` finds something. */

@@ -114,8 +114,8 @@ const all: readonly Telling[] = [
     kind: keyspace.user,
     tables: [tables.people],
     rows(value, _momentOf, username) {
-      const { name, role } = value as User
-      return [[tables.people, [{ username, name, role }]]]
+      const { name, phone, role } = value as User
+      return [[tables.people, [{ username, name, phone, role }]]]
     },
   },
   {

@@ -49,8 +49,10 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
       SELECT * FROM orders
       ${where(isRevenue, ...period, ...ofBoth, ...among('payments', ofPayment), ...among('tickets', ofTicket))}),
     chosen_events AS (SELECT * FROM events ${where(...ofEvent)}),
+    -- Of all days, and of events that were removed since, too.
+    ever AS NOT MATERIALIZED (SELECT * FROM tickets ${where(...ofEvent)}),
     house AS (SELECT event_id, sum(capacity) AS capacity FROM areas GROUP BY event_id),
-    sold AS (SELECT event_id, sum(quantity) AS sold FROM tickets ${where(...ofEvent)} GROUP BY event_id),
+    sold AS (SELECT event_id, sum(quantity) AS sold FROM ever GROUP BY event_id),
     -- What counts of orders, each time something came or went: of one way of paying, what was paid that way.
     counted AS NOT MATERIALIZED (${filter.method === undefined ? countedTickets : countedPayments})`
 }
@@ -86,7 +88,7 @@ const settled = `
         SELECT event_id, price_key, tax_rate, any_value(price_name) AS price, sum(quantity) AS tickets, sum(listed_minor) AS listed,
           coalesce(sum(quantity) FILTER (is_comp), 0) AS comps, -sum(discount_minor) AS discounts, sum(fee_minor) AS fees,
           sum(paid_minor) + sum(due_minor) AS gross
-        FROM tickets SEMI JOIN chosen_events USING (event_id) WHERE currency = $currency GROUP BY ALL),
+        FROM ever WHERE currency = $currency GROUP BY ALL),
       settled AS (
         SELECT *, (round(so_far * tax_rate / (10000 + tax_rate))
           - round((so_far - gross + fees) * tax_rate / (10000 + tax_rate)))::BIGINT AS tax
@@ -206,13 +208,14 @@ export const queries: Record<ReportName, string> = {
     FROM settled LEFT JOIN ticket_types ON type_key = settled.event_id || ':' || split_part(price_key, ':', 2)
     WHERE settled.event_id = $eventId GROUP BY price_key ORDER BY 1, 4 DESC, 2`,
   statement: `${settled}
-    SELECT event_id, name, starts_at, presenter, sum(tickets), sum(gross), sum(fees), sum(tax), sum(gross - fees - tax)
-    FROM settled JOIN events USING (event_id) GROUP BY ALL ORDER BY starts_at, name`,
+    SELECT event_id, coalesce(name, event_id), starts_at, presenter, sum(tickets), sum(gross), sum(fees), sum(tax), sum(gross - fees - tax)
+    FROM settled LEFT JOIN events USING (event_id) GROUP BY ALL ORDER BY 3 NULLS FIRST, 2`,
   'due-back': `
     , owed AS (
         SELECT order_id, string_agg(DISTINCT name, ', ' ORDER BY name) AS events, -sum(due_minor) AS due
-        FROM tickets JOIN chosen_events USING (event_id) WHERE due_minor <> 0 GROUP BY order_id)
-    SELECT order_id, number, coalesce(people.name, orders.name), phone, events, coalesce(due, 0), mischarged_minor
+        FROM ever LEFT JOIN events USING (event_id) WHERE due_minor <> 0 GROUP BY order_id)
+    SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone), events,
+      coalesce(due, 0), mischarged_minor
     FROM orders LEFT JOIN owed USING (order_id) LEFT JOIN people ON username = customer
     WHERE currency = $currency AND (due > 0 OR (mischarged_minor > 0 AND $eventId IS NULL)) ORDER BY number`,
   pace: `

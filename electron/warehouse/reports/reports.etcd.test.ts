@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { ReportFilter } from '#shared/contract/reports'
 import { newId } from '#shared/domain/ids'
 import { type ReportName, reportNames, reports } from '#shared/domain/reports'
-import { put } from '../../cluster/txn'
+import { put, remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { smallHouse } from '../../testing/house'
 import { openReportingHouse, type ReportingHouse } from '../../testing/reporting-house'
@@ -158,4 +158,18 @@ it('never adds up two currencies, and tells an event by the name it has now', as
   expect(await read('by-event', { currency: 'JPY' })).toMatchObject([
     { event: 'On Tour at Last', tickets: 1, net: floor.adultMinor },
   ])
+})
+
+it('lets a cancelled event earn nothing, and lists who gets money back even when the event is removed', async () => {
+  await using own = await openReportingHouse()
+  const { selling, seller, connection } = own.till
+  const sale = newSale()
+  await selling.hold(seller, { ...sale, wanted: seats(0) })
+  const { order } = await selling.commit(seller, { ...sale, payments: cash(hall.adultMinor) })
+  await selling.refundEvent(seller, { orderId: order.orderId, operationId: newId(), eventId })
+  await connection.txn({ compare: [], success: [remove(keyspace.event.key(eventId))] })
+  await own.caughtUp()
+  expect(await own.read('overview')).toMatchObject([{ gross: 40_00, refunds: 0, due: -40_00, net: 0 }])
+  expect(await own.read('statement')).toMatchObject([{ tickets: 0, net: 0 }])
+  expect(await own.read('due-back')).toMatchObject([{ number: order.number, due: 40_00 }])
 })

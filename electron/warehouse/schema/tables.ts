@@ -189,6 +189,7 @@ export const blocks = table('blocks', 'claim_key', 'Places that the house keeps 
 export const people = table('people', 'username', 'Who sells, and who buys with a name.', {
   username: text('The name they sign in with.'),
   name: text('Their own name.'),
+  phone: optional(text('Their telephone number.')),
   role: text('cashier, manager, admin or customer.'),
 })
 

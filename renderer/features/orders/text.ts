@@ -112,7 +112,7 @@ export const ordersText = {
     'refund-due': 'due back',
     declined: 'not charged',
   },
-  refundDue: 'due, not paid back yet',
+  refundDue: 'not paid back yet',
   invoiceOf: (number: string, name: string) => `Invoice ${number} · ${name}`,
   timeline: 'What happened',
 

@@ -1,12 +1,15 @@
 import { formatMoney } from '#shared/domain/money'
+import { inCash } from '../../../stores/terminal'
 import type { Account } from '../../../till/rules/account'
 import { counterText } from '../text'
 import { tenderText } from './text'
 
 /** How the total comes about: tickets, what is off them, fees, the tax in it. Only what there is. */
 export function Sums({ account, currency }: { account: Account; currency: string }) {
-  const { ticketsMinor, ticketCount, discounts, fees, taxes } = account
-  if (ticketCount === 0 || discounts.length + fees.length + taxes.length === 0) return null
+  const { ticketsMinor, totalMinor, ticketCount, discounts, fees, taxes } = account
+  const cashMinor = inCash(totalMinor, currency)
+  const isRounded = cashMinor !== totalMinor
+  if (ticketCount === 0 || (!isRounded && discounts.length + fees.length + taxes.length === 0)) return null
   return (
     <dl className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-3 text-ink-soft text-meta leading-4.25">
       <Sum name={counterText.tickets(ticketCount)} value={formatMoney(ticketsMinor, currency)} />
@@ -23,6 +26,7 @@ export function Sums({ account, currency }: { account: Account; currency: string
       {taxes.map(({ name, amountMinor }) => (
         <Sum key={name} name={tenderText.includes(name)} value={formatMoney(amountMinor, currency)} isFaint />
       ))}
+      {isRounded && <Sum name={tenderText.inCash} value={formatMoney(cashMinor, currency)} />}
     </dl>
   )
 }

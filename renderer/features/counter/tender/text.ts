@@ -18,6 +18,7 @@ export const tenderText = {
   back: 'Back',
   toPay: 'Still to pay',
   tooMuch: 'Too much: remove a part',
+  inCash: 'In cash, rounded',
   includes: (name: string) => `Includes ${name}`,
   off: (name: string, code: string | undefined) => (code ? `${name} · ${code}` : name),
 

@@ -14,8 +14,9 @@ export function CancelForm({
   event: { eventId, name },
   held,
   sold,
+  reserved,
   onKeep,
-}: { event: Event; onKeep(): void } & Pick<Totals, 'held' | 'sold'>) {
+}: { event: Event; onKeep(): void } & Pick<Totals, 'held' | 'sold' | 'reserved'>) {
   const keep = useRef<HTMLButtonElement>(null)
   useEffect(() => keep.current?.focus(), [])
   const cancel = useAction(async () => void (await terminal.events.cancel({ eventId })))
@@ -28,6 +29,7 @@ export function CancelForm({
       <ul className="grid list-disc gap-1 pl-4 text-ink-soft">
         <li>{text.sale}</li>
         <li>{text.baskets(held)}</li>
+        {reserved > 0 && <li>{text.reservations(reserved)}</li>}
         <li>{text.orders(sold)}</li>
       </ul>
       <FailureNotice state={cancel.state} />

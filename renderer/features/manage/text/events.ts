@@ -168,6 +168,10 @@ export const eventsText = {
         : isOne(held)
           ? 'One place is removed from a basket.'
           : `${count(held)} places are removed from baskets.`,
+    reservations: (reserved: number) =>
+      isOne(reserved)
+        ? 'One reserved place is released.'
+        : `${count(reserved)} reserved places are released.`,
     orders: (sold: number) =>
       sold === 0
         ? 'No tickets have been sold.'

@@ -108,7 +108,7 @@ function RefundRow({ refund, currency }: { refund: Refund; currency: string }) {
   const parts = [reference, receipt, status === 'due' && ordersText.refundDue, reason]
   return (
     <Row
-      name={`${ordersText.givenBack}, ${ordersText.methods[method].toLowerCase()}`}
+      name={`${status === 'due' ? ordersText.dueBackSum : ordersText.givenBack}, ${ordersText.methods[method].toLowerCase()}`}
       detail={<Details at={refund.at} parts={parts} />}
       minor={-amountMinor}
       currency={currency}

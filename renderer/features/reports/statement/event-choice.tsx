@@ -41,7 +41,7 @@ export function EventChoice({ rows, chosen, told, onChosen }: EventChoiceProps) 
   return (
     <Card className="shrink-0 gap-2 p-3 print:hidden">
       <TextField label={text.choose} placeholder={text.chooseHint} value={typed} onValue={setTyped} />
-      <div className="max-h-32 overflow-y-auto">
+      <div className="max-h-36 overflow-y-auto">
         {events.length === 0 && <p className="text-ink-faint">{text.none}</p>}
         {events.map(({ eventId, label }) => (
           <CheckBox

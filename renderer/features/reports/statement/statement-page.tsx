@@ -3,6 +3,7 @@ import { reports } from '#shared/domain/reports'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import { dayAndYear } from '../../../ui/dates'
 import { FailureNotice } from '../../../ui/failure-notice'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
@@ -42,7 +43,7 @@ export function StatementPage() {
       <ReportHead
         title={text.title}
         about={reports.statement.about}
-        when={text.between(house ?? '', presenters)}
+        when={`${text.between(house ?? '', presenters)}, ${dayAndYear(today, 'UTC')}`}
       >
         <Stamp page={answer} onAgain={again} />
         <Button className="print:hidden" disabled={rows.length === 0} onClick={() => window.print()}>

@@ -23,7 +23,10 @@ const rowHeight = 32
 export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
   const scrollRef = useRef<HTMLElement>(null)
   const [order, setOrder] = useState<Order>()
-  const columns = useMemo(() => columnsOf(name).filter(({ isId }) => !isId), [name])
+  const columns = useMemo(
+    () => columnsOf(name).filter(({ isId, isRare, at }) => !isId && (!isRare || rows.some(row => row[at]))),
+    [name, rows],
+  )
   const shown = useMemo(() => {
     const by = columns.find(({ key }) => key === order?.key)
     return by && order ? sortRows(rows, by, order.direction) : rows

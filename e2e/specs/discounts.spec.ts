@@ -40,7 +40,7 @@ test('a voucher takes a share, a sum, or all above a set price off; one that may
     'SALT-ONLY': 'is only for other events',
     'NO-SUCH-CODE': 'NO-SUCH-CODE',
     ['X'.repeat(10_000)]: 'There is no voucher',
-    'חֲבֵרִים 🎟️': 'There is no voucher',
+    'חֲבֵרִים 🎟️': 'does not exist',
   }
   for (const [code, why] of Object.entries(refused)) {
     await field.fill(code)

@@ -61,7 +61,7 @@ test('a manager makes an event with a standing area and two prices, and a cashie
     await expect(sale.getByText('2 tickets are refunded', { exact: false })).toBeVisible()
     await expect(sale.getByRole('button', { name: 'Keep it' })).toBeFocused()
     await sale.getByRole('button', { name: 'Cancel the event', exact: true }).click()
-    await expect(sale.getByText('Cancelled. All orders have been refunded.')).toBeVisible({ timeout: 20_000 })
+    await expect(sale.getByText('Cancelled. All tickets are taken back.')).toBeVisible({ timeout: 20_000 })
   })
   await end(manage.page)
 })

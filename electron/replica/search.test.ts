@@ -30,7 +30,12 @@ function searching(...events: Event[]) {
   }
   for (const value of events) put(value)
   const find = (query: object, left = () => 1) =>
-    search.find(state, { text: '', withTicketsLeft: false, limit: 10, ...query }, left, Date.parse('2026-11-30T12:00Z'))
+    search.find(
+      state,
+      { text: '', withTicketsLeft: false, limit: 10, ...query },
+      left,
+      Date.parse('2026-11-30T12:00Z'),
+    )
   const why = (text: string) => search.why(state, text, find({ text }))
   return { find, put, why }
 }
@@ -93,8 +98,12 @@ describe('the search for events', () => {
 })
 
 it('finds an event without its accents, and by its day', () => {
-  const { find } = searching(event('e1', { name: 'The Big Céilí' }), event('e2', { name: 'O’Connor in Łódź', start: '2026-12-26T20:00:00Z' }))
+  const { find } = searching(
+    event('e1', { name: 'The Big Céilí' }),
+    event('e2', { name: 'O’Connor in Łódź', start: '2026-12-26T20:00:00Z' }),
+  )
   expect(find({ text: 'ceili' })).toEqual(['e1'])
-  for (const text of ['oconnor', 'lodz', 'saturday', '26 dec', '20:00', 'concert sat']) expect(find({ text }), text).toEqual(['e2'])
+  for (const text of ['oconnor', 'lodz', 'saturday', '26 dec', '20:00', 'concert sat'])
+    expect(find({ text }), text).toEqual(['e2'])
   expect(find({ text: 'ceili saturday' })).toEqual([])
 })

@@ -192,6 +192,8 @@ function answered(gathering: Gathering) {
 }
 
 async function hold(gathering: Gathering, asked: Choice | undefined) {
+  // A key pressed during the hold before could not yet see that hold's warning.
+  const lacking = gathering.lacking ?? useNotice.getState().notice?.lacking
   await clicksShown()
   const { eventId } = gathering
   const group = groupIn(eventId)
@@ -216,7 +218,7 @@ async function hold(gathering: Gathering, asked: Choice | undefined) {
     before,
     isShown,
   )
-  await warnOfSeats(choice, { lacking: gathering.lacking })
+  await warnOfSeats(choice, { lacking })
 }
 
 /** Resolves when the seats that were clicked before are in the basket: whoever joins them sits beside. */

@@ -25,7 +25,7 @@ export async function readDay(read: WarehouseCalls['read'], day: string): Promis
     })),
   )
   const hasMoved = ({ reports }: ReportPage) =>
-    reports.some(({ name, rows }) => name === 'by-event' && rows.length > 0)
+    reports.some(({ name, rows }) => (name === 'by-method' || name === 'by-event') && rows.length > 0)
   return pages.filter((page, at) => at === 0 || hasMoved(page))
 }
 

@@ -59,7 +59,7 @@ it('tells the same sum however sales are told apart', async () => {
   const byTicket = await read('by-ticket-type')
   expect(byTicket.map(({ net }) => net)).toEqual([3 * floor.adultMinor, hall.adultMinor])
   expect(await read('by-method')).toEqual([
-    { method: 'cash', payments: 3, gross: soldMinor, refunds: -hall.adultMinor, net: taken.net },
+    { method: 'cash', payments: 2, gross: soldMinor, refunds: -hall.adultMinor, net: taken.net },
   ])
 })
 

@@ -5,7 +5,7 @@ import { reads, writes } from './procedure'
 
 const pem = z.string().max(100_000)
 
-/** How a cluster is reached, as somebody types it. Certificates and keys are PEM. */
+/** The connection settings of a cluster, as a user types them. Certificates and keys are PEM. */
 const wantedAccess = z.strictObject({
   endpoints: z
     .array(z.url({ protocol: /^https?$/ }).max(300))
@@ -20,7 +20,7 @@ const wantedAccess = z.strictObject({
 })
 export type WantedAccess = z.infer<typeof wantedAccess>
 
-/** The same without what is secret. */
+/** The connection settings without the secrets. */
 const knownAccess = z.looseObject({
   endpoints: z.array(z.string()),
   namespace: z.string(),
@@ -28,49 +28,51 @@ const knownAccess = z.looseObject({
 })
 
 const accessState = z.looseObject({
-  /** The cluster this terminal uses; absent: the one of its own computer. */
+  /** The cluster this terminal uses. Absent: the embedded cluster. */
   now: knownAccess.optional(),
-  /** The cluster its next start uses, unless that names another one; absent: the one of its own computer. */
+  /** The cluster for the next start, unless that start names another. Absent: the embedded cluster. */
   next: knownAccess.optional(),
-  /** Who keeps a password and a key that are saved: the system's keyring, or a file that is the owner's alone. */
+  /** Where a saved password and key are stored: in the system's keyring, or in a file that only its owner can read. */
   secretsKeptBy: z.enum(['system', 'file']),
-  /** It came to the cluster in use by an invitation. */
+  /** The terminal joined its current cluster by invitation. */
   isInvited: z.literal(true).optional(),
 })
 export type AccessState = z.infer<typeof accessState>
 
 /**
- * Without `access`: the one that is in use. `isEdit`: what is not given stays as it is in use, but that what is secret goes to no
- * node that it was not meant for.
+ * Without `access`, the current settings are used. With `isEdit`, omitted fields keep their current values, but a
+ * secret is never sent to a node that it was not meant for.
  */
 const about = z.strictObject({ access: wantedAccess.optional(), isEdit: z.boolean().optional() })
 
 const saved = z.looseObject({ saved: z.boolean(), nodes: z.array(nodeTest) })
 
 /**
- * Which cluster this terminal uses, and how it gets there: for admins. Where its cluster keeps it out nobody can sign in, and
- * whoever is at it may; where there are no users yet, too.
+ * Which cluster this terminal uses, and how it connects. For admins; open to anyone at the terminal while nobody can
+ * sign in, because the cluster keeps the terminal out or has no users yet.
  */
 export const accessContract = {
   state: reads('anyone').output(accessState),
-  /** Tries the way to each node, within three seconds. */
+  /** Tests the connection to each node, within three seconds. */
   test: reads('anyone')
     .input(about)
     .output(z.looseObject({ nodes: z.array(nodeTest) })),
-  /** For the next start. Only what passes the test is saved: a till that cannot start sells nothing. */
+  /** Saves the settings for the next start, but only if they pass the test: a till that cannot start sells nothing. */
   save: writes('anyone').input(about).output(saved),
-  /** The same with what the till gives that made this code. */
+  /** Like `save`, with settings fetched from the till that made this invitation code. */
   join: writes('anyone')
     .input(z.strictObject({ code: z.string().max(200) }))
     .output(saved)
     .errors(refusing('INVITATION_UNUSABLE')),
   /** The next start uses the cluster of this computer. */
   forget: writes('anyone').output(z.looseObject({})),
-  /** The computer that invited this till is at `host` now. It is known by its authority, and used from there. */
+  /**
+   * Connects to the inviting computer at its new address, `host`. The till recognises it by its certificate authority.
+   */
   findInviter: writes('anyone')
     .input(z.strictObject({ host: z.string().regex(/^[\w.-]{1,200}$/) }))
     .output(z.looseObject({}))
     .errors(refusing('INVITATION_UNUSABLE')),
-  /** Starts the terminal again with what was saved. Every page of it connects anew. */
+  /** Restarts the terminal with the saved settings. All its pages reconnect. */
   startAgain: writes('anyone').output(z.looseObject({})),
 }

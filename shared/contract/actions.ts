@@ -21,7 +21,7 @@ const fromTo = <S extends z.ZodType>(value: S) => z.object({ from: value, to: va
 /** The engine adds these to every record about an order. The record that makes the order has no `operationId`. */
 const onOrder = z.object({ number: text, operationId: text, approvedBy: text }).partial()
 const money = onOrder.extend({ amountMinor: number, currency: text })
-/** Who said what became of a card. */
+/** Who reported the outcome of a card payment. */
 const lastWord = z.object({ by: z.enum(['device', 'supervisor']), reason: text.optional() })
 const sale = onOrder.extend({
   totalMinor: number,
@@ -110,7 +110,7 @@ const price = named.extend({ priceType: text, priceMinor: number })
 
 const eventActions = {
   'event-created': named.extend({ start: text, areas: number, ticketTypes: number }),
-  /** Each field that has changed. */
+  /** One entry for each changed field. */
   'event-edited': nothing.catchall(fromTo(z.unknown())),
   'event-state-set': z.object({ state: text }),
   'event-cancelled': named.extend({ operationId: text }),
@@ -186,7 +186,7 @@ const clusterActions = {
   'cluster-add-member': task,
   'cluster-remove-member': task,
   'cluster-restored': named.extend({ revision: number, takenAt: text, aside: text.nullable() }),
-  /** With what the check of the backup found. */
+  /** Also holds the results of the backup's check. */
   'backup-made': z.looseObject({ name: text, folder: text, bytes: number }),
   'lost-sale-settled': z.object({ number: text }),
   'numbers-skipped': z.object({ lastOrder: number, lastReceipt: number, lastInvoice: number }),

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { feedOf, reads, resume } from './procedure'
 
-/** A value in the cluster that is not what its key promises. */
+/** A stored value that does not match the schema of its key. */
 export const unreadableValue = z.looseObject({
   key: z.string(),
   revision: z.number(),
@@ -14,7 +14,7 @@ const key = z.string().min(1).max(1_000)
 const revision = z.number().int().min(1).optional()
 const limit = z.number().int().min(1).max(10_000).default(1_000)
 
-/** A question to the keyspace, as `cli query` takes it. Keys are without the namespace. */
+/** A keyspace query, as `cli query` takes it. Keys omit the namespace. */
 export const keyspaceQuery = z.union([
   z.strictObject({ get: key, revision }),
   z.strictObject({ prefix: key, limit, revision }),

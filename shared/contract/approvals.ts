@@ -8,19 +8,22 @@ import { presentPassword } from './session'
 /** Short enough to be typed with one hand while a customer looks away. */
 export const pin = z.string().regex(/^\d{4,8}$/)
 
-/** What a page got for a PIN, and sends with what it asks for; good for this one thing, for some minutes. */
+/** The token that a page gets for a PIN and sends with its request. Valid for that one step, for some minutes. */
 export const approval = z.string().min(1).max(80)
 
-/** A supervisor's yes at somebody else's till: their PIN instead of their signing in. */
+/** A supervisor approves a step at another user's till with a PIN, without signing in. */
 export const approvalsContract = {
-  /** Who may be asked. */
+  /** The users who can give an approval. */
   approvers: reads('cashier').output(z.array(z.looseObject({ username: z.string(), name: z.string() }))),
-  /** @param about the id of the order it is done with or made by, or for another price the basket's. Five wrong PINs in a row, at whichever tills, lock it. */
+  /**
+   * Five wrong PINs in a row, at any tills, lock the PIN.
+   * @param about the id of the order that the step changes or creates; for a price change, the basket's id
+   */
   give: writes('cashier')
     .input(z.strictObject({ username: nameId, pin, for: z.enum(stepNames), about: id }))
     .output(z.looseObject({ approval: z.string(), name: z.string() }))
     .errors(refusing('PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET', 'NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** One's own PIN, with one's password: a till that was left open must not give it away. Opens one that was locked. */
+  /** Sets and unlocks the user's own PIN. Needs the password, so that nobody can set it at an unattended till. */
   setPin: writes('manager')
     .input(z.strictObject({ operationId: id, password: presentPassword, pin }))
     .output(z.looseObject({}))

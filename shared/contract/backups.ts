@@ -8,13 +8,13 @@ import { runBy } from '../domain/run-by'
 import { refusing } from '../errors/refusals'
 import { reads, writes } from './procedure'
 
-/** What a backup had in it when it was restored into a cluster of its own, and audited there. */
+/** The result of restoring a backup into a separate cluster and auditing it there. */
 const found = z.looseObject({
   at: instant,
   revision: z.number(),
   keys: z.number(),
   orders: z.number(),
-  /** How often a rule did not hold; none in one that can be relied on. */
+  /** The number of rule violations; 0 in a reliable backup. */
   violations: z.number(),
 })
 
@@ -24,15 +24,15 @@ export const backup = z.looseObject({
   takenAt: instant,
   /** The till that took it. */
   terminalId: id,
-  /** The house it is of. */
+  /** The house that the backup belongs to. */
   ownerId: id,
   bytes: z.number(),
-  /** Absent: nobody has tried it out. */
+  /** Absent until the backup has been checked. */
   found: found.optional(),
 })
 export type Backup = z.infer<typeof backup>
 
-/** What is being done, in these steps; a backup has the first two. `share` of a step that can tell, from 0 to 1. */
+/** The running task; a backup has only the first two steps. `share` is the step's progress from 0 to 1, if known. */
 const backupTask = z.looseObject({
   kind: z.enum(['backup', 'restore']),
   step: z.enum(['saving', 'checking', 'preparing', 'replacing']),
@@ -44,71 +44,71 @@ const backupsState = z.looseObject({
   folder: backupFolder,
   /** The house of this cluster; absent before its first backup. */
   ownerId: id.optional(),
-  /** This till backs the cluster up by itself, the next time then. */
+  /** The time of the next automatic backup, if this till takes them. */
   nextAt: instant.optional(),
   /** The newest first. */
   backups: z.array(backup),
   task: backupTask.optional(),
-  /** Why the last try came to nothing. What is done by itself is tried again. */
+  /** Why the last attempt failed. An automatic backup is retried. */
   problem: z.looseObject({ reason: backupProblem, detail: z.string(), at: instant }).optional(),
-  /** Of the whole cluster, whichever till took it. */
+  /** The cluster's last verified backup, whichever till took it. */
   lastVerified: verifiedBackup.optional(),
   /** A till restores only the cluster that it runs itself. */
   runBy,
   restored: restoredCluster.optional(),
-  /** What tills had sold or changed, and the cluster does not know any more. */
+  /** Sales and changes that tills made and the cluster has lost. */
   lostSales: z.array(lostSale),
 })
 export type BackupsState = z.infer<typeof backupsState>
 
-/** What the cluster has and a backup has not: money is what those orders took, in minor units by currency. */
+/** The orders that the cluster has and a backup lacks. `money` is their takings, in minor units by currency. */
 const backupLoss = z.looseObject({
   orders: z.number(),
   tickets: z.number(),
   money: z.record(z.string(), z.number()),
-  /** Orders of before that were changed since: refunds, exchanges. */
+  /** Older orders that were changed after the backup: refunds, exchanges. */
   changed: z.number(),
 })
 export type BackupLoss = z.infer<typeof backupLoss>
 
 const named = z.strictObject({ name: z.string().max(200) })
 
-/** Backups of the whole cluster, and the way back to one. */
+/** Backing up and restoring the whole cluster. */
 export const backupsContract = {
-  /** How they stand, now and whenever that changes. */
+  /** The state of the backups, now and at each change. */
   state: reads('admin').output(eventIterator(backupsState)),
-  /** Answers when it has begun; the state tells the rest. */
+  /** Returns once the backup has begun; `state` reports its progress. */
   backUp: writes('admin').output(z.looseObject({})),
-  /** `null`: where they are kept unless said. */
+  /** `null` selects the default folder. */
   setFolder: writes('admin')
     .input(z.strictObject({ operationId: id, folder: backupFolder.nullable() }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** What would be gone with a restore. */
+  /** What a restore of this backup would lose. */
   lossOf: reads('admin').input(named).output(backupLoss).errors(refusing('NOT_FOUND')),
-  /** What is typed on the machine of each node where no till runs the cluster. */
+  /** The restore command for each node's machine, for a cluster that no till runs. */
   commands: reads('admin')
     .input(named)
     .output(z.array(z.looseObject({ node: z.string(), command: z.string() })))
     .errors(refusing('NOT_FOUND', 'NOT_OWN_CLUSTER')),
-  /** Answers when it has begun. Nothing can be sold while the cluster is replaced, for some seconds. */
+  /** Returns once the restore has begun. Selling stops for some seconds while the cluster is replaced. */
   restore: writes('admin')
     .input(named)
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'NOT_OWN_CLUSTER', 'CLUSTER_BUSY')),
-  /** What is missing, and whose sales may be: now, and whenever that changes. */
+  /** The missing sales, and the tills that may be missing more: now and at each change. */
   missing: reads('cashier').output(eventIterator(missingSales)),
-  /** A till will not come back to compare what it sold: nobody waits for it any more. */
+  /** Stops waiting for a till that will not come back to compare its sales. */
   giveUpTill: writes('admin')
     .input(z.strictObject({ operationId: id, terminalId: id }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** Somebody has seen to a sale that was lost (its customer was called, its money given back…): its places are free. */
+  /** Marks a lost sale as dealt with (the customer was called, the money returned…) and frees its places. */
   settleLost: writes('admin')
     .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** Makes a sale that was lost again, as it was: order, number, places and paper are good once more. */
+  /** Recreates a lost sale as it was: its order, number, places and printed tickets are valid again. */
   bringBack: writes('admin')
     .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))
     .output(z.looseObject({}))

@@ -5,7 +5,7 @@ import { groupWanted, heldGroup } from './group'
 import { feedOf, reads, resume, writes } from './procedure'
 import { basket, place } from './selling'
 
-/** Most of a basket in a line: how many of which tickets. */
+/** A one-line summary of the main part of a basket: how many of which tickets. */
 const placesOf = z.looseObject({
   eventName: z.string(),
   areaName: z.string(),
@@ -14,8 +14,8 @@ const placesOf = z.looseObject({
 })
 
 /**
- * A basket of any terminal. `openUntil` is by the clock of the till that has it; when that till is gone its places free
- * themselves two minutes later. `customerName`: it is put aside for them.
+ * A basket of any terminal. `openUntil` is by the clock of the basket's till; if that till is gone, the places become
+ * free two minutes later. `customerName` is set when the basket is put aside for a customer.
  */
 const standingBasket = z.looseObject({
   terminalId: z.string(),
@@ -32,12 +32,12 @@ const standingBasket = z.looseObject({
 })
 export type StandingBasket = z.infer<typeof standingBasket>
 
-/** Every open basket, and the terminals that run: whom one can be handed to. */
+/** Every open basket, and the running terminals that a basket can be handed to. */
 const standing = z.looseObject({ baskets: z.array(standingBasket), terminals: z.array(z.string()) })
 export type StandingBaskets = z.infer<typeof standing>
 
 const named = z.strictObject({ terminalId: id, basketId: id })
-/** What a move makes of the basket: a new id, which the page draws; the same one sent again is the same move. */
+/** A moved basket gets a new id, which the page generates. Resending the same id retries the same move. */
 const moved = z.strictObject({ basketId: id, newBasketId: id })
 const cannotMove = refusing('NOT_FOUND', 'BASKET_TAKEN', 'BASKET_CHANGED', 'HOLD_EXPIRED', 'NOT_ON_SALE')
 
@@ -49,14 +49,14 @@ export const basketsContract = {
   everywhere: reads('manager').input(z.strictObject({ resume })).output(feedOf(standing, standing)),
 
   /**
-   * Gives it the whole hold time again, as often as the house allows. It keeps its id, but for one case: where an
-   * earlier answer was lost its lease cannot be renewed, and it goes on as `newBasketId`.
+   * Restarts the basket's hold time, as often as the house allows. The basket keeps its id, unless an earlier answer
+   * was lost: then its lease cannot be renewed, and it continues as `newBasketId`.
    */
   extend: writes('cashier')
     .input(moved)
     .output(basket)
     .errors({ ...cannotMove, ...refusing('HELD_LONG_ENOUGH') }),
-  /** Keeps it for a customer who comes back; `forMs` is at most what the house allows. */
+  /** Keeps the basket for a customer who will come back; `forMs` is at most the house's limit. */
   putAside: writes('cashier')
     .input(
       moved.extend({
@@ -66,12 +66,12 @@ export const basketsContract = {
     )
     .output(basket)
     .errors({ ...cannotMove, ...refusing('HELD_LONG_ENOUGH') }),
-  /** Takes one that was put aside, here or elsewhere, to be sold here. */
+  /** Brings a basket that was put aside, at any terminal, to this terminal. */
   recall: writes('cashier')
     .input(named.extend({ newBasketId: id, orderId: id }))
     .output(basket)
     .errors(cannotMove),
-  /** Gives it to another terminal, whose till shows it at once. */
+  /** Gives the basket to another terminal, which shows it at once. */
   handOver: writes('cashier')
     .input(moved.extend({ toTerminalId: id }))
     .output(z.looseObject({}))
@@ -82,20 +82,20 @@ export const basketsContract = {
     .input(named.extend({ places: z.array(place).min(1).max(2_000).optional() }))
     .output(z.looseObject({}))
     .errors(cannotMove),
-  /** Takes it from any terminal, to be sold here. */
+  /** Moves a basket from any terminal to this one. */
   takeOver: writes('manager')
     .input(named.extend({ newBasketId: id, orderId: id }))
     .output(basket)
     .errors(cannotMove),
-  /** Gives the basket of any terminal to another one that runs. */
+  /** Moves the basket of any terminal to another running terminal. */
   reassign: writes('manager')
     .input(named.extend({ newBasketId: id, toTerminalId: id }))
     .output(z.looseObject({}))
     .errors({ ...cannotMove, ...refusing('TERMINAL_GONE') }),
 
   /**
-   * Holds a group of up to 2,000 under one basket, a hundred at a time, each step all or nothing; the till's feed
-   * shows how far it is. When a step fails, what was held of the group is let go or kept, as asked.
+   * Holds up to 2,000 places in one basket, a hundred at a time, each step all or nothing; the till's feed shows the
+   * progress. If a step fails, the places held so far are released or kept, as `ifNotAll` says.
    */
   holdGroup: writes('cashier')
     .input(groupWanted)

@@ -13,7 +13,7 @@ const ranges = z
   .max(blockedAtOnce)
   .refine(named => slotCount(named) <= blockedAtOnce, `names more than ${blockedAtOnce} places`)
 
-/** `operationId` is drawn by the page when a step begins: the same sent again is the same step. */
+/** The page generates `operationId` when a step begins. Resending the same id retries the same step. */
 const step = z.strictObject({ operationId: id, eventId: id, ranges })
 
 const blocked = z.looseObject({ count: z.number() })
@@ -25,7 +25,7 @@ export const blocksContract = {
     .input(step.extend({ kind: blockKind, reason: blockReason, releaseAt: instant.optional() }))
     .output(blocked)
     .errors(refusing('SEAT_TAKEN', 'NOT_FOUND', 'IN_THE_PAST', 'LIMIT_EXCEEDED', 'EDITED_MEANWHILE')),
-  /** Says anew why and until when places are blocked; `releaseAt: null` is until somebody unblocks them. */
+  /** Changes why and until when places are blocked; `releaseAt: null` means until somebody unblocks them. */
   change: writes('manager')
     .input(
       step.extend({

@@ -4,7 +4,7 @@ import { runBy } from '../domain/run-by'
 import { refusing } from '../errors/refusals'
 import { reads, writes } from './procedure'
 
-/** What is not as it should be with a node; `value` is in milliseconds, a count of fifteen minutes, or a share. */
+/** A problem with a node. `value` is in milliseconds, a count over fifteen minutes, or a fraction. */
 export const finding = z.looseObject({
   is: z.enum([
     'silent',
@@ -25,7 +25,7 @@ export const finding = z.looseObject({
 })
 export type Finding = z.infer<typeof finding>
 
-/** Milliseconds that 99 in 100 stayed below in five minutes; absent where a node does not say, or had nothing to time. */
+/** 99th percentiles over five minutes. Absent if the node does not report them, or had nothing to time. */
 const times = {
   fsyncMs: z.number().optional(),
   commitMs: z.number().optional(),
@@ -35,21 +35,21 @@ const clusterNode = z.looseObject({
   name: z.string(),
   /** Absent for a member that this till has no address of. */
   endpoint: z.string().optional(),
-  /** Where it runs, as the other nodes reach it. */
+  /** The node's host, as the other nodes reach it. */
   computer: z.string().optional(),
   memberId: z.string().optional(),
-  /** Since when it answers, or does not. */
+  /** When `answers` last changed. */
   since: z.iso.datetime().optional(),
   answers: z.boolean(),
-  /** A learner has no vote: it neither helps nor harms. */
+  /** False for a learner, which does not count towards the quorum. */
   votes: z.boolean(),
-  /** Why it does not answer, in the client's words. */
+  /** The etcd client's error message, if the node does not answer. */
   problem: z.string().optional(),
-  // What follows is absent where this till's user is not told, and where it cannot be reached.
+  // The fields below are absent if the node is unreachable, or this till's etcd user may not read them.
   role: z.enum(['leader', 'follower', 'learner']).optional(),
   version: z.string().optional(),
   term: z.number().optional(),
-  /** How many changes it has yet to take in. */
+  /** How many changes the node has yet to apply. */
   behind: z.number().optional(),
   roundTripMs: z.number().optional(),
   ...times,
@@ -59,7 +59,7 @@ const clusterNode = z.looseObject({
   quotaBytes: z.number().optional(),
   /** As etcd calls them: `NOSPACE`, `CORRUPT`. */
   alarms: z.array(z.string()).optional(),
-  /** Of the last fifteen minutes. */
+  /** Counted over the last fifteen minutes. */
   leaderChanges: z.number().optional(),
   proposalsFailed: z.number().optional(),
   slowApplies: z.number().optional(),
@@ -70,9 +70,9 @@ export type ClusterNode = z.infer<typeof clusterNode>
 
 const nodeName = z.string().regex(/^[\w.-]{1,120}$/)
 
-/** What an admin may have done with the cluster. One at a time is. */
+/** The maintenance tasks that an admin can start. Only one runs at a time. */
 export const clusterTask = z.discriminatedUnion('task', [
-  /** Forgets the past, gives its space back to each disk, and lets a cluster that was full take writes again. */
+  /** Compacts the history, returns its space to each disk, and lets a full cluster accept writes again. */
   z.strictObject({ task: z.literal('make-room') }),
   z.strictObject({ task: z.literal('compact') }),
   /** One node after another, the leader last. */
@@ -80,16 +80,16 @@ export const clusterTask = z.discriminatedUnion('task', [
   /** Ends alarms whose cause is gone. */
   z.strictObject({ task: z.literal('disarm') }),
   z.strictObject({ task: z.literal('move-leader'), node: nodeName }),
-  // Those below are for nodes that this application runs.
+  // The tasks below are for nodes that this application runs.
   /** Fails a node for some seconds, and measures how long no write is confirmed. */
   z.strictObject({ task: z.literal('drill'), node: nodeName }),
   z.strictObject({ task: z.literal('stop'), node: nodeName }),
   z.strictObject({ task: z.literal('start'), node: nodeName }),
-  /** Takes a node away and puts an empty one in its place, which takes everything in from the others. */
+  /** Replaces a node with an empty one, which copies all data from the others. */
   z.strictObject({ task: z.literal('replace'), node: nodeName }),
   z.strictObject({ task: z.literal('resize'), nodes: z.union([z.literal(1), z.literal(3), z.literal(5)]) }),
   // These two are for nodes that somebody else runs, on other computers.
-  /** Waits for a new node to be started there, by the command that its step says. */
+  /** Waits until somebody starts the new node there, with the command given in the task's `step`. */
   z.strictObject({
     task: z.literal('add-member'),
     /** Where the other nodes will reach it, such as `http://10.0.0.4:2380`. */
@@ -99,7 +99,7 @@ export const clusterTask = z.discriminatedUnion('task', [
 ])
 export type ClusterTask = z.infer<typeof clusterTask>
 
-/** How far a task is, or how the last one ended. */
+/** The progress of the running task, or the outcome of the last one. */
 const taskState = z.looseObject({
   task: clusterTask,
   since: z.iso.datetime(),
@@ -120,19 +120,19 @@ const taskState = z.looseObject({
         'awaited',
       ]),
       node: z.string().optional(),
-      /** What is typed on the computer of a node that is awaited. */
+      /** The command to run on the computer of the awaited node. */
       command: z.string().optional(),
     })
     .optional(),
-  /** The longest time without a confirmed write, of a drill. */
+  /** For a drill: the longest time without a confirmed write. */
   pauseMs: z.number().optional(),
-  /** Why it failed, in the words of who refused it. */
+  /** The original error message, if the task failed. */
   problem: z.string().optional(),
 })
 export type TaskState = z.infer<typeof taskState>
 export type TaskStep = NonNullable<TaskState['step']>
 
-/** What happened to the cluster as this till saw it, and to this till itself, over all its starts. */
+/** An event of the cluster as this till saw it, or of the till itself. Events are kept across restarts. */
 export const clusterEvent = z.looseObject({
   id: z.number().int(),
   at: z.iso.datetime(),
@@ -148,13 +148,13 @@ export const clusterEvent = z.looseObject({
     'mended',
     'till-started',
     'till-closed',
-    /** It ended without being closed. */
+    /** The till stopped without being closed properly. */
     'till-cut-off',
   ]),
   node: z.string().optional(),
-  /** The till that was closed, and with it the nodes, where that stopped selling. */
+  /** The till that ran the nodes, if closing it stopped selling. */
   closedTill: z.string().optional(),
-  /** How long it lasted, where something came to its end; of a start, how long the till was off. */
+  /** If the event ends a condition, how long that lasted. For a start, how long the till was off. */
   lastedMs: z.number().optional(),
   finding: finding.optional(),
 })
@@ -163,30 +163,34 @@ export type ClusterEvent = z.infer<typeof clusterEvent>
 const clusterHealth = z.looseObject({
   /** When the nodes were last asked. */
   at: z.iso.datetime(),
-  /** The last guarded write of this till, such as a sale needs, that was confirmed. */
+  /** This till's last confirmed guarded write, the kind of write that a sale needs. */
   lastWrite: z.looseObject({ at: z.iso.datetime(), ms: z.number() }).optional(),
-  /** How many more may fail, whichever they are, while selling goes on; -1: too many have. */
+  /**
+   * How many more computers or nodes, whichever they are, may fail without stopping sales; -1: too many have failed.
+   */
   mayFail: z.looseObject({ computers: z.number().int(), nodes: z.number().int() }),
-  /** Of guarded writes in the last fifteen minutes: the middle one, and what 99 in 100 stayed below. */
+  /** The median and the 99th percentile of guarded writes in the last fifteen minutes. */
   confirmation: z.looseObject({ medianMs: z.number(), slowMs: z.number(), count: z.number() }).optional(),
   /**
-   * What is left of the fullest node's quota, or of the disk where that is less, and by how much it filled up in a day; no
-   * growth is told before an hour was seen, and no quota where a node does not say it.
+   * The space left in the fullest node's quota, or on the disk if that is less, and the growth per day. The growth is
+   * absent until an hour has been observed; the quota is absent if a node does not report it.
    */
   space: z.looseObject({
     usedBytes: z.number().optional(),
-    /** Of the largest file. Etcd stops at its size, however little of it is in use. */
+    /**
+     * The size of the largest database file. Etcd's quota applies to this size, however little of the file is in use.
+     */
     fileBytes: z.number().optional(),
     quotaBytes: z.number().optional(),
     growthPerDayBytes: z.number().optional(),
-    /** How long the growth was seen. */
+    /** How long the growth has been observed. */
     seenMs: z.number(),
   }),
-  /** Of the disk that the nodes save on, where this application runs them. */
+  /** Free space on the nodes' disk, if this application runs them. */
   diskFreeBytes: z.number().optional(),
-  /** The last one that could be restored and held every rule, whichever till took it. */
+  /** The last verified backup, whichever till took it. */
   lastBackup: z.looseObject({ takenAt: z.iso.datetime(), bytes: z.number(), keys: z.number() }).optional(),
-  /** When this till takes the next one by itself, where that is its task. */
+  /** The time of the next automatic backup, if this till takes them. */
   nextBackupAt: z.iso.datetime().optional(),
   nodes: z.array(clusterNode),
   /** The newest first. */
@@ -194,25 +198,25 @@ const clusterHealth = z.looseObject({
   /** Sales that are under way, at all tills. */
   openBaskets: z.number().int(),
   runBy,
-  /** This till's user may have something done with the cluster: where there are users, only `root` may. */
+  /** This till's etcd user may run maintenance tasks. If etcd has users, only `root` may. */
   mayMaintain: z.boolean(),
   task: taskState.optional(),
 })
 export type ClusterHealth = z.infer<typeof clusterHealth>
 
-/** One look at a node, for its curve. */
+/** One sample of a node, for its chart. */
 const nodePoint = z.looseObject({ at: z.iso.datetime(), roundTripMs: z.number().optional(), ...times })
 export type NodePoint = z.infer<typeof nodePoint>
 
-/** The etcd cluster that this till sells by. */
+/** The etcd cluster that this till uses. */
 export const clusterContract = {
-  /** How it is, now and whenever that changes: each second while somebody listens. */
+  /** The cluster's health, now and at each change: every second while a page listens. */
   health: reads('admin').output(eventIterator(clusterHealth)),
   /** The last hour of each node, by its name, a point every ten seconds. */
   history: reads('admin').output(
     z.looseObject({ nodes: z.array(z.looseObject({ name: z.string(), points: z.array(nodePoint) })) }),
   ),
-  /** Begins a task; how far it is, `health` tells. */
+  /** Starts a task; `health` reports its progress. */
   begin: writes('admin')
     .input(clusterTask)
     .output(z.looseObject({}))
@@ -226,6 +230,6 @@ export const clusterContract = {
         'NODE_EXISTS',
       ),
     ),
-  /** Waits no more for a node that somebody was to start. Every other task is carried to its end. */
+  /** Stops waiting for somebody to start a new node. No other task can be called off. */
   callOff: writes('admin').input(z.strictObject({})).output(z.looseObject({})),
 }

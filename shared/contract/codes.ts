@@ -9,7 +9,7 @@ import { reads, writes } from './procedure'
 const gift = z.looseObject({
   code: z.string(),
   balanceMinor: z.number(),
-  /** What was on it when it was new. */
+  /** The card's initial balance. */
   issuedMinor: z.number(),
   currency: z.string(),
 })
@@ -42,14 +42,14 @@ export const voucherSettings = z.strictObject({
 })
 export type VoucherSettings = z.infer<typeof voucherSettings>
 
-/** A part of the codes that begin with `startsWith`, in the order of the codes; the next part is `after` its last. */
+/** One sorted page of the codes that begin with `startsWith`. For the next page, pass the last code as `after`. */
 const partOfList = z.strictObject({
   startsWith: z.string().max(120).default(''),
   after: id.optional(),
   limit: z.number().int().min(1).max(200).default(100),
 })
 
-/** Vouchers and gift cards: what is typed or scanned at the till instead of money. */
+/** Vouchers and gift cards: codes that are typed or scanned at the till. */
 export const codesContract = {
   gift: reads('cashier')
     .input(z.strictObject({ code: nameId }))
@@ -67,14 +67,14 @@ export const codesContract = {
     .input(partOfList)
     .output(z.looseObject({ gifts: z.array(gift), more: z.boolean() })),
 
-  /** A new gift card with this much on it. A code is given once. The page draws `operationId`, as for every step. */
+  /** Issues a gift card. A code can be issued only once. The page generates `operationId`, as for every step. */
   issueGift: writes('manager')
     .input(z.strictObject({ operationId: id, code: id, amountMinor, currency }))
     .output(gift)
     .errors(refusing('CODE_TAKEN')),
   /**
-   * Makes a voucher, where nothing was `seen` of one; else changes what differs between `seen` and `wanted`, and nothing
-   * else. How often it was used stays.
+   * Without `seen`, creates a voucher. Otherwise changes only the fields that differ between `seen` and `wanted`; the
+   * use count stays.
    */
   setVoucher: writes('manager')
     .input(

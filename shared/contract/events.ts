@@ -34,14 +34,14 @@ export type EventSummary = z.infer<typeof eventSummary>
 const houseArea = z.looseObject({
   area,
   /**
-   * Its section as JSON (shared/domain/venue): a page looks at 50,000 seats once, when it lays them out. As objects they
-   * would be looked at by every layer on the way, which takes half a second.
+   * The section as JSON text (shared/domain/venue), so that the page reads 50,000 seats only once, to lay them out. As
+   * objects, every layer on the way would traverse them, which takes half a second.
    */
   sectionJson: z.string().optional(),
   states: z.string(),
-  /** Who holds what, by slot: the terminal's id. Only for `held` slots. */
+  /** The id of the holding terminal, for each `held` slot. */
   holders: z.record(z.string(), z.string()),
-  /** Why what is blocked, by slot. Left out where nothing is, or where no reason can be read. */
+  /** The reason for each blocked slot. Omitted if nothing is blocked, or no reason can be read. */
   blocks: z.record(z.string(), blockWhy).optional(),
 })
 export type HouseArea = z.infer<typeof houseArea>
@@ -55,8 +55,8 @@ const house = z.looseObject({
 export type House = z.infer<typeof house>
 
 /**
- * What changed at one revision: whole records where they were edited, and `[slot, state, whose or why?]` by area: the
- * terminal of a hold, the reason of a block.
+ * The changes of one revision: edited records in full, and `[slot, state, detail?]` by area. The detail is the terminal
+ * of a hold, or the reason of a block.
  */
 const houseChange = z.looseObject({
   event: event.optional(),
@@ -79,7 +79,7 @@ const find = z.strictObject({
   limit: z.number().int().min(1).max(500).default(200),
 })
 
-/** When something is on sale; `null` leaves that end to the event: at once, until half an hour after its start. */
+/** The sales window. `null` means the default for that end: at once, until half an hour after the event's start. */
 const salesWindow = { from: instant.nullable(), until: instant.nullable() }
 const isForward = ({ from, until }: { from: string | null; until: string | null }) =>
   !from || !until || Date.parse(from) < Date.parse(until)
@@ -88,9 +88,9 @@ const backwards = { path: ['until'], message: 'ends before it begins' }
 const limit = z.number().int().min(1).nullable()
 const capacity = z.number().int().min(0).max(1_000_000)
 
-/** Of two who change the same from what both saw, the second one is told: `EDITED_MEANWHILE`. */
+/** When two users change the same value concurrently, the second gets `EDITED_MEANWHILE`. */
 const cannotEdit = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
-/** The same for what writes all ticket types of an event: there may be too many of them. */
+/** For edits that write all ticket types of an event, which also fail if there are too many types. */
 const cannotEditAll = { ...cannotEdit, ...refusing('LIMIT_EXCEEDED') }
 
 /** Events, their availability, and the edits a manager makes while selling goes on. */
@@ -111,7 +111,7 @@ export const eventsContract = {
     .input(z.strictObject({ eventId: id, resume }))
     .output(feedOf(house, houseChange))
     .errors(refusing('NOT_FOUND')),
-  /** Ids of matching events, best first. `why`: the words in which one was found, where no list of events shows them. */
+  /** Ids of matching events, best first. `why` has the matching words, if the events list does not show them. */
   search: reads('signed-in')
     .input(find)
     .output(
@@ -125,7 +125,7 @@ export const eventsContract = {
     .input(z.strictObject({ eventId: id, type: id, state: z.enum(['on-sale', 'closed']) }))
     .output(ticketType)
     .errors(cannotEdit),
-  /** `seenMinor`: what it cost where its author looked. */
+  /** `seenMinor`: the price that the editor saw. */
   setPrice: writes('manager')
     .input(
       z.strictObject({
@@ -156,14 +156,15 @@ export const eventsContract = {
     .input(z.strictObject({ eventId: id, state: z.enum(['on-sale', 'closed']) }))
     .output(event)
     .errors({ ...cannotEditAll, ...refusing('NOT_ON_SALE') }),
-  /** Makes a standing area larger, or smaller down to what is claimed of it. */
+  /** Resizes a standing area, but not below the number of its claimed places. */
   setCapacity: writes('manager')
     .input(z.strictObject({ eventId: id, areaId: id, capacity, seenCapacity: capacity }))
     .output(area)
     .errors({ ...cannotEditAll, ...refusing('CAPACITY_CLAIMED') }),
   /**
-   * Stops selling at once: baskets with its tickets are emptied, so nobody pays for it any more. Its orders are refunded
-   * after; `cancellation.done` of the event says when none is left. Called again it goes on at this terminal.
+   * Stops selling at once, and empties the baskets that have the event's tickets so that nobody pays for them. The
+   * orders are refunded afterwards; the event's `cancellation.done` is set when all are. Calling it again continues the
+   * refunds at this terminal.
    */
   cancel: writes('manager')
     .input(z.strictObject({ eventId: id }))

@@ -12,10 +12,10 @@ export const buyerName = z.looseObject({
 })
 export type BuyerName = z.infer<typeof buyerName>
 
-/** Through what an order was found. */
+/** Which part of an order matched the search. */
 const matched = z.enum(['code', 'number', 'receipt', 'invoice', 'seat', 'buyer', 'recent'])
 
-/** What an order has of one event, in short. `places` are the first few; `tickets` counts all that it keeps. */
+/** A summary of an order's tickets for one event. `places` are the first few; `tickets` counts all that it keeps. */
 const eventInShort = z.looseObject({
   eventId: z.string(),
   eventName: z.string(),
@@ -36,20 +36,20 @@ export const orderRow = z.looseObject({
   terminalId: z.string(),
   sellerName: z.string(),
   buyer: buyerName.optional(),
-  /** Under whose name it is kept, where that is no customer's. */
+  /** The name on the order, if that is not a registered customer's. */
   customerName: z.string().optional(),
   customerPhone: z.string().optional(),
   keptTickets: z.number(),
   events: z.array(eventInShort),
   totalMinor: z.number(),
-  /** What was given back of it, and what still has to be. */
+  /** The money already refunded, and the money still to be refunded. */
   returnedMinor: z.number(),
   dueBackMinor: z.number(),
   currency: z.string(),
 })
 export type OrderRow = z.infer<typeof orderRow>
 
-/** A seat somebody asked for by its name that is no order's: what it is instead. */
+/** A seat that matches the search but belongs to no order, with its state. */
 const seatNotSold = z.looseObject({
   eventId: z.string(),
   eventName: z.string(),
@@ -60,9 +60,9 @@ const seatNotSold = z.looseObject({
 export type SeatNotSold = z.infer<typeof seatNotSold>
 
 /**
- * What is looked for: a number, receipt or invoice (`T03-000123`, `t3-123`, `123` of this terminal), a buyer's name,
- * e-mail or username, a seat (`Row F 9`, also with words of the event after it), a ticket's code, an order's id; or
- * the orders that were made last. `after` is the `next` of the page before.
+ * An order search: by order, receipt or invoice number (`T03-000123`, `t3-123`, or `123` for this terminal), a buyer's
+ * name, e-mail or username, a seat (`Row F 9`, optionally followed by words of the event), a ticket's code or an
+ * order's id; or the latest orders. `after` is the previous page's `next`.
  */
 export const findOrders = z.strictObject({
   of: z.discriminatedUnion('by', [
@@ -75,7 +75,7 @@ export const findOrders = z.strictObject({
 })
 export type FindOrders = z.infer<typeof findOrders>
 
-/** Twenty at most; `next` asks for those after them. `notSold`: seats that fit and are no order's. */
+/** At most twenty orders; `next` fetches the following ones. `notSold`: matching seats that belong to no order. */
 export const foundOrders = z.looseObject({
   rows: z.array(orderRow),
   notSold: z.array(seatNotSold),
@@ -84,8 +84,8 @@ export const foundOrders = z.looseObject({
 export type FoundOrders = z.infer<typeof foundOrders>
 
 /**
- * An order with what its page needs beside it. `people`: the names behind usernames in it. `said`: what the audit
- * record of a step says of it, by the step's `operationId`.
+ * An order with the extra data that its page needs. `people` maps usernames to names. `said` maps each step's
+ * `operationId` to the detail of its audit record.
  */
 export const orderView = z.looseObject({
   order,

@@ -3,7 +3,7 @@ import { id } from '../domain/ids'
 import { placesLeft, takenPlace } from '../errors/refusals'
 import { basket } from './selling'
 
-/** The most one basket takes: so many claims and their order still fit into one transaction. */
+/** The most places in one basket: this many claims and their order still fit into one transaction. */
 export const largestGroup = 2_000
 
 const slot = z.number().int().min(0).max(999_999)
@@ -29,12 +29,15 @@ export const groupWanted = z.strictObject({
   basketId: id,
   orderId: id,
   parts: z.array(part).min(1).max(40),
-  /** What becomes of the places held so far when the others cannot be. */
+  /** What to do with the places held so far if the rest cannot be held. */
   ifNotAll: z.enum(['let-go', 'keep']),
 })
 export type GroupWanted = z.infer<typeof groupWanted>
 
-/** `missing`: how many could not be held; then `left` says how many there are, by area, and `taken` who has some. */
+/**
+ * `missing` counts the places that could not be held. If there are any, `left` has the free places by area, and `taken`
+ * says who has some of the wanted ones.
+ */
 export const heldGroup = z.looseObject({
   basket,
   missing: z.number(),

@@ -23,7 +23,7 @@ import { summariesContract } from './summaries'
 import { systemContract } from './system'
 import { usersContract } from './users'
 
-/** Named domain by domain: written out whole, it is longer than the compiler puts into a declaration. */
+/** Declared domain by domain: the inferred type is too long for the compiler to emit in a declaration. */
 type Contract = {
   system: typeof systemContract
   session: typeof sessionContract

@@ -7,23 +7,23 @@ import { reads, writes } from './procedure'
 const sellingTill = z.looseObject({
   /** Absent until it starts for the first time. */
   terminalId: z.string().optional(),
-  /** What people call it, where somebody gave it a name. */
+  /** The till's name, if somebody gave it one. */
   name: z.string().optional(),
   computer: z.string(),
   running: z.boolean(),
-  /** Of the application, while it runs. */
+  /** The application's version, while the till runs. */
   version: z.string().optional(),
-  /** The one that is asked. */
+  /** This is the till that answers the call. */
   isOwn: z.boolean(),
-  /** It came by an invitation, which `revoke` takes back. */
+  /** Set if the till joined by an invitation, which `revoke` takes back. */
   invited: z
     .looseObject({
       id: z.string(),
       since: z.iso.datetime(),
-      /** Where it found this computer last; `reachable`: that is still its address. */
+      /** The address at which the till last found this computer. `reachable`: this computer still has it. */
       address: z.string(),
       reachable: z.boolean(),
-      /** When its certificate ends; `isRenewing`: it gets another one as soon as it runs. */
+      /** When the till's certificate expires. `isRenewing`: the till gets a new one as soon as it runs. */
       until: z.iso.datetime(),
       isRenewing: z.boolean(),
     })
@@ -39,18 +39,18 @@ const invitationsState = z.looseObject({
   addresses: z.array(z.string()).optional(),
   /** The command that starts another till on this computer; absent where it does not run the nodes. */
   anotherTill: z.string().optional(),
-  /** The one that is open. */
+  /** The open invitation. */
   invitation: z.looseObject({ code: z.string(), address: z.string(), until: z.iso.datetime() }).optional(),
-  /** How the last one ended: a till came, its time was over, or somebody guessed at it. */
+  /** How the last invitation ended: a till joined, it expired, or somebody tried to guess its code. */
   ended: z.enum(['joined', 'over', 'guessed']).optional(),
 })
 export type InvitationsState = z.infer<typeof invitationsState>
 
-/** Tills on other computers that sell by the cluster of this one. */
+/** Tills on other computers that use this computer's cluster. */
 export const invitationsContract = {
-  /** How it stands, now and whenever that changes. */
+  /** The tills and the invitation, now and at each change. */
   state: reads('admin').output(eventIterator(invitationsState)),
-  /** Opens an invitation for one till, in the place of one that is open. */
+  /** Opens an invitation for one till, replacing any open one. */
   invite: writes('admin')
     .input(z.strictObject({ address: z.ipv4().refine(address => address !== '0.0.0.0') }))
     .output(z.looseObject({}))
@@ -61,7 +61,7 @@ export const invitationsContract = {
     .input(z.strictObject({ id: z.string().max(100) }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND')),
-  /** Ends what the till is doing at once; it is not let in again. */
+  /** Cuts the till off at once and does not let it in again. */
   revoke: writes('admin')
     .input(z.strictObject({ id: z.string().max(100) }))
     .output(z.looseObject({}))

@@ -3,7 +3,7 @@ import { invoiceBuyer } from '../domain/invoice'
 
 const text = (most: number) => z.string().trim().min(1).max(most)
 
-/** Who an invoice is made out to, as a page says it. */
+/** The recipient of an invoice, as a page sends it. */
 export const invoiceTo = z.strictObject({
   name: text(120),
   street: text(120),
@@ -14,7 +14,7 @@ export const invoiceTo = z.strictObject({
   reference: text(80).optional(),
 })
 
-/** An invoice that is not paid. `overdue` by the clock of the terminal that is asked: nothing follows from it by itself. */
+/** An unpaid invoice. `overdue` is by the answering terminal's clock, and triggers nothing automatically. */
 export const openInvoice = z.looseObject({
   orderId: z.string(),
   orderNumber: z.string(),

@@ -6,7 +6,7 @@ import { amountMinor, priceMinor } from '../domain/money'
 import { refusing } from '../errors/refusals'
 import { reads, writes } from './procedure'
 
-/** An area without seats names itself. */
+/** A standing area has its own id and name. */
 export const newStandingArea = z.strictObject({
   kind: z.literal('general-admission'),
   areaId: id,
@@ -14,7 +14,7 @@ export const newStandingArea = z.strictObject({
   capacity: z.number().int().min(0).max(1_000_000),
 })
 
-/** A seated area is a section of the venue, once in an event, under the section's own id. */
+/** A seated area is a section of the venue and has the section's id. An event can use a section only once. */
 const newArea = z.discriminatedUnion('kind', [
   newStandingArea,
   z.strictObject({ kind: z.literal('seated'), sectionId: id }),
@@ -58,7 +58,7 @@ const ticketTypeWords = z.strictObject({
 })
 export type TicketTypeWords = z.infer<typeof ticketTypeWords>
 
-/** An event in a manager's list: also one that is a draft, or long over. */
+/** An event in a manager's list, which includes drafts and past events. */
 const managedEvent = z.looseObject({
   eventId: z.string(),
   name: z.string(),
@@ -74,9 +74,9 @@ const managedEvent = z.looseObject({
 })
 export type ManagedEvent = z.infer<typeof managedEvent>
 
-/** What an event of this house can be made of. */
+/** The choices for a new event of this house. */
 const eventChoices = z.looseObject({
-  /** Absent until the house has a name and a zone: nothing can be made before. */
+  /** Absent until the house has a name and a time zone; no event can be created before that. */
   venueId: z.string().optional(),
   currency: z.string(),
   types: z.array(z.string()),
@@ -96,7 +96,7 @@ export type EventChoices = z.infer<typeof eventChoices>
 const ofType = { eventId: id, type: id }
 const cannotMake = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
 
-/** Making an event, and changing what it is made of. What was made already is answered with what stands. */
+/** Creating an event and changing its parts. Creating something a second time returns the existing record. */
 export const makeEventsContract = {
   /** Events that the live list does not show: drafts, or those that are over, the latest first. */
   list: reads('manager')
@@ -110,7 +110,7 @@ export const makeEventsContract = {
     .output(z.looseObject({ events: z.array(managedEvent), more: z.boolean() })),
   choices: reads('manager').output(eventChoices),
 
-  /** All of a new event in one step. The page draws the ids. */
+  /** Creates a whole event in one step. The page generates the ids. */
   create: writes('manager')
     .input(
       z.strictObject({
@@ -126,14 +126,14 @@ export const makeEventsContract = {
     .output(event)
     .errors({ ...cannotMake, ...refusing('IN_THE_PAST') }),
   /**
-   * Changes what differs between `seen` and `wanted`, and nothing else: two people edit the same event at once, unless
-   * they change the same field.
+   * Changes only the fields that differ between `seen` and `wanted`, so two users can edit different fields of one
+   * event at the same time.
    */
   edit: writes('manager')
     .input(z.strictObject({ eventId: id, seen: eventDetails, wanted: eventDetails }))
     .output(event)
     .errors({ ...cannotMake, ...refusing('IN_THE_PAST', 'STILL_CLAIMED', 'LIMIT_EXCEEDED', 'NOT_ON_SALE') }),
-  /** An event nobody ever had a place of, with its areas and ticket types. */
+  /** Removes an event with its areas and ticket types, if none of its places was ever claimed. */
   remove: writes('manager')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({}))
@@ -154,7 +154,7 @@ export const makeEventsContract = {
     )
     .output(area)
     .errors(cannotMake),
-  /** One that nobody has a place of, and no ticket type sells. */
+  /** Removes an area that has no claimed places and that no ticket type sells. */
   removeArea: writes('manager')
     .input(z.strictObject({ eventId: id, areaId: id }))
     .output(z.looseObject({}))
@@ -168,22 +168,22 @@ export const makeEventsContract = {
     .input(z.strictObject({ ...ofType, seen: ticketTypeWords, wanted: ticketTypeWords }))
     .output(ticketType)
     .errors(cannotMake),
-  /** In which order the counter shows them; those not named stay behind. */
+  /** Sets the order of the ticket types at the counter; types that are not listed come last. */
   orderTicketTypes: writes('manager')
     .input(z.strictObject({ eventId: id, types: z.array(id).min(1).max(500) }))
     .output(z.array(ticketType))
     .errors({ ...cannotMake, ...refusing('LIMIT_EXCEEDED') }),
-  /** One that nobody has a place of. */
+  /** Removes a ticket type that has no claimed places. */
   removeTicketType: writes('manager')
     .input(z.strictObject(ofType))
     .output(z.looseObject({}))
     .errors({ ...cannotMake, ...refusing('STILL_CLAIMED') }),
-  /** At most eight. */
+  /** A ticket type has at most eight prices. */
   addPrice: writes('manager')
     .input(z.strictObject({ ...ofType, price: newPrice }))
     .output(ticketType)
     .errors({ ...cannotMake, ...refusing('LIMIT_EXCEEDED') }),
-  /** It is offered no more; who holds or has a ticket at it keeps that. The last one stays. */
+  /** Stops offering a price; held and sold tickets keep it. The last price cannot be removed. */
   removePrice: writes('manager')
     .input(z.strictObject({ ...ofType, priceType: price.shape.priceType, seenMinor: amountMinor }))
     .output(ticketType)

@@ -17,8 +17,8 @@ const payments = z.array(tender).max(10)
 const reason = z.string().trim().min(1).max(300).optional()
 
 /**
- * A step on an order. The page draws `operationId` when it begins; sending the same again is the same step. Where a
- * cashier needs a supervisor's yes to it (shared/domain/yes.ts says when), `approval` is that, `about` the order.
+ * A step on an order. The page generates `operationId` when the step begins; resending it retries the same step.
+ * `approval` is a supervisor's approval `about` the order, if the cashier needs one (see shared/domain/yes.ts).
  */
 const step = z.strictObject({ orderId: id, operationId: id, approval: approval.optional() })
 
@@ -27,7 +27,7 @@ const changes = (name: StepName) =>
     .output(order)
     .errors(refusing('NOT_FOUND', 'ORDER_IS', 'EDITED_MEANWHILE', 'DISK_FAILED', 'APPROVAL_NEEDED'))
 
-/** What is said of a card that a device was asked for. */
+/** The final outcome of a card payment that was sent to a device. */
 const lastWord = step.extend({
   paymentId: id,
   outcome: z.enum(['charged', 'not-charged', 'refund-due']),
@@ -44,9 +44,9 @@ export const ordersContract = {
     .input(z.strictObject({ orderId: id }))
     .output(order)
     .errors(refusing('NOT_FOUND')),
-  /** Orders by what a person says, types or scans, or the last ones that were made. */
+  /** Finds orders by typed or scanned text, or lists the latest ones. */
   find: reads('cashier').input(findOrders).output(foundOrders),
-  /** One order with what its page needs, live: each change, wherever it was made, is a snapshot. */
+  /** One order with the data for its page, live. Each change, from any till, sends a snapshot. */
   view: reads('cashier').input(whichOrder).output(feedOf(orderView, orderView)).errors(refusing('NOT_FOUND')),
 
   /**
@@ -57,7 +57,7 @@ export const ordersContract = {
   refund: changes('refund')
     .input(step.extend({ places, amountMinor, to: refundMethod, reason }))
     .errors(refusing('NOT_ITS_TICKETS', 'REFUND_TOO_HIGH', 'GIFT_TOO_LOW')),
-  /** Tickets against those of a basket, with what they cost more paid or what they cost less given back. */
+  /** Exchanges tickets for those in a basket. The price difference is paid or refunded. */
   exchange: changes('exchange')
     .input(step.extend({ from: places, basketId: id, payments, to: refundMethod }))
     .errors(
@@ -75,8 +75,8 @@ export const ordersContract = {
       ),
     ),
   /**
-   * Writes down that a card is asked for what an exchange will cost more, before the device is asked: a crash finds it
-   * there. The exchange that it pays ends it, else `settlePayment`; what was charged then is due back.
+   * Records a card payment for an exchange's extra cost before the device is asked, so that it survives a crash. The
+   * exchange settles the payment. Otherwise `settlePayment` does, and any amount charged is due back.
    */
   askCard: changes('card-asked').input(step.extend({ amountMinor: amountMinor.min(1) })),
   /** Two orders change places of the same ticket type. */
@@ -87,14 +87,14 @@ export const ordersContract = {
   correctPayment: changes('payment-corrected')
     .input(step.extend({ paymentId: id, method: z.enum(['cash', 'card']) }))
     .errors(refusing('TOO_LATE')),
-  /** Re-enters what was handed over in cash: what it paid stays, and what was to be given back is another sum. */
+  /** Corrects the cash that was handed over. The amount paid stays; only the change differs. */
   correctTendered: changes('tendered-corrected')
     .input(step.extend({ paymentId: id, tenderedMinor: amountMinor, reason }))
     .errors(refusing('TOO_LATE', 'PAYMENT_WRONG')),
 
   /**
-   * Pays and hands out what was reserved, or is on an invoice. With a card among the payments the order waits for its
-   * device, as after `selling.beginPayment`.
+   * Pays and hands out a reserved or invoiced order. If a payment is by card, the order waits for the device, as after
+   * `selling.beginPayment`.
    */
   collect: changes('sale')
     .input(step.extend({ payments: z.array(collectTender).max(10) }))
@@ -104,18 +104,20 @@ export const ordersContract = {
     .errors(refusing('IN_THE_PAST', 'INVOICED')),
   releaseReservation: changes('reservation-let-go').input(step).errors(refusing('INVOICED')),
 
-  /** The invoices that are not paid, the one that was due first at the head. */
+  /** The unpaid invoices, earliest due date first. */
   openInvoices: reads('cashier')
     .input(z.strictObject({}))
     .output(z.looseObject({ invoices: z.array(openInvoice) })),
-  /** Lets go of what is on an invoice that nobody pays; its number stays given. */
+  /** Releases the places of an unpaid invoice. Its number stays used. */
   cancelInvoice: changes('invoice-cancelled').input(step.extend({ reason: reason.unwrap() })),
 
   /**
-   * The last word on the card that the order waits for. `charged`: the next one is asked, or the order is sold;
-   * `not-charged`: it is let go, and what other cards paid is due back; `refund-due`: likewise, and this one was charged,
-   * too. What was reserved before is so again. Without the device's own word a supervisor (a manager) looks and says which
-   * it is, and how that is known.
+   * Records the outcome of the card payment that the order waits for:
+   * - `charged`: the next card is asked, or the order is sold;
+   * - `not-charged`: the order is released, and the money from other cards is due back;
+   * - `refund-due`: the same, but this card was charged too.
+   * An order that was reserved before becomes reserved again. If the device gave no answer, a supervisor (a manager)
+   * checks, and states the outcome and how it is known.
    */
   settlePayment: changes('card-charged')
     .input(
@@ -126,16 +128,16 @@ export const ordersContract = {
     )
     .errors(refusing('GIFT_TOO_LOW')),
   /**
-   * Pays another way what one card was to pay: its device's last word is no, and the places are the customer's
-   * throughout. Another card among the payments is asked next.
+   * Replaces a declined card payment with other payments; the order keeps its places throughout. If one of them is by
+   * card, that card is asked next.
    */
   payInstead: changes('card-replaced')
     .input(step.extend({ paymentId: id, payments: z.array(tender).min(1).max(10) }))
     .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW')),
-  /** What is due back has gone back: of an order that was let go, or of a cancelled event. */
+  /** Records that the money due back, for a released order or a cancelled event, has been paid out. */
   paidBack: changes('paid-back').input(step),
 
-  /** What became of a step whose answer was lost, as a certainty. */
+  /** Determines for certain whether a step whose answer was lost was carried out. */
   settleStep: writes('cashier')
     .input(step)
     .output(

@@ -9,9 +9,9 @@ import { feedOf, reads, resume, writes, writesStep } from './procedure'
 const problem = z.enum(['off', 'slow', 'out-of-paper', 'cover-open', 'fault', 'no-order', 'key-revoked'])
 
 /**
- * Something to be printed of an order. Of its pieces of paper, tickets and then the receipt, `printed` are surely out
- * and up to `sent` may be. `unsure`: the terminal or the line broke in between, so that a person has to look; `failed`:
- * nothing of the rest was sent. Neither is printed again by itself.
+ * A print job of an order: tickets first, then the receipt. `printed` pieces are certainly out, and up to `sent` may
+ * be. `unsure`: the terminal or the connection failed midway, so a person has to check. `failed`: none of the rest was
+ * sent. Neither is retried automatically.
  */
 const job = z.looseObject({
   jobId: z.string(),
@@ -28,7 +28,7 @@ const job = z.looseObject({
 export type PaperJob = z.infer<typeof job>
 
 const printerView = z.looseObject({
-  /** `none`: this terminal has no printer; `unknown`: it has not been asked since the terminal started. */
+  /** `none`: this terminal has no printer; `unknown`: the printer has not been queried since the terminal started. */
   state: z.enum([
     'none',
     'unknown',
@@ -67,9 +67,9 @@ const cannotPrint = refusing('NO_PRINTER', 'NOT_FOUND', 'NOT_ITS_TICKETS', 'ORDE
 const ticketKeysOf = z.looseObject({
   terminalId: z.string(),
   name: z.string(),
-  /** Of the terminal that is asked. */
+  /** These are the keys of the terminal that answers the call. */
   isOwn: z.boolean(),
-  /** The newest first: the one it signs with, unless that was revoked. */
+  /** The newest first. The terminal signs with that one, unless it was revoked. */
   keys: z.array(
     z.looseObject({
       publicKey: z.string(),
@@ -85,17 +85,17 @@ export type TicketKeysOf = z.infer<typeof ticketKeysOf>
 export const revocationReason = z.string().trim().min(1).max(300)
 
 /**
- * Tickets, receipts and invoices on paper: this terminal's roll printer, its drawer, and documents. What a sale or a step
- * on an order brings (a collected reservation's tickets, those of an exchange or a swap, a refund's receipt) prints by
- * itself at the terminal that carried it out: no page asks for it.
+ * Tickets, receipts and invoices: this terminal's roll printer, its drawer, and documents. The terminal that carries
+ * out a sale or a step prints its paper automatically, without a call from the page: the tickets of a collected
+ * reservation, an exchange or a swap, or a refund's receipt.
  */
 export const paperContract = {
   /** The printer and what it prints, live. */
   jobs: reads('cashier').input(z.strictObject({ resume })).output(feedOf(desk, desk)),
 
   /**
-   * Prints an order's tickets (all that it keeps, or those of `places`) or its receipt. What of its tickets this
-   * terminal has printed already is refused: a second paper is a reprint.
+   * Prints an order's tickets (all that it keeps, or those of `places`) or its receipt. Refuses tickets that this
+   * terminal has already printed: use `reprint` for those.
    */
   print: reads('cashier')
     .input(
@@ -108,8 +108,8 @@ export const paperContract = {
     .output(z.looseObject({ jobId: z.string() }))
     .errors({ ...cannotPrint, ...refusing('ALREADY_PRINTED') }),
   /**
-   * Raises the issue of these tickets, so that the door takes the new paper only, and prints them marked as a reprint
-   * where this terminal has a printer. The page draws `operationId`, as for every step on an order.
+   * Raises the issue number of these tickets, so that the door accepts only the new paper. If this terminal has a
+   * printer, prints them marked as a reprint. The page generates `operationId`, as for every step on an order.
    */
   reprint: writesStep('reprint')
     .input(z.strictObject({ orderId: id, operationId: id, places }))
@@ -124,19 +124,19 @@ export const paperContract = {
         'LIMIT_EXCEEDED',
       ),
     ),
-  /** Prints what of a job is not surely printed. */
+  /** Prints the pieces of a job that are not known to be printed. */
   retry: reads('cashier')
     .input(z.strictObject({ jobId: z.string().max(300) }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND')),
-  /** Nobody wants the rest of a job. */
+  /** Discards the rest of a job. */
   dismiss: reads('cashier')
     .input(z.strictObject({ jobId: z.string().max(300) }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND')),
   /**
-   * A document, as base64, for the page to open or save: `tickets` has one on a page of its size, `sheets` has three on
-   * an A4 page to be cut, which is how an office printer takes a group's.
+   * A document, as base64, for the page to open or save. `tickets` puts each ticket on a page of its own size; `sheets`
+   * puts three on an A4 page to be cut, for printing a group's tickets on an office printer.
    */
   pdf: reads('cashier')
     .input(
@@ -153,22 +153,22 @@ export const paperContract = {
     .input(z.strictObject({}))
     .output(z.looseObject({}))
     .errors(refusing('NO_PRINTER')),
-  /** Opens the drawer without a sale; that it was asked for is in the audit trail first. */
+  /** Opens the drawer without a sale, after recording the request in the audit trail. */
   openDrawer: writes('cashier')
     .input(z.strictObject({ operationId: id, reason: z.string().trim().min(1).max(300) }))
     .output(z.looseObject({ opened: z.boolean() }))
     .errors(refusing('NO_PRINTER')),
-  /** What this terminal prints on, and what by itself; `null`: nothing any more. */
+  /** Sets this terminal's printer and what it prints automatically; `null` removes the printer. */
   setPrinter: writes('manager')
     .input(z.strictObject({ operationId: id, printer: printer.nullable() }))
     .output(printerView)
     .errors(refusing('EDITED_MEANWHILE')),
 
-  /** What every terminal's tickets are signed with, and were. */
+  /** The current and past ticket-signing keys of every terminal. */
   ticketKeys: reads('admin')
     .input(z.strictObject({}))
     .output(z.looseObject({ terminals: z.array(ticketKeysOf) })),
-  /** A computer was stolen: nothing that its key signs from now on lets anybody in. */
+  /** For a stolen computer: tickets that its key signs from now on are invalid. */
   revokeTicketKey: writes('admin')
     .input(
       z.strictObject({
@@ -180,7 +180,7 @@ export const paperContract = {
     )
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** Draws this terminal another key, where an admin is signed in at it. */
+  /** Generates a new key for this terminal. An admin must be signed in at it. */
   renewTicketKey: writes('admin')
     .input(z.strictObject({ operationId: id }))
     .output(z.looseObject({}))

@@ -4,7 +4,7 @@ import type { RequiredRole } from '../domain/roles'
 import type { StepName } from '../domain/yes'
 import { refusing } from '../errors/refusals'
 
-/** What every procedure says of itself, beside its shapes: the role it needs, and whether it changes anything. */
+/** The metadata of every procedure: the role it needs, and whether it changes anything. */
 export interface ProcedureMeta {
   needs: RequiredRole
   writes: boolean
@@ -35,7 +35,7 @@ export const writes = (needs: RequiredRole) =>
     .meta({ needs, writes: true })
     .errors(refusing('OUTCOME_UNKNOWN', 'STORAGE_FULL', 'UPDATE_NEEDED', 'HOUSE_NOT_RAISED'))
 
-/** A cashier's step that may take a supervisor's yes. */
+/** A cashier's step that may need a supervisor's approval. */
 export const writesStep = (step: StepName) => writes('cashier').meta({ needs: 'cashier', writes: true, step })
 
 /**
@@ -57,7 +57,7 @@ export function feedOf<S extends z.ZodType, C extends z.ZodType>(snapshot: S, ch
   )
 }
 
-/** Where a reconnecting page stood. */
+/** The last feed position that a reconnecting page received. */
 export const resume = z
   .strictObject({ epoch: z.string().max(80), revision: z.number().int().min(0) })
   .optional()

@@ -2,7 +2,7 @@ import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { reads } from './procedure'
 
-/** What a proof answers, each by several rules of the audit. */
+/** The topics of a proof. Several audit rules check each one. */
 export const proofTopics = [
   'places',
   'orders',
@@ -21,7 +21,7 @@ const violation = z.looseObject({
   topic,
   /** What must hold, in one sentence. */
   sentence: z.string(),
-  /** The one to look at first in front. */
+  /** The most relevant key first. */
   keys: z.array(z.string()),
   detail: z.string(),
 })
@@ -32,7 +32,7 @@ export const proofResult = z.looseObject({
   revision: z.number().int(),
   at: z.iso.datetime(),
   seconds: z.number(),
-  /** How many of each were looked at. `numbers`: of orders, receipts and invoices; `records`: of the audit trail. */
+  /** How many of each were checked. `numbers`: order, receipt and invoice numbers; `records`: audit records. */
   counts: z.looseObject({
     keys: z.number(),
     claims: z.number(),
@@ -42,37 +42,37 @@ export const proofResult = z.looseObject({
     records: z.number(),
     purchases: z.number(),
   }),
-  /** What all orders received and did not give back, by currency, in minor units. */
+  /** The payments of all orders less their refunds, by currency, in minor units. */
   kept: z.record(z.string(), z.number()),
-  /** Running terminals: those that show what the cluster has, something else, or did not answer. */
+  /** The running terminals: those that match the cluster, those that differ, and those that did not answer. */
   terminals: z.looseObject({
     same: z.array(z.string()),
     differ: z.array(z.string()),
     silent: z.array(z.string()),
   }),
-  /** How many violations each topic has; none where it is not named. */
+  /** The number of violations by topic; topics without any are omitted. */
   found: z.partialRecord(topic, z.number()),
-  /** The first ones of each topic. */
+  /** The first violations of each topic. */
   violations: z.array(violation),
 })
 export type ProofResult = z.infer<typeof proofResult>
 
 const proofState = z.looseObject({
-  /** Under way: how many keys of how many are read. All of them: the rules are being looked at. */
+  /** How many keys the running proof has read. Once it has read all, it checks the rules. */
   running: z.looseObject({ done: z.number(), total: z.number() }).optional(),
-  /** The last one that came to its end; it stays while the next one runs. */
+  /** The last completed proof; it stays while the next one runs. */
   result: proofResult.optional(),
-  /** Why the last one came to no end. */
+  /** Why the last proof did not complete. */
   failed: z.enum(['no-answer', 'ended']).optional(),
 })
 export type ProofState = z.infer<typeof proofState>
 
 /** The proof that nothing was sold twice, lost, or miscounted: everything in the cluster, read at one revision. */
 export const proofContract = {
-  /** How it stands, now and whenever that changes. */
+  /** The proof's state, now and at each change. */
   state: reads('admin').output(eventIterator(proofState)),
-  /** Begins one, unless one is under way. Selling goes on meanwhile. */
+  /** Starts a proof, unless one is running. Selling goes on meanwhile. */
   begin: reads('admin').input(z.strictObject({})).output(z.looseObject({})),
-  /** Gives up the one that is under way. */
+  /** Cancels the running proof. */
   cancel: reads('admin').input(z.strictObject({})).output(z.looseObject({})),
 }

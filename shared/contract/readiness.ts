@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { reads } from './procedure'
 
-/** What is looked at before the doors open, in the order in which it is shown. */
+/** The checks before the doors open, in display order. */
 export const readinessChecks = [
   'selling',
   'nodes',
@@ -24,20 +24,20 @@ export type ReadinessCheck = z.infer<typeof check>
 
 const finding = z.looseObject({
   about: check,
-  /** `mind`: the doors may open, and it should be seen to; `unanswered`: it could not be found out in time. */
+  /** `mind`: the doors may open, but somebody should look into it; `unanswered`: the check timed out. */
   is: z.enum(['ready', 'mind', 'not-ready', 'unanswered']),
-  /** Milliseconds of a write or since a backup, bytes of free disk, a share that is used, or how many there are. */
+  /** Depends on the check: milliseconds of a write or since a backup, free bytes, a used fraction, or a count. */
   figure: z.number().optional(),
-  /** Those that it is about: nodes, terminals, events, sales. */
+  /** The nodes, terminals, events or sales concerned. */
   names: z.array(z.string()).optional(),
-  /** How the printer is, why nothing can be sold, or that it is `unknown`. */
+  /** The printer's state, the reason why nothing can be sold, or `unknown`. */
   state: z.string().optional(),
 })
 export type ReadinessFinding = z.infer<typeof finding>
 
 /** "Ready to open the doors?" */
 export const readinessContract = {
-  /** Looks at everything at once, within three seconds, also without a quorum. */
+  /** Runs all checks at once, within three seconds, even without a quorum. */
   look: reads('manager')
     .input(z.strictObject({}))
     .output(z.looseObject({ at: z.iso.datetime(), findings: z.array(finding) })),

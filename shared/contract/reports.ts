@@ -8,16 +8,16 @@ import { reads } from './procedure'
 
 const day = z.iso.date()
 
-/** What a page of reports is about. Every report on it has the same. */
+/** The filter that all reports on a page share. */
 export const reportFilter = z.strictObject({
-  /** Business days of the house, both counted in. */
+  /** Business days of the house, inclusive. */
   from: day,
   until: day,
-  /** Absent: the one that most was taken in. */
+  /** Defaults to the currency with the highest takings. */
   currency: currency.optional(),
   eventId: id.optional(),
   eventType: z.string().max(60).optional(),
-  /** Narrower still: what one bar of a report stands for. */
+  /** The fields below narrow the page to one bar of a report. */
   seller: nameId.optional(),
   terminalId: id.optional(),
   method: z.string().max(20).optional(),
@@ -29,7 +29,7 @@ export const reportFilter = z.strictObject({
 })
 export type ReportFilter = z.infer<typeof reportFilter>
 
-/** Reports that are about the same. */
+/** Reports that share one filter. */
 const reportQuestion = z.strictObject({
   names: z.array(z.enum(reportNames)).min(1).max(reportNames.length),
   filter: reportFilter,
@@ -44,14 +44,14 @@ const reportPage = z.looseObject({
   revision: z.number().int(),
   at: z.iso.datetime(),
   currency,
-  /** Those that anything was ever sold in, the one with the most first: amounts in two of them are never added up. */
+  /** Every currency with sales, the highest takings first. Amounts in different currencies are never added up. */
   currencies: z.array(currency),
   /** In the order they were asked for; the columns of a row are those of `shared/domain/reports`. */
   reports: z.array(z.looseObject({ name: z.enum(reportNames), rows: z.array(z.array(value)) })),
 })
 export type ReportPage = z.infer<typeof reportPage>
 
-/** Where the reporting copy stands. */
+/** The state of the reporting copy. */
 export const warehouseState = z.discriminatedUnion('phase', [
   /** Nobody has asked for a report at this till yet, or the copy is being opened. */
   z.looseObject({ phase: z.literal('opening') }),
@@ -70,7 +70,7 @@ const queryAnswer = z.looseObject({
 })
 export type QueryAnswer = z.infer<typeof queryAnswer>
 
-/** A table of the copy, with what is said of it and its columns. */
+/** A table of the copy, with descriptions of it and its columns. */
 const copyTable = z.looseObject({
   name: z.string(),
   about: z.string(),
@@ -85,16 +85,16 @@ export const reportsContract = {
     .input(z.array(reportQuestion).min(1).max(4))
     .output(z.array(reportPage))
     .errors(refusing('REPORTS_NOT_READY')),
-  /** How far the copy is, now and whenever that changes. */
+  /** The copy's state, now and at each change. */
   state: reads('manager').output(eventIterator(warehouseState)),
-  /** Makes the copy anew from the cluster: what was sold is untouched. */
+  /** Rebuilds the copy from the cluster. The sales themselves are untouched. */
   rebuild: reads('manager').input(z.strictObject({})).output(z.looseObject({})),
   /** Answers one SELECT over the copy, within ten seconds. */
   query: reads('admin')
     .input(z.strictObject({ sql: z.string().trim().min(1).max(20_000) }))
     .output(queryAnswer)
     .errors(refusing('REPORTS_NOT_READY', 'QUERY_FAILED')),
-  /** What `query` can ask for. */
+  /** The tables and columns that `query` can use. */
   schema: reads('admin')
     .input(z.strictObject({}))
     .output(z.looseObject({ tables: z.array(copyTable) })),

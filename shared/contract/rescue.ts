@@ -7,44 +7,44 @@ import { reads, writes } from './procedure'
 
 const done = z.looseObject({})
 
-/** What a node of this computer has on its disk. `older` is an earlier copy of its own data, `another` that of another node. */
+/** The data on a local node's disk. `older`: an earlier copy of its own data; `another`: another node's data. */
 const nodeCopy = z.looseObject({
   name: z.string(),
   data: z.enum(['whole', 'none', 'older', 'another']),
-  /** When it last wrote; absent where it has nothing. */
+  /** When the node last wrote; absent if it has no data. */
   writtenAt: instant.optional(),
-  /** How many of the sales that this till made last it never got; absent where that cannot be told. */
+  /** How many of this till's latest sales the node never received; absent if unknown. */
   lacks: z.number().optional(),
 })
 export type NodeCopy = z.infer<typeof nodeCopy>
 
 /**
- * The ways out where a till's own nodes do not start. Nobody can sign in then: whoever is at the till may use them, and only
- * then. Nothing is ever deleted: the data of before is put aside.
+ * Recovery for a till whose own nodes do not start. Nobody can sign in then, so anyone at the till may call these, but
+ * only then. Nothing is ever deleted: the old data is put aside.
  */
 export const rescueContract = {
-  /** What the nodes have, whoever knows most first. */
+  /** The data of each node, the most up to date first. */
   nodes: reads('anyone')
     .output(z.looseObject({ nodes: z.array(nodeCopy) }))
     .errors(refusing('RESCUE_FAILED')),
-  /** What is in a folder, or in the one where this till keeps its backups unless said. */
+  /** The backups in a folder; by default, in this till's backup folder. */
   backups: reads('anyone')
     .input(z.strictObject({ folder: backupFolder.optional() }))
     .output(
       z.looseObject({
         folder: backupFolder,
-        /** `later`: how many sales this till has made since then. */
+        /** `later`: how many sales this till has made since the backup. */
         backups: z.array(backup.extend({ later: z.number() })),
       }),
     )
     .errors(refusing('RESCUE_FAILED')),
-  /** Begins the start anew. */
+  /** Tries to start again. */
   startAgain: writes('anyone').output(done),
-  /** Puts everything aside that was of the house, but its backups, and starts with an empty cluster. */
+  /** Puts all the house's data aside, except its backups, and starts with an empty cluster. */
   beginAnew: writes('anyone').output(done).errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY')),
-  /** Makes all nodes anew from the one that knows most and is whole, and starts again. */
+  /** Rebuilds all nodes from the most up-to-date whole node, and starts again. */
   rebuild: writes('anyone').output(done).errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY')),
-  /** Makes all nodes anew from a backup, and starts again. */
+  /** Rebuilds all nodes from a backup, and starts again. */
   restore: writes('anyone')
     .input(z.strictObject({ folder: backupFolder, name: z.string().max(200) }))
     .output(done)

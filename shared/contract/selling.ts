@@ -13,8 +13,8 @@ import { tender } from './tender'
 import { wantedBest } from './wanted-best'
 
 /**
- * What is on one customer's account before it is paid. `deadlineInMs` is by the terminal's own monotonic clock at the
- * moment of sending; a page counts down from there.
+ * One customer's tickets before payment. `deadlineInMs` is the time left at the moment of sending, by the terminal's
+ * monotonic clock; a page counts down from there.
  */
 export const basket = z.looseObject({
   basketId: z.string(),
@@ -26,12 +26,12 @@ export const basket = z.looseObject({
   taxes: order.shape.taxes,
   totalMinor: z.number(),
   deadlineInMs: z.number(),
-  /** While a group is being held in steps: how many places it shall have. */
+  /** The target number of places, while a group is being held in steps. */
   growingTo: z.number().optional(),
 })
 export type Basket = z.infer<typeof basket>
 
-/** A reservation that was let go since its time was over and somebody else needed its places. */
+/** An expired reservation that was released because somebody else needed its places. */
 const released = z.looseObject({
   number: z.string(),
   /** Whose it was. */
@@ -92,27 +92,27 @@ const cannotPay = refusing(
   'APPROVAL_NEEDED',
 )
 
-/** What makes a basket an order. */
+/** The input that turns a basket into an order. */
 const fromBasket = z.strictObject({
   basketId: id,
   orderId: id,
   buyer: nameId.optional(),
-  /** Codes, in the order in which they take off. */
+  /** Voucher codes, in the order in which they apply. */
   vouchers: z.array(nameId).max(5).optional(),
-  /** A supervisor's yes to tickets that are given away, `about` the order. */
+  /** A supervisor's approval of complimentary tickets, `about` the order. */
   approval: approval.optional(),
 })
 
-/** A sale that is done: what the order in the cluster says, and the change to hand back. */
+/** A completed sale: the stored order, and the change to hand back. */
 const receipt = z.looseObject({ order, changeMinor: z.number() })
 export type SaleReceipt = z.infer<typeof receipt>
 
 /**
- * A sale that was not made, or a step on an order whatever became of it, since the terminal had stopped in the middle.
- * Without a `deal` nobody knows what it was about.
+ * Work that was interrupted when the terminal stopped: a sale that was not made, or a step on an order, done or not.
+ * Without a `deal`, its content is unknown.
  */
 const cutShort = z.looseObject({
-  /** The order's, or the step's. */
+  /** The id of the order, or of the step. */
   id: z.string(),
   orderId: z.string(),
   /** When it was begun. */
@@ -123,10 +123,10 @@ const cutShort = z.looseObject({
 export type CutShort = z.infer<typeof cutShort>
 
 /**
- * What is open at this till. `recovered` are sales that were found done after this terminal had stopped in the middle
- * of them: their money was taken, their tickets may not have been printed. `cutShort` is everything else that it had
- * stopped in the middle of. Both stay until the next customer is served, or a cashier has read them. `paying` are orders
- * that wait for a device's last word, whichever window began them, or did before this terminal was started again.
+ * The open work at this till. `recovered` are sales that the terminal stopped in the middle of and later found done:
+ * their money was taken, but their tickets may not have been printed. `cutShort` is all other interrupted work. Both
+ * stay until the next customer is served, or a cashier has read them. `paying` are orders that wait for a card device's
+ * outcome, begun in any window, even before a restart.
  */
 const till = z.looseObject({
   baskets: z.array(basket),
@@ -136,19 +136,21 @@ const till = z.looseObject({
 })
 export type Till = z.infer<typeof till>
 
-/** Selling. The page draws `basketId` and `orderId`; sending the same again is the same sale. */
+/** Selling. The page generates `basketId` and `orderId`; resending them retries the same sale. */
 export const sellingContract = {
   /** This terminal's open baskets, live, in every one of its windows. */
   baskets: reads('cashier').input(z.strictObject({ resume })).output(feedOf(till, till)),
 
-  /** A window has drawn the id of its next sale. The terminal writes it down now, so that paying waits for no disk. */
+  /**
+   * Announces the id of a window's next sale. The terminal journals it now, so that paying need not wait for the disk.
+   */
   prepare: reads('cashier')
     .input(z.strictObject({ orderId: id }))
     .output(z.looseObject({})),
 
   /**
-   * Adds places to a basket, opening it if need be. All or nothing. `instead`: places of the basket that are given back
-   * in the same step, or taken again where they are wanted; so a group grows and moves without ever being without seats.
+   * Adds places to a basket, opening it if need be. All or nothing. The basket's places in `instead` are released in
+   * the same step, unless they are wanted again; so a group can grow or move without ever being without seats.
    */
   hold: writes('cashier')
     .input(
@@ -161,11 +163,11 @@ export const sellingContract = {
     )
     .output(basket.extend({ released: z.array(released).optional() }))
     .errors({ ...cannotHold, ...refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED') }),
-  /** Places of an event that are reserved for somebody whose time is over: they are kept until a till needs them. */
+  /** The places of an event's expired reservations. They stay reserved until a till needs them. */
   overdue: reads('cashier')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({ places: z.array(overduePlace) })),
-  /** Makes tickets of places in a basket tickets of another kind, at today's price. The places stay held. */
+  /** Changes the ticket and price type of places in a basket, at today's price. The places stay held. */
   retype: writes('cashier')
     .input(
       z.strictObject({
@@ -177,7 +179,7 @@ export const sellingContract = {
     )
     .output(basket)
     .errors({ ...cannotHold, ...refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED') }),
-  /** Takes places out of a basket; the last one closes it. */
+  /** Takes places out of a basket. Removing the last one closes the basket. */
   drop: writes('cashier')
     .input(z.strictObject({ basketId: id, places: z.array(place).min(1).max(2_000) }))
     .output(z.looseObject({ basket: basket.optional() }))
@@ -189,8 +191,8 @@ export const sellingContract = {
     .errors(refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED')),
 
   /**
-   * Tickets at another price than the listed one; 0 is a comp, none is the listed price again. A cashier needs a
-   * supervisor's yes, `about` the basket. The page draws `operationId`; sent again it is the same step.
+   * Overrides the price of tickets: 0 makes a comp, and no price restores the listed one. A cashier needs a
+   * supervisor's approval, `about` the basket. The page generates `operationId`; resending it retries the same step.
    */
   reprice: writesStep('price-changed')
     .input(
@@ -206,7 +208,7 @@ export const sellingContract = {
     .output(basket)
     .errors(refusing('APPROVAL_NEEDED', 'BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED')),
 
-  /** What a basket costs with these vouchers. Nothing is spent. */
+  /** What a basket costs with these vouchers. The vouchers are not used up. */
   quote: reads('cashier')
     .input(z.strictObject({ basketId: id, vouchers: z.array(nameId).max(5) }))
     .output(order.pick({ discounts: true, fees: true, taxes: true, totalMinor: true }))
@@ -216,7 +218,7 @@ export const sellingContract = {
     .input(fromBasket.extend({ payments: z.array(tender).min(1).max(10) }))
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE') }),
-  /** Keeps a basket's places until a time, for whoever comes to pay and fetch them. Nothing is paid yet. */
+  /** Reserves a basket's places until a given time, for a customer to pay and collect later. */
   reserve: writesStep('sale')
     .input(
       fromBasket.extend({
@@ -228,22 +230,22 @@ export const sellingContract = {
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
   /**
-   * Keeps a basket's places on an invoice, with a number of its own. It is not money received until it is paid with
-   * `orders.collect`, and its places are kept until then, or until somebody cancels it.
+   * Keeps a basket's places on an invoice, which gets its own number. No money counts as received until
+   * `orders.collect`. The places are kept until the invoice is paid or cancelled.
    */
   invoice: writesStep('sale')
     .input(fromBasket.extend({ to: invoiceTo, dueAt: instant }))
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
   /**
-   * Before a device outside the drawer is asked for money: the places are the order's until its last word is given
-   * with `orders.settlePayment`, however long that takes. What gift cards pay beside it is off them from now on.
+   * Called before a card device is asked for money. The order keeps its places until `orders.settlePayment` records the
+   * outcome, however long that takes. Gift cards among the payments are debited now.
    */
   beginPayment: writesStep('sale')
     .input(fromBasket.extend({ payments: z.array(tender).min(1).max(10) }))
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE') }),
-  /** Sells what was not held, in one step; refused when it would not cost `expectedMinor`. */
+  /** Sells places in one step, without holding them first. Refused unless the total is `expectedMinor`. */
   sellAtOnce: writesStep('sale')
     .input(
       z.strictObject({
@@ -256,13 +258,13 @@ export const sellingContract = {
     )
     .output(receipt)
     .errors({ ...cannotHold, ...cannotPay, ...refusing('PRICE_CHANGED') }),
-  /** A cashier has read what was cut short, and done what there was to do: no window tells it any more. */
+  /** A cashier has read and dealt with these interrupted sales or steps, so no window shows them any more. */
   told: reads('cashier')
     .input(z.strictObject({ ids: z.array(id).min(1).max(100) }))
     .output(z.looseObject({})),
   /**
-   * What became of a sale whose answer was lost. Answers only with a certainty: the order, or a tombstone that makes
-   * every late copy of it dead. Of one that was cut short every window tells, or has told.
+   * Determines for certain the outcome of a sale whose answer was lost: either the order exists, or a tombstone makes
+   * every late copy of the request fail. `wasCutShort`: every window reports the sale, or already has.
    */
   settle: writes('cashier')
     .input(z.strictObject({ orderId: id }))

@@ -12,16 +12,16 @@ type Part<P, Name extends 'inputSchema' | 'outputSchema'> = P extends AnyContrac
 /** What a procedure is called with, after its schema has checked it. */
 export type Input<D extends Domain, Name extends ProcedureName<D>> = Part<Contract[D][Name], 'inputSchema'>
 
-/** A service answers nothing where the contract's answer has no fields. */
+/** A service returns nothing if the contract's output has no fields. */
 // biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
 type Answer<P, Said = Part<P, 'outputSchema'>> = Record<string, never> extends Required<Said> ? void : Said
 
-/** A procedure that writes is one whose outcome may be unknown. */
+/** A procedure that writes is recognised by its `OUTCOME_UNKNOWN` error. */
 type Method<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: unknown } } }
   ? (by: By, input: Part<P, 'inputSchema'>) => Promise<Answer<P>>
   : (input: Part<P, 'inputSchema'>) => Promise<Answer<P>>
 
-/** The methods that serve these procedures, under the same names. A method that writes is told first who asks. */
+/** The methods that serve these procedures, under the same names. A method that writes gets the caller first. */
 export type Service<
   D extends Domain,
   Names extends ProcedureName<D> = ProcedureName<D>,

@@ -5,11 +5,11 @@ import { role } from '../domain/roles'
 import { refusing } from '../errors/refusals'
 import { reads, writes } from './procedure'
 
-/** One that somebody has, however short it once was allowed to be. */
+/** An existing password, which may be shorter than today's minimum. */
 export const presentPassword = z.string().min(1).max(200)
 export const newPassword = z.string().min(8).max(200)
 
-/** Somebody who is to sign in from now on. The page draws `operationId`; sent again it is the same step. */
+/** A new user who can sign in. The page generates `operationId`; resending it retries the same step. */
 export const newUser = z.strictObject({
   operationId: id,
   username: nameId,
@@ -27,14 +27,14 @@ const session = z.looseObject({ token: z.string(), user: sessionUser })
 export const sessionEnd = z.enum(['disabled', 'password-changed', 'signed-out'])
 export type SessionEnd = z.infer<typeof sessionEnd>
 
-/** How a session stands: its user as they are now, or why it is over. */
+/** A session's state: its user's current record, or why it is over. */
 export const standing = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('open'), user: sessionUser }),
   z.looseObject({ is: z.literal('over'), why: sessionEnd }),
 ])
 export type Standing = z.infer<typeof standing>
 
-/** Getting in and out of a terminal. */
+/** Signing in and out at a terminal. */
 export const sessionContract = {
   signIn: writes('anyone')
     .input(z.strictObject({ username: nameId, password: presentPassword }))
@@ -44,9 +44,9 @@ export const sessionContract = {
     .input(z.strictObject({ token: z.string().max(200) }))
     .output(session),
   signOut: reads('signed-in').output(z.looseObject({})),
-  /** How this page's session stands. For anyone: its last word is for somebody who is not signed in any more. */
+  /** The state of this page's session. Open to anyone, because its last item goes to a user who is signed out. */
   standing: reads('anyone').output(eventIterator(standing)),
-  /** One's own password. Every other session of the same user is over with it. */
+  /** Changes the user's own password, and ends all their other sessions. */
   changePassword: writes('signed-in')
     .input(z.strictObject({ operationId: id, present: presentPassword, password: newPassword }))
     .output(z.looseObject({}))
@@ -54,7 +54,7 @@ export const sessionContract = {
 
   /** The very first admin of an empty cluster. */
   setUp: writes('anyone').input(newUser).output(session).errors(refusing('ALREADY_SET_UP')),
-  /** Fills an empty cluster with the demonstration house and one user a role. */
+  /** Fills an empty cluster with the demonstration house and one user per role. */
   setUpDemo: writes('anyone')
     .output(z.looseObject({ users: z.number() }))
     .errors(refusing('ALREADY_SET_UP')),

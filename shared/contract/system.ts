@@ -5,7 +5,7 @@ import { role } from '../domain/roles'
 import { finding } from './cluster'
 import { feedOf, reads, resume } from './procedure'
 
-/** What the sign-in screen needs before anybody is signed in. Passwords stand here for demonstration data only. */
+/** What the sign-in screen needs before anybody is signed in. It has passwords only for demonstration users. */
 const welcome = z.looseObject({
   version: z.string(),
   terminalId: z.string(),
@@ -14,7 +14,7 @@ const welcome = z.looseObject({
   /** When the house's day of sales begins, such as `04:00`. */
   businessDayStartsAt: z.string().optional(),
   charges,
-  /** What this till's card payments ask. */
+  /** The card device of this till. */
   cardDevice: cardDeviceKind.optional(),
   /** Nobody can sign in yet: the page offers to make the first admin, or to load the demonstration. */
   empty: z.boolean(),
@@ -28,9 +28,9 @@ const node = z.looseObject({
   answers: z.boolean(),
   leader: z.boolean(),
   version: z.string().optional(),
-  /** Why it does not answer, in the client's words. */
+  /** The etcd client's error message, if the node does not answer. */
   problem: z.string().optional(),
-  /** What is wrong with one that answers. */
+  /** The problems of a node that does answer. */
   findings: z.array(finding).optional(),
 })
 
@@ -40,10 +40,11 @@ const node = z.looseObject({
  */
 export const terminalStatus = z.looseObject({
   /**
-   * `electing`: one answer is missing, as when a leader died; selling goes on in a moment. `full`: the cluster has no
-   * space for another sale. `corrupt`: the data of a node differs from the others', and etcd takes no writes until it is
-   * replaced. `refused`: it answers, and does not let this terminal write. `kept-out`: no node lets this terminal in; at its
-   * start for what stands at each of them, later since an admin shut it out.
+   * - `electing`: one answer is missing, as when a leader died; selling resumes in a moment.
+   * - `full`: the cluster has no space for another sale.
+   * - `corrupt`: a node's data differs from the others', and etcd takes no writes until the node is replaced.
+   * - `refused`: the cluster answers, but does not let this terminal write.
+   * - `kept-out`: no node lets this terminal in. At startup, `nodes` says why; later, an admin has shut it out.
    */
   phase: z.enum([
     'starting',
@@ -58,35 +59,35 @@ export const terminalStatus = z.looseObject({
   ]),
   /** What is being done while starting, as a sentence. */
   starting: z.string().optional(),
-  /** Why this till's own nodes did not start, as a sentence: the page offers the ways out. */
+  /** Why this till's own nodes did not start, as a sentence. The page then offers the recovery options. */
   notStarted: z.string().optional(),
   since: z.string(),
   nodes: z.array(node),
   confirmMs: z.number().optional(),
   revision: z.number(),
-  /** When what `welcome` says last changed: ask for it again when this is another number. */
+  /** The revision at which `welcome` last changed. Fetch `welcome` again when this changes. */
   welcomeRevision: z.number(),
   syncedAt: z.string().optional(),
   /** Values in the cluster that could not be read; the admin sees which. */
   unreadable: z.number(),
   /**
-   * Terminals whose clock is wrong by the middle one of all, this one's maybe among them; below zero: it is behind. Where
-   * nobody can tell which is right, those that differ from this one's, and by how much.
+   * Terminals, possibly including this one, whose clock differs from the median of all; negative means behind. If it is
+   * unclear which clock is right: the terminals that differ from this one, and by how much.
    */
   clockDeviations: z
     .array(z.looseObject({ terminalId: z.string(), aheadMs: z.number(), isSure: z.boolean() }))
     .default([]),
   /**
-   * The terminal whose application runs the nodes, and ends them with it; `isClosed`: it was closed. Absent where they run
-   * by themselves.
+   * The terminal whose application runs the nodes, and stops them when it exits. `isClosed`: it was closed. Absent if
+   * the nodes run independently.
    */
   nodesAt: z.looseObject({ terminalId: z.string(), isClosed: z.boolean() }).optional(),
-  /** The last window was closed though these terminals sell by this one's nodes: a new window asks whether that was meant. */
+  /** The last window was closed while these terminals use this one's nodes. A new window asks for confirmation. */
   closing: z.array(z.string()).optional(),
 })
 export type TerminalStatus = z.infer<typeof terminalStatus>
 
-/** In these no sale is confirmed. */
+/** The phases in which no sale is confirmed. */
 export const stoppedPhases: readonly TerminalStatus['phase'][] = [
   'kept-out',
   'no-quorum',
@@ -95,10 +96,10 @@ export const stoppedPhases: readonly TerminalStatus['phase'][] = [
   'refused',
 ]
 
-/** This terminal: who it is and how it is. */
+/** This terminal's identity and status. */
 export const systemContract = {
   welcome: reads('anyone').output(welcome),
   status: reads('anyone').input(z.strictObject({ resume })).output(feedOf(terminalStatus, terminalStatus)),
-  /** The answer to `closing` that keeps the application open; to close the window again is the other one. */
+  /** Answers `closing` by keeping the application open. Closing the window again quits it instead. */
   stayOpen: reads('anyone').input(z.strictObject({})).output(z.looseObject({})),
 }

@@ -1,10 +1,10 @@
 import { z } from 'zod'
 import { amountMinor } from '../domain/money'
 
-/** What a device or a gift card is called on paper: never a card number. */
+/** The printed reference of a device or a gift card; never a card number. */
 const reference = z.string().trim().min(1).max(80)
 
-/** How a customer pays a part: the amounts add up to what is due; more cash than that is handed over and given back. */
+/** One part of a payment. The parts add up to the amount due; excess cash is given back as change. */
 export const tender = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('cash'), amountMinor, tenderedMinor: amountMinor }),
   z.strictObject({
@@ -19,7 +19,7 @@ export const tender = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('gift'), amountMinor, code: reference }),
 ])
 
-/** What was reserved, or is on an invoice, may also be paid by bank transfer. */
+/** A reserved or invoiced order may also be paid by bank transfer. */
 export const collectTender = z.discriminatedUnion('method', [
   ...tender.options,
   z.strictObject({ method: z.literal('transfer'), amountMinor, reference: reference.optional() }),

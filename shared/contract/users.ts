@@ -17,11 +17,11 @@ export const userSummary = z.looseObject({
 })
 export type UserSummary = z.infer<typeof userSummary>
 
-/** What an admin may change of somebody who works here. */
+/** The fields of a staff member that an admin may change. */
 export const staffRecord = z.strictObject({
   name: newUser.shape.name,
   role: role.exclude(['customer']),
-  /** Who is disabled cannot sign in or approve anything; their name stays on what they sold. */
+  /** A disabled user cannot sign in or approve anything; their name stays on their sales. */
   state,
 })
 export type StaffRecord = z.infer<typeof staffRecord>
@@ -34,8 +34,8 @@ export const usersContract = {
     .output(userSummary)
     .errors(refusing('USERNAME_TAKEN', 'ACCOUNT_DISABLED')),
   /**
-   * Changes what differs between what the admin had `seen` and what is `wanted`; a new password ends the sessions of whoever
-   * has it. Of themselves admins change the name only, so that one always remains.
+   * Changes the fields that differ between `seen` and `wanted`. A new password ends that user's sessions. On their own
+   * account admins can change only the name, so that one admin always remains.
    */
   change: writes('admin')
     .input(
@@ -49,7 +49,7 @@ export const usersContract = {
     )
     .output(userSummary)
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE', 'OWN_ACCOUNT', 'ACCOUNT_DISABLED')),
-  /** Somebody else's PIN. Opens one that was locked. */
+  /** Sets another user's PIN, and unlocks it. */
   setPin: writes('admin')
     .input(z.strictObject({ operationId: id, username: nameId, pin }))
     .output(z.looseObject({}))

@@ -2,9 +2,8 @@ import { z } from 'zod'
 import { id } from '../domain/ids'
 
 /**
- * The best `count` numbered seats together, of one area or of all that the ticket type is sold for. `priceTypes` names
- * the price of each seat, `priceType` that of all. `accessible`: so many of them are wheelchair places, the others
- * beside.
+ * The best `count` numbered seats together, in one area or in all that the ticket type sells. `priceTypes` names the
+ * price of each seat, `priceType` that of all. `accessible` of them are wheelchair places, with the others beside them.
  */
 export const wantedBest = z
   .strictObject({

@@ -4,14 +4,14 @@ import { id } from './ids'
 import { wholePath } from './paths'
 
 /**
- * Why there is no backup, or none that can be used:
- * - `missing`, `denied`, `full`: its folder is not there, may not be written in, or has no room;
- * - `silent`: the disk or network it is on does not answer;
- * - `damaged`: the file is not what was written; `no-backup`: it never was one;
- * - `no-tool`: etcd's own tool for restoring is not on this computer;
- * - `undone`: a restored cluster did not start, or not in time, and the one of before is back;
- * - `stopped`: that one does not start either;
- * - `failed`: anything else, and the message says what.
+ * Why there is no backup, or no usable one:
+ * - `missing`, `denied`, `full`: its folder is missing, not writable, or full;
+ * - `silent`: its disk or network does not answer;
+ * - `damaged`: the file has changed since it was written; `no-backup`: the file is not a backup;
+ * - `no-tool`: etcd's restore tool is not on this computer;
+ * - `undone`: the restored cluster did not start, or not in time, and the previous cluster is back;
+ * - `stopped`: the previous cluster does not start either;
+ * - `failed`: anything else; the message has the details.
  */
 export const backupProblem = z.enum([
   'missing',
@@ -32,10 +32,10 @@ export type BackupProblem = z.infer<typeof backupProblem>
 export const isOfAnotherHouse = (backup: { ownerId: string }, ownerId: string | undefined) =>
   backup.ownerId !== ownerId
 
-/** Where a till keeps its backups: a whole path, of this computer or of the network. */
+/** Where a till keeps its backups: an absolute path, local or on the network. */
 export const backupFolder = wholePath
 
-/** The last backup that could be restored and held every rule, and the terminal that has it. */
+/** The last backup that could be restored and passed the audit, and the terminal that has it. */
 export const verifiedBackup = z.looseObject({
   takenAt: instant,
   terminalId: id,
@@ -46,8 +46,7 @@ export const verifiedBackup = z.looseObject({
 })
 
 /**
- * When the cluster was last restored, by whom, and from a backup of when. `aside`: where that terminal keeps the data of
- * before.
+ * The cluster's last restore: when, by whom, and the backup's time. `aside`: where that terminal keeps the old data.
  */
 export const restoredCluster = z.looseObject({
   at: instant,
@@ -55,6 +54,6 @@ export const restoredCluster = z.looseObject({
   terminalId: id,
   takenAt: instant,
   aside: z.string().optional(),
-  /** Each till is to recover by itself what it had sold, and this cluster does not know. */
+  /** Each till automatically recovers those of its sales that the restored cluster lacks. */
   recovers: z.boolean().optional(),
 })

@@ -25,7 +25,7 @@ it('leaves no single seat alone where it need not', () => {
 })
 
 it('takes what is free beside, and the nearest seats for the others', () => {
-  // As E 15 and E 16 in front of F 17 and F 18: both keys had gone to row F, and E 16 stood alone.
+  // Like E 15 and E 16 in front of F 17 and F 18: putting both new seats in row F would leave E 16 alone.
   expect(join(['xxxx.xx', 'xxxxx..'], [3], 2)).toEqual({ slots: [4, 12], beside: 1 })
   expect(join(['xxxxxxx', 'xxxxx..', 'x......'], [0], 1)).toEqual({ slots: [15], beside: 0 })
 })

@@ -24,10 +24,10 @@ export interface Beside {
 }
 
 /**
- * `count` free seats for who joins a party: beside its own seats, to both sides, so that no single seat is left alone where
- * that can be helped. What does not fit there goes as near as can be.
+ * Finds `count` free seats for people who join a party: on either side of its seats, avoiding lone free seats if
+ * possible. People who do not fit there sit as near as possible.
  * @param own the party's seats; a party that sits in several places grows where there is room for all
- * @returns undefined where there are not as many
+ * @returns undefined if there are not enough seats
  */
 export function besideOf(
   parts: readonly SeatedPart[],
@@ -37,7 +37,7 @@ export function besideOf(
   const areas = new Set(own.map(({ areaId }) => areaId))
   const all = [...freeBlocks(parts, zones)]
   const pieces = all.filter(({ areaId }) => areas.has(areaId)).flatMap(of => piecesOf(of, own))
-  // A companion seat is for who comes with the wheelchair place beside it.
+  // A companion seat is given only to the party that has its wheelchair place.
   const mayBeGiven = ({ kind, companionOf }: PlanSeat) =>
     isForAnybody(kind) || (kind === 'companion' && own.some(({ slot }) => slot === companionOf))
   let best: Growth | undefined
@@ -59,7 +59,7 @@ function placesOf(span: Span) {
   return seatsOf(span).map(({ slot, zone }) => ({ areaId: span.of.areaId, slot, zone }))
 }
 
-/** Where a block has seats of the party, side by side. */
+/** The spans of a block in which the party sits side by side. */
 function piecesOf(of: FreeBlock, own: readonly Seat[]): Span[] {
   const isIn = (n: number) =>
     own.some(({ areaId, slot }) => areaId === of.areaId && slot === of.block.seats[n]?.slot)
@@ -75,7 +75,7 @@ function piecesOf(of: FreeBlock, own: readonly Seat[]): Span[] {
 
 interface Growth {
   piece: Span
-  /** What is added at either end. */
+  /** The seats added at each end. */
   before: Span
   behind: Span
   added: number

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { aboutAsGood, type BestGroup, bestGroups, leftOf, type SeatedPart } from './best-available'
 import type { Seat, SeatKind, Section } from './venue'
 
-/** A stream of chance that is the same for the same seed (mulberry32). */
+/** A seeded random number generator (mulberry32). */
 function chance(seed: number): () => number {
   let state = seed
   return () => {
@@ -62,7 +62,7 @@ const best = (section: Section, taken: Iterable<number>, count: number, wheelcha
 const allBut = (section: Section, free: number[]) =>
   section.rows.flatMap(row => row.seats.map(seat => seat.slot)).filter(slot => !free.includes(slot))
 
-// The rule once more, from its words alone: every choice of seats is looked at, and each is scored by itself.
+// A brute-force version of the rule, written from its description: it scores every choice of seats separately.
 
 const isOrdinary = (seat: Seat) => seat.kind === 'seat' || seat.kind === 'restricted-view'
 const touching = (a: Seat, b: Seat) => a.y === b.y && Math.abs(a.x - b.x) < 1.5
@@ -143,7 +143,7 @@ describe('in a hall of 2,000 seats that groups of one to eight fill to 70 %', ()
     const section = bigHall()
     for (const seed of seeds) {
       const random = chance(seed)
-      // Wherever people liked to sit: the worst that a rule may find.
+      // Groups sit at random places: the worst case for the rule.
       const taken = filled(section, seed, (so, count) => {
         const all = [...sideBySide(section, so, count)]
         return (all[Math.floor(random() * all.length)] ?? []).map(seat => seat.slot)

@@ -16,23 +16,24 @@ export interface BestWish {
   most: number
 }
 
-/** Splits are for the last few seats and for large groups: with so many to choose from, no more are searched for. */
+/** Splits are for the last few seats and for large groups. The search for them stops at this many groups. */
 const splitsAtMost = (count: number) => (count > 20 ? 3 : 8)
 
 /**
- * The best groups of `count` free seats, best first: what the next customers would be given if each asked for as many,
- * one after another. So no two of them share a seat, and any of them may be taken in any order.
+ * The best groups of `count` free seats, best first: the seats that the next customers would get if each asked for
+ * `count` in turn. So no two groups share a seat, and they can be taken in any order.
  *
- * The rule, in seat widths: a group costs the mean distance of its seats from the best point of the house (a row eight
- * from the stage, in line with the stage's middle; sideways counts half), and eight for each single free seat that it
- * leaves alone beside it, so a customer who comes alone gets a lone seat where it is no worse. A gap in the row is
- * an aisle: nobody sits side by side across it. Seats with a restricted view come after all others. Wheelchair places
- * and companion seats are given on request only, the companion beside. Only when there are not enough seats side by
- * side is a group split: row behind row in one part of the house where any has room for all, else in the fewest parts,
- * near each other, and nobody by themselves where that can be helped.
+ * A group's cost, in seat widths, is the mean distance of its seats from the best point of the house (eight widths from
+ * the stage, in line with its middle; sideways distance counts half), plus eight for each lone free seat that it leaves
+ * beside it. So a single customer gets a lone seat if that is no worse. A gap in a row is an aisle, and seats across it
+ * are not side by side. Restricted-view seats come last. Wheelchair places and the companion seats beside them are
+ * given only on request.
  *
- * It looks at blocks of seats from the best on and stops when no other can be better.
- * @returns fewer than `most`, or none, when there are no more
+ * A group is split only when there are not enough seats side by side: over consecutive rows if one part of the house
+ * has room for all, otherwise over the fewest parts, near each other, with nobody alone if possible.
+ *
+ * The search visits the best blocks first, and stops when no remaining block can be better.
+ * @returns fewer than `most` groups, or none, when the seats run out
  */
 export function bestGroups(parts: readonly SeatedPart[], wish: BestWish): BestGroup[] {
   const { count, most, wheelchairs = 0 } = wish
@@ -47,20 +48,20 @@ export function bestGroups(parts: readonly SeatedPart[], wish: BestWish): BestGr
   return groups
 }
 
-/** What scores at least so much of the best is as good to a customer. */
+/** A group with at least this fraction of the best score is just as good to a customer. */
 const asGoodFrom = 0.95
 
-/** The first of `ranked` and those that are about as good: no more parted, and hardly a lower score. */
+/** The first of `ranked` and the groups that are about as good: split no further, and with nearly its score. */
 export function aboutAsGood(ranked: readonly BestGroup[]): BestGroup[] {
   const [best] = ranked
   if (!best) return []
   return ranked.filter(group => isAsParted(group, best) && group.score >= asGoodFrom * best.score)
 }
 
-/** Whether two groups sit in as many pieces, and in as many parts of the house. */
+/** Whether two groups have the same number of pieces, in the same number of parts of the house. */
 export const isAsParted = (a: BestGroup, b: BestGroup) => a.pieces === b.pieces && a.patches === b.patches
 
-/** What is left of each part for a wish, wherever it is: seats for anybody, and wheelchair places. */
+/** Counts each area's free ordinary seats and wheelchair places in these zones, side by side or not. */
 export function leftOf(
   parts: readonly SeatedPart[],
   zones: readonly string[],

@@ -5,16 +5,16 @@ import { place } from './order'
 export const blockKind = z.enum(['house', 'kill', 'press', 'companion', 'technical'])
 export type BlockKind = z.infer<typeof blockKind>
 
-/** `withdrawn`: a number that a standing area was made smaller by; it comes back when the area grows. */
+/** `withdrawn`: a slot that was removed when a standing area shrank; it comes back when the area grows. */
 export const storedBlockKind = z.enum([...blockKind.options, 'withdrawn', 'other'])
 
 export const blockReason = z.string().max(300)
 
-/** What a screen says of a blocked place: why it is kept from sale, and in whose words. */
+/** The kind of a block and the reason that its author gave, for screens to show. */
 export const blockWhy = z.looseObject({ kind: storedBlockKind, reason: blockReason })
 export type BlockWhy = z.infer<typeof blockWhy>
 
-/** Slots of one area from `first` to `last`, both counted in. */
+/** Slots of one area from `first` to `last`, inclusive. */
 export const slotRange = z.strictObject({
   areaId: place.shape.areaId,
   first: place.shape.slot,
@@ -25,7 +25,7 @@ export type SlotRange = z.infer<typeof slotRange>
 /** How many slots one step may block or unblock. */
 export const blockedAtOnce = 2_000
 
-/** How many slots `ranges` name, doubles counted. */
+/** How many slots `ranges` name, duplicates included. */
 export function slotCount(ranges: readonly SlotRange[]): number {
   return ranges.reduce((sum, { first, last }) => sum + Math.max(0, last - first + 1), 0)
 }

@@ -1,6 +1,6 @@
 import { clockOffsetMs } from './local-time'
 
-/** A moment as the house counts its days. */
+/** An instant with its business day and hour at the house. */
 export interface HouseMoment {
   at: number
   /** The business day, in days since 1970-01-01. */
@@ -14,23 +14,22 @@ export interface HouseMoment {
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
-/** No zone has changed its clocks but at a quarter of an hour. */
+/** Time zones change their clocks only on a quarter of an hour. */
 const quarterMs = 15 * minuteMs
 /** 1970-01-01 was a Thursday. */
 const firstWeekday = 4
 const mostRemembered = 100_000
 
-/** Where a house says nothing else: no show is still on at four. */
+/** The default start of a business day: no show is still on at four. */
 export const usualDayStart = '04:00'
 
 /**
- * Tells of an instant which business day and hour it is at the house.
+ * Returns a function that gives the house's business day and hour of an instant.
  * @param timeZone IANA name, such as `Europe/Dublin`
- * @param startsAt when one business day ends and the next begins, such as `04:00`: a late show is sold out on its own
- * evening
+ * @param startsAt when a business day begins, such as `04:00`, so that a late show's sales count on its own evening
  */
 export function businessDays(timeZone: string, startsAt = usualDayStart): (at: number) => HouseMoment {
-  // Asking the calendar takes 100 times as long as remembering. On most days the clock is the same all day.
+  // Computing an offset takes 100 times as long as reading it from a cache. Most days have a single offset.
   const quarters = remembering(quarter => clockOffsetMs(quarter * quarterMs, timeZone))
   const days = remembering(day => {
     const first = clockOffsetMs(day * dayMs, timeZone)
@@ -48,7 +47,7 @@ export function businessDays(timeZone: string, startsAt = usualDayStart): (at: n
   }
 }
 
-/** Never below zero, as the days before 1970 are. */
+/** Never negative, even for the negative day numbers before 1970. */
 const modulo = (n: number, by: number) => ((n % by) + by) % by
 
 function remembering<T>(ask: (n: number) => T): (n: number) => T {

@@ -1,8 +1,8 @@
 import { z } from 'zod'
 
 /**
- * What a till's card payments ask: `manual`, a terminal on the counter that the cashier reads; `simulated`, buttons that
- * stand for one, to learn with. A simulated device moves no money.
+ * A till's card device. `manual`: a card terminal on the counter, which the cashier reads. `simulated`: buttons that
+ * imitate one for training, and move no money.
  */
 export const cardDeviceKind = z.enum(['manual', 'simulated'])
 export type CardDeviceKind = z.infer<typeof cardDeviceKind>

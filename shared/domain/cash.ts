@@ -41,8 +41,8 @@ export const handedMinor = ({
 }: Pick<Payment, 'amountMinor' | 'tenderedMinor' | 'roundingMinor'>): number => tenderedMinor + roundingMinor
 
 /**
- * Rounds the cash that a sale or a step moves. What a customer paid to the cent is not rounded.
- * @throws Refusal `PAYMENT_WRONG` where less was handed over than the rounded sum
+ * Rounds the cash that a sale or a step moves. An amount that the customer paid to the cent is not rounded.
+ * @throws Refusal `PAYMENT_WRONG` if the customer handed over less than the rounded sum
  */
 export function withCashRounded(order: Order, charges: Charges, before?: Order): Order {
   const { currency } = order
@@ -69,7 +69,7 @@ export function withCashRounded(order: Order, charges: Charges, before?: Order):
   return { ...order, payments, refunds }
 }
 
-/** What the drawers have more than an order's payments and refunds say; below zero less. */
+/** The cash that the drawers gained by rounding an order's payments and refunds; negative for a loss. */
 export const roundingIn = ({ payments, refunds }: Order): number =>
   payments.reduce(
     (sum, { status, roundingMinor = 0 }) => (status === 'captured' ? sum + roundingMinor : sum),

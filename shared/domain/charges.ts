@@ -3,20 +3,20 @@ import { amountMinor, currency } from './money'
 import type { Order } from './order'
 import { feesOf, type Priced, taxesOf } from './order-rules'
 
-/** The tax that is in every price: its name on paper, and its rate in hundredths of a percent of the price without it. */
+/** The tax included in every price: its printed name, and its rate in hundredths of a percent of the net price. */
 export const tax = z.looseObject({
   name: z.string().min(1).max(80),
   basisPoints: z.number().int().min(0).max(10_000),
 })
 
-/** What every ticket that costs anything costs more at the counter, in orders of one currency. */
+/** The counter fee on every ticket that is not free, in orders of one currency. */
 export const fee = z.looseObject({
   name: z.string().min(1).max(80),
   perTicketMinor: amountMinor,
   currency,
 })
 
-/** What a house puts on an order's tickets, and what of it is tax. */
+/** A house's tax, fee and cash rounding. */
 export const charges = z.looseObject({
   tax: tax.optional(),
   fee: fee.optional(),

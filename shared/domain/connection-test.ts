@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** What is tried on the way to a node, in this order; each only when those before it went well. */
+/** The steps of a connection test, in order. Each runs only if the previous ones passed. */
 export const connectionSteps = {
   name: 'Its name is known',
   route: 'It can be reached',
@@ -17,12 +17,12 @@ export type ConnectionStep = keyof typeof connectionSteps
 
 interface Explained {
   step: ConnectionStep
-  /** What is wrong. `detail` is what the node or this computer says of it: a name, a day, a version. */
+  /** Describes the problem. `detail` comes from the node or this computer: a name, a day, a version. */
   what(detail: string): string
   next: string
 }
 
-/** Everything that can be wrong on the way, and what to do about it. */
+/** Every connection problem, and what to do about it. */
 const explained = {
   'name-unknown': {
     step: 'name',
@@ -174,7 +174,7 @@ const explained = {
 
 const codes = Object.keys(explained) as [keyof typeof explained, ...(keyof typeof explained)[]]
 
-/** What is wrong on the way to a node. */
+/** A problem with the connection to a node. */
 export const connectionProblem = z.looseObject({ code: z.enum(codes), detail: z.string() })
 export type ConnectionProblem = z.infer<typeof connectionProblem>
 
@@ -188,18 +188,18 @@ export function explain({ code, detail }: ConnectionProblem): {
   return { step, what: what(detail), next }
 }
 
-/** What came of trying one node. */
+/** The result of testing one node. */
 export const nodeTest = z.looseObject({
   endpoint: z.string(),
-  /** Without one all went well. */
+  /** Absent if the test passed. */
   problem: connectionProblem.optional(),
-  /** As the node says it; undefined where it was not reached, or does not say. */
+  /** The node's version; undefined if it was not reached, or does not report it. */
   version: z.string().optional(),
   /** Which cluster it belongs to. */
   clusterId: z.string().optional(),
   /** Its version has known faults: good for a demonstration only. */
   belowFloor: z.boolean(),
-  /** It has users, which an old version protects badly, and does not say which one it is. */
+  /** The node has users, which old etcd versions protect badly, and does not report its version. */
   isVersionHidden: z.boolean().optional(),
 })
 export type NodeTest = z.infer<typeof nodeTest>

@@ -14,8 +14,8 @@ const byDecimals = {
 }
 
 /**
- * ISO 4217 gives these decimals, but the pages of releases up to 0.4.0 took whole units only, and amounts are stored so.
- * With decimals, every stored price would become a hundredth of itself.
+ * ISO 4217 gives these currencies decimals, but releases up to 0.4.0 accepted only whole units, so amounts are stored
+ * as whole units. With decimals, every stored price would become a hundredth of itself.
  */
 const storedWhole = list('AFN ALL COP HUF IDR IQD IRR KPW LAK LBP MGA MMK PKR RSD SLL SOS SYP YER')
 
@@ -28,7 +28,7 @@ const decimals = new Map<string, number>([
 
 export const currencyCodes = [...decimals.keys()].sort()
 
-/** How many decimals a stored amount has: 2 for EUR, 0 for JPY. Never asked of the runtime, since runtimes disagree. */
+/** How many decimals a stored amount has: 2 for EUR, 0 for JPY. Not taken from the runtime, since runtimes disagree. */
 export const currencyDigits = (code: string): number => decimals.get(code) ?? 2
 
 /** The notes that customers hand over, in whole units. */

@@ -12,7 +12,7 @@ const daysAhead = new Map([
   ['tomorrow', 1],
 ])
 
-/** Asked of a day (`2026-12-26`) on which an event is on, and of the time (`19:30`) at which it begins. */
+/** Tests a day on which an event runs (`2026-12-26`) and its start time (`19:30`). */
 type Test = (day: string, time: string) => boolean
 
 const dayAfter = (day: string, days: number) =>
@@ -44,7 +44,7 @@ export function daysNamed(typed: string, nowMs: number, timeZone: string) {
     isOn({ start, end = start }: { start: string; end?: string | undefined }): boolean {
       const [first = '', time = ''] = local(Date.parse(start))
       const [last = ''] = local(Date.parse(end))
-      // After a year every word has come up.
+      // A year covers every day that a word can name.
       for (let n = 0; n <= 366 && dayAfter(first, n) <= last; n++)
         if (tests.every(test => test(dayAfter(first, n), time))) return true
       return false

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { amountMinor, currency } from './money'
 import { paymentMethod } from './order'
 
-/** `tenderedMinor` was handed over in cash: what is more than the amount comes back as change. */
+/** `tenderedMinor` is the cash handed over; the excess over the amount is the change. */
 const part = z.looseObject({
   method: paymentMethod,
   amountMinor,
@@ -11,13 +11,13 @@ const part = z.looseObject({
 export type DealPart = z.infer<typeof part>
 
 /**
- * What changes hands in a sale, or in a step on an order: what a cashier has to know of it when the terminal stops in the
- * middle.
+ * The tickets and money that change hands in a sale or in a step on an order. A cashier needs to know them if the
+ * terminal stops in the middle.
  */
 export const deal = z.looseObject({
   /** As the audit trail calls it: `sale`, `reservation`, `refund`… */
   action: z.string(),
-  /** Of the order that a step is about; one that is only being made has none that it keeps. */
+  /** The number of the order that a step changes. An order that is still being created has no final number. */
   number: z.string().optional(),
   eventNames: z.array(z.string()),
   tickets: z.number().int(),

@@ -4,14 +4,14 @@ import { id } from './ids'
 import { amountMinor } from './money'
 import type { TicketLine } from './order'
 
-/** What a voucher takes off: a share of the tickets, a sum, or all but a set price for each ticket. */
+/** A voucher's discount: a percentage, a fixed amount, or a set price for each ticket. */
 export const discount = z.discriminatedUnion('kind', [
   z.looseObject({ kind: z.literal('percentage'), basisPoints: z.number().int().min(0).max(10_000) }),
   z.looseObject({ kind: z.literal('amount'), amountMinor }),
   z.looseObject({ kind: z.literal('set-price'), priceMinor: amountMinor }),
 ])
 
-/** A code that makes tickets cheaper, as often as it may be used, for the events it names or for all. */
+/** A discount code with an optional limit on its uses, for the events it names or for all. */
 export const voucher = z.looseObject({
   name: z.string().max(80),
   discount,
@@ -23,7 +23,7 @@ export const voucher = z.looseObject({
 })
 export type Voucher = z.infer<typeof voucher>
 
-/** Why a voucher takes nothing off these tickets at `nowMs` (epoch milliseconds), or undefined when it does. */
+/** Why a voucher does not apply to these tickets at `nowMs` (epoch milliseconds), or undefined if it does. */
 export function whyNotUsable(
   voucher: Voucher,
   lines: readonly Pick<TicketLine, 'eventId'>[],
@@ -37,8 +37,8 @@ export function whyNotUsable(
 }
 
 /**
- * What a voucher takes off, in minor units: never more than the tickets it is for cost. A share is rounded half up, once
- * for all of them.
+ * A voucher's discount in minor units, at most the cost of the tickets that it applies to. A percentage is rounded half
+ * up, once for all those tickets.
  */
 export function discountMinor(
   voucher: Voucher,

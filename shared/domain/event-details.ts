@@ -3,8 +3,8 @@ import { type Event, instant, type event as storedEvent } from './event'
 import { currency } from './money'
 
 /**
- * What a form says of an event, whole: an empty text or `null` where the event says nothing. `salesFrom` and `salesUntil`
- * of `null` leave that end to the event: at once, until half an hour after its start.
+ * All fields of an event's form; an unset field is an empty text or `null`. For `salesFrom` and `salesUntil`, `null`
+ * means the default: at once, until half an hour after the event's start.
  */
 export const eventDetails = z
   .strictObject({
@@ -40,14 +40,14 @@ export type EventField = keyof EventDetails
 /** A field that the stored event lacks does not compile. */
 export const eventFields = eventDetails.keyof().options satisfies (keyof typeof storedEvent.shape)[]
 
-/** What a form would say of this event. */
+/** The form's fields for this event. */
 export function detailsOf(event: Event): EventDetails {
   const { name, presenter = '', type, location, description, start, currency } = event
   const { end = null, doors = null, salesFrom = null, salesUntil = null } = event
   return { name, presenter, type, location, description, start, end, doors, salesFrom, salesUntil, currency }
 }
 
-/** The event as a form says it; everything else of it stays. */
+/** The event with the form's fields applied; its other fields stay. */
 export function withDetails(
   event: Pick<Event, 'eventId' | 'slug' | 'venueId' | 'status'> & Partial<Event>,
   details: EventDetails,

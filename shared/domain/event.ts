@@ -8,8 +8,8 @@ export const eventStatus = z.enum(['draft', 'on-sale', 'closed', 'cancelled', 'a
 export type EventStatus = z.infer<typeof eventStatus>
 
 /**
- * How far a cancelled event is: until `done` its orders are being refunded, by `terminalId` or, when that is gone, by any
- * other. Every refund of it carries `operationId`.
+ * The progress of an event's cancellation. Until `done`, `terminalId` refunds its orders; if that terminal is gone, any
+ * other does. Each of these refunds carries `operationId`.
  */
 const cancellation = z.looseObject({
   operationId: id,
@@ -29,7 +29,10 @@ export const event = z.looseObject({
   location: z.string().min(1).max(120),
   type: z.string().min(1).max(60),
   start: instant,
-  /** Of what people come to at any time: a festival, an exhibition. It is sold and listed until then. */
+  /**
+   * For an event that people can come to at any time, such as a festival or an exhibition. It is sold and listed until
+   * then.
+   */
   end: instant.optional(),
   doors: instant.optional(),
   venueId: id,
@@ -59,7 +62,7 @@ export const area = z.discriminatedUnion('kind', [
     areaId: id,
     name: z.string().min(1).max(80),
     capacity: z.number().int().min(0).max(1_000_000),
-    /** Numbers below `capacity` that are blocked because the area was made smaller than its highest one. */
+    /** Slots below `capacity` that are blocked because the area was shrunk below its highest slot. */
     withdrawn: z.array(z.number().int().min(0)).optional(),
   }),
 ])
@@ -74,8 +77,8 @@ export const price = z.looseObject({
 export type Price = z.infer<typeof price>
 
 /**
- * Something on sale for an event: a whole general-admission area, or the seats of the zones it names. `rank` orders
- * it on the screen. Every hold compares its revision, so an edit is never held past.
+ * Something on sale for an event: a whole general-admission area, or the seats of the zones it names. `rank` orders it
+ * on the screen. Every hold compares its revision, so no hold succeeds with data from before an edit.
  */
 export const ticketType = z.looseObject({
   eventId: id,
@@ -89,7 +92,7 @@ export const ticketType = z.looseObject({
   ]),
   prices: z.array(price).min(1).max(8),
   limits: z.looseObject({ perOrder: z.number().int().min(1).optional() }).default({}),
-  /** Of a pass for some days of its event: when each of them begins on the house's clock. */
+  /** For a pass that is valid on some days of its event: the start of each such day on the house's clock. */
   validOn: z.array(instant).optional(),
   state: z.enum(['on-sale', 'closed']),
   salesFrom: instant.optional(),
@@ -100,9 +103,7 @@ export type TicketType = z.infer<typeof ticketType>
 /** How many ticket types an event may have: an edit of the event writes them all in one request of at most 1.5 MiB. */
 export const ticketTypesAtMost = 500
 
-/**
- * When an event stops selling unless it says so itself: half an hour after it started.
- */
+/** By default an event stops selling half an hour after its start. */
 const salesAfterStartMs = 30 * 60_000
 
 type Timed = Pick<Event, 'start' | 'end' | 'salesUntil'>
@@ -134,7 +135,7 @@ export function isListed(event: Timed, nowMs: number): boolean {
   return Math.max(Date.parse(event.end ?? event.start) + listedAfterStartMs, salesEndMs(event)) >= nowMs
 }
 
-/** How many numbers an area was made smaller by. They are stored as blocks, and count neither as places nor as blocked. */
+/** How many slots an area lost by shrinking. They are stored as blocks, but count neither as places nor as blocked. */
 export const withdrawnOf = (area: Area): number =>
   area.kind === 'general-admission' ? (area.withdrawn?.length ?? 0) : 0
 

@@ -1,4 +1,4 @@
-/** Letters that Unicode does not take apart, as people type them without their key. */
+/** Letters that Unicode does not decompose, as people type them on a keyboard that lacks them. */
 const plainLetters: Record<string, string> = {
   ø: 'o',
   ł: 'l',
@@ -15,7 +15,7 @@ const plainLetters: Record<string, string> = {
 }
 const unusual = new RegExp(`[${Object.keys(plainLetters).join('')}]`, 'g')
 
-/** A text as every search sees it: small letters without marks, and one space for whatever is neither letter nor figure. */
+/** Normalises a text for searching: lower case, no accents, one space for anything but letters and digits. */
 export function folded(text: string): string {
   return text
     .normalize('NFKD')
@@ -26,23 +26,23 @@ export function folded(text: string): string {
     .trim()
 }
 
-/** The same as one word: `XMAS-2026 nk` is `xmas2026nk`. Two codes that agree in this are one code. */
+/** `folded` without spaces: `XMAS-2026 nk` is `xmas2026nk`. Two codes with the same result are the same code. */
 export const joined = (text: string): string => folded(text).replaceAll(' ', '')
 
-/** Each word of a name, run together with the words behind it: so `oconnor` and `connor` both begin a word of O’Connor. */
+/** Each word of a name joined with the words after it, so that both `oconnor` and `connor` find O’Connor. */
 export function wordsOnwards(name: string, most = 6): string[] {
   const words = folded(name).split(' ')
   return words.map((_, n) => words.slice(n, n + most).join(''))
 }
 
-/** The words that somebody typed. An apostrophe or a hyphen parts none. */
+/** The words that somebody typed. Apostrophes and hyphens do not split words. */
 export const typedWords = (typed: string): string[] =>
   typed
     .split(/[\s,]+/)
     .map(joined)
     .filter(Boolean)
 
-/** What `seeker` looks through. An address or a username is found by its beginning only. */
+/** The text that `seeker` searches. An address or a username matches only by its beginning. */
 export function searchText(
   name: string,
   { handles = [], phone }: { handles?: string[]; phone?: string | undefined } = {},
@@ -58,7 +58,10 @@ export function searchText(
 /** The end of a telephone number is the same with and without the country's code. */
 const phoneEndDigits = 8
 
-/** Tells of a `searchText` whether every typed word begins one of its words, or the typed figures are in its telephone number. */
+/**
+ * Returns a test for a `searchText`: every typed word begins one of its words, or the typed digits are in its telephone
+ * number.
+ */
 export function seeker(typed: string): (text: string) => boolean {
   const words = typedWords(typed).map(word => ` ${word}`)
   const whole = ` ${joined(typed)}`

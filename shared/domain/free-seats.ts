@@ -5,16 +5,16 @@ import type { Seat, Section, Stage } from './venue'
 export interface SeatedPart {
   areaId: string
   section: Section
-  /** What its seats look at, where the venue says so. */
+  /** The stage that its seats face, if the venue names one. */
   stage?: Stage | undefined
   isFree(slot: number): boolean
 }
 
-/** A block with what is free of it; each list has an entry a seat. */
+/** A block with its free seats; each list has one entry per seat. */
 export interface FreeBlock {
   areaId: string
   block: Block
-  /** Free and for anybody, whatever its zone: what a seat that is left over could still be sold with. */
+  /** Free ordinary seats of any zone: a leftover seat could still be sold together with these. */
   free: boolean[]
   /** Free and of a zone that is asked for. */
   wanted: boolean[]
@@ -31,16 +31,16 @@ export interface Span {
 export interface Run extends Span {
   /** Mean distance from the best point of the house, in seat widths, and what leaving a single seat adds to it. */
   cost: number
-  /** How many more seats stand alone when these are taken; less than none when a lone seat is taken. */
+  /** How many more lone seats there are once this run is taken; negative if it takes a lone seat. */
   alone: number
 }
 
 /** Leaving one seat alone is as bad as sitting this many seat widths further away. */
 export const aloneCost = 8
-/** As is a companion who is not beside the wheelchair place. */
+/** The cost, in seat widths, of a companion who does not sit beside the wheelchair place. */
 const apartCost = 4
 
-/** The blocks of all parts, the one with the best seat first; what is free is looked up block by block. */
+/** The blocks of all parts, the one with the best seat first. Free seats are looked up lazily, block by block. */
 export function* freeBlocks(parts: readonly SeatedPart[], zones: readonly string[]): Generator<FreeBlock> {
   const all = parts.flatMap(part => blocksOf(part.section, part.stage).map(block => ({ part, block })))
   if (parts.length > 1) all.sort((a, b) => a.block.lowestCost - b.block.lowestCost)
@@ -55,7 +55,7 @@ export function* freeBlocks(parts: readonly SeatedPart[], zones: readonly string
   }
 }
 
-/** The least that a run of `count` seats of a block can cost: only who comes alone takes a lone seat. */
+/** A lower bound on the cost of `count` seats in a block. Only a single customer gets the bonus for a lone seat. */
 export const leastCost = (block: Block, count: number) => block.lowestCost - (count === 1 ? aloneCost : 0)
 
 /**
@@ -125,7 +125,7 @@ function leftAlone(of: FreeBlock, start: number, count: number): number {
   return aloneBeside(of, start, end) - wasAlone
 }
 
-/** How many single free seats stand before `start` and from `end` on, when what is between them is taken. */
+/** How many lone free seats remain just before `start` and at `end` when the seats between are taken. */
 export function aloneBeside({ free }: FreeBlock, start: number, end: number): number {
   const before = free[start - 1] && !free[start - 2] ? 1 : 0
   const behind = free[end] && !free[end + 1] ? 1 : 0

@@ -1,22 +1,22 @@
 import { v7 } from 'uuid'
 import { z } from 'zod'
 
-/** An id the application draws itself: events, areas, baskets, orders. At most 120 characters of `[A-Za-z0-9._-]`. */
+/** An id that the application generates: events, areas, baskets, orders. At most 120 characters of `[A-Za-z0-9._-]`. */
 export const id = z.string().regex(/^[A-Za-z0-9._-]{1,120}$/)
 
-/** A name a person chose, such as a username: any printable text; keys hold it percent-encoded. No half characters. */
+/** A name a person chose, such as a username: printable text without lone surrogates. Keys hold it percent-encoded. */
 export const nameId = z
   .string()
   .min(1)
   .max(120)
   .regex(/^[^\p{Cc}\p{Cs}]+$/u)
 
-/** A new id that sorts by the time it was drawn (UUID v7). Orders, baskets and operations are named by the page. */
+/** A new id that sorts by creation time (UUID v7). The page generates the ids of orders, baskets and operations. */
 export function newId(): string {
   return v7()
 }
 
-/** The form of `text` that may stand between two colons of a key; `decodeIdPart` is its inverse. */
+/** Encodes `text` for use between two colons of a key; `decodeIdPart` is its inverse. */
 export function encodeIdPart(text: string): string {
   if (/^[\w.-]*$/.test(text)) return text
   return text.replace(/[^A-Za-z0-9._-]+/gu, run =>

@@ -1,18 +1,18 @@
-/** What a till needs to know of the one that invites it. */
+/** What a till needs to know about the inviting till. */
 export interface Invitation {
-  /** In figures, such as `10.0.0.7`. */
+  /** An IPv4 address, such as `10.0.0.7`. */
   address: string
   port: number
   /** Eight hexadecimal digits that are good for one till. */
   secret: string
-  /** How the SHA-256 of the inviting till's authority begins: twenty hexadecimal digits, so that nobody can make another such. */
+  /** The first twenty hexadecimal digits of the SHA-256 of the inviting till's authority: too many to forge. */
   fingerprint: string
 }
 
-/** Crockford's: no letter that is taken for a figure, and none for another. */
+/** Crockford's base 32: no letter can be mistaken for a digit or for another letter. */
 const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 const groupCount = 8
-/** Each group ends with a sum of the others, which tells a slip of the finger, and groups that changed places. */
+/** Each group ends with a checksum, which detects typos and swapped groups. */
 const groupLength = 5
 const groupWeights = [1, 3, 5, 7]
 
@@ -29,7 +29,7 @@ export function codeOf({ address, port, secret, fingerprint }: Invitation): stri
   return groups.join('-')
 }
 
-/** What a typed code says; or how many letters are missing or too many, or which group has a slip in it, from 1 on. */
+/** The decoded invitation; or how many characters are missing or extra; or which group (from 1) has a typo. */
 export type ReadCode = { invitation: Invitation } | { missing: number } | { wrongGroup: number }
 
 /** Reads a code however it is spaced, in capitals or not, with O for 0 and I or L for 1. */

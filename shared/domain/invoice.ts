@@ -9,17 +9,17 @@ export const invoiceBuyer = z.looseObject({
   postalCode: z.string().min(1).max(20),
   city: z.string().min(1).max(80),
   country: z.string().regex(/^[A-Z]{2}$/),
-  /** Under which the buyer pays value added tax. */
+  /** The buyer's VAT number. */
   taxId: z.string().min(1).max(40).optional(),
-  /** What the buyer wants to read on it: an order number, a department. */
+  /** The buyer's own reference for the invoice: an order number, a department. */
   reference: z.string().min(1).max(80).optional(),
 })
 export type InvoiceBuyer = z.infer<typeof invoiceBuyer>
 
 /**
- * The document that asks for an order's money. Until that is paid nothing has been received: the order is `reserved`,
- * and nothing but a person lets its places go, however long ago it was due. The number is of the terminal that issued
- * it (`T03-I000012`) and stays with the order whatever becomes of it.
+ * An order's invoice. Until it is paid, no money counts as received and the order is `reserved`; only a person can
+ * release its places, however overdue it is. The number comes from the issuing terminal (`T03-I000012`) and stays with
+ * the order for good.
  */
 export const invoice = z.looseObject({
   number: z.string().max(40),
@@ -30,7 +30,7 @@ export const invoice = z.looseObject({
 })
 export type Invoice = z.infer<typeof invoice>
 
-/** Stands for the postcode of an address without one: earlier releases cannot read an empty one. */
+/** The placeholder for a missing postcode: earlier releases cannot read an empty one. */
 export const noPostalCode = '-'
 
 /** Countries that have no postcodes, or deliver without them. */

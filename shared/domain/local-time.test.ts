@@ -20,7 +20,7 @@ describe('instantAt', () => {
 
   it('is told from a time that no clock shows', () => {
     expect(isSkipped('2026-03-29T01:30', 'Europe/Dublin')).toBe(true)
-    // Shown twice, and once.
+    // Times that the clock shows twice or once.
     for (const local of ['2026-10-25T01:30', '2026-03-29T02:00', '2026-03-29T00:59', ''])
       expect(isSkipped(local, 'Europe/Dublin')).toBe(false)
   })

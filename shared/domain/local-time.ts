@@ -1,8 +1,8 @@
 /**
- * The instant (epoch milliseconds) at which a clock in `timeZone` shows `local` (`2026-11-20T19:30`). Where the clock is
- * put forward past it, an hour later; where it shows it twice, the first time.
+ * The instant (epoch milliseconds) at which a clock in `timeZone` shows `local` (`2026-11-20T19:30`). A time that the
+ * clock skips is read with the offset after the change; a time that it shows twice, as the first one.
  *
- * @returns undefined for what is no date and time.
+ * @returns undefined if `local` is not a date and time.
  */
 export function instantAt(local: string, timeZone: string): number | undefined {
   const asUtc = Date.parse(`${local}Z`)
@@ -12,7 +12,7 @@ export function instantAt(local: string, timeZone: string): number | undefined {
   return localAt(early, timeZone) === local ? early : late
 }
 
-/** Whether no clock in `timeZone` ever shows `local`: it was put forward past it. */
+/** Whether clocks in `timeZone` skip `local` when they go forward. */
 export function isSkipped(local: string, timeZone: string): boolean {
   const instant = instantAt(local, timeZone)
   return instant !== undefined && localAt(instant, timeZone) !== local

@@ -11,9 +11,9 @@ export const priceMinor = amountMinor.max(250_000_000)
 export const currency = z.string().regex(/^[A-Z]{3}$/)
 
 /**
- * What somebody typed means in minor units: `50` is fifty of the currency, `7.5` or `7,50` has cents.
+ * Parses a typed amount into minor units: `50` is fifty whole units, `7.5` or `7,50` has cents.
  *
- * @returns undefined for what is not an amount this currency has.
+ * @returns undefined if the text is not a valid amount in this currency.
  */
 export function typedMinor(typed: string, currency: string): number | undefined {
   const digits = currencyDigits(currency)
@@ -24,14 +24,14 @@ export function typedMinor(typed: string, currency: string): number | undefined 
   return amountMinor.safeParse(minor).success ? minor : undefined
 }
 
-/** `1.000,50`, `1,000.50` and `1 000` without what parts their thousands. `1.000` alone could be either, and stays. */
+/** Removes the thousands separators of `1.000,50`, `1,000.50` and `1 000`. `1.000` is ambiguous, and stays. */
 function ungrouped(typed: string): string {
   const [, whole, mark = '', fraction = ''] =
     /^([1-9]\d{0,2}([.,'’\s])\d{3}(?:\2\d{3})*)((?!\2)[.,]\d*)?$/.exec(typed) ?? []
   return whole === undefined || /^\d+[.,]\d+$/.test(typed) ? typed : whole.replaceAll(mark, '') + fraction
 }
 
-/** The same for what one ticket costs: undefined, too, for more than a ticket may cost. */
+/** `typedMinor` for a ticket's price: also undefined above the highest allowed price. */
 export function typedPrice(typed: string, currency: string): number | undefined {
   const minor = typedMinor(typed, currency)
   return priceMinor.safeParse(minor).success ? minor : undefined
@@ -43,7 +43,7 @@ export function amountText(minor: number, code: string): string {
   return (minor / 10 ** digits).toFixed(digits)
 }
 
-/** `€`: what stands before an amount of this currency. */
+/** The currency's symbol, such as `€`. */
 export function currencySymbol(code: string, locale = 'en'): string {
   const parts = new Intl.NumberFormat(locale, { style: 'currency', currency: code }).formatToParts(0)
   return parts.find(({ type }) => type === 'currency')?.value ?? code

@@ -11,7 +11,7 @@ export function withSlots(
   changes: readonly (readonly [slot: number, state: SlotState])[],
 ): string {
   if (changes.length === 0) return states
-  // What lies between two changes is copied as a whole: one seat of 50,000 costs no walk over the others.
+  // Copies the text between two changes as one slice, so that changing one seat of 50,000 loops over no others.
   const last = new Map(changes)
   const slots = [...last.keys()].filter(slot => slot >= 0 && slot < states.length).sort((a, b) => a - b)
   const pieces: string[] = []

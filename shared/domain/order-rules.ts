@@ -9,8 +9,8 @@ export function isSamePlace(a: PlaceId, b: PlaceId): boolean {
 }
 
 /**
- * The tickets that no refund has given back. Those of an order that was let go or voided are nobody's any more. A place
- * that was given back and bought again by an exchange is there twice and was returned once: the later one is kept.
+ * The tickets that no refund has returned; none for a released or voided order. A place that was returned and then
+ * bought again in an exchange has two lines, and the later one is kept.
  */
 export function keptLines(order: Pick<Order, 'status' | 'lines' | 'refunds'>): TicketLine[] {
   if (stateOf(order).keepsPlacesAs === 'none') return []
@@ -23,36 +23,36 @@ export function keptLines(order: Pick<Order, 'status' | 'lines' | 'refunds'>): T
 }
 
 /**
- * The card whose last word an order waits for, whether that is sold with it, collected, or exchanged for more. Devices are
- * asked one after another, in the order of the payments: no card after this one has been asked yet.
+ * The card payment whose outcome an order waits for, in a sale, a collection or an exchange. Cards are asked one at a
+ * time, in the order of the payments, so no later card has been asked yet.
  */
 export function openCard({ payments }: { payments: readonly Payment[] }): Payment | undefined {
   return payments.find(({ method, status }) => method === 'card' && status === 'pending')
 }
 
-/** Whether an order that is being paid was reserved, or on an invoice, before: without the money it is so again. */
+/** Whether an order that is being paid was reserved or invoiced before. If payment fails, it returns to that state. */
 export function isCollected({ reservedUntil, invoice }: Pick<Order, 'reservedUntil' | 'invoice'>): boolean {
   return reservedUntil !== undefined || invoice !== undefined
 }
 
-/** What was taken, in minor units. */
+/** The sum of the captured payments, in minor units. */
 export function capturedMinor({ payments }: Pick<Order, 'payments'>): number {
   return payments.reduce((sum, { status, amountMinor }) => sum + (status === 'captured' ? amountMinor : 0), 0)
 }
 
-/** What was given back, in minor units. */
+/** The sum of the refunds, in minor units. */
 export function returnedMinor({ refunds }: Pick<Order, 'refunds'>): number {
   return refunds.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
 }
 
-/** What has to go back to somebody and has not, in minor units. */
+/** The money still to be paid back, in minor units. */
 export function dueBackMinor({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number {
   return sumMinor(
     [...payments, ...refunds].filter(({ status }) => status === 'refund-due' || status === 'due'),
   )
 }
 
-/** Tickets at their prices, and what is taken off them together. */
+/** Tickets with their prices, and the discounts on them. */
 export interface Priced {
   lines: readonly Pick<TicketLine, 'eventId' | 'priceMinor' | 'offMinor'>[]
   discounts: Order['discounts']
@@ -68,8 +68,8 @@ const sumMinor = (amounts: readonly { amountMinor: number }[]) =>
   amounts.reduce((total, { amountMinor }) => total + amountMinor, 0)
 
 /**
- * `sumMinor` in parts in proportion to `weights`; what rounding leaves goes to the largest remainders, so that the parts
- * add up exactly. All of it to nobody where no weight is above zero.
+ * Splits `sumMinor` in proportion to `weights`. The units left by rounding go to the largest remainders, so that the
+ * parts add up exactly. All parts are 0 if no weight is above zero.
  */
 export function spreadMinor(sumMinor: number, weights: readonly number[]): number[] {
   const whole = weights.reduce((total, weight) => total + weight, 0)
@@ -86,8 +86,9 @@ export function spreadMinor(sumMinor: number, weights: readonly number[]): numbe
 }
 
 /**
- * What each discount takes off each line, in the order of both: as the lines say it. Where they do not, because they are still
- * in a basket or an earlier release sold or exchanged them, it is shared out in proportion to what it can take off each.
+ * The amount that each discount takes off each line, indexed by discount, then by line. Uses the lines' `offMinor`.
+ * Lines in a basket, or sold or exchanged by an earlier release, lack it: then a discount is split in proportion to the
+ * most it can take off each line.
  */
 function sharesMinor({ lines, discounts }: Priced): number[][] {
   const said = discounts.map((_, n) => lines.map(({ offMinor }) => offMinor?.[n] ?? 0))
@@ -99,7 +100,7 @@ function sharesMinor({ lines, discounts }: Priced): number[][] {
       lines.map(({ eventId }, n) =>
         eventIds?.includes(eventId) === false ? 0 : Math.max(0, (left[n] ?? 0) - leastMinor),
       )
-    // After an exchange there may be more to share out than stands above the set price.
+    // After an exchange, the discount may exceed what the tickets cost above the set price.
     const meant = above(
       above(setPriceMinor).reduce((sum, minor) => sum + minor, 0) >= amountMinor ? setPriceMinor : 0,
     )
@@ -110,7 +111,7 @@ function sharesMinor({ lines, discounts }: Priced): number[][] {
   })
 }
 
-/** The lines, each saying what the discounts take off it: so a discount stays with its ticket, whatever becomes of the others. */
+/** The lines with `offMinor` filled in, so that each ticket keeps its discount whatever happens to the others. */
 export function withShares<Line extends Priced['lines'][number]>(
   lines: readonly Line[],
   discounts: Order['discounts'],
@@ -129,12 +130,12 @@ export function paidPricesMinor(priced: Priced): number[] {
   )
 }
 
-/** What one ticket bears of the fees, in minor units: nothing where it is free. */
+/** One ticket's fees, in minor units; 0 for a free ticket. */
 function feeMinor({ priceMinor }: Pick<TicketLine, 'priceMinor'>, fees: Order['fees']): number {
   return priceMinor === 0 ? 0 : fees.reduce((sum, { perTicketMinor = 0 }) => sum + perTicketMinor, 0)
 }
 
-/** The fees of an order as its lines stand, for every fee that is a ticket's. */
+/** An order's fees, with every per-ticket fee recalculated for its current lines. */
 export function feesOf({
   lines,
   fees,
@@ -150,8 +151,8 @@ export const taxIn = (grossMinor: number, basisPoints: number): number =>
   Math.round((grossMinor * basisPoints) / (10_000 + basisPoints))
 
 /**
- * The taxes of an order as screens, papers and reports tell them: once for its total, as EN 16931 asks. An order of a release
- * up to 0.4.0 keeps the amount that was printed.
+ * An order's taxes as screens, papers and reports show them: calculated once on the total, as EN 16931 requires. An
+ * order from a release up to 0.4.0 keeps the amount that was printed.
  */
 export const taxesIn = ({ taxes, totalMinor }: Pick<Order, 'taxes' | 'totalMinor'>): Order['taxes'] =>
   taxes.map(tax => (tax.isOfTotal ? { ...tax, amountMinor: taxIn(totalMinor, tax.basisPoints ?? 0) } : tax))
@@ -178,12 +179,12 @@ export function taxesOf({
   })
 }
 
-/** What an order costs, and of what. */
+/** An order's total and its components. */
 type Account<Line = TicketLine> = Pick<Order, 'discounts' | 'fees' | 'taxes' | 'totalMinor'> & {
   lines: Line[]
 }
 
-/** An order that is not paid yet without some of its lines: what was off their prices is not off the others'. */
+/** Removes lines from an unpaid order. Their discount goes with them, and does not move to the other lines. */
 export function withoutLines(order: Order, gone: readonly TicketLine[]): Account & { discountMinor: number } {
   const lines = linesBut(order, gone)
   const discounts = discountsLessened(order, gone)
@@ -192,8 +193,8 @@ export function withoutLines(order: Order, gone: readonly TicketLine[]): Account
 }
 
 /**
- * An order with other tickets instead of some: what was off those is off the new ones, but no more than these cost, so
- * that nobody is owed more for what is left than was paid for it.
+ * Replaces some tickets of an order. The old tickets' discount moves to the new ones, up to their price, so that the
+ * remaining tickets can never be refunded for more than was paid for them.
  */
 export function withLinesInstead<Line extends Priced['lines'][number]>(
   order: Order,
@@ -217,7 +218,7 @@ export function withLinesInstead<Line extends Priced['lines'][number]>(
 const linesBut = ({ lines, discounts }: Order, gone: readonly TicketLine[]) =>
   withShares(lines, discounts).filter((_, n) => !gone.some(line => line === lines[n]))
 
-/** The discounts of an order without what they took off some of its lines. */
+/** An order's discounts, less the shares of the `gone` lines. */
 function discountsLessened(order: Order, gone: readonly TicketLine[]): Order['discounts'] {
   const shares = sharesMinor(order)
   return order.discounts.map((discount, n) => {
@@ -239,12 +240,12 @@ function accountOf<Line extends Priced['lines'][number]>(
   return { lines, discounts, fees, taxes, totalMinor: owedMinor({ lines, discounts, fees }) }
 }
 
-/** What of the money that was taken has not gone back, in minor units: no more than this ever does. */
+/** The money taken and not yet refunded, in minor units: the upper limit for further refunds. */
 export function leftMinor(order: Pick<Order, 'payments' | 'refunds'>): number {
   return capturedMinor(order) - returnedMinor(order)
 }
 
-/** How money goes back unless somebody says otherwise: the way most of it came, to the same gift card. */
+/** The default refund method: that of the largest payment, and for a gift card the same card. */
 export function usualWayBack({ payments }: Pick<Order, 'payments'>): {
   method: Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
   reference?: string | undefined
@@ -263,7 +264,7 @@ export function usualWayBack({ payments }: Pick<Order, 'payments'>): {
   }
 }
 
-/** What these lines of an order bear of its fees, in minor units. A refund keeps them; a house that cancels does not. */
+/** The fees on these lines, in minor units. The house keeps them in a refund, but returns them if it cancels. */
 export function feesBorneMinor({ fees }: Pick<Order, 'fees'>, lines: readonly TicketLine[]): number {
   return lines.reduce((sum, line) => sum + feeMinor(line, fees), 0)
 }
@@ -277,7 +278,7 @@ export function refundableMinor(order: Order, lines: readonly TicketLine[]): num
   return order.lines.reduce((sum, line, n) => (lines.includes(line) ? sum + (prices[n] ?? 0) : sum), 0)
 }
 
-/** The name that an order itself has: of who collects it, or of whom its invoice is made out to. */
+/** The name stored on the order itself: the person who collects it, or the recipient of its invoice. */
 export const nameOn = ({
   customerName,
   invoice,

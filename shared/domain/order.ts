@@ -11,8 +11,8 @@ export const place = z.looseObject({ eventId: id, areaId: id, slot: z.number().i
 export type Place = z.infer<typeof place>
 
 /**
- * A ticket in a basket or an order, with everything its paper needs, so that a later edit of the event never changes
- * what was sold. `placeLabel` is `Row F, seat 9` or, in general admission, the area's name.
+ * A ticket in a basket or an order, with everything needed to print it, so that a later edit of the event never changes
+ * a sold ticket. `placeLabel` is `Row F, seat 9` or, in general admission, the area's name.
  */
 export const ticketLine = place.extend({
   areaName: z.string(),
@@ -24,17 +24,17 @@ export const ticketLine = place.extend({
   priceType: id,
   priceName: z.string(),
   priceMinor: amountMinor,
-  /** It costs `priceMinor` instead of what it is listed at: a comp, where that is nothing. */
+  /** Set if `priceMinor` overrides the listed price. An override of 0 is a comp. */
   repriced: z
     .looseObject({ listedMinor: amountMinor, reason: z.string().max(300), approvedBy: nameId })
     .optional(),
   /** What each discount of its order took off this ticket, in the order of the discounts. */
   offMinor: z.array(amountMinor).optional(),
-  /** It is free where others pay, by the house's own list: whoever sells it needs a yes. */
+  /** The listed price is 0 while other price types pay, so the seller needs an approval. */
   isComp: z.boolean().optional(),
-  /** Which paper of this ticket is good at the door: the first one unless it was printed again. */
+  /** Which printing of this ticket is valid at the door. Absent: the first. */
   issue: z.number().int().min(2).max(255).optional(),
-  /** What its place is, where it is not a seat like any other. */
+  /** Absent for an ordinary seat. */
   seatKind: seatKind.exclude(['seat']).optional(),
 })
 export type TicketLine = z.infer<typeof ticketLine>
@@ -47,7 +47,7 @@ export const methodWords = {
   gift: 'Gift card',
   invoice: 'Invoice',
   transfer: 'Transfer',
-  /** A way of a later release. */
+  /** A payment method from a later release. */
   other: 'Other',
 }
 export type PaymentMethod = keyof typeof methodWords
@@ -58,14 +58,14 @@ export const payment = z.looseObject({
   paymentId: id,
   method: paymentMethod,
   /**
-   * `pending` until the device has its final word; `refund-due` was charged for an order that was let go, and nobody
-   * has given it back yet; `refunded` was, and somebody has.
+   * `pending`: the device has not given its final answer. `refund-due`: charged for an order that was then released,
+   * and not paid back yet. `refunded`: such a charge was paid back.
    */
   status: z.enum(['pending', 'captured', 'refunded', 'refund-due', 'declined']),
   amountMinor,
   /** Without the rounding, so that the change is the same in every release: see `handedMinor`. */
   tenderedMinor: amountMinor.optional(),
-  /** Of cash: what the drawer got more than `amountMinor`, for want of smaller coins; below zero less. */
+  /** For cash: what rounding to the smallest coin added to `amountMinor`; may be negative. */
   roundingMinor: z.number().int().optional(),
   reference: z.string().max(80).optional(),
   cardLastFour: z
@@ -73,29 +73,29 @@ export const payment = z.looseObject({
     .regex(/^\d{4}$/)
     .optional(),
   receipt: z.string().max(40).optional(),
-  /** Of a card: the terminal whose device is asked, and whose cashier answers for it. */
+  /** For a card: the terminal whose device is asked, and whose cashier is responsible for the payment. */
   askedAt: id.optional(),
   at: instant,
 })
 export type Payment = z.infer<typeof payment>
 
 /**
- * Money that goes back. `lines` are the tickets that came back with it; none when the tickets that are left only cost
- * less, after an exchange, or where they stand with another part of the same step. `due` has not been handed out yet,
- * since nobody was there to take it, and so has no receipt; without a status it was given back at once.
+ * Money that goes back. `lines` are the returned tickets; it is empty after an exchange for cheaper tickets, or if
+ * another refund of the same step lists them. A `due` refund has not been paid out, since the customer was not there,
+ * and so has no receipt. A refund without a status was paid out at once.
  */
 export const refund = z.looseObject({
   refundId: id,
   operationId: id,
   method: paymentMethod,
   amountMinor,
-  /** Of cash: what the drawer gave more than `amountMinor`; below zero less. */
+  /** For cash: what rounding added to `amountMinor`; may be negative. */
   roundingMinor: z.number().int().optional(),
   lines: z.array(place),
   /** The gift card that was credited, or what the card device printed. */
   reference: z.string().max(80).optional(),
   status: z.enum(['due', 'paid']).optional(),
-  /** Since when it was due, once it is paid. */
+  /** Set when a due refund is paid: the time at which it became due. */
   dueSince: instant.optional(),
   receipt: z.string().max(40).optional(),
   at: instant,
@@ -106,8 +106,8 @@ export const refund = z.looseObject({
 export type Refund = z.infer<typeof refund>
 
 /**
- * Tickets that others took the place of. `differenceMinor` is what the new ones cost more, or less below zero; it stands
- * among the payments or the refunds, under the same `operationId`.
+ * Tickets that were replaced by others. `differenceMinor` is the extra cost of the new ones, negative if they are
+ * cheaper; it appears among the payments or the refunds, under the same `operationId`.
  */
 export const exchange = z.looseObject({
   operationId: id,
@@ -119,7 +119,7 @@ export const exchange = z.looseObject({
 })
 export type Exchange = z.infer<typeof exchange>
 
-/** Tickets of a cancelled event that were taken out of an order before they were paid, with what was off their prices. */
+/** Unpaid tickets that were removed from an order because their event was cancelled, with their discount. */
 const cancelledTickets = z.looseObject({
   operationId: id,
   eventId: id,
@@ -130,8 +130,8 @@ const cancelledTickets = z.looseObject({
 })
 
 /**
- * A step that was carried out on an order: what the audit trail calls it, when, by whom and at which terminal. `record`
- * is the number of its audit record there, which says the rest.
+ * A step that was carried out on an order: its audit action, time, user and terminal. `record` is the number of that
+ * terminal's audit record, which has the details.
  */
 const orderStep = z.looseObject({
   operationId: id,
@@ -143,24 +143,24 @@ const orderStep = z.looseObject({
 })
 export type OrderStep = z.infer<typeof orderStep>
 
-/** A sum taken off or put on by name: a discount with its voucher, a counter fee, an included tax. */
+/** A named amount on an order: a discount with its voucher, a counter fee, an included tax. */
 const adjustment = z.looseObject({
   name: z.string().max(80),
   amountMinor,
   code: z.string().max(60).optional(),
-  /** Of a discount that is for the tickets of some events only. */
+  /** For a discount that applies to some events only. */
   eventIds: z.array(id).optional(),
-  /** Of a tax: its rate, in hundredths of a percent of the price without it. */
+  /** For a tax: its rate, in hundredths of a percent of the net price. */
   basisPoints: z.number().int().min(0).optional(),
-  /** Of a discount: it takes off what each ticket costs above this price. */
+  /** For a discount: it lowers each ticket to this price. */
   setPriceMinor: amountMinor.optional(),
-  /** Of a tax: it is worked out once, for the total. Read its amount with `taxesIn`. */
+  /** For a tax: it is calculated once, on the total. Read its amount with `taxesIn`. */
   isOfTotal: z.boolean().optional(),
-  /** Of a fee: what each ticket that costs anything bears of it. */
+  /** For a fee: the amount on each ticket that is not free. */
   perTicketMinor: amountMinor.optional(),
 })
 
-/** A sale, from its first try on. `number` is what people say (`T03-000123`); `orderId` is what the page drew. */
+/** A sale, from its first try on. `number` is for people (`T03-000123`); the page generates `orderId`. */
 export const order = z.looseObject({
   orderId: id,
   number: z.string().max(40),
@@ -174,9 +174,12 @@ export const order = z.looseObject({
   settledAt: instant.optional(),
   /** The terminal that took the money, where it is not the one that made the order. */
   settledBy: id.optional(),
-  /** Until when a reservation is kept for certain: after that, until a till needs its places. One on an invoice has no end. */
+  /**
+   * A reservation is guaranteed until then, and afterwards kept until a till needs its places. An invoiced order does
+   * not expire.
+   */
   reservedUntil: instant.optional(),
-  /** Who fetches it, as the cashier was told: not a customer of the house. */
+  /** The name that the cashier was given for collection; not a registered customer. */
   customerName: z.string().max(80).optional(),
   customerPhone: z.string().max(40).optional(),
   invoice: invoice.optional(),
@@ -190,9 +193,9 @@ export const order = z.looseObject({
   refunds: z.array(refund).default([]),
   exchanges: z.array(exchange).optional(),
   cancelled: z.array(cancelledTickets).optional(),
-  /** Ids of the steps that were carried out on it: what tells a step whose answer was lost. */
+  /** Ids of the steps carried out on the order. They show whether a step whose answer was lost was done. */
   operations: z.array(id).default([]),
-  /** The same steps with who, when and where, in their order: what is told of an order without a search. */
+  /** The same steps in order, with user, time and terminal, so that showing the history needs no search. */
   steps: z.array(orderStep).optional(),
 })
 export type Order = z.infer<typeof order>

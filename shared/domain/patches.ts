@@ -5,7 +5,7 @@ import type { Seat } from './venue'
 /** Seats at most so far apart, in seat widths, are neighbours: side by side, in front or behind. An aisle is wider. */
 const neighboursWithin = 1.9
 
-/** Of each span those that have a seat beside, in front of or behind one of its own. */
+/** Maps each span to the spans that have a seat beside, in front of or behind one of its seats. */
 export type Neighbours<S> = ReadonlyMap<S, readonly S[]>
 
 export function neighboursOf<S extends Span>(spans: readonly S[]): Neighbours<S> {
@@ -23,8 +23,8 @@ export function neighboursOf<S extends Span>(spans: readonly S[]): Neighbours<S>
 }
 
 /**
- * Spans whose seats belong together: one behind the other, without an aisle between them. Who sits in one patch can talk
- * to all others over their shoulders.
+ * Groups spans into patches: one behind the other, without an aisle between them. People in one patch can talk to each
+ * other over their shoulders.
  */
 export function patchesOf<S>(neighbours: Neighbours<S>): S[][] {
   const patches: S[][] = []
@@ -33,7 +33,7 @@ export function patchesOf<S>(neighbours: Neighbours<S>): S[][] {
     if (seen.has(span)) continue
     seen.add(span)
     const patch = [span]
-    // What is added on the way is looked at, too.
+    // The loop also visits the spans that it appends.
     for (const own of patch)
       for (const next of neighbours.get(own) ?? []) {
         if (seen.has(next)) continue

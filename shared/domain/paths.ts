@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** A whole path, of this computer (`/…`, `C:\…`) or of the network (`\\…`). */
+/** An absolute path, local (`/…`, `C:\…`) or on the network (`\\…`). */
 export const wholePath = z
   .string()
   .max(500)

@@ -1,8 +1,8 @@
 import { z } from 'zod'
 
 /**
- * Where a terminal's roll printer is: on the network, by its raw port (9100 unless it was changed), or at this computer,
- * by its device file. A device file is a printer's or a serial line's: settings never name another file.
+ * The address of a terminal's roll printer: a raw network port (9100 by default), or a local device file. The file must
+ * be a printer or a serial line, so that settings can never name any other file.
  */
 export const printerAddress = z.discriminatedUnion('kind', [
   z.looseObject({
@@ -21,14 +21,14 @@ export const printerAddress = z.discriminatedUnion('kind', [
 ])
 export type PrinterAddress = z.infer<typeof printerAddress>
 
-/** What a terminal prints on and what it prints by itself after a sale. */
+/** A terminal's printer, and what it prints automatically after a sale. */
 export const printerSettings = z.looseObject({
   address: printerAddress,
-  /** Of the paper. */
+  /** The paper's width. */
   widthMm: z.union([z.literal(58), z.literal(80)]),
   printsTickets: z.boolean(),
   printsReceipt: z.boolean(),
-  /** The drawer hangs on the printer: it opens when cash is taken or given back. */
+  /** The drawer is connected to the printer, and opens when cash is taken or given back. */
   opensDrawer: z.boolean(),
 })
 export type PrinterSettings = z.infer<typeof printerSettings>

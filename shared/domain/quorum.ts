@@ -1,4 +1,4 @@
-/** How the nodes with a vote stand: `needed` of them must answer for anything to be written. */
+/** Counts the voting nodes. `needed` of them must answer for anything to be written. */
 export function quorumOf(nodes: readonly { votes: boolean; answers: boolean }[]) {
   const voters = nodes.filter(({ votes }) => votes)
   return {

@@ -3,7 +3,7 @@ import type { ReportValue } from '../contract/reports'
 import type { ToldReport } from './report-sheet'
 import { columnsOf, type ReportColumnKind, reports } from './reports'
 
-/** A column as Parquet has it: what it is called after its name, its type, and how its values are written. */
+/** How Parquet stores a column: the suffix of its name, its type, and the conversion of its values. */
 interface Stored {
   unit?: string
   type: Partial<SchemaElement>
@@ -27,8 +27,8 @@ const stored: Record<ReportColumnKind, Stored> = {
 }
 
 /**
- * A report's table as a Parquet file, for programs: ids as they are, and amounts in minor units, such as `gross_minor`, with
- * a column that says of which `currency`. What writes it is loaded when somebody wants one.
+ * A report's table as a Parquet file, for programs: ids unchanged, and amounts in minor units, such as `gross_minor`,
+ * with a `currency` column. The writer library is loaded on demand.
  */
 export async function parquetOf(report: ToldReport): Promise<ArrayBuffer> {
   const { parquetWriteBuffer } = await import('hyparquet-writer')

@@ -14,21 +14,21 @@ import {
   weekdays,
 } from './reports'
 
-/** A report that leaves the application, with all that its reader has to know. */
+/** A report for export, with the context that its reader needs. */
 export interface ToldReport {
   name: ReportName
   rows: readonly (readonly ReportValue[])[]
   currency: string
-  /** On whose clock its times are told. */
+  /** The time zone of its times. */
   timeZone: string
-  /** The time it is about, in words. */
+  /** The period that it covers, in words. */
   when: string
-  /** Everything in it is true at this change of the cluster, and was read at this instant. */
+  /** The cluster revision that the report reflects, and the instant at which it was read. */
   revision: number
   at: string
 }
 
-/** How wide a column is at least, in letters; those of names are as wide as the longest, up to `longestName`. */
+/** Minimum column widths, in characters. A column of names fits its longest name, up to `longestName`. */
 const widths: Record<ReportColumnKind, number> = {
   text: 12,
   count: 10,
@@ -42,8 +42,8 @@ const widths: Record<ReportColumnKind, number> = {
 const longestName = 48
 
 /**
- * A report as a sheet for `write-excel-file`. What it is about stands above the names of the columns, which stay in sight.
- * Ids are left out: people read it.
+ * A report as a sheet for `write-excel-file`. Its description goes above the column headings, which stay visible when
+ * scrolling. Ids are left out, since the sheet is for people.
  */
 export function sheetOf(told: ToldReport, sheet = nameOfSheet(told.name)): Sheet<never> {
   const columns = columnsOf(told.name).filter(({ isId }) => !isId)
@@ -81,7 +81,7 @@ const nameOfSheet = (name: ReportName) =>
 
 const isText = (kind: ReportColumnKind) => kind === 'text' || kind === 'weekday'
 
-/** Figures and times are what they are, and not their texts: they can be added up and sorted. */
+/** Numbers and times are stored with their type, not as text, so that they can be added up and sorted. */
 function cellOf(value: ReportValue, kind: ReportColumnKind, told: ToldReport): CellObject | null {
   if (value === null) return null
   switch (kind) {
@@ -103,7 +103,7 @@ function cellOf(value: ReportValue, kind: ReportColumnKind, told: ToldReport): C
     case 'day':
       return { value: new Date(String(value)), format: 'yyyy-mm-dd' }
     case 'instant':
-      // A spreadsheet knows no time zones: it is told what the clock of the house shows.
+      // Spreadsheets have no time zones, so the cell gets the house's local time.
       return {
         value: new Date(`${localAt(Date.parse(String(value)), told.timeZone)}Z`),
         format: 'yyyy-mm-dd hh:mm',
@@ -111,7 +111,7 @@ function cellOf(value: ReportValue, kind: ReportColumnKind, told: ToldReport): C
   }
 }
 
-/** A text stays one, whatever it begins with: with this format also after somebody has edited it. */
+/** The `@` format keeps the cell a text, whatever it begins with, even after somebody edits it. */
 const textCell = (value: string): CellObject => ({ value, type: String, format: '@' })
 
 /** `[$€]#,##0.00;-[$€]#,##0.00`: a spreadsheet shows `-€10.00`. */

@@ -3,19 +3,19 @@ import { methodWords } from './order'
 import { saleRanges } from './sale-ranges'
 
 /**
- * The reports of the house: the question each answers, and what stands in its columns. The page, the command line and
- * the exports all read it here; electron/warehouse/reports has the query of each.
+ * The reports of the house: the question that each answers, and its columns. The page, the command line and the exports
+ * all use these definitions; electron/warehouse/reports has the queries.
  */
 
-/** `money` is in minor units of the page's currency; `share` is a part of one; `day` is `2026-11-20`. */
+/** `money` is in minor units of the page's currency; `share` is a fraction of 1; `day` is `2026-11-20`. */
 export type ReportColumnKind = 'text' | 'count' | 'money' | 'share' | 'day' | 'instant' | 'weekday' | 'hour'
 
 export interface ReportColumn {
   title: string
   kind: ReportColumnKind
-  /** Names rows for other programs and for links, and is not shown. */
+  /** Identifies rows for other programs and for links, and is not shown. */
   isId?: boolean
-  /** Its sum over all rows means something, and stands below them. */
+  /** The column's total is meaningful, and is shown below the rows. */
   isSummed?: boolean
   /** A page shows it only while some row has something in it. */
   isRare?: boolean
@@ -32,10 +32,10 @@ const text = (title: string): ReportColumn => ({ title, kind: 'text' })
 const id = (title: string): ReportColumn => ({ title, kind: 'text', isId: true })
 const sum = (title: string, kind: 'count' | 'money'): ReportColumn => ({ title, kind, isSummed: true })
 
-/** How many places were sold in each of the ranges that shared/domain/sale-ranges tells apart. */
+/** How many places were sold in each range of shared/domain/sale-ranges. */
 const soldInRange = Object.fromEntries(saleRanges.map(({ key, title }) => [key, sum(title, 'count')]))
 
-/** What is told of sales by whatever they are told apart. */
+/** The columns that sales reports share, whatever they group by. */
 const taken = {
   tickets: sum('Tickets', 'count'),
   gross: sum('Taken', 'money'),
@@ -213,7 +213,7 @@ export const reports = {
       left: sum('Left', 'count'),
     },
   },
-  /** What the map of `seats` is drawn from: 50,000 rows would be looked at one by one on their way to the page. */
+  /** The data for the map of `seats`, packed: 50,000 rows would be processed one by one on their way to the page. */
   'seats-packed': {
     question: 'When did each place sell, and for how much?',
     about:
@@ -288,7 +288,7 @@ export const reportNames = Object.keys(reports) as [ReportName, ...ReportName[]]
 
 export interface TableColumn extends ReportColumn {
   key: string
-  /** Where its value stands in a row. */
+  /** The index of its value in a row. */
   at: number
 }
 
@@ -304,7 +304,7 @@ export function columnsOf(name: ReportName): TableColumn[] {
 /** The steps of the report of abandoned baskets. */
 type AbandonedAt = 'put-back' | 'ran-out' | 'not-paid' | 'not-collected'
 
-/** What the reports have by its id, in words; every other text is a name. */
+/** The display words for the ids in reports; every other text is a name. */
 export const reportWords: Record<string, string | undefined> = {
   ...methodWords,
   rounding: 'Cash rounding',
@@ -317,7 +317,7 @@ export const reportWords: Record<string, string | undefined> = {
 /** From Monday, which is 1 in the reports. */
 export const weekdays = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'] as const
 
-/** What a word means wherever it stands above a figure. */
+/** The meaning of each heading, wherever it appears above a figure. */
 export const meanings: Record<string, string | undefined> = {
   Sold: 'Places that were paid for or given away, and not given back.',
   Reserved: 'Places that wait for payment: reservations, open invoices and open card payments.',
@@ -335,7 +335,7 @@ export const meanings: Record<string, string | undefined> = {
   'Charged in error': 'Card payments for which nobody got a ticket. They are in no other figure.',
 }
 
-/** The row below a table that leaves the application: the sums, under the word Total. Undefined where there is nothing to add up. */
+/** The last row of an exported table: the sums, labelled Total. Undefined if there is nothing to add up. */
 export function totalRow(
   columns: readonly TableColumn[],
   rows: readonly (readonly unknown[])[],

@@ -1,7 +1,7 @@
-/** For a shell: as it stands where that is safe, else in single quotes. */
+/** Puts a text in single quotes for a shell, unless it is safe without them. */
 const quoted = (text: string) => (/^[\w./:@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`)
 
-/** What an administrator of etcd runs so that a till may do what it must, and nothing else. */
+/** The commands with which an etcd administrator grants a till exactly the rights that it needs. */
 export function roleCommands(namespace: string, username: string): string {
   const [prefix, user] = [quoted(namespace), quoted(username)]
   return [

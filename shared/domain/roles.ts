@@ -4,12 +4,12 @@ import { z } from 'zod'
 export const role = z.enum(['customer', 'cashier', 'manager', 'admin'])
 export type Role = z.infer<typeof role>
 
-/** What a procedure asks for: nobody signed in, anyone signed in, or at least this role. */
+/** Who may call a procedure: anyone, any signed-in user, or a user with at least this role. */
 export type RequiredRole = 'anyone' | 'signed-in' | Exclude<Role, 'customer'>
 
 const rank: Record<Role, number> = { customer: 0, cashier: 1, manager: 2, admin: 3 }
 
-/** Whether somebody with `has` (or nobody, when undefined) may call what `needs` asks for. */
+/** Whether the role `has` (undefined if nobody is signed in) meets the requirement `needs`. */
 export function mayCall(needs: RequiredRole, has: Role | undefined): boolean {
   if (needs === 'anyone') return true
   if (has === undefined) return false

@@ -1,4 +1,4 @@
-/** How long before its performance a place was sold, in few steps, the earliest first. `leastDays` are business days. */
+/** Ranges of how long before its performance a place was sold, the earliest first. `leastDays` are business days. */
 export const saleRanges = [
   { key: 'earlier', title: 'Earlier', leastDays: 91 },
   { key: 'from90Days', title: '31–90 days', leastDays: 31 },

@@ -3,7 +3,7 @@ import { neighboursOf, patchesOf } from './patches'
 import { distance } from './seating-blocks'
 import type { Seat } from './venue'
 
-/** Why a group is where it is, for whoever asks. */
+/** The reasons that explain the choice of a group's seats. */
 export type BestReason =
   | 'side-by-side'
   | 'split'
@@ -21,19 +21,19 @@ export interface BestGroup {
   pieces: number
   /** 1: all in one part of the house, row behind row. */
   patches: number
-  /** From 100 at the best point of the house; 50 is twenty seat widths away from it. */
+  /** 100 at the best point of the house, 50 at twenty seat widths from it. */
   score: number
   reasons: readonly BestReason[]
 }
 
 /** Where the score has fallen to half, in seat widths from the best point. */
 const halfScoreAt = 20
-/** A row that is at most so far, in seat widths, from the best one is a good one. */
+/** A row within this many seat widths of the best row is a good row. */
 const goodRowWithin = 3
-/** Seats whose middle is at most so far, in seat widths, from the stage's middle are central. */
+/** Seats are central if their middle is within this many seat widths of the stage's middle. */
 const centralWithin = 3
 
-/** The group that sits on `runs`, the first of which is what the others are near to. */
+/** The group that sits on `runs`. The other runs are placed near the first. */
 export function groupOf(runs: readonly Run[]): BestGroup {
   const seats = runs.flatMap(run =>
     seatsOf(run).map(seat => ({ areaId: run.of.areaId, row: run.of.block.row, seat })),

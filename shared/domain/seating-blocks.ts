@@ -10,13 +10,13 @@ export interface Point {
 export interface Block {
   row: string
   seats: readonly Seat[]
-  /** Of each seat: how far, in seat widths, it is from the best point of the house. */
+  /** Each seat's distance from the best point of the house, in seat widths. */
   costs: readonly number[]
   /** The smallest of `costs`. */
   lowestCost: number
   /** What the row adds to the cost of each of its seats. */
   rowCost: number
-  /** The x of what the seats look at. */
+  /** The x coordinate of the point that the seats face. */
   axis: number
   hasWheelchairs: boolean
   /** No wheelchair place, no companion seat. */
@@ -27,7 +27,7 @@ export interface Block {
 const aisleFrom = 1.5
 /** The best row is this far from the stage's front edge: nearer ones look up, farther ones see less. In seat widths. */
 const bestDepth = 8
-/** Without a known stage, one is taken to end this far before the section's first row. */
+/** Without a known stage, assume one that ends this far before the section's first row. */
 const assumedStageGap = 3
 /** A seat width sideways counts less than one further back. */
 const sidewaysWeight = 0.5
@@ -37,8 +37,8 @@ const restrictedViewCost = 10_000
 const laidOut = new WeakMap<Section, { stage: Stage | undefined; blocks: readonly Block[] }>()
 
 /**
- * The blocks of a section, the one with the best seat first. They are worked out once for a section.
- * @param stage what its seats look at; without it, something in front of the section's middle
+ * The blocks of a section, the one with the best seat first. The result is cached for each section.
+ * @param stage the stage that the seats face; by default, a point in front of the section's middle
  */
 export function blocksOf(section: Section, stage?: Stage): readonly Block[] {
   const known = laidOut.get(section)

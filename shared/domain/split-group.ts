@@ -3,7 +3,7 @@ import { type Neighbours, neighboursOf, patchesOf } from './patches'
 import { spreadOf } from './seat-group'
 import { distance, isForAnybody, type Point } from './seating-blocks'
 
-/** Seats for anybody that a group can be given a part of, or all. */
+/** Free ordinary seats, of which a group can get some or all. */
 interface Room {
   length: number
   middle: Point
@@ -11,7 +11,7 @@ interface Room {
   cost: number
 }
 
-/** Free seats side by side, as many as there are. */
+/** A maximal span of free seats side by side. */
 interface Stretch extends Room, Span {}
 
 /** Stretches one behind the other, without an aisle between them. */
@@ -19,21 +19,21 @@ interface Patch extends Room {
   /** The longest first. */
   stretches: readonly Stretch[]
   neighbours: Neighbours<Stretch>
-  /** Of its best stretch. */
+  /** The cost of its best stretch. */
   lowestCost: number
 }
 
-/** So many patches of an area are looked at that have room for all. */
+/** How many patches with room for the whole group are tried in each area. */
 const patchesTried = 3
-/** A split is tried around so many places. */
+/** How many centres a split is tried around. */
 const centresTried = 8
 /** To sit by oneself is as bad as sitting this many seat widths further from the best point. */
 const alonePersonCost = 12
 
 /**
- * Where `count` people sit who find no seats side by side: one row behind the other where a part of the house has room for
- * all of them, else in the fewest parts, near each other, none of one seat where that can be helped. People with
- * wheelchairs keep as many of their company beside them as there is room for.
+ * Seats `count` people who cannot all sit side by side: in consecutive rows if one part of the house has room for all,
+ * otherwise in the fewest parts, near each other, with nobody alone if possible. Wheelchair users keep as many of their
+ * party beside them as fit.
  * @returns undefined when there are not enough seats at all
  */
 export function splitRuns(
@@ -49,7 +49,7 @@ export function splitSeats(blocks: readonly FreeBlock[], count: number, near?: P
   let best: Seated | undefined
   const patches: Patch[] = []
   for (const { lowestCost, blocks: own } of byArea(blocks)) {
-    // One part of the house for all, and none that is left can be better.
+    // The group fits into one part of the house, and no remaining area can be better.
     if (best && best.cost <= apartCost + lowestCost) return best.runs
     const found = patchesIn(own)
     patches.push(...found)
@@ -81,7 +81,7 @@ function better(best: Seated | undefined, runs: Run[], near: Point | undefined):
   return best && best.cost <= cost ? best : { runs, cost }
 }
 
-/** The blocks of each area, that with the best seat first. */
+/** The blocks by area; the area with the best seat comes first. */
 function byArea(blocks: readonly FreeBlock[]): { lowestCost: number; blocks: FreeBlock[] }[] {
   const areas = new Map<string, { lowestCost: number; blocks: FreeBlock[] }>()
   for (const of of blocks) {
@@ -136,8 +136,8 @@ function patchOf(stretches: readonly Stretch[], neighbours: Neighbours<Stretch>)
 }
 
 /**
- * Choices of the fewest `rooms` that have `count` seats together, each around another centre: the best ones, and the
- * largest, around which one always comes about.
+ * Yields sets of the fewest `rooms` that hold `count` seats, each around a different centre. The centres are the best
+ * rooms, and the largest room, which always gives a result.
  */
 function* fewestRooms<R extends Room>(rooms: readonly R[], count: number, near?: Point): Generator<R[]> {
   const largestFirst = [...rooms].sort((a, b) => b.length - a.length)
@@ -162,7 +162,7 @@ function fewestPieces(largestFirst: readonly Room[], count: number): number | un
   return undefined
 }
 
-/** How many seats the `pieces` largest rooms have that are not among `without`. */
+/** The number of seats in the `pieces` largest rooms, ignoring those in `without`. */
 function lengthOf(largestFirst: readonly Room[], pieces: number, without: readonly Room[]): number {
   let seats = 0
   let left = pieces
@@ -175,7 +175,7 @@ function lengthOf(largestFirst: readonly Room[], pieces: number, without: readon
   return seats
 }
 
-/** At most `pieces` rooms for `count` people: `centre`, then always the nearest that the others can complete. */
+/** Picks at most `pieces` rooms for `count` people: `centre`, then each time the nearest that lets the rest fit. */
 function gather<R extends Room>(
   rooms: readonly R[],
   centre: R,
@@ -209,7 +209,7 @@ function seatedIn({ stretches, neighbours }: Patch, count: number, near: Point |
   return best?.runs ?? []
 }
 
-/** Stretches that grow row by row from one, always by the nearest neighbour of those before. */
+/** Grows sets of stretches row by row from one stretch, always adding the nearest neighbour. */
 function* grown(
   stretches: readonly Stretch[],
   neighbours: Neighbours<Stretch>,
@@ -236,7 +236,10 @@ function* grown(
   }
 }
 
-/** How bad it is to sit on `runs`: apart first, then by oneself, then far from one another and from the best point. */
+/**
+ * The cost of `runs`. Separate patches weigh most, then people who sit alone, then the distance from each other and
+ * from the best point.
+ */
 function costOf(runs: readonly Run[], near: Point | undefined): number {
   const count = runs.reduce((sum, run) => sum + run.count, 0)
   const alone = runs.filter(run => run.count === 1).length
@@ -249,7 +252,7 @@ function costOf(runs: readonly Run[], near: Point | undefined): number {
   )
 }
 
-/** More than any house is wide. */
+/** Larger than the width of any house. */
 const apartCost = 1_000
 
 /** Seats `count` people on the stretches, the first one full, nobody by themselves where that can be helped. */
@@ -283,15 +286,15 @@ function seated(stretches: readonly Stretch[], count: number, near: Point | unde
 }
 
 /**
- * The wheelchair places with as many of the company as fit beside them, the others as near as can be. Without as many
- * wheelchair places side by side, each has one of the company beside it, as far as they go.
+ * Picks the wheelchair places with as many of the party as fit beside them, and the rest as near as possible. If there
+ * are not enough wheelchair places side by side, each gets one companion, as long as there are companions left.
  */
 function aroundWheelchairs(
   blocks: readonly FreeBlock[],
   count: number,
   wheelchairs: number,
 ): Run[] | undefined {
-  // What one piece takes, the next must not: worked out on a copy.
+  // Works on a copy, in which each piece marks its seats as taken for the next.
   const copies = blocks.map(of => ({ ...of, free: [...of.free], wanted: [...of.wanted] }))
   const runs: Run[] = []
   const place = (size: number, places: number): boolean => {

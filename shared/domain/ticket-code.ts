@@ -2,8 +2,8 @@ import { id } from './ids'
 import type { Place } from './order'
 
 /**
- * What the code on a ticket says: whose seat it is, under which order, on which issue of the paper, and which terminal
- * signed it. A door takes the highest issue of a place only.
+ * The content of a ticket's code: the place, the order, the issue of the paper, and the terminal that signed it. A door
+ * accepts only the highest issue of a place.
  */
 export interface TicketCode {
   eventId: string
@@ -17,7 +17,7 @@ export interface TicketCode {
   terminalId: string
 }
 
-/** The first byte of every code: what the bytes after it mean. */
+/** The first byte of every code, which names the format of the rest. */
 const formatVersion = 2
 const headBytes = 9
 /** An Ed25519 signature, RFC 8032. */
@@ -41,7 +41,7 @@ export function packTicket(ticket: TicketCode): Uint8Array {
   ])
 }
 
-/** The ticket that was packed, or why there is none. What is left after it is its signature. */
+/** Unpacks a ticket, or returns why it cannot. The remaining bytes are the signature. */
 function unpackTicket(
   bytes: Uint8Array,
 ): { ticket: TicketCode; signature: Uint8Array } | 'not-a-ticket' | 'other-version' {
@@ -65,7 +65,7 @@ function unpackTicket(
   return { ticket: { eventId, areaId, slot, orderId, issue, issuedAt, terminalId }, signature }
 }
 
-/** An id in few bytes: a UUID as its sixteen, after a zero; any other as its letters, after their number. */
+/** Packs an id: a UUID as a zero and its sixteen bytes; any other id as its length and its characters. */
 function packId(text: string): number[] {
   if (!uuid.test(text)) return [text.length, ...[...text].map(letter => letter.charCodeAt(0))]
   const digits = text.replaceAll('-', '')
@@ -88,7 +88,7 @@ function unpackId(bytes: Uint8Array, at: number): { text: string; end: number } 
   return { text: digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'), end }
 }
 
-/** Bytes as a QR code and a scanner like them; `bytesOf` is its inverse. */
+/** Encodes bytes in base 32, for QR codes and scanners; `bytesOf` is its inverse. */
 export function textOf(bytes: Uint8Array): string {
   let text = ''
   let bits = 0
@@ -113,18 +113,18 @@ function bytesOf(text: string): Uint8Array | undefined {
     bits -= 8
     bytes.push((value >> bits) & 255)
   }
-  // One text for one run of bytes: what is left over is nothing.
+  // The leftover bits must be zero, so that each byte sequence has only one encoding.
   return bits < 5 && (value & ((1 << bits) - 1)) === 0 ? Uint8Array.from(bytes) : undefined
 }
 
-/** What a scanned text says of itself, before anybody has looked at its signature. */
+/** The content of a scanned text, before its signature is verified. */
 export type ReadCode =
   | { outcome: 'ticket'; ticket: TicketCode; signed: Uint8Array; signature: Uint8Array }
   | { outcome: 'not-a-ticket' | 'other-version' }
 
-/** Takes a scanned text apart. Whether it is genuine only its signature says. */
+/** Parses a scanned text. Does not verify the signature. */
 export function readTicketCode(text: string): ReadCode {
-  // A scanner that meets a keyboard with capitals locked types small letters.
+  // With Caps Lock on, a scanner types lower-case letters.
   const bytes = bytesOf(text.trim().toUpperCase())
   if (!bytes) return { outcome: 'not-a-ticket' }
   const found = unpackTicket(bytes)
@@ -133,8 +133,8 @@ export function readTicketCode(text: string): ReadCode {
 }
 
 /**
- * The order and the place that a scanned text names, for whoever wants to open that order; undefined when it is not a
- * ticket's code. It says nothing about whether the ticket is genuine.
+ * The order and the place that a scanned text names, for opening that order; undefined if it is not a ticket's code.
+ * Does not check that the ticket is genuine.
  */
 export function scannedTicket(text: string): { orderId: string; place: Place; issue: number } | undefined {
   const read = readTicketCode(text)

@@ -1,7 +1,4 @@
-/*
- * Reads dates and times as people type them. Texts on both sides are local: `2026-12-26T19:00` is what a clock in the
- * venue shows.
- */
+/* Reads dates and times as people type them. Input and output, such as `2026-12-26T19:00`, are in the venue's time. */
 
 const months = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec']
 const weekdays = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat']
@@ -13,14 +10,14 @@ interface Day {
   day: number
 }
 
-/** What stands where, by the names of the groups of the expression that matched. */
+/** The named groups of the regular expression that matched. */
 type Parts = Record<string, string | undefined>
 
 const monthName = '(?<name>jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\\.?'
-/** Of two digits only behind an apostrophe: `2 Jan 20` is at eight in the evening. */
+/** A two-digit year needs an apostrophe: `2 Jan 20` means eight in the evening. */
 const year = "(?:[\\s,./-]+(?<year>20\\d\\d|'\\d\\d)(?![\\d:.h]))?"
 
-/** Each way to write a day, the plainest first. The day stands before the month where both could be meant. */
+/** Each way to write a day, the plainest first. An ambiguous date is read as day, then month. */
 const dayForms: readonly [RegExp, (parts: Parts, today: Day) => Day | undefined][] = [
   [/(?<year>\d{4})-(?<month>\d\d?)-(?<day>\d\d?)t?/, dated],
   [new RegExp(`(?<day>\\d\\d?)(?:st|nd|rd|th|\\.)?\\s*${monthName}${year}`), dated],
@@ -31,10 +28,10 @@ const dayForms: readonly [RegExp, (parts: Parts, today: Day) => Day | undefined]
 ]
 
 /**
- * The local date and time that is meant by `typed`, such as `26 Dec 19:00`, `26.12. 7pm`, `sat 1900` or `tomorrow`. What
- * is not typed comes from `before`, where there is one; a day without a year is the next one of that date.
+ * Parses `typed`, such as `26 Dec 19:00`, `26.12. 7pm`, `sat 1900` or `tomorrow`, into a local date and time. Missing
+ * parts come from `before`, if given; a date without a year means its next occurrence.
  * @param now the local time
- * @returns undefined for what cannot be read, or is no day of the calendar
+ * @returns undefined if the text cannot be read, or the day does not exist
  */
 export function readLocal(typed: string, now: string, before = ''): string | undefined {
   const text = typed.trim().toLowerCase().replace(/\s+/g, ' ')
@@ -47,20 +44,20 @@ export function readLocal(typed: string, now: string, before = ''): string | und
   return `${dateText(day)}T${time === '' ? before.slice(11) || '00:00' : time}`
 }
 
-/** Takes the day out of `text`. What cannot be read as a day is left, and may be a time. */
+/** Extracts the day from `text`. The rest is returned too, and may be a time. */
 function readDay(text: string, today: Day): { day: Day; rest: string } | undefined {
   for (const [form, read] of dayForms) {
     const match = form.exec(text)
     const day = match && read(match.groups ?? {}, today)
     if (!match || !day) continue
     const rest = text.slice(0, match.index) + text.slice(match.index + match[0].length)
-    // `Sat 26 Dec`: the date says it all.
+    // `Sat 26 Dec`: the weekday is redundant.
     return { day, rest: rest.replace(/\b(sun|mon|tue|wed|thu|fri|sat)[a-z]*/, '') }
   }
   return undefined
 }
 
-/** `19:00`; empty where there is none, undefined for what is no time. */
+/** Returns `19:00`; an empty text if only a day was typed; undefined if the text is not a time. */
 function readTime(text: string, isAfterDay: boolean): string | undefined {
   const rest = text.replace(/\bat\b|,/g, ' ').trim()
   if (rest === '') return isAfterDay ? '' : undefined

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { usualDayStart } from './business-day'
 import { id } from './ids'
 
-/** What a place in a section is. A companion seat names the wheelchair place it stands beside. */
+/** The kind of a place in a section. A companion seat names the wheelchair place beside it. */
 export const seatKind = z.enum(['seat', 'wheelchair', 'companion', 'restricted-view', 'other'])
 export type SeatKind = z.infer<typeof seatKind>
 
@@ -23,7 +23,7 @@ export type Seat = z.infer<typeof seat>
 
 export const row = z.looseObject({ label: z.string().min(1).max(12), seats: z.array(seat) })
 
-/** A shape drawn on the plan so that people know where they look from. */
+/** A shape drawn on the plan, so that people can see where a seat is relative to the stage. */
 export const stage = z.looseObject({
   stageId: id,
   label: z.string().max(40),

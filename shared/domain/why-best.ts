@@ -19,8 +19,8 @@ export interface Seating extends Pick<BestGroup, 'reasons' | 'score' | 'patches'
 }
 
 /**
- * How `places` sit, by the rule that the best seats are found by: for whoever asks why it is these.
- * @param parts where `isFree` also says yes to the places themselves
+ * Rates `places` by the rule that finds the best seats, to explain why they were chosen.
+ * @param parts their `isFree` must also be true for the places themselves
  */
 export function seatingOf(
   parts: readonly SeatedPart[],

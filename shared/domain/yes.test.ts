@@ -15,7 +15,7 @@ describe('a supervisor’s yes', () => {
     expect(takesYes('exchange')).toBe(false)
     expect(takesYes('exchange', { backMinor: 1 })).toBe(true)
     expect(takesYes('exchange', { comps: 1 })).toBe(true)
-    // Whoever cancelled the event has said it.
+    // Cancelling the event was the approval.
     expect(takesYes('paid-back', { backMinor: 95_00 })).toBe(false)
   })
 
@@ -23,7 +23,7 @@ describe('a supervisor’s yes', () => {
     const order = (...lines: never[]) => ({ lines, refunds: [] })
     expect(givenBetween(order(line(95_00)), order(comp))).toEqual({ comps: 1, backMinor: 0 })
     expect(givenBetween(order(comp, line(95_00)), order(line(95_00), comp))).toMatchObject({ comps: 0 })
-    // A carer who stays in the order does not pay for a comp beside them.
+    // A carer's free ticket that stays in the order does not offset a new comp.
     expect(givenBetween(order(line(0)), order(line(0), comp))).toMatchObject({ comps: 1 })
   })
 

@@ -4,18 +4,18 @@ import type { Order, TicketLine } from './order'
 import { returnedMinor } from './order-rules'
 
 /**
- * When a cashier needs a supervisor's yes to a step. `late`: after the time in which a slip of the finger is put right;
- * `comps`: when tickets are given away with it; `gives`: then, and when money goes back.
+ * When a cashier needs a supervisor's approval for a step. `late`: after the time allowed for correcting a slip;
+ * `comps`: when the step gives tickets away; `gives`: when it gives tickets away or returns money.
  */
 type YesWhen = 'never' | 'always' | 'late' | 'comps' | 'gives'
 
 /**
- * Every step that moves money or gives something away, as the audit trail calls it, and when it takes a supervisor's yes.
- * A step that is not here cannot be written: the terminal looks here before it carries one out, and the screens before
- * they ask for it.
+ * Every step that moves money or gives something away, by its audit action, and when it needs a supervisor's approval.
+ * A step that is not listed cannot be written. The terminal checks this table before it carries out a step, and the
+ * screens before they request one.
  */
 const yesTo = {
-  // A basket becomes an order, or what was kept is paid.
+  // A basket becomes an order, or a reserved order is paid.
   sale: 'comps',
   'payment-begun': 'comps',
   reservation: 'comps',
@@ -32,16 +32,16 @@ const yesTo = {
   exchange: 'gives',
   swap: 'always',
   'invoice-cancelled': 'always',
-  /** Whoever cancelled the event, or said what a card's device did, has said yes to it. */
+  /** Already approved by the person who cancelled the event or reported the card's outcome. */
   'paid-back': 'never',
 
-  // What the drawer must hold. Cash that is booked as card is taken out of it.
+  // These affect the cash expected in the drawer: rebooking cash as card lowers it.
   'payment-corrected': 'late',
   'tendered-corrected': 'never',
   /** Opened to give change for a note, with a reason that is written down. */
   'drawer-opened': 'never',
 
-  // A device's last word: what was charged for nothing goes back to its card.
+  // A card device's outcome. A charge that bought nothing goes back to the same card.
   'card-asked': 'never',
   'card-charged': 'never',
   'card-replaced': 'never',
@@ -50,7 +50,7 @@ const yesTo = {
   'payment-not-charged': 'never',
   'payment-refund-due': 'never',
 
-  // Nothing is worth more after it than before.
+  // These steps give away nothing of value.
   reprint: 'never',
   'reservation-extended': 'never',
   'reservation-let-go': 'never',
@@ -63,17 +63,17 @@ const yesTo = {
 export type StepName = keyof typeof yesTo
 export const stepNames = Object.keys(yesTo) as [StepName, ...StepName[]]
 
-/** What a step gives away, as far as a yes is about it. */
+/** The facts about a step that decide whether it needs an approval. */
 export interface Given {
-  /** Tickets for nothing that others pay for. */
+  /** Free tickets of a kind that others pay for. */
   comps?: number
   /** Money that goes back to the customer. */
   backMinor?: number
-  /** It is after its time. */
+  /** The step comes after its time limit. */
   isLate?: boolean
 }
 
-/** Whether `step` takes a supervisor's yes. */
+/** Whether `step` needs a supervisor's approval. */
 export function takesYes(step: StepName, { comps = 0, backMinor = 0, isLate = false }: Given = {}): boolean {
   switch (yesTo[step]) {
     case 'never':
@@ -89,12 +89,12 @@ export function takesYes(step: StepName, { comps = 0, backMinor = 0, isLate = fa
   }
 }
 
-/** Tickets that are given away and have nobody's yes yet; one at another price has it already. */
+/** Counts the comps that still need an approval; a repriced ticket already has one. */
 export function compsIn(lines: readonly Pick<TicketLine, 'isComp' | 'priceMinor' | 'repriced'>[]): number {
   return lines.filter(({ isComp, priceMinor, repriced }) => isComp && priceMinor === 0 && !repriced).length
 }
 
-/** What a step gives away that makes `after` of `before`. A free ticket against another one is no further gift. */
+/** What a step gives away by turning `before` into `after`. Exchanging one free ticket for another does not count. */
 export function givenBetween(
   before: Pick<Order, 'lines' | 'refunds'>,
   after: Pick<Order, 'lines' | 'refunds'>,
@@ -108,9 +108,9 @@ export function givenBetween(
 }
 
 /**
- * Whether a ticket at this price is given away: it costs nothing where others pay, and the house does not have it free for
- * everybody it fits, as a carer's or a small child's.
- * @param freeToAll names of the price types that are, as the settings say
+ * Whether a ticket at this price is a comp: it is free while other price types pay, and it is not one that everybody
+ * eligible gets free, such as a carer's or a small child's.
+ * @param freeToAll names of the price types that are free to everybody eligible, from the settings
  */
 export function isComp(
   { priceType, prices }: { priceType: string } & Pick<TicketType, 'prices'>,

@@ -14,7 +14,7 @@ export const takenPlace = z.looseObject({
   /** The terminal that has it, such as `T02`; absent for a block. */
   terminalId: z.string().optional(),
   sellerName: z.string().optional(),
-  /** Of a block: why, in the words of whoever made it. */
+  /** For a block: the reason that its author gave. */
   reason: z.string().optional(),
 })
 export type TakenPlace = z.infer<typeof takenPlace>
@@ -36,19 +36,19 @@ const placeRef = z.looseObject({ eventId: z.string(), areaId: z.string(), slot: 
 const none = z.looseObject({})
 
 /**
- * Every way the application says no. The list is closed: a procedure names the ones it may answer, the page has a
- * sentence for each, and anything else is a bug. `status` is what HTTP would call it.
+ * Every refusal of the application. The list is closed: a procedure names the refusals that it may return, the page has
+ * a sentence for each, and any other error is a bug. `status` is the matching HTTP status.
  */
 export const refusals = {
   // Who may do it
   NOT_SIGNED_IN: { status: 401, data: none },
   SIGN_IN_FAILED: { status: 401, data: none },
   SIGN_IN_PAUSED: { status: 429, data: z.looseObject({ retryAfterMs: z.number() }) },
-  /** Told to whoever has its password, and to nobody else. */
+  /** Returned only to a caller who gave the account's correct password. */
   ACCOUNT_DISABLED: { status: 403, data: none },
-  /** The present password, asked for again before something is changed, is another one. */
+  /** The current password, which is asked for again before a change, is wrong. */
   PASSWORD_WRONG: { status: 403, data: none },
-  /** Nobody takes their own rights away: so somebody always has them. */
+  /** Admins cannot take away their own rights, so one admin always remains. */
   OWN_ACCOUNT: { status: 409, data: none },
   FORBIDDEN: { status: 403, data: z.looseObject({ needs: role }) },
   ALREADY_SET_UP: { status: 409, data: none },
@@ -62,7 +62,7 @@ export const refusals = {
     }),
   },
   USERNAME_TAKEN: { status: 409, data: z.looseObject({ username: z.string() }) },
-  /** A supervisor has to say yes to this. */
+  /** The step needs a supervisor's approval. */
   APPROVAL_NEEDED: { status: 403, data: none },
   PIN_WRONG: { status: 403, data: z.looseObject({ left: z.number() }) },
   PIN_LOCKED: { status: 403, data: z.looseObject({ name: z.string() }) },
@@ -84,7 +84,7 @@ export const refusals = {
       left: z.number(),
       /** By area, where several sell it. */
       where: z.array(placesLeft).optional(),
-      /** It is wheelchair places that there are not enough of. */
+      /** The shortage is of wheelchair places. */
       wheelchairPlaces: z.boolean().optional(),
     }),
   },
@@ -96,7 +96,7 @@ export const refusals = {
     status: 409,
     data: z.looseObject({ expectedMinor: z.number(), actualMinor: z.number(), currency: z.string() }),
   },
-  /** `gone`: the basket is not there any more before its time was over, and who ended it is not known at this till. */
+  /** `why: 'gone'`: the basket disappeared before its deadline, and this till does not know who ended it. */
   HOLD_EXPIRED: {
     status: 409,
     data: z.looseObject({
@@ -111,10 +111,10 @@ export const refusals = {
     status: 409,
     data: z.looseObject({ how: basketEnd, byName: z.string(), terminalId: z.string() }),
   },
-  /** It was given more time as often as the house allows. */
+  /** The basket has been extended as often as the house allows. */
   HELD_LONG_ENOUGH: { status: 409, data: z.looseObject({ limit: z.number() }) },
   TERMINAL_GONE: { status: 409, data: z.looseObject({ terminalId: z.string() }) },
-  /** `held`: how many of the group are in the basket all the same. `left`: by area of the event. */
+  /** `held`: how many of the group's places are in the basket anyway. `left`: the event's free places, by area. */
   GROUP_NOT_HELD: {
     status: 409,
     data: z.looseObject({
@@ -132,9 +132,9 @@ export const refusals = {
   ONE_CURRENCY: { status: 409, data: none },
 
   // After the sale
-  /** The order stands so that this cannot be done with it: it is not sold, not reserved, void… */
+  /** The order's state does not allow this step: it is not sold, not reserved, void… */
   ORDER_IS: { status: 409, data: z.looseObject({ number: z.string(), status: orderState }) },
-  /** What is on an invoice ends when that is paid or cancelled, and not like a reservation. */
+  /** An invoiced order ends by being paid or cancelled; it cannot be treated as a reservation. */
   INVOICED: { status: 409, data: z.looseObject({ number: z.string(), invoice: z.string() }) },
   /** Tickets that are not the order's, or not any more. */
   NOT_ITS_TICKETS: { status: 409, data: z.looseObject({ number: z.string(), places: z.array(placeRef) }) },
@@ -145,7 +145,7 @@ export const refusals = {
   /** The time in which this may be done is over. */
   TOO_LATE: { status: 409, data: z.looseObject({ limitMs: z.number() }) },
   IN_THE_PAST: { status: 409, data: none },
-  /** A gift that is not there, or has less on it than was asked for. */
+  /** The gift card does not exist, or its balance is too low. */
   GIFT_TOO_LOW: { status: 409, data: z.looseObject({ code: z.string(), balanceMinor: z.number() }) },
   VOUCHER_UNUSABLE: {
     status: 409,
@@ -156,59 +156,61 @@ export const refusals = {
   },
   /** Another gift card has this code. */
   CODE_TAKEN: { status: 409, data: z.looseObject({ code: z.string() }) },
-  /** This id already is another sale. */
+  /** Another sale already has this id. */
   ORDER_EXISTS: { status: 409, data: z.looseObject({ orderId: z.string(), number: z.string() }) },
   ORDER_ABANDONED: { status: 409, data: z.looseObject({ orderId: z.string() }) },
 
   // Paper
   NO_PRINTER: { status: 409, data: none },
-  /** This till signs no tickets until an admin draws it another key. */
+  /** This till signs no tickets until an admin generates a new key for it. */
   TICKET_KEY_REVOKED: { status: 409, data: none },
-  /** This very issue of a ticket is on paper, or may be: another paper of it is a reprint. */
+  /** This issue of the ticket has been printed, or may have been. Another copy needs a reprint. */
   ALREADY_PRINTED: { status: 409, data: z.looseObject({ number: z.string() }) },
 
-  /** This till's own disk did not take what must be on it before a sale is sent. */
+  /** This till could not write the record that must be on its disk before a sale is sent. */
   DISK_FAILED: { status: 507, data: none },
 
   // What is on sale
-  /** Places that no block keeps from sale, or not one that may be lifted by itself. */
+  /** These places are not blocked, or their block cannot be lifted on its own. */
   NOT_BLOCKED: {
     status: 409,
     data: z.looseObject({
       places: z.array(placeRef),
-      /** Of a step in parts that met them on its way: what stays done, and what was not come to and is blocked as before. */
+      /**
+       * If a step in several parts stopped midway: the places already done, and those not reached and still blocked.
+       */
       done: z.array(placeRef).optional(),
       left: z.array(placeRef).optional(),
     }),
   },
-  /** An area cannot be made smaller than what of it somebody has. */
+  /** An area cannot shrink below the number of its claimed places. */
   CAPACITY_CLAIMED: { status: 409, data: z.looseObject({ areaName: z.string(), claimed: z.number() }) },
-  /** What has places that somebody has is not removed, and its currency stays. */
+  /** An event, area or ticket type with claimed places cannot be removed, and the event's currency cannot change. */
   STILL_CLAIMED: { status: 409, data: z.looseObject({ name: z.string(), claimed: z.number() }) },
   /** An area that a ticket type sells is not removed. */
   STILL_SOLD_BY: { status: 409, data: z.looseObject({ name: z.string(), ticketNames: z.array(z.string()) }) },
 
   // The cluster
-  /** What does not start cannot be made anew this way. */
+  /** This way of recovering the nodes has failed. */
   RESCUE_FAILED: { status: 500, data: z.looseObject({ detail: z.string() }) },
-  /** Whoever runs the cluster restores it, and sees to its nodes. */
+  /** Only the operator of the cluster can restore it and maintain its nodes. */
   NOT_OWN_CLUSTER: { status: 409, data: z.looseObject({ runBy }) },
-  /** `places`: its places that somebody else has by now. */
+  /** `places`: the sale's places that somebody else has by now. */
   NOT_BROUGHT_BACK: {
     status: 409,
     data: z.looseObject({ why: notBroughtBack, places: z.array(z.string()) }),
   },
   STARTING: { status: 503, data: none },
-  /** The reporting copy is being made, or cannot be: its state says more. */
+  /** The reporting copy is being built, or cannot be built: see its state. */
   REPORTS_NOT_READY: { status: 503, data: none },
-  /** A question of SQL that was refused, stopped or not understood. */
+  /** An SQL query was refused, stopped or invalid. */
   QUERY_FAILED: { status: 400, data: z.looseObject({ detail: z.string() }) },
   NO_QUORUM: { status: 503, data: none },
   OUTCOME_UNKNOWN: { status: 504, data: none },
   STORAGE_FULL: { status: 507, data: none },
-  /** Etcd looked at it and said no, and would say so again: the account it is asked with, or the message itself. */
+  /** Etcd rejected the account or the request itself; a retry would fail too. */
   CLUSTER_REFUSED: { status: 502, data: z.looseObject({ why: z.enum(['not-allowed', 'not-accepted']) }) },
-  /** Another task with the cluster is under way: at this till, unless `other` says who does it where. */
+  /** Another cluster task is running: at this till, unless `other` names the user and the terminal. */
   CLUSTER_BUSY: {
     status: 409,
     data: z.looseObject({
@@ -219,9 +221,11 @@ export const refusals = {
   NODE_SILENT: { status: 409, data: z.looseObject({ node: z.string() }) },
   /** A voting node already has this address. */
   NODE_EXISTS: { status: 409, data: z.looseObject({ node: z.string(), peerUrl: z.string() }) },
-  /** Others cannot be waited for at this address of the computer. */
+  /** This computer cannot listen for other tills at this address. */
   ADDRESS_UNUSABLE: { status: 409, data: z.looseObject({ address: z.string() }) },
-  /** `stranger`: another computer answers there than the one that made the code. `revoked`: it let the till in, and does not any more. */
+  /**
+   * `stranger`: the computer that answers is not the one that made the code. `revoked`: the till's access was revoked.
+   */
   INVITATION_UNUSABLE: {
     status: 409,
     data: z.looseObject({ reason: z.enum(['mistyped', 'own', 'silent', 'over', 'stranger', 'revoked']) }),
@@ -229,7 +233,7 @@ export const refusals = {
   /** With one node less, too few would answer for a sale. */
   QUORUM_AT_RISK: { status: 409, data: z.looseObject({ answering: z.number(), needed: z.number() }) },
   UPDATE_NEEDED: { status: 409, data: z.looseObject({ key: z.string() }) },
-  /** What was to be stored needs a higher level of the house. */
+  /** The value to be stored needs a higher level of the house. */
   HOUSE_NOT_RAISED: { status: 409, data: z.looseObject({}) },
   OLDER_TILLS: { status: 409, data: z.looseObject({ terminalIds: z.array(z.string()) }) },
   UNREADABLE: { status: 500, data: z.looseObject({ key: z.string() }) },
@@ -238,7 +242,7 @@ export const refusals = {
 export type RefusalCode = keyof typeof refusals
 export type RefusalData<C extends RefusalCode> = z.infer<(typeof refusals)[C]['data']>
 
-/** The one way a service says no; the router passes code and data on unchanged. */
+/** The only way for a service to refuse; the router passes code and data on unchanged. */
 export class Refusal<C extends RefusalCode = RefusalCode> extends Error {
   override readonly name = 'Refusal'
   constructor(

@@ -1,7 +1,10 @@
 import type { SeatedPart } from '../domain/free-seats'
 import type { Seat, Section } from '../domain/venue'
 
-/** One row for each text: `.` is free, `x` is taken, `w` a free wheelchair place, `c` the companion seat behind it, a space an aisle. Slots count through all of them. */
+/**
+ * One row for each text: `.` is free, `x` is taken, `w` a free wheelchair place, `c` the companion seat after it, a
+ * space an aisle. Slots are numbered across all rows.
+ */
 export function drawnHall(...rows: string[]): SeatedPart {
   const taken = new Set<number>()
   let slot = 0

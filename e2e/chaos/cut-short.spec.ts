@@ -7,7 +7,7 @@ import { expect, test } from '../fixtures'
 import { CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-/** Two adults, paid with €30, on their way to a cluster that does not get them when the till dies. */
+/** Kills the till during a sale (two adults, paid with €30) that has not reached the cluster. */
 async function dieInSale(till: Till, line: Awaited<ReturnType<typeof brokenLine>>): Promise<CounterPage> {
   const counter = await openCounter(till)
   await counter.openEvent('The Big Céilí')
@@ -32,7 +32,7 @@ test('a till that died in the middle of a sale that was not made says at every w
 
   const again = await startTill(options)
   const fresh = await openCounter(again)
-  // A page in a browser finds its till by itself; a window of the desktop has gone with it.
+  // A browser page reconnects to its till by itself; a desktop window closes when the till dies.
   const isOpen = project.metadata.host === 'browser'
   if (isOpen) await new SignInPage(old).signInAs('manager')
   const other = isOpen ? new CounterPage(old) : await openCounter(again, 'manager')

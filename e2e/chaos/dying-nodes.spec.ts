@@ -27,9 +27,9 @@ test('selling goes on while one node of three is dead, stops in words without a 
   process.kill(one, 'SIGKILL')
   last = await sellOne(counter, last)
 
-  // A customer is being served while the second one dies.
+  // A customer is being served while the second node dies.
   await counter.openEvent(seated)
-  // A hold that was on its way to the dead one may be told as not known: then the cashier begins again.
+  // A hold that was sent to the dead node may end with an unknown outcome: then the cashier starts again.
   await expect(async () => {
     await counter.empty()
     await page.keyboard.press('F1')
@@ -62,7 +62,7 @@ test('selling goes on while one node of three is dead, stops in words without a 
 
   for (const pid of frozen) process.kill(pid, 'SIGCONT')
   await expect(banner).toBeHidden({ timeout: 20_000 })
-  // It goes on by itself: the seat is still the customer's.
+  // Selling resumes by itself, and the seat is still held for the customer.
   await page.evaluate('document.activeElement?.blur()')
   await expect(counter.pay).toBeEnabled()
   await page.keyboard.press('Enter')

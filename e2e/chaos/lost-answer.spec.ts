@@ -58,7 +58,7 @@ test('a sale that was not made after all is told so, with the money to give back
   await expect(counter.page.getByText('Checking what happened to the last sale')).toBeVisible({
     timeout: 30_000,
   })
-  // Meanwhile a manager changes the price, and what was sent never arrives.
+  // Meanwhile a manager changes the price, and the till's request never arrives.
   const key = keyspace.ticketType.key('big-ceili', 'pink')
   const kv = await line.keys.get(key)
   if (!kv) throw new Error('the demonstration has another Céilí')

@@ -2,15 +2,15 @@ import { AxeBuilder } from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 
 /**
- * Everything axe knows holds on the page as it stands, in both themes.
+ * Expects the page to pass all axe rules, in both themes.
  *
- * A page of this application has no frames, so axe runs in it alone (its other mode opens a second page for each run),
- * and it is asked for violations only: to describe everything that passed takes longer than to look for what does not.
+ * The page has no frames, so axe runs in the page alone (its other mode opens a second page for each run). It reports
+ * violations only, because describing the passes takes longer than finding the violations.
  */
 export async function expectAccessible(page: Page): Promise<void> {
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    // The page's own script puts the theme on, a moment after the computer's has changed.
+    // The page's script applies the theme a moment after the system's theme changes.
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
     await coloursArrived(page)
     const { violations } = await new AxeBuilder({ page })
@@ -23,7 +23,7 @@ export async function expectAccessible(page: Page): Promise<void> {
   }
 }
 
-/** Colours that are still on their way, into the other theme or because a button woke up, are nobody's. */
+/** Waits for colour transitions (a theme change, a button being enabled): colours in between do not count. */
 async function coloursArrived(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const transitions = document.getAnimations().filter(animation => animation instanceof CSSTransition)

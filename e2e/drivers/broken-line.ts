@@ -1,7 +1,7 @@
 import { startFaultProxy } from '../../electron/testing/fault-proxy'
 import { connectTo } from './cluster'
 
-/** A line to the cluster that can be broken, and one beside it to look at what is there. */
+/** A connection to the cluster that the test can break, and a direct connection for reading keys. */
 export async function brokenLine([endpoint = '', ...others]: string[]) {
   const proxy = await startFaultProxy(endpoint)
   const keys = connectTo([endpoint, ...others])

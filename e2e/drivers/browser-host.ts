@@ -10,7 +10,7 @@ const ownScript = join(import.meta.dirname, '..', '..', 'out', 'main', 'host.js'
 const fixedClock = new URL('fixed-clock.mjs', import.meta.url).href
 const installed = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome']
 
-/** Chromium as the operating system has it; Playwright's own download where there is none. */
+/** Launches the system's Chromium, or Playwright's download if none is installed. */
 export function launchBrowser(): Promise<Browser> {
   const executablePath = process.env.TICKETCD_BROWSER ?? installed.find(path => existsSync(path))
   return chromium.launch({
@@ -36,7 +36,7 @@ export async function startBrowserTill(
   const headless = isAttended ? [] : ['--headless']
   const child = spawn(process.execPath, [...clock, hostScript, ...headless, ...flagsOf(dataDir, options)], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    // Without a display it says where its page is, and opens no window of its own.
+    // Without a display the host prints the page's address and opens no window.
     env: { ...process.env, TICKETCD_E2E_NOW: now, ...(isAttended && { DISPLAY: '', WAYLAND_DISPLAY: '' }) },
   })
   const { url, endpoints } = await announced(child)
@@ -57,7 +57,7 @@ export async function startBrowserTill(
       child.kill('SIGTERM')
       await ended
     },
-    // A process that has ended takes no signal: stopping one that was killed does nothing.
+    // A process that has ended ignores signals, so `stop` after `kill` does nothing.
     async kill() {
       child.kill('SIGKILL')
       await ended
@@ -65,7 +65,7 @@ export async function startBrowserTill(
   }
 }
 
-/** The host's first line; whatever it says on stderr is in the error when it ends without one. */
+/** Reads the host's first line. If the host ends without printing it, the error includes its stderr. */
 async function announced(child: ChildProcess): Promise<{ url: string; endpoints: string[] }> {
   let said = ''
   child.stderr?.on('data', (bytes: Buffer) => {

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-/** Presses keys and clicks in a page, and counts both, for stories that promise how few there are. */
+/** Presses keys and clicks in a page, and counts both, for tests that limit their number. */
 export function countKeys(page: Page) {
   let pressed = 0
   return {

@@ -41,7 +41,7 @@ export async function startDesktopTill(dataDir: string, options: TillOptions): P
   }
 }
 
-/** The running application says in its data folder where its cluster is. */
+/** Reads the cluster's endpoints from the running application's data folder. */
 async function endpointsIn(dataDir: string): Promise<string[]> {
   let endpoints: string[] = []
   await expect(async () => {

@@ -5,7 +5,7 @@ import { keyspace } from '../../electron/keyspace/index'
 import { connectTo } from './cluster'
 import type { Till } from './till'
 
-/** The event on a counter's screen, to be edited as a manager would, and put back as it was. */
+/** Lets a test edit the event on a counter's screen as a manager would, and restore it afterwards. */
 export async function editEvent(till: Till, page: Page) {
   const keys = connectTo(till.endpoints)
   const eventId = decodeURIComponent(new URL(page.url()).hash.split('/').at(-1) ?? '')

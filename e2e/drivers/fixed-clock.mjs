@@ -1,7 +1,7 @@
 /*
- * Preloaded into a till (`node --import`): its clock begins at TICKETCD_E2E_NOW and runs on from there, so that the
- * demonstration's dates, and with them its screens, are the same on every day. Only the wall clock: what the application
- * measures, it measures on the monotonic one.
+ * Preloaded into a till (`node --import`): its clock starts at TICKETCD_E2E_NOW and runs on from there, so the
+ * demonstration's dates and screens are the same every day. Only the wall clock changes: the application measures
+ * durations on the monotonic clock.
  */
 const beginning = Date.parse(process.env.TICKETCD_E2E_NOW ?? '')
 const startedAt = Date.now()

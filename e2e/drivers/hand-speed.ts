@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
 
-/** Between two keys of a practised hand, in milliseconds; what comes much faster is heard as a barcode scanner. */
+/** The gap between a practised typist's keys. The page takes much faster keys for a barcode scanner. */
 const betweenKeysMs = 55
 
-/** Slows a page's keyboard down to a hand's speed, except where a `delay` says otherwise, as a scanner's does. */
+/** Slows a page's keyboard to human speed, unless the caller passes its own `delay`. */
 export function atHandSpeed(page: Page): Page {
   const { keyboard } = page
   const press = keyboard.press.bind(keyboard)

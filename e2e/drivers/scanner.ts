@@ -4,8 +4,8 @@ import type { Page } from '@playwright/test'
 const gapSeconds = 0.012
 
 /**
- * Types a code and Enter as a barcode scanner does. All keys are sent at once, each with the time it was pressed: to wait
- * for every one of them would make a person of the scanner on a busy machine.
+ * Types a code and Enter as a barcode scanner does. Sends all keys at once, each with its own timestamp: on a busy
+ * machine, awaiting each key would be so slow that the page would take the scanner for a person.
  */
 export async function scan(page: Page, code: string): Promise<void> {
   const session = await page.context().newCDPSession(page)

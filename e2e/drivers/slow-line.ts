@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-/** From now on every question of this page takes so long on its way to the terminal, in milliseconds. */
+/** Delays every further request from this page to the terminal by `delayMs`. */
 export async function slowLine(page: Page, delayMs: number): Promise<void> {
   await page.evaluate(ms => {
     const { send } = WebSocket.prototype

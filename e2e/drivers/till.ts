@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 
-/** How a window is looked at and touched. */
+/** A window's size and input device. */
 export interface WindowOptions {
   viewport?: { width: number; height: number }
-  /** A screen that is tapped. */
+  /** Emulates a touch screen. */
   hasTouch?: boolean
 }
 
@@ -15,26 +15,26 @@ export interface Till {
   readonly dataDir: string
   readonly endpoints: string[]
   readonly pid: number
-  /** Only the browser host takes the options: what they are for is skipped elsewhere. */
+  /** Only the browser host supports the options: tests that need them are skipped on the desktop. */
   openWindow(options?: WindowOptions): Promise<Page>
   /** Ends it as its user would. */
   stop(): Promise<void>
-  /** Ends its process without a word, as a power cut would; its embedded cluster ends with it. */
+  /** Kills its process, as a power cut would; its embedded cluster ends with it. */
   kill(): Promise<void>
 }
 
 export interface TillOptions {
-  /** A till with a cluster of its own when there are none. */
+  /** Without endpoints, the till starts its own cluster. */
   endpoints?: string[]
   demo?: boolean
-  /** An earlier till's, to start it again. */
+  /** The data folder of an earlier till, to restart that till. */
   dataDir?: string
   nodes?: 1 | 3 | 5
-  /** Started as by a person, who decides in a window what is done where its nodes do not start. The browser host's. */
+  /** Browser host only: if the nodes do not start, the till asks a person in a window what to do. */
   isAttended?: boolean
-  /** The instant its wall clock begins at; in its windows the clock stands there. The browser host's. */
+  /** Browser host only: the till's wall clock starts at this instant, and its windows' clocks are fixed at it. */
   now?: string
-  /** The browser host's built script, where another build than this one is to be started. */
+  /** The browser host's built script, to start a different build. */
   hostScript?: string | undefined
 }
 

@@ -7,7 +7,7 @@ const rowsOfSection = 20
 const seatsOfRow = 25
 const seatsOfSection = rowsOfSection * seatsOfRow
 const rowStep = 1.25
-/** What a section and the aisle beside it take along its front row, in seat widths. */
+/** The width of a section's front row plus one aisle, in seat widths. */
 const sectionWidth = seatsOfRow + 3
 const tierDepth = rowsOfSection * rowStep + 6
 const zones = ['a', 'b', 'c', 'd']
@@ -46,7 +46,7 @@ export function arenaHouse(seatCount: number): House {
   }
 }
 
-/** Rings of sections, as many as are needed, the further out the more in each. */
+/** Lays out `count` sections in rings; outer rings have more sections. */
 function arenaSections(count: number): Section[] {
   const tiers = count <= 16 ? 1 : count <= 40 ? 2 : 4
   const around = (count * sectionWidth) / (2 * Math.PI)
@@ -109,7 +109,7 @@ function areaOf(section: Section, index: number): HouseArea {
   }
 }
 
-/** The same every time: sold in runs, more of it in front, with a few held and blocked. */
+/** A slot's state, the same on every run: sold in runs, more so in front, with a few held and blocked. */
 function stateOf(section: number, slot: number): string {
   const drawn = hash(section * 977 + Math.floor(slot / 4))
   const single = hash(section * 31_337 + slot)
@@ -118,7 +118,7 @@ function stateOf(section: number, slot: number): string {
   return drawn < 0.25 + 0.7 * hash(section * 7 + 3) ? 's' : '.'
 }
 
-/** From 0 to 1, by a number (a step of a linear congruential generator, mixed). */
+/** Hashes a number to a value from 0 to 1 (a step of a linear congruential generator, mixed). */
 function hash(number: number): number {
   let mixed = (number + 1) * 2_654_435_761
   mixed = (mixed ^ (mixed >>> 15)) >>> 0

@@ -1,4 +1,4 @@
-/** One line of a table. `goal` is the most it may be; NaN where nothing is promised. */
+/** One row of a table. `goal` is the upper limit, or NaN if there is none. */
 export interface Figure {
   what: string
   goal: number

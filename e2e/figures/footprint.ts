@@ -1,9 +1,9 @@
 import type { CDPSession, Page } from '@playwright/test'
 
-/** What a page holds once everything that nobody needs is collected. */
+/** The memory that a page uses after garbage collection. */
 export interface Footprint {
   heapBytes: number
-  /** Of it, what the browser compiled: the machine code of whatever is called often. */
+  /** The part of the heap that is machine code, which the browser compiles for frequently called functions. */
   codeBytes: number
   nodes: number
   listeners: number
@@ -20,7 +20,7 @@ export async function footprintOf(page: Page): Promise<Footprint> {
   }
 }
 
-/** Bytes on the heap and behind it (arrays of numbers) after collecting. */
+/** Bytes on the heap and in the buffers of typed arrays, after garbage collection. */
 export async function collectedHeap(session: CDPSession): Promise<number> {
   for (let n = 0; n < 3; n++) await session.send('HeapProfiler.collectGarbage')
   const usage = (await session.send('Runtime.getHeapUsage')) as {
@@ -35,7 +35,7 @@ interface Snapshot {
   nodes: number[]
 }
 
-/** Bytes of a snapshot of the heap that are code and what V8 keeps with it. */
+/** The bytes of code, and of V8's data about that code, in a heap snapshot. */
 async function compiledCode(session: CDPSession): Promise<number> {
   const chunks: string[] = []
   session.on('HeapProfiler.addHeapSnapshotChunk', ({ chunk }) => chunks.push(chunk))

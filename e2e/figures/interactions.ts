@@ -4,9 +4,9 @@ import type { Page } from '@playwright/test'
 export interface Interactions {
   /** How many there were. */
   count: number
-  /** Those of 16 ms and more, in milliseconds; the browser tells no shorter ones, and counts in steps of 8. */
+  /** Durations of 16 ms and more. The browser reports no shorter ones, and rounds to 8 ms. */
   slowMs: readonly number[]
-  /** Interaction to Next Paint: the longest, but one left out for every fifty (https://web.dev/articles/inp). */
+  /** Interaction to Next Paint: the longest, ignoring one outlier in every fifty (https://web.dev/articles/inp). */
   inpMs: number
 }
 

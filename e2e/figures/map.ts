@@ -14,10 +14,10 @@ import { bursts, scriptByFrame, type Trace, traced } from './trace'
 
 const sizes = [5_000, 20_000, 50_000, 100_000]
 const manySeats = 50_000
-/** One change each is told so far apart, in milliseconds, that the page has come to rest in between. */
+/** The gap between single changes: long enough for the page to become idle. */
 const apartMs = 60
 const singleChanges = 200
-/** As many before that, so that the browser has compiled what it is going to: a till runs all day. */
+/** Unmeasured changes that come first, so that the browser has compiled its hot code: a till runs all day. */
 const warmUp = 60
 const clicks = 25
 
@@ -146,7 +146,7 @@ async function measureSize(browser: Browser, seats: number, inFull: boolean, say
 async function openPage(browser: Browser, terminal: RecordedTerminal) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 } })
   const page = await context.newPage()
-  // The runner of this script gives functions their names with a helper that the page does not have.
+  // The TypeScript runner names functions with a helper that the page does not have.
   await page.addInitScript('globalThis.__name = named => named')
   await page.addInitScript(() => {
     sessionStorage.setItem('ticketcd.session', 'recorded')
@@ -163,7 +163,7 @@ async function openPage(browser: Browser, terminal: RecordedTerminal) {
       else requestAnimationFrame(look)
     }
     requestAnimationFrame(look)
-    // From the finger on the button to the picture in which the seat is in the basket.
+    // Measures from the pointer press to the frame that shows the seat in the basket.
     const answers: number[] = []
     let pressedAt: number | undefined
     Object.assign(window, { answers })
@@ -205,7 +205,7 @@ async function goToFreeRow(page: Page, house: House): Promise<void> {
   await rest(page)
 }
 
-/** Script for each of some changes that come one by one, seats in sight and elsewhere in turns. */
+/** Measures the script time of single changes, alternating between visible and other seats. */
 async function tracedChanges(browser: Browser, page: Page, terminal: RecordedTerminal, house: House) {
   const play = async (count: number) => {
     for (let n = 0; n < count; n++) {
@@ -216,14 +216,14 @@ async function tracedChanges(browser: Browser, page: Page, terminal: RecordedTer
   await play(warmUp)
   const { script, messages } = await traced(browser, page, () => play(singleChanges), 'script')
   const total = script.reduce((sum, { ms }) => sum + ms, 0)
-  // A change begins with its message. Figures and list, which are gathered for later, come in bursts of their own.
+  // A change starts with its message. The figures and the list update later, in separate bursts.
   const quietMs = apartMs / 4
   const begins = (start: number) => messages.some(at => start >= at && start - at < quietMs)
   const each = bursts(script, quietMs).flatMap(({ start, ms }) => (begins(start) ? [ms] : []))
   return { each, meanMs: total / singleChanges }
 }
 
-/** Script for each click on another seat in sight, from the pointer to what it led to on the screen. */
+/** Measures the script time of clicks on visible seats, from the press to its result on the screen. */
 async function tracedClicks(browser: Browser, page: Page) {
   const places = await page.locator('[role="option"][id^="seat-"]').evaluateAll(options =>
     options
@@ -242,7 +242,7 @@ async function tracedClicks(browser: Browser, page: Page) {
   return bursts(script, apartMs).flatMap(({ ms }) => (ms > 0.5 ? [ms] : []))
 }
 
-/** Script of each frame while the whole house is zoomed into, panned over and zoomed out of, twice. */
+/** Measures the script time of each frame while zooming in, panning and zooming out, twice. */
 async function tracedMotion(browser: Browser, page: Page) {
   const trace = await traced(browser, page, async () => {
     for (let round = 0; round < 2; round++) {
@@ -277,7 +277,7 @@ async function flooded(browser: Browser, page: Page, terminal: RecordedTerminal,
   return Math.max(...trace.tasks.map(({ ms }) => ms))
 }
 
-/** The heap that a house of fifty thousand takes beyond one of five hundred, for each seat, after collecting. */
+/** Heap bytes per seat: compares a house of 50,000 seats with a house of 500, after garbage collection. */
 async function bytesASeat(browser: Browser): Promise<number> {
   const heapOf = async (seats: number) => {
     await using terminal = await startRecordedTerminal(arenaHouse(seats))

@@ -8,11 +8,11 @@ import { startBrowserHost } from '../../electron/browser-host'
 import { pageFiles } from '../../electron/hosting/page-files'
 import { servePages } from '../../electron/router/serve'
 
-/** A terminal that plays back: the built page is served a house and what happens in it, and no cluster is near. */
+/** A fake terminal that serves the built page a house and its changes, without a cluster. */
 export interface RecordedTerminal extends AsyncDisposable {
-  /** What a page is opened at, with the house on its screen. */
+  /** The URL that opens the page with the house on the screen. */
   readonly address: string
-  /** Tells every page of a change. */
+  /** Sends a change to every page. */
   play(change: HouseChange): void
 }
 
@@ -29,7 +29,7 @@ export async function startRecordedTerminal(house: House): Promise<RecordedTermi
   const play = (change: HouseChange) => {
     revision++
     for (const tell of told) tell(change)
-    // As a terminal does: the event's row in the list is another one, too.
+    // Like a real terminal, also updates the event's row in the list.
     const sold = revision % 1_000
     for (const tell of rows) tell({ ...summary, sold, left: summary.capacity - sold })
   }
@@ -140,7 +140,7 @@ export async function startRecordedTerminal(house: House): Promise<RecordedTermi
   }
 }
 
-/** With everything else that a page may ask: it is never answered, and so changes nothing. */
+/** Adds all other procedures that a page may call. They never answer, so they change nothing. */
 function withSilence(router: Record<string, AnyRouter>): AnyRouter {
   const waits = plain.handler(() => new Promise<never>(() => {}))
   return Object.fromEntries(
@@ -151,7 +151,7 @@ function withSilence(router: Record<string, AnyRouter>): AnyRouter {
   )
 }
 
-/** What is told from now on, one after another, until nobody listens. */
+/** Yields a message for each value sent to `listeners` from now on, until `signal` aborts. */
 async function* following<T, M>(
   listeners: Set<(value: T) => void>,
   signal: AbortSignal | undefined,

@@ -8,13 +8,13 @@ import { type Footprint, footprintOf } from './footprint'
 import { type Interactions, interactionsOf, watchInteractions } from './interactions'
 import { quantile } from './statistics'
 
-/** After so many sales what is loaded once is loaded; after so many the browser has compiled what is called often. */
+/** The number of sales after which the page has loaded everything, and the browser has compiled its hot code. */
 const [loaded, compiled] = [50, 200]
 /** Between two keys of a hurried hand, in milliseconds. */
 const betweenKeysMs = 20
 /** No house of the demonstration has more rows. */
 const mostRows = 200
-/** None of today: its sale may end meanwhile. Each has five hundred standing places left and more. */
+/** Not today's events, whose sale may close during the run. Each has at least 500 standing places left. */
 const standing = ['The Big Céilí', 'Glasshouse Riot', 'Amara Diallo & the Slow Trains']
 const seated = ['The Salt Road', 'Ferry', 'Sibelius Five']
 /** One round of sales; after each, the next event is opened. */
@@ -28,8 +28,8 @@ const round: readonly Sale[] = [
 type Sale = (counter: CounterPage) => Promise<void>
 
 /**
- * Sells `sales` times by real keys and clicks, in a real browser, at a till with a cluster of its own. How long the
- * screen took to answer each of them, and what the page holds afterwards that it did not hold before.
+ * Makes `sales` sales with real keys and clicks, in a real browser, at a till with its own cluster. Measures how fast
+ * the screen responds to each input, and how much the page's memory grows.
  */
 export async function measureSales(sales: number, say: (line: string) => void): Promise<Figure[]> {
   const browser = await launchBrowser()
@@ -68,7 +68,7 @@ async function sellOne(counter: CounterPage, n: number) {
   await nextSale(counter.page, before)
 }
 
-/** Finds an event as a cashier does; the list has more than can be seen. */
+/** Searches for the event as a cashier does, because not all of the list is visible. */
 async function open(counter: CounterPage, event: string) {
   await counter.search(event)
   await counter.openEvent(event)
@@ -78,7 +78,7 @@ async function open(counter: CounterPage, event: string) {
 
 const orderNumber = /T\d\d-\d{6}/
 
-/** Waits until the strip of the last sale shows another one. */
+/** Waits until the last-sale strip shows a new sale. */
 async function nextSale(page: Page, before: string | undefined) {
   await page.waitForFunction(known => {
     const text = document.querySelector('[role="status"][aria-label="Last sale"]')?.textContent ?? ''
@@ -108,7 +108,7 @@ async function byCard(counter: CounterPage) {
   await keys(counter, 'Enter')
 }
 
-/** A free seat of the row that is under the keyboard, or of the next row of the house that has one. */
+/** Sells a free seat of the focused row, or of the next row that has a free seat. */
 async function onTheMap(counter: CounterPage) {
   const { page } = counter
   const [sections, rows] = [page.getByLabel('Go to section'), page.getByLabel('Go to row')]
@@ -125,7 +125,7 @@ async function onTheMap(counter: CounterPage) {
   throw new Error('no free seat is left in this house')
 }
 
-/** Chooses the next option. @returns false at the end, unless it begins anew there */
+/** Chooses the next option. @returns false at the end of the list, unless `beginsAnew` wraps around */
 async function toNext(select: Locator, beginsAnew: boolean): Promise<boolean> {
   const { chosen, count } = await select.evaluate((own: HTMLSelectElement) => {
     own.blur()

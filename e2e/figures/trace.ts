@@ -1,15 +1,15 @@
 import type { Browser, Page } from '@playwright/test'
 
 /**
- * What the page's main thread did while something was done to it. Milliseconds throughout; how long something took is
- * the thread's own processor time, since a thread that waits for its turn on a busy machine does nothing.
+ * A trace of the page's main thread, in milliseconds. Durations are the thread's processor time, so waiting for a core
+ * on a busy machine does not count.
  */
 export interface Trace {
   /** When script ran, without overlaps, in order. */
   script: readonly Span[]
   /** Whole tasks of the thread: script, layout, drawing, everything. */
   tasks: readonly Span[]
-  /** When the thread began a picture. */
+  /** When the thread began each frame. */
   frames: readonly number[]
   /** When a message from the terminal came in. */
   messages: readonly number[]
@@ -18,7 +18,7 @@ export interface Trace {
 export interface Span {
   start: number
   end: number
-  /** Processor time between the two. */
+  /** Processor time between start and end. */
   ms: number
 }
 
@@ -29,14 +29,14 @@ interface TraceEvent {
   tid: number
   ts: number
   dur?: number
-  /** Of the thread's processor time. */
+  /** The duration in the thread's processor time. */
   tdur?: number
   args?: { name?: string }
 }
 
-/** Where script begins and ends: a dozen entries a change, so that what is written down costs next to nothing. */
+/** Traces only the start and end of script: a dozen entries a change, so tracing costs almost nothing. */
 const scriptCategories = ['devtools.timeline', 'v8.execute']
-/** Whole tasks and pictures as well: thousands of entries a second, each of which takes time by itself. */
+/** Traces whole tasks and frames too: thousands of entries a second, and each entry costs time. */
 const taskCategories = ['toplevel', 'disabled-by-default-devtools.timeline']
 const scriptNames = new Set([
   ...['FunctionCall', 'EvaluateScript', 'FireAnimationFrame', 'TimerFire', 'RunMicrotasks', 'EventDispatch'],
@@ -80,7 +80,7 @@ export async function traced(
   }
 }
 
-/** The renderer's main thread that did most: there is one page. */
+/** The busiest renderer main thread, which belongs to the only page. */
 function mainThread(events: readonly TraceEvent[]): { pid: number; tid: number } {
   const mains = events.filter(event => event.name === 'thread_name' && event.args?.name === 'CrRendererMain')
   const scripts = (own: TraceEvent) =>
@@ -91,19 +91,19 @@ function mainThread(events: readonly TraceEvent[]): { pid: number; tid: number }
   return busiest
 }
 
-/** Spans that lie in no other: one thread nests what it does, and never does two things at once. */
+/** The spans that are not inside another span. A thread's spans nest and never partly overlap. */
 function outermost(spans: readonly Span[]): Span[] {
   const found: Span[] = []
   for (const span of spans) if (span.start >= (found.at(-1)?.end ?? 0)) found.push(span)
   return found
 }
 
-/** Script between each picture's beginning and the next one's. */
+/** The script time between the start of each frame and the start of the next. */
 export function scriptByFrame({ script, frames }: Trace): number[] {
   return frames.slice(0, -1).map((from, n) => sumWithin(script, from, frames[n + 1] ?? from))
 }
 
-/** Script in bursts: what lies less than `quietMs` apart belongs together. */
+/** Merges script spans that are less than `quietMs` apart into bursts. */
 export function bursts(script: readonly Span[], quietMs: number): Span[] {
   const found: Span[] = []
   for (const { start, end, ms } of script) {

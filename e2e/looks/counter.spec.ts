@@ -7,12 +7,12 @@ import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
 /*
- * The main states of the counter as pictures, each in both themes, beside the ones that were looked at and found good
- * (`npx playwright test e2e/looks --update-snapshots` takes them anew; CONTRIBUTING says when). A house of its own with
- * a clock that begins at a fixed instant: the same seed and the same moment give the same events, seats and numbers.
+ * Compares screenshots of the counter's main states, in both themes, with the accepted ones (`npx playwright test
+ * e2e/looks --update-snapshots` retakes them; CONTRIBUTING says when). The test has its own house and a clock that
+ * starts at a fixed instant: the same seed and instant give the same events, seats and numbers.
  */
 
-/** Who draws these pictures alike: another version may draw letters otherwise. */
+/** The browsers that render these screenshots identically. Another version may draw letters differently. */
 const drawnBy = ['Chromium 150', 'Chromium 156']
 
 /** A Thursday morning before the box office opens. */
@@ -20,7 +20,7 @@ const now = '2026-03-12T09:00:00.000Z'
 const seated = 'The Salt Road'
 const standing = 'Night Freight'
 
-/** Parts of a window of 1280 by 720, where the rest is on another picture. */
+/** Clips of a 1280 by 720 window, used when another screenshot covers the rest. */
 const right = { x: 928, y: 48, width: 352, height: 672 }
 const withoutEvents = { x: 264, y: 0, width: 1016, height: 720 }
 const keys = { x: 264, y: 600, width: 664, height: 120 }
@@ -46,7 +46,7 @@ test('the counter looks as it was found good, in both themes', async ({ startTil
   async function expectLook(name: string, { of = page, clip }: Look = {}): Promise<void> {
     for (const colorScheme of ['light', 'dark'] as const) {
       await of.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-      // A pointer that rests on something changes its look.
+      // Moves the pointer away, because hovering changes an element's look.
       await of.mouse.move(640, 24)
       await sayTheSame(of)
       await expect.soft(of).toHaveScreenshot(`${name}-${colorScheme}.png`, clip && { clip })
@@ -116,7 +116,7 @@ test('the counter looks as it was found good, in both themes', async ({ startTil
   })
 })
 
-/** Times to the second, ages and measures are other ones every time; their places and their words are not. */
+/** Replaces times, ages and measurements, which differ on every run, with fixed values. */
 function sayTheSame(page: Page): Promise<void> {
   return page.evaluate(() => {
     const said: [RegExp, string][] = [

@@ -61,14 +61,14 @@ export class CounterPage {
     return Number(text?.replace(/\D/g, ''))
   }
 
-  /** Brings a row's seats under the keyboard, `Balcony, row T`; they are options then, each where it is drawn. */
+  /** Moves the keyboard focus to a row, such as `Balcony, row T`. Its seats become options, placed as drawn. */
   async goToRow(row: string): Promise<void> {
     const [section = '', label = ''] = row.split(', row ')
     await this.page.getByLabel('Go to section').selectOption({ label: section })
     await this.page.getByLabel('Go to row').selectOption({ label })
   }
 
-  /** A seat of the row the keyboard is on. Its name says what a pointer over it would: `… seat 4, Sold`. */
+  /** A seat of the focused row. Its name is the text of its tooltip: `… seat 4, Sold`. */
   seat(label: string): Locator {
     return this.page.getByRole('option', { name: new RegExp(`seat ${label}\\b`) })
   }
@@ -83,7 +83,7 @@ export class CounterPage {
 
   /** The middle of a seat where it is drawn. */
   async middleOf(label: string): Promise<{ x: number; y: number }> {
-    // The map may still be on its way to the row: a seat is where it is twice.
+    // The map may still be moving to the row: waits until two readings give the same position.
     let before = ''
     for (;;) {
       const box = await this.seat(label).boundingBox()
@@ -106,7 +106,7 @@ export class CounterPage {
     return this.basket.getByText(/^Row [A-Z]+, seat \d+$/).allTextContents()
   }
 
-  /** Lets the basket go, however many steps back that takes. */
+  /** Presses Escape until the basket is empty. */
   async empty(): Promise<void> {
     await expect(async () => {
       await this.page.keyboard.press('Escape')
@@ -118,7 +118,7 @@ export class CounterPage {
     await expect(this.tender.getByRole('status', { name: 'Total' })).toHaveText(total)
   }
 
-  /** The number of the last sale, once there is another one than `before`. */
+  /** The last sale's order number, once it differs from `before`. */
   async orderNumber(before?: string): Promise<string> {
     await expect(this.lastSale).toContainText(/T\d\d-\d{6}/)
     if (before) await expect(this.lastSale).not.toContainText(before)

@@ -12,13 +12,13 @@ export class ExchangePage {
     this.old = counter.basket.getByRole('region', { name: 'Coming back' })
   }
 
-  /** What is told once so many tickets are exchanged. */
+  /** The confirmation that `count` tickets were exchanged. */
   done(count: number): Locator {
     const name = count === 1 ? '1 ticket exchanged' : `${count} tickets exchanged`
     return this.counter.basket.getByRole('status', { name })
   }
 
-  /** The keyboard goes from the seats back to the counter. */
+  /** Moves the keyboard focus from the seats back to the counter. */
   async leaveTheMap(): Promise<void> {
     await this.counter.page.evaluate('document.activeElement?.blur()')
   }

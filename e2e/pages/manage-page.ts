@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
-/** Where a day of the coming weeks stands in a field of date and time. */
+/** The value of a date-and-time field for `days` days from now. */
 export const inDays = (days: number, time: string) => {
   const day = new Date(Date.now() + days * 86_400_000)
   return `${day.toISOString().slice(0, 10)}T${time}`
@@ -26,7 +26,7 @@ export class ManagePage {
     await expect(this.changes).toBeVisible()
   }
 
-  /** Fills the form of a new event with one standing area and two prices, all but sending it. */
+  /** Fills in the form of a new event with one standing area and two prices, without submitting it. */
   async fillNewEvent(event: { name: string; start: string; adult: string; child: string }): Promise<void> {
     await this.open('Events')
     await this.page.getByRole('button', { name: 'New event' }).click()

@@ -20,7 +20,7 @@ export class OrdersPage {
     await expect(this.search).toBeVisible()
   }
 
-  /** As a customer says it: types and presses Enter. */
+  /** Types the text into the search field and presses Enter. */
   async find(text: string): Promise<void> {
     await this.search.fill(text)
     await this.search.press('Enter')

@@ -4,7 +4,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 export class ReportsPage {
   constructor(readonly page: Page) {}
 
-  /** Opens the screen; the first time the till makes its copy of all sales before. */
+  /** Opens the screen. The first time, the till has to build its reporting copy. */
   async open(): Promise<void> {
     await this.page
       .getByRole('navigation', { name: 'Screens' })
@@ -32,7 +32,7 @@ export class ReportsPage {
     return Number(value?.replace(/[^\d.]/g, ''))
   }
 
-  /** Takes an item of the menu. @returns where the file is */
+  /** Chooses an item of the Export menu. @returns the downloaded file's path */
   async export(item: string): Promise<string> {
     await this.page.getByRole('button', { name: 'Export' }).click()
     const download = this.page.waitForEvent('download')
@@ -40,7 +40,7 @@ export class ReportsPage {
     return (await download).path()
   }
 
-  /** The row of a table that begins with this. */
+  /** The table row that has a link of this name. */
   row(name: string): Locator {
     return this.page.getByRole('row').filter({ has: this.page.getByRole('link', { name }) })
   }

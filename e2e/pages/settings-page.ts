@@ -22,7 +22,7 @@ export class SettingsPage {
     await expect(card.getByText(/^Saved/)).toBeVisible()
   }
 
-  /** A printer on this computer's network, with tickets after each sale. */
+  /** Sets up a network printer on this computer that prints tickets after each sale. */
   async printOn(port: number): Promise<void> {
     const printer = this.card('This till’s printer')
     await printer.getByLabel('Connection').selectOption('On the network')
@@ -31,7 +31,7 @@ export class SettingsPage {
     await this.save(printer)
   }
 
-  /** Whom this till's card payments ask. */
+  /** Chooses the device that takes this till's card payments. */
   async askCards(kind: 'The card terminal on the counter' | 'A training device'): Promise<void> {
     const cards = this.card('Cards at this till')
     await cards.getByLabel('Card payments use').selectOption(kind)

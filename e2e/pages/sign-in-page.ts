@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 /** Users of the demonstration house, by role. */
 const demoUser = { cashier: 'Nora Keane', manager: 'Aoife Sexton', admin: 'Fergal Dunne' }
 
-/** Which they sign in with; a press on their name does it for them. */
+/** Their passwords. Pressing a user's name signs in without typing the password. */
 export const demoPassword = { cashier: 'quayside', manager: 'saltroad', admin: 'lighthouse' }
 
 export type DemoRole = keyof typeof demoUser
@@ -11,12 +11,12 @@ export type DemoRole = keyof typeof demoUser
 export class SignInPage {
   constructor(readonly page: Page) {}
 
-  /** The house is there, and people can sign in. */
+  /** Waits until people can sign in. */
   async ready(): Promise<void> {
     await expect(this.page.getByRole('button', { name: /^Sign in/ }).first()).toBeVisible({ timeout: 60_000 })
   }
 
-  /** One press, on a till with demonstration data. */
+  /** Signs in with one press; needs a till with demonstration data. */
   async signInAs(role: DemoRole): Promise<void> {
     await this.page.getByRole('button', { name: `Sign in as ${demoUser[role]}` }).click({ timeout: 60_000 })
     await expect(this.page.getByRole('navigation', { name: 'Screens' })).toBeVisible()

@@ -3,24 +3,24 @@ import type { Connection } from '../../electron/cluster/model'
 import { auditPart } from '../../electron/keyspace/audit-chain'
 import { keyspace, prefixEnd } from '../../electron/keyspace/index'
 
-/** What the cluster has of one till at one moment. */
+/** The cluster's data about one till at one moment. */
 export interface Books {
-  /** What is held for a customer who stands at the till. */
+  /** The tickets held for the customer at the till. */
   held: { tickets: number; totalMinor: number }
   /** The orders that were made since the walk began, at any till. */
   orders: readonly Order[]
   /** What this till's drawer took, less what it gave. */
   cashMinor: number
-  /** What this till wrote down since the walk began: each step on an order, and whose yes it had. */
+  /** This till's audit records since the walk began: each step on an order, and who approved it. */
   steps: readonly { action: string; about: string; approvedBy: unknown }[]
-  /** Of the event on the screen: all places, and those that somebody has. */
+  /** The total and the claimed places of the event on the screen. */
   places: { all: number; claimed: number } | undefined
 }
 
-/** Reads the books beside the till, from the cluster itself: what came since now, of the event on the screen. */
+/** Reads the books directly from the cluster. `eventId` is the event on the screen. */
 export type ReadBooks = (eventId: string | undefined) => Promise<Books>
 
-/** Opens the books of a till. What is older than this moment is not looked at. */
+/** Opens a till's books. Ignores everything written before this call. */
 export async function openBooks(cluster: Connection, terminalId: string): Promise<ReadBooks> {
   const since = idAt(Date.now())
   const ledger = await cluster.get(keyspace.ledger.key(terminalId))
@@ -37,7 +37,7 @@ export async function openBooks(cluster: Connection, terminalId: string): Promis
     ])
     const lines = held.kvs
       .map(kv => keyspace.basket.read(kv))
-      // Those of windows that were closed are still held, and nobody's here.
+      // Baskets of closed windows are still held, but do not belong to this walk.
       .filter(({ aside, basketId }) => !aside && basketId >= since)
       .flatMap(basket => basket.lines)
     const known = made.kvs
@@ -57,7 +57,7 @@ export async function openBooks(cluster: Connection, terminalId: string): Promis
   }
 }
 
-/** An id of this instant: ids begin with their time, so later ones sort behind it. */
+/** The lowest id of this instant. Ids begin with their time, so later ids sort after it. */
 function idAt(ms: number): string {
   const hex = ms.toString(16).padStart(12, '0')
   return `${hex.slice(0, 8)}-${hex.slice(8)}-7000-8000-000000000000`

@@ -1,22 +1,22 @@
 import type { Books } from './books'
 import type { Glance } from './glance'
 
-/** What matters to the rules of what a person sees at a till. */
+/** The part of a till's state that the rules check. */
 export interface Desk {
   typed: string
   byKey: Readonly<Record<string, number>>
   tickets: number
   totalMinor: number
-  /** Orders that this till made since the walk began, whether they were paid or are kept. */
+  /** How many orders this till made since the walk began, paid or reserved. */
   made: number
   /** The cash that this till took since then, less what it gave. */
   drawerMinor: number
-  /** The field that a key opened, and what stands in it. */
+  /** The field that a key opened, and its text. */
   field: { label: string; value: string } | undefined
   card: 'none' | 'asked' | 'declined' | 'unanswered'
 }
 
-/** A sum as it stands on the screen, `€1,234.50`, in cents. */
+/** Parses a displayed amount, such as `€1,234.50`, into cents. */
 export const minorOf = (sum: string): number => Number(sum.replace(/[^\d]/g, '') || 0)
 
 export function deskOf(glance: Glance, books: Books, terminalId: string): Desk {

@@ -7,10 +7,10 @@ import type { Broken } from './walk'
 
 export interface EveningOptions extends HouseOptions {
   seed: number
-  /** It ends with the walk that is under way then. */
+  /** No new walk starts after this time. */
   lastsMs: number
   kills?: boolean
-  /** One walk instead of those that are drawn: what is pressed, in which show. */
+  /** Runs this one walk instead of random walks. */
   only?: { show: string; presses: readonly Press[] } | undefined
   say(line: string): void
 }
@@ -24,17 +24,17 @@ export interface Evening {
   walks: number
   presses: number
   found: Found | undefined
-  /** Seen once, and not again in two tries. */
+  /** Findings that two retries did not reproduce. */
   once: Found[]
 }
 
-/** The shows that are walked into: numbered seats in several zones, and places to stand. */
+/** The shows that walks sell: numbered seats in several zones, and standing places. */
 const shows = ['The Salt Road', 'Schubert After Dark', 'Songs for the Homeward Boat', 'Night Freight']
 const habitsOfWalk = 12
-/** How long the shortest list is looked for. */
+/** The time limit for shortening a failing list of presses. */
 const shortenMs = 120_000
 
-/** Walk after walk at tills of their own, until the time is over or a rule is broken. */
+/** Runs walk after walk on separate tills, until the time is over or a rule is broken. */
 export async function restlessEvening(options: EveningOptions): Promise<Evening> {
   const { tills, seed, lastsMs, kills = false, only, say } = options
   const house = await prepareHouse(options)
@@ -63,7 +63,7 @@ export async function restlessEvening(options: EveningOptions): Promise<Evening>
       }
       const sofar = presses.slice(0, broken.after + 1)
       if (!(await breaksAgain(sofar)) && !(await breaksAgain(sofar))) {
-        // What a busy machine did too late, or what takes a rare coincidence.
+        // The machine was too busy, or the finding needs a rare coincidence.
         say('not again in two tries')
         evening.once.push({ ...broken, presses: sofar, words: `${show}: ${inWords(sofar)}` })
         continue

@@ -6,10 +6,10 @@ import { join } from 'node:path'
 
 const project = join(import.meta.dirname, '..', '..')
 
-/** A fault that the product once had, put back: what stands in its source now, and what stood there. */
+/** A fixed bug that can be put back: each edit has today's source text and the faulty text. */
 export interface Fault {
   tells: string
-  /** What the walk has to say of it: another finding does not count. */
+  /** The walk's finding must match this; another finding does not count. */
   foundAs: RegExp
   edits: readonly { file: string; now: string; was: string }[]
 }
@@ -64,7 +64,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   },
 }
 
-/** A source with the fault in it. @throws Error where what is to be replaced does not stand there exactly once */
+/** Returns the source with the fault in it. @throws Error unless the text to replace occurs exactly once */
 export async function withFault({ file, now, was }: Fault['edits'][number], root = project): Promise<string> {
   const source = await readFile(join(root, file), 'utf8')
   const parts = source.split(now)

@@ -8,40 +8,40 @@ export interface Field {
 
 /** What a person sees at the counter at one moment. */
 export interface Glance {
-  /** Where the keys of a sale mean what they say: at the counter, without an exchange or a question for a PIN. */
+  /** Whether the selling keys apply: the counter is open, with no exchange and no PIN prompt. */
   isSelling: boolean
   event: string
-  /** What is typed and belongs to no form: a number of tickets, or cash. */
+  /** Digits typed outside any form: a number of tickets, or cash. */
   typed: string
-  /** How many tickets stand in the basket, by their price key. */
+  /** How many tickets are in the basket, by price key. */
   byKey: Record<string, number>
-  /** What each price key promises: its name and price. A key that cannot be pressed is not among them. */
+  /** The name and price on each enabled price key. */
   promises: Record<string, string>
   tickets: number
-  /** Every one of them is a numbered seat. */
+  /** Whether all tickets in the basket are numbered seats. */
   areSeats: boolean
   total: string
   /** Every other field on the screen. */
   fields: Field[]
-  /** The label of the field that has the keyboard. */
+  /** The label of the focused field. */
   focus: string
   lastSale: string
   /** Notices and alerts: why something is not done, or what went wrong. */
   alerts: string[]
-  /** A discount, a fee or a tax stands between the tickets' prices and the sum. */
+  /** Whether the total includes a discount, a fee or a tax on top of the tickets' prices. */
   hasExtras: boolean
-  /** The places left, as the open event's head tells them. */
+  /** The places left, as the open event's header shows them. */
   left: number | undefined
-  /** The free seats of the map, as its zones count them; undefined without a map, or where a zone tells no number. */
+  /** The sum of the free seats of the map's zones; undefined without a map, or if a zone shows no number. */
   leftOnMap: number | undefined
-  /** Everything that can be read, without the time that is left to pay, which never stands still. */
+  /** All visible text except the time left to pay, which changes constantly. */
   text: string
   isBusy: boolean
 }
 
 /** Looks at the page once, without touching it. */
 export async function glanceAt(page: Page): Promise<Glance> {
-  // What runs TypeScript here names functions with a helper that the page does not have.
+  // The TypeScript runner names functions with a helper that the page does not have.
   await page.evaluate('globalThis.__name ??= named => named')
   return page.evaluate(() => {
     const isSeen = (element: Element) => element.checkVisibility({ visibilityProperty: true })
@@ -57,7 +57,7 @@ export async function glanceAt(page: Page): Promise<Glance> {
     const basket = document.querySelector('aside[aria-label="Basket"]')
     const keys = all<HTMLButtonElement>('[role=toolbar][aria-label="Price types"] button[aria-keyshortcuts]')
     const keyOf = (button: Element) => button.getAttribute('aria-keyshortcuts') ?? ''
-    // What stands on a key: its name and price, how many are in the basket, how many the next press adds.
+    // A key shows its name and price, the count in the basket, and the count that the next press adds.
     const wordsOf = (button: Element) => textOf(button).replace(/ ?[\d,]+ ×$/, '')
     const counted = keys.flatMap(button => {
       const count = /×(\d+)$/.exec(wordsOf(button))
@@ -69,7 +69,7 @@ export async function glanceAt(page: Page): Promise<Glance> {
     )
     const isCash = (field: Element) => labelOf(field).startsWith('Cash received')
     const focused = document.activeElement
-    // What is typed next takes the place of a text that is selected.
+    // Typing replaces selected text.
     const isReplaced = (field: HTMLInputElement) =>
       field === focused && field.selectionStart === 0 && field.selectionEnd === field.value.length
     const head = textOf(document.querySelector('h1')?.closest('header'))

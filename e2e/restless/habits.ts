@@ -1,7 +1,7 @@
 import type { Random } from '../../electron/demo/random'
 import { doesOf, type Press } from './press'
 
-/** The manager of the house has it. */
+/** The PIN of the house's manager. */
 export const supervisorPin = '4711'
 
 /** What a cashier does in one go. Each word is one press. */
@@ -41,7 +41,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['Control+ArrowUp', 'Enter'] },
   { often: 2, does: ['Control+z', 'Enter'] },
   { often: 1, does: ['Control+z', 'Escape'] },
-  // What takes a supervisor's yes: with it, without it, and with a wrong PIN.
+  // Actions that need a supervisor's approval: with it, without it, and with a wrong PIN.
   { often: 2, does: ['F8', 'Enter', 'Escape'] },
   { often: 1, does: ['F8', 'Enter', `"${supervisorPin}"`, 'Enter'] },
   { often: 1, does: ['F1', 'F8', 'Enter', '"0000"', 'Enter', 'Escape'] },
@@ -83,7 +83,7 @@ export interface WalkOptions {
   kills: boolean
 }
 
-/** A walk, drawn by chance: what is done, at which till, and how hastily. */
+/** Generates a random walk: the presses, the till for each, and whether the cashier waits for the screen. */
 export function drawWalk(random: Random, { tills, length, kills }: WalkOptions): Press[] {
   return Array.from({ length }, () => {
     const at = random.next() < 0.7 ? 0 : random.below(tills)

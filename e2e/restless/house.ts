@@ -15,13 +15,13 @@ import { type Broken, type Counter, walk } from './walk'
 export interface HouseOptions {
   browser: Browser
   tills: 1 | 2
-  /** The built application, where it is not this one. */
+  /** The browser host's built script, to start a different build. */
   hostScript?: string | undefined
 }
 
 /**
- * The demonstration house, which every walk finds as the first one did. Some faults show only while certain seats are free:
- * in a house that earlier walks have sold in, the same keys would not show them again.
+ * Prepares the demonstration house so that every walk starts from the same state. Some faults show only while certain
+ * seats are free, so the same keys would not reproduce them after earlier walks have sold those seats.
  */
 export async function prepareHouse({ browser, tills, hostScript }: HouseOptions) {
   const [own, other, untouched] = await Promise.all([
@@ -63,7 +63,7 @@ export async function prepareHouse({ browser, tills, hostScript }: HouseOptions)
 
 async function counterAt(till: Till, show: string, cluster: Connection): Promise<Counter> {
   const counter = await openCounter(till)
-  // Only what is on the screen of a long list can be clicked.
+  // Searches first, because only the visible rows of a long list can be clicked.
   await expect(async () => {
     await counter.search(show)
     await counter.openEvent(show)

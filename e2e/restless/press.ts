@@ -1,17 +1,17 @@
-/** One thing that a hand does. */
+/** One input by the cashier. */
 export interface Press {
-  /** Which till's window it is done at. */
+  /** The index of the till that gets the input. */
   at: number
   /**
    * A key as Playwright names it, several characters that are typed one after another, a code that is scanned, or
    * a click: on the button of a key (`F1`), on one that begins with a word (`Zone_B`), or at a share of the map (`40,55`).
    */
   does: { key: string } | { type: string } | { scan: string } | { click: string } | { kill: 'node' }
-  /** The hand looks at the screen before it goes on. */
+  /** Whether the cashier looks at the screen before the next press. */
   waits: boolean
 }
 
-/** In place of a code: the paper of the till's last sale is scanned. */
+/** A placeholder code: scans the order number of the till's last sale. */
 export const lastSale = 'last-sale'
 
 /** Keys as they are printed on keyboards. */
@@ -40,7 +40,10 @@ function wordOf({ does }: Press): string {
   return 'scan' in does ? `scan:${does.scan}` : 'node-dies'
 }
 
-/** What a person has to press to see it again. A dot is a look at the screen; what stands without one is pressed at once. */
+/**
+ * Formats presses so that a person can repeat them. A dot means a look at the screen; presses with no dot between them
+ * follow each other at once.
+ */
 export function inWords(presses: readonly Press[]): string {
   const words: string[] = []
   for (const [n, press] of presses.entries()) {
@@ -59,7 +62,7 @@ export function doesOf(word: string): Press['does'] {
   return word === 'node-dies' ? { kill: 'node' } : { key: renamed(word, nameOf) }
 }
 
-/** What `inWords` wrote, or what a person writes like it. */
+/** Parses presses in the format of `inWords`. */
 export function pressesOf(words: string): Press[] {
   const presses: Press[] = []
   let at = 0

@@ -2,7 +2,7 @@ import { type Desk, minorOf } from './desk'
 import type { Glance } from './glance'
 import type { Press } from './press'
 
-/** Keys that open a form, and the field that what is typed next belongs to. */
+/** Keys that open a form, each with the field that gets the focus. */
 const opens: Record<string, string> = {
   '/': 'Search events',
   'Control+Enter': 'Who will collect it',
@@ -19,15 +19,15 @@ const otherWays = new Set(['Control+Enter', 'F9', 'F10', 'g', 'i'])
 /** The field of the command palette, which opens from anywhere. */
 const palette = 'Find an event, an order or a customer, or do something'
 
-/** More tickets than these are asked about. */
+/** The till asks before it adds more tickets than this. */
 const mostUnasked = 10
 
-/** The field of a PIN takes no more characters. */
+/** The most characters that the PIN field accepts. */
 const longestPin = 8
 
 const none = { byKey: {}, tickets: 0, totalMinor: 0 }
 
-/** What a price key on the screen says it costs; undefined where nothing can be bought with it. */
+/** The price shown on a price key; undefined if the key cannot sell anything. */
 function priceOf(promises: Glance['promises'], key: string): number | undefined {
   const words = promises[key]
   if (!words) return undefined
@@ -37,8 +37,8 @@ function priceOf(promises: Glance['promises'], key: string): number | undefined 
 }
 
 /**
- * How the desk stands once a press has done what the screen says it does; undefined where the screen does not say. `seen`
- * is the last look at the screen: quick hands rely on what they saw there.
+ * Predicts the desk after a press from what the screen promises; undefined if the screen promises nothing. `seen` is
+ * the last look at the screen, which a quick cashier relies on.
  */
 export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | undefined {
   if ('type' in does) return typedInto(desk, does.type)
@@ -54,7 +54,7 @@ export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | unde
   if (/^[\d.]$/.test(key)) return { ...desk, typed: typedNext(desk.typed, key) }
   if (key === 'Backspace') return { ...desk, typed: desk.typed.slice(0, -1) }
   if (key === 'Escape' && desk.typed !== '') return { ...desk, typed: '' }
-  // A message that offers something has Enter for it, and so has the question before an undo.
+  // Enter accepts a message's offer, and also confirms an undo.
   if (key === 'Enter')
     return seen.alerts.some(alert => / Enter\b/.test(alert)) || /Undo T\S+\?/.test(seen.text)
       ? undefined
@@ -73,7 +73,7 @@ function typedInto(desk: Desk, text: string): Desk | undefined {
   return field && { ...desk, field: { ...field, value: (field.value + text).slice(0, most) } }
 }
 
-/** A hand that presses a key twice means what it said the first time: it never answers the next question with it. */
+/** A key that is pressed twice repeats the first answer: it must never answer the next question. */
 function atCard(desk: Desk, key: string): Desk | undefined {
   const { card } = desk
   if (card === 'asked' && key === 'Enter') return { ...desk, ...none, card: 'none' }
@@ -94,7 +94,7 @@ function priceKey(desk: Desk, key: string, priceMinor: number | undefined): Desk
   if (priceMinor === undefined) return undefined
   const isCount = /^\d{1,3}$/.test(desk.typed)
   const count = isCount ? Number(desk.typed) : 1
-  // It asks whether many tickets are meant, or the customer's cash.
+  // The till asks whether the digits are a number of tickets or the customer's cash.
   if (desk.typed !== '' && (Number(desk.typed) > mostUnasked || desk.tickets > 0)) return undefined
   return {
     ...desk,
@@ -108,7 +108,7 @@ function priceKey(desk: Desk, key: string, priceMinor: number | undefined): Desk
 const withMore = (byKey: Desk['byKey'], key: string, count: number) =>
   Object.fromEntries(Object.entries({ ...byKey, [key]: (byKey[key] ?? 0) + count }).sort())
 
-/** Digits that are no amount of money are not taken. */
+/** The till ignores a character that would make the amount invalid. */
 const typedNext = (typed: string, key: string) =>
   /^\d{1,9}(\.\d{0,2})?$/.test(typed + key) ? typed + key : typed
 

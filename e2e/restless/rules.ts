@@ -5,7 +5,7 @@ import type { Desk } from './desk'
 import type { Glance } from './glance'
 import type { Press } from './press'
 
-/** A till at one moment: what is seen, what that means, and what the cluster has. */
+/** A till at one moment: its screen, the desk derived from it, and the cluster's data. */
 export interface Moment {
   glance: Glance
   desk: Desk
@@ -15,37 +15,37 @@ export interface Moment {
 export interface Judged {
   before: Moment
   now: Moment
-  /** What was done in between. */
+  /** The presses between `before` and `now`. */
   presses: readonly Press[]
-  /** What the screen promised for it; undefined where it promised nothing that can be told beforehand. */
+  /** The desk that the screen promised for these presses; undefined if it cannot be predicted. */
   promised: Desk | undefined
-  /** A node has died lately, so the cluster may be blamed. */
+  /** A node died recently, so the till may report cluster trouble. */
   isShaken: boolean
 }
 
 const money = (minor: number) => formatMoney(minor, 'EUR')
 
-/** A sentence that says why something is not done: a new one, or one that stands as long as nothing changes. */
+/** The alert that explains why a press did nothing: a new alert, or any alert if the desk is unchanged. */
 function whyNot({ before, now }: Judged): string | undefined {
   const { alerts } = now.glance
   const isSame = JSON.stringify(before.desk) === JSON.stringify(now.desk)
   return alerts.find(alert => isSame || !before.glance.alerts.includes(alert))
 }
 
-/** What only a broken till or cluster should ever say. */
+/** Messages that should appear only when the till or the cluster is broken. */
 const blames =
   /did not accept|inside the till|log of this till|connection to the till|answer was lost|may have been done/i
 
-/** What the label of the key promised has happened, or a sentence says why not. */
+/** Rule: a key does what its label promises, or an alert explains why not. */
 function keepsPromise(judged: Judged): string | undefined {
   const { before, now, promised, isShaken } = judged
   const sentence = whyNot(judged)
   if (sentence && blames.test(sentence) && !isShaken)
     return `nothing is wrong with the cluster, and the screen says “${sentence}”`
-  // "The card was declined" is no reason why a key did nothing: it is an answer that nobody gave.
+  // "The card was declined" is no excuse here: the till recorded an answer that the cashier never gave.
   const isMisheard = promised?.card === 'unanswered' && now.desk.card === 'declined'
   if (!promised || (sentence && !isMisheard)) return undefined
-  // After a sale the keys go back to the usual zone, whose prices a hand that did not look has never seen.
+  // After a sale the keys return to the default zone. A cashier who did not look has not seen its prices.
   if (
     promised.made > before.desk.made &&
     before.glance.promises.F1 !== now.glance.promises.F1 &&
@@ -65,11 +65,11 @@ function keepsPromise(judged: Judged): string | undefined {
     .join('; ')
 }
 
-/** Nothing that was typed went to another place: a text stands in the field it was meant for, or nowhere. */
+/** Rule: typed text ends up in the intended field or nowhere, never in another field. */
 function keepsWords({ before, now, presses, promised }: Judged): string | undefined {
   const texts = presses.flatMap(({ does }) => ('type' in does ? [does.type] : []))
   for (const text of texts) {
-    // The first letters may have pressed buttons: its end is enough to know it by.
+    // The first letters may have acted as shortcuts, so the text is recognised by its end.
     const end = text.slice(-3)
     const fields = now.glance.fields.filter(
       ({ label, value }) =>
@@ -105,7 +105,7 @@ function agrees({ now: { glance, desk, books } }: Judged): string | undefined {
   return undefined
 }
 
-/** Whether the strip of the last sale tells of an order what is not so, or not any more. */
+/** Whether the last-sale strip shows something false or outdated about the order. */
 function bannerLies({ status, totalMinor, payments }: Order, told: string): boolean {
   if (/not paid yet/.test(told)) return status !== 'reserved'
   const changes = payments.map(({ tenderedMinor = 0, amountMinor }) =>
@@ -118,7 +118,7 @@ function bannerLies({ status, totalMinor, payments }: Order, told: string): bool
   return status !== 'sold' || sums.some(sum => !true_.includes(Math.round(sum)))
 }
 
-/** Money came into the drawer or left it only as the screen said, and with the yes that it needs. */
+/** Rule: cash enters or leaves the drawer only as the screen said, and with any approval that it needs. */
 function countsMoney({ before, now, presses }: Judged): string | undefined {
   const { orders, steps, cashMinor } = now.books
   const done = steps.slice(before.books.steps.length)
@@ -128,9 +128,9 @@ function countsMoney({ before, now, presses }: Judged): string | undefined {
       return `a cashier’s ${action} of ${order.number} gave something away, and nobody said yes to it`
   }
   const moved = cashMinor - before.books.cashMinor
-  // Of several steps between two looks the screen tells only the last; the keys' promises add those up.
+  // The screen shows only the last of several steps between two looks; `keepsPromise` checks their sum.
   if (moved === 0 || done.length > 1) return undefined
-  // A hand that goes on to an order without looking has left the screen that told the sum.
+  // A cashier who opens an order without looking has already left the screen that showed the sum.
   if (presses.some(({ does }) => 'scan' in does || ('key' in does && does.key === 'c'))) return undefined
   const sum = money(Math.abs(moved))
   const sold = orders.find(({ number }) => now.glance.lastSale.includes(number))
@@ -140,7 +140,7 @@ function countsMoney({ before, now, presses }: Judged): string | undefined {
     : `${sum} ${moved > 0 ? 'came into' : 'left'} the drawer, and the screen does not say so`
 }
 
-/** What a cashier must not decide alone, told by what came of it and not by the product's own table. */
+/** Whether a step needs a supervisor. Judges by the result, independently of the product's own table. */
 function givesAway(action: string, { lines, exchanges = [] }: Order): boolean {
   const hasComp = lines.some(line => line.priceName === 'Comp' && line.priceMinor === 0 && !line.repriced)
   if (['sale', 'reservation', 'invoice-issued', 'payment-begun'].includes(action)) return hasComp

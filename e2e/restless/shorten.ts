@@ -1,6 +1,6 @@
 /**
- * The shortest list that still does it, as far as `budget` allows: each try costs seconds at a real till. Faults are
- * mostly near the end, so its tails are tried first, and then it goes without each part, the long ones first.
+ * Shortens a list while it still reproduces the fault, until `isOver`: each try takes seconds at a real till. Faults
+ * are mostly near the end, so it tries the list's tails first, then removes parts, the longest first.
  */
 export async function shorten<Item>(
   list: readonly Item[],

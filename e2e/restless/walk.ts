@@ -18,7 +18,7 @@ export interface Counter {
 export interface Broken {
   rule: keyof typeof rules
   how: string
-  /** The last press that belongs to it. */
+  /** The last press involved. */
   after: number
 }
 
@@ -30,15 +30,15 @@ export interface Walking {
   shakenAt(): number
 }
 
-/** Between two keys of a hand that does not look, in milliseconds: above a barcode scanner's. */
+/** The gap between the keys of a cashier who does not look: longer than a barcode scanner's. */
 const hastyMs = 50
-/** Everything that was promised is on the screen by then, on a busy machine too. */
+/** How long the screen may take to show what it promised, even on a busy machine. */
 const patienceMs = 6_000
-/** What is wrong and has not changed for so long stays wrong. */
+/** A wrong screen that has not changed for this long counts as final. */
 const surelyStillMs = 2_500
-/** What does not change for so long has settled: longer than quick keys are gathered. */
+/** A screen that has not changed for this long has settled. Longer than the page buffers quick keys. */
 const stillMs = 130
-/** A cluster that has lost a node may be blamed for so long. */
+/** How long after a node's death the till may report cluster trouble. */
 const shakenMs = 15_000
 
 /** Does these presses, and checks the rules at each look at the screen. @returns the first rule that is broken */
@@ -72,7 +72,7 @@ async function momentOf({ page, terminalId, readBooks }: Counter): Promise<Momen
   return { glance, books, desk: deskOf(glance, books, terminalId) }
 }
 
-/** Looks until the page stands still and keeps every rule; one that is still broken in the end is. */
+/** Polls until the page has settled and keeps every rule. Reports a rule that is still broken at the end. */
 async function settled(
   walking: Walking,
   done: { counter: Counter; before: Moment; presses: readonly Press[] },
@@ -82,7 +82,7 @@ async function settled(
     (desk, press) => desk && promised(desk, press, before.glance),
     before.desk,
   )
-  // Where nothing was promised, nothing says either that all of it has come.
+  // Without a prediction there is no sign that the page has finished, so wait longer.
   const enoughMs = expected ? stillMs : 4 * stillMs
   const until = performance.now() + patienceMs
   let seen = ''
@@ -116,7 +116,7 @@ async function perform({ counters, killNode }: Walking, { at, does }: Press): Pr
   else await killNode()
 }
 
-/** A hand that does not find its button, or finds it covered, goes on without the click. */
+/** Clicks the target. Skips the click if the button is missing or covered. */
 async function click(page: Page, target: string): Promise<void> {
   const [x, y] = target.split(',').map(Number)
   const timeout = 1_500
@@ -133,7 +133,7 @@ async function click(page: Page, target: string): Promise<void> {
   }
 }
 
-/** What the strip of the last sale names; a number that nobody has where there is none. */
+/** The order number in the last-sale strip, or an unused number if the strip has none. */
 async function lastNumber(page: Page): Promise<string> {
   return /T\d\d-\d{6}/.exec((await glanceAt(page)).lastSale)?.[0] ?? 'T99-000001'
 }

@@ -46,7 +46,7 @@ test('what was sold can be asked in SQL, which changes nothing', async ({ till }
   await page.getByRole('link', { name: 'Admin' }).click()
   await page.getByRole('link', { name: 'Query sales' }).click()
   const question = page.getByLabel('Question')
-  // The copy is made at the first question, and says until then that it is not ready.
+  // The first query starts building the reporting copy; queries are refused until the copy is ready.
   await expect(async () => {
     await question.press('Control+Enter')
     await expect(page.getByRole('cell', { name: 'The Salt Road' })).toBeVisible({ timeout: 1_000 })

@@ -36,7 +36,7 @@ test('an admin backs up, goes back to it, and brings back what was sold since', 
   await restore.click()
   await expect(page.getByText(/^Restored today/)).toBeVisible({ timeout: 60_000 })
 
-  // Whoever sells is told of it, and nobody else gets the seat.
+  // The cashier sees the missing sale, and nobody else gets the seat.
   const cashier = await openCounter(till)
   const strip = cashier.page.getByRole('region', { name: 'Missing sales' })
   await expect(strip).toContainText(`1 sale is missing · ${number}, The Salt Road, Row H, seat ${seat}`)

@@ -34,7 +34,7 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await field.fill(code)
   await field.press('Enter')
   await new SignInPage(other).signInAs('cashier')
-  // Others may have been enrolled before it.
+  // The id varies, because other tills may have been enrolled earlier.
   const id = await other.getByText(/^T\d\d$/).textContent()
   await page.getByRole('button', { name: `Rename ${id}` }).click()
   await page.getByRole('textbox', { name: 'Name' }).fill('Balcony bar')

@@ -73,7 +73,7 @@ test('an admin who comes when selling is stopped signs in, and mends it with one
   await expect(toDo).toContainText(/node-\d and node-\d do not answer/)
   await toDo.getByRole('button', { name: /^Start node-\d again$/ }).click()
   await expect(answer).toContainText('Yes', { timeout: 20_000 })
-  // The one that was started again has another process now.
+  // The restarted node has a new process.
   const left = (await nodePids(till.dataDir)).filter(pid => hanging.includes(pid))
   for (const pid of left) process.kill(pid, 'SIGCONT')
   await expect(toDo).toBeHidden()

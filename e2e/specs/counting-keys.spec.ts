@@ -100,7 +100,7 @@ test.describe('standing places, by keys alone', () => {
       )
     for (const key of ['F3', 'F5', 'F6', 'F7', 'F10']) expect([key, await isKept(key)]).toEqual([key, true])
     expect(await isKept('F11')).toBe(false)
-    // The page is the same one: what is in the basket was never asked for anew.
+    // Marks the page, to show that F5 does not reload it.
     await counter.page.evaluate(() => Object.assign(window, { isSamePage: true }))
     await press(counter, 'F5')
     await expect(counter.tender).toBeVisible()
@@ -135,7 +135,7 @@ test.describe('numbered seats, by keys alone', () => {
     expect(await press(counter, 'F1', 'F1', 'Enter')).toBe(3)
     await counter.orderNumber()
     await expect(counter.basket).toContainText('Nothing chosen yet')
-    // The next customer begins where the house does.
+    // The next sale starts in the house's first zone.
     await expect(zone).toContainText('Zone A')
   })
 
@@ -174,7 +174,7 @@ test.describe('numbered seats, by keys alone', () => {
     await counter.goToRow('Balcony, row T')
     await expect(counter.seat('2')).toBeAttached()
     const numbers = await counter.freeSeats()
-    // One whose neighbour is free, too, and not the very best of the house.
+    // A seat with a free neighbour, and not the very best of the house.
     const chosen = numbers.findLast(seat => numbers.includes(seat - 1)) ?? 0
     await counter.clickSeat(String(chosen))
     await expect(counter.basket).toContainText(`Row T, seat ${chosen}`)
@@ -196,7 +196,7 @@ test.describe('numbered seats, by keys alone', () => {
     await expect(counter.basket.getByText('Child', { exact: true })).toHaveCount(1)
     expect(await counter.seatsHeld()).toEqual(before)
 
-    // Esc, also twice, has a way back.
+    // Esc can be undone, even when pressed twice.
     await press(counter, 'Escape', 'Escape')
     await expect(counter.notice).toContainText('Hold 2 again')
     await expect(counter.basket).toContainText('Nothing chosen yet')

@@ -31,7 +31,7 @@ test('a cashier who is disabled is out at another till within two seconds, and t
   await signIn.signInAs('manager')
   await counter.expectTotal('€38.00')
 
-  // The admin takes it back, and makes somebody else less than they were.
+  // The admin lets the user sign in again, and demotes another user.
   await office.getByLabel('Can sign in').check()
   await office.getByLabel('Name', { exact: true }).press('Enter')
   await office.getByRole('button', { name: 'Aoife Sexton' }).click()

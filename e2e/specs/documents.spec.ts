@@ -3,14 +3,14 @@ import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures'
 import { OrdersPage } from '../pages/orders-page'
 
-/** A browser that opens no tab: what is shown is downloaded, under its name. */
+/** Blocks new tabs, so that the page downloads each document under its name. */
 async function withoutTabs(page: Page): Promise<void> {
   await page.evaluate(() => {
     window.open = () => null
   })
 }
 
-/** The document that `act` brings: its name, and how many pages it has. */
+/** The name and page count of the document that `act` downloads. */
 async function downloadedBy(page: Page, act: () => Promise<unknown>) {
   const download = page.waitForEvent('download')
   await act()

@@ -5,7 +5,7 @@ import { expect, test } from '../fixtures'
 
 const seated = 'The Salt Road'
 
-/** All keys in one go, as a rolling hand hits them. */
+/** Presses all keys without a pause, as a fast typist does. */
 async function pressAtOnce({ keyboard }: Page, ...keys: string[]) {
   for (const chord of keys) {
     const parts = chord.split('+')
@@ -20,7 +20,7 @@ test('a key that is pressed before the seats are held does what it says once the
   test.slow()
   const { page, basket, tender } = counter
   await counter.openEvent(seated)
-  /** Of the whole house; each zone says it of itself. */
+  /** The count for the whole house; each zone shows its own count too. */
   const left = () =>
     page
       .getByRole('region', { name: seated })

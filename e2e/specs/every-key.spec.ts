@@ -14,10 +14,10 @@ interface Desk {
 const held = ({ counter }: Desk, count: number) => expect.poll(() => counter.seatsHeld()).toHaveLength(count)
 const form = ({ counter }: Desk, label: string) => expect(counter.page.getByLabel(label)).toBeVisible()
 
-/** Shown beside a printer that is off (printing.spec), and on events that are edited for it (odd-keys.spec). */
+/** Tested elsewhere: they need a printer that is off (printing.spec) or an edited event (odd-keys.spec). */
 const elsewhere = ['printAgain', 'morePrices', 'next'] as const
 
-/** What each command of the table of keys is seen to do, on a basket of two seats unless it needs another. */
+/** A check for each command of the key table. Each starts with two seats in the basket unless it needs others. */
 const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk) => Promise<void>> = {
   async price({ counter, press }) {
     await counter.openEvent(standing)
@@ -115,7 +115,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await expect(counter.basket.getByText(`Wheelchair place · `)).toContainText(name)
     await press('Escape')
     await press('F1', 'F1')
-    // It answers a count that may be cash, too.
+    // The key also answers the question whether digits are a count or cash.
     await press('2', '0', 'F2')
     await expect(counter.notice).toContainText('20 × Child?')
     await press('j')

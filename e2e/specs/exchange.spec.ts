@@ -11,7 +11,7 @@ import { OrdersPage } from '../pages/orders-page'
 const event = 'The Salt Road' // zone D, the back of the balcony, is €18; zone C, its front, €26
 const [back, front] = ['Balcony, row S', 'Balcony, row P']
 
-/** Sells so many free seats of a row to adults: the last ones, since other stories of this till count on the first. */
+/** Sells the last `count` free seats of a row to adults; other tests at this till need the first seats. */
 async function sell(counter: CounterPage, row: string, count: number) {
   await counter.openEvent(event)
   await counter.goToRow(row)
@@ -23,7 +23,7 @@ async function sell(counter: CounterPage, row: string, count: number) {
   return { number: await counter.orderNumber(before), seats }
 }
 
-/** Opens the order and presses its Exchange: the counter stands on the order's event then. */
+/** Opens the order and presses Exchange, which opens the order's event at the counter. */
 async function beginExchange(counter: CounterPage, number: string) {
   const orders = new OrdersPage(counter.page)
   await orders.open()

@@ -15,7 +15,7 @@ test('? lists the keys beside a sale that goes on, and ? or Escape puts the list
   await page.keyboard.press('?')
   await expect(sheet(page)).toContainText('Remove one')
   await expectAccessible(page)
-  // It lies over the house alone.
+  // The sheet covers only the house.
   await page.keyboard.press('F1')
   await counter.expectTotal('€32.00')
   await page.keyboard.press('Escape')

@@ -21,7 +21,7 @@ test('Enter in a field or a list beside the card terminal does not say that the 
   await expect(page.getByRole('heading', { level: 1, name: 'The Salt Road' })).toBeVisible()
   await expect(atTerminal(counter, '€16.00')).toBeVisible()
 
-  // Typed on at once, before the palette is there: its N is not the card's.
+  // Types before the palette has opened: the N must not answer the card question.
   await page.keyboard.press('Control+k')
   await page.keyboard.type('night fr')
   await expect(page.getByRole('dialog').getByRole('combobox')).toHaveValue('night fr')
@@ -182,7 +182,7 @@ test('what is typed at once behind a key that opens a field stands in the field'
   await counter.openEvent(event)
   const { page } = counter
   const search = page.getByRole('combobox', { name: 'Search events' })
-  // Three keys as a rolling hand hits them: faster than a scanner is told from a person.
+  // Three keys from a fast typist, before the page can tell a person from a scanner.
   for (const key of ['/', 's', 'a']) await page.keyboard.down(key)
   await expect(search).toHaveValue('sa')
   await page.keyboard.press('Escape')
@@ -235,7 +235,7 @@ test('for a performance that has begun the counter says so before the first tick
   await edited.event(own => ({ ...own, start: new Date(Date.now() - 25 * 60_000).toISOString() }))
   const line = page.getByRole('status').filter({ hasText: 'Began at' })
   await expect(line).toContainText('min ago')
-  // Selling late all the same is the key it always was.
+  // The usual key still sells after the event has begun.
   await page.keyboard.press('F1')
   await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
   await expect(line).toBeHidden()

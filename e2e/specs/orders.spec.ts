@@ -95,7 +95,7 @@ test('a reservation made at the counter is found by its name, collected in two p
   await orders.acts.getByLabel('Cash received').fill('38')
   await expect(orders.acts).toContainText('€18.00')
   await orders.confirm.click()
-  // The order waits for its card before that is asked: a reload finds it, and it is still nobody else's.
+  // The order is stored as paying before the card is charged: it survives a reload and keeps its places.
   await expect(counter.tender).toContainText('Key €12.00 into the card terminal')
   await expect(counter.tender).toContainText('There is also €38.00 cash')
   await counter.page.reload()
@@ -184,7 +184,7 @@ test('a buyer is made at the counter while they stand there, and their order is 
   await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
   await expect(page.getByText('zoe@example.com')).toBeVisible()
 
-  // The next customer starts without a name, and this one is found by a few letters.
+  // The next sale starts without a name, and a few letters find the earlier customer.
   await page.getByRole('link', { name: 'Counter' }).click()
   await counter.openEvent(event)
   await page.keyboard.press('F1')

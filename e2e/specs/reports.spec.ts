@@ -38,11 +38,11 @@ test('a row leads on to what it is about, by mouse and by keyboard, and the addr
   await expect(reports.heading('Which tickets sell?')).toBeVisible()
   await expect(page.getByRole('combobox', { name: 'Event', exact: true })).toHaveValue('Night Freight')
 
-  // What was chosen is in the address alone: it outlives a reload.
+  // The choice is stored only in the URL, so it survives a reload.
   await page.reload()
   await expect(page.getByRole('combobox', { name: 'Event', exact: true })).toHaveValue('Night Freight')
 
-  // The first bar is as long as the picture allows: its middle is in it, once it has grown so far.
+  // The first bar spans the chart, so a click in the middle hits it once its animation gets there.
   await expect(async () => {
     await page.getByRole('img', { name: /^Kept: / }).click({ position: { x: 560, y: 12 } })
     await expect(reports.heading('Which orders were made?')).toBeVisible({ timeout: 2_000 })

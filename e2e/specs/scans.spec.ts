@@ -65,7 +65,7 @@ test('a scan that opens nothing types nothing and sells nothing, in a sale and i
 }) => {
   const { page } = counter
   await counter.openEvent('Night Freight')
-  // Behind a count, and behind cash: neither gets a digit more.
+  // A scan adds no digits to a typed count or to typed cash.
   await page.keyboard.press('2')
   await scan(page, '9781234567873')
   await expect(page.getByRole('alert')).toContainText('The code 9781234567873 is not known here')

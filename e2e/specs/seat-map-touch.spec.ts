@@ -52,7 +52,7 @@ test.describe('with fingers alone, on the seat map', () => {
       { x: x + by / 2, y },
     ]
     await twoFingers(session, apart(60), apart(90))
-    // What is between the fingers stays there.
+    // The seat between the fingers stays in place.
     await expect.poll(async () => (await widthOf(counter, '2')) / width).toBeCloseTo(1.5, 1)
     await expect.poll(async () => Math.abs((await counter.middleOf('2')).x - x)).toBeLessThan(6)
 

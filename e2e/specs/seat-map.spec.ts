@@ -137,7 +137,7 @@ test('a pointer on a blocked seat says why it is blocked, as a screen reader doe
   await counter.page.mouse.move(x, y)
   const tip = counter.page.getByText('Blocked for the press: Reviewers, press night')
   await expect(tip).toBeVisible()
-  // Whoever goes on by keys is not asking any more.
+  // A key press hides the tooltip.
   await counter.page.keyboard.press('Backspace')
   await expect(tip).toBeHidden()
 })

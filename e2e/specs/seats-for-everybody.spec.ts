@@ -13,7 +13,7 @@ test('a zone without a wheelchair place says which have some, and one key takes 
   const offers = notice.getByRole('button', { name: / left/ })
   await expect(offers).toHaveCount(2)
 
-  // The cashier goes on all the same: nobody gets ordinary seats without a word.
+  // The cashier carries on regardless, and the till warns that these are ordinary seats.
   await page.keyboard.press('F1')
   await page.keyboard.press('F7')
   await expect.poll(() => counter.seatsHeld()).toHaveLength(2)

@@ -18,7 +18,7 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
   const card = settings.card('This till’s printer')
   await expectAccessible(page)
 
-  // What cannot be a printer is said at its field, and nothing is saved.
+  // An invalid printer setting shows an error at its field, and nothing is saved.
   await card.getByLabel('Connection').selectOption('On the network')
   await card.getByLabel('Address').fill('127.0.0.1')
   for (const port of ['0', '65536', 'ninety', '']) {
@@ -34,7 +34,7 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
       card.getByText('Type the path of a printer or serial port, such as /dev/usb/lp0.'),
     ).toBeVisible()
   }
-  // One that could be a printer's and is not there says so when a page is to come out of it.
+  // A valid device path that does not exist is reported when a page is printed.
   await card.getByLabel('Device file').fill('/dev/usb/lp97')
   await settings.save(card)
   await card.getByRole('button', { name: 'Print a test page' }).click()
@@ -57,7 +57,7 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
   await printer.printed(2)
   const ticket = printer.sheets[1]
   expect(ticket?.lines.join('\n')).toContain('See you by the water')
-  // The printer has no such letters: the name is a picture of itself.
+  // The printer lacks these letters, so the name is printed as an image.
   expect(ticket?.pictures).toBe(1)
 })
 

@@ -6,7 +6,7 @@ test('a concert and two standing tickets of another night are one basket, one sa
 }) => {
   const { page } = counter
   await counter.openEvent('The Salt Road')
-  // A hand that is quicker than the screen: the key is for the event that was in front when it was pressed.
+  // The cashier is faster than the screen: the key applies to the event that was open when it was pressed.
   await counter.eventRow('Night Freight').evaluate((row: HTMLElement) => {
     document.dispatchEvent(new KeyboardEvent('keydown', { key: 'F1', code: 'F1' }))
     row.click()

@@ -13,7 +13,7 @@ const longest = `${nightOfStars} ${'Ängström-über-Straße '.repeat(10)}`.slic
 const overRight = (page: Page) =>
   page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
 
-/** Nothing reaches over the window's edges, and the tender is whole. */
+/** Expects that nothing overflows the window and that the tender is fully visible. */
 async function expectNothingOver({ page, tender }: CounterPage): Promise<void> {
   expect(await overRight(page)).toBe(0)
   const box = await tender.boundingBox()

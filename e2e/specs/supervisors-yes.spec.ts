@@ -7,7 +7,7 @@ import { OrdersPage } from '../pages/orders-page'
 const event = 'Night Freight'
 const pin = '4711'
 
-/** Sells so many adults for exact cash and opens their order. */
+/** Sells `count` adult tickets for exact cash and opens the order. */
 async function sellAndOpen(counter: CounterPage, count: number): Promise<OrdersPage> {
   await counter.openEvent(event)
   const before = (await counter.lastSale.isVisible()) ? await counter.orderNumber() : undefined
@@ -34,7 +34,7 @@ test('a cashier gives one of four tickets back with a supervisor’s PIN: six ke
     .first()
     .click()
   await expect(orders.confirm).toContainText('Give back €16.00 in cash')
-  // The focus is on the ticket: the digits find the PIN all the same.
+  // The digits go to the PIN field although the focus is on the ticket.
   for (const digit of pin) await page.keyboard.press(digit)
   await expectAccessible(page)
   await page.keyboard.press('Enter')
@@ -112,7 +112,7 @@ test('a reservation is fetched by its name: the fifty is taken, and it is found 
 
   await page.getByRole('link', { name: 'Counter' }).click()
   await orders.open()
-  // A search of before hides nothing.
+  // The earlier search is cleared, so it hides no orders.
   await expect(orders.search).toHaveValue('')
   await orders.find('zimmermann')
   await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()

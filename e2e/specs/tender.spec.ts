@@ -131,7 +131,7 @@ test('two friends pay half by card each: one card is charged, the other declined
   await expect(cards).toContainText('€16.00in progress€16.00comes next')
   await page.keyboard.press('Enter')
   await expect(cards).toContainText('€16.00charged€16.00in progress')
-  // Exactly the card that is open is asked about after a reload, and the other one stays paid.
+  // After a reload the till asks only about the open card; the other card stays paid.
   await page.reload()
   await expect(wasIt(counter, '€16.00')).toContainText('€16.00charged', { timeout: 20_000 })
   await page.keyboard.press('x')
@@ -338,7 +338,7 @@ test('every form of the tender passes axe in both themes', async ({ counter }) =
   await page.keyboard.press('F9')
   await expect(atTerminal(counter, '€16.00')).toBeVisible()
   await expectAccessible(page)
-  // Twice, as a quick hand does it: the second one is no answer to what is asked next.
+  // A quick double press: the second press must not answer the next question.
   await page.keyboard.press('n')
   await page.keyboard.press('n')
   await expect(wasIt(counter, '€16.00')).toBeVisible()

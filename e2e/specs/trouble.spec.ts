@@ -56,7 +56,7 @@ test('a hold that ran out is held again with one key; of a seat that went meanwh
   const keys = connectTo(till.endpoints)
   const endHold = async () => {
     const terminalId = await counter.terminalId()
-    // A hold that runs out is the end of its lease: basket and claims go at one revision.
+    // A hold expires when its lease ends: etcd deletes the basket and its claims at one revision.
     const leases = new Set<string>()
     for await (const { kvs } of keys.pages(keyspace.basket.prefix(terminalId)))
       for (const { leaseId } of kvs) if (leaseId) leases.add(leaseId)

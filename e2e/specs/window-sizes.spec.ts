@@ -9,8 +9,8 @@ const sizes = [
 ]
 
 /**
- * All of the tender is in the window and nothing of it scrolls; what is pressed in it is as large as a finger.
- * No sum or time is cut, and one button at most is blue.
+ * Expects that the tender fits in the window without scrolling, that its buttons are large enough for a finger, that no
+ * sum or time is cut off, and that at most one button is blue.
  */
 async function expectWholeTender({ page, tender }: CounterPage): Promise<void> {
   const size = page.viewportSize()
@@ -29,7 +29,7 @@ async function expectWholeTender({ page, tender }: CounterPage): Promise<void> {
   expect(await page.locator('button.bg-accent-fill:visible').count()).toBeLessThanOrEqual(1)
 }
 
-/** In the page: the lines whose first sum or time ends behind their ellipsis. */
+/** Runs in the page: finds the lines whose first sum or time is cut off by an ellipsis. */
 function cutFigures(): string[] {
   return [...document.querySelectorAll('.truncate')].flatMap(line =>
     [...line.childNodes].flatMap(text => {

@@ -11,11 +11,11 @@ import { quietLog } from './log'
 export interface TestApp extends AsyncDisposable {
   readonly app: App
   readonly dataDir: string
-  /** A page of its own, without a transport between. */
+  /** A new page's client, which calls the router without a transport. */
   page(): TerminalClient
 }
 
-/** The whole application on a cluster that is there, without a host. */
+/** Starts the whole application on a running cluster, without a host. */
 export async function startApp(
   cluster: Pick<TestCluster, 'endpoints'>,
   options: { namespace: string; dataDir?: string; endpoints?: string[]; clock?: Clock },

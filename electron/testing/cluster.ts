@@ -12,7 +12,7 @@ export interface TestCluster extends AsyncDisposable {
   readonly endpoints: string[]
   readonly nodes: LocalNode[]
   readonly local: LocalCluster
-  /** A connection of its own; the cluster's end closes it. Default: a fresh namespace, seed `T01`, its endpoints. */
+  /** A new connection, closed with the cluster. Default: a fresh namespace, seed `T01`, the cluster's endpoints. */
   connection(namespace?: string, options?: Partial<Pick<ConnectOptions, 'seed' | 'endpoints'>>): Connection
   /** A namespace that no other test has. */
   freshNamespace(): string
@@ -21,9 +21,9 @@ export interface TestCluster extends AsyncDisposable {
 }
 
 /**
- * Real etcd processes with an empty folder: `await using cluster = await startCluster({ nodes: 3 })`.
+ * Starts real etcd processes in an empty folder: `await using cluster = await startCluster({ nodes: 3 })`.
  * @param options.under where that folder is made
- * @param options.prepare may put into it what the nodes are to find
+ * @param options.prepare may fill the folder before the nodes start
  */
 export async function startCluster(
   options: { nodes?: 1 | 3 | 5; under?: string; prepare?(dataDir: string): void } = {},

@@ -7,13 +7,13 @@ export type Direction = 'requests' | 'answers'
 export interface FaultProxy extends AsyncDisposable {
   /** Where clients connect to instead of the target, in the target's form: `http://127.0.0.1:port`. */
   readonly address: string
-  /** Breaks every connection there is; new ones are accepted. */
+  /** Breaks all open connections; new ones are accepted. */
   cut(): void
   /** Passes nothing on, keeps everything: bytes wait until `resume`. */
   stall(...directions: Direction[]): void
-  /** New connections are refused; those there are go on. */
+  /** Refuses new connections; open ones go on. */
   refuse(): void
-  /** What is asked next is carried out and never answered: swallows every answer until `resume`. */
+  /** Passes requests on, but drops every answer until `resume`. */
   dropNextAnswer(): void
   /** Passes answers on this much later, in their order. */
   delayAnswers(ms: number): void
@@ -53,7 +53,7 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
     }
     for (const socket of [client, pair.target]) {
       socket.setNoDelay(true)
-      // A broken connection is what this is for; both ends are told by the other one's closing.
+      // Broken connections are expected here: when one side closes, the proxy closes the other.
       socket.on('error', end)
       socket.on('close', end)
     }

@@ -2,8 +2,8 @@ import type { Connection, KeyValue } from '../cluster/model'
 import { packed, put, removePrefix } from '../cluster/txn'
 
 /**
- * Has a cluster forget, as one does whose nodes come back with older data.
- * @returns what makes it forget everything that was written to these keys since; keys on a lease are gone with it
+ * Simulates a cluster whose nodes come back with older data.
+ * @returns a function that undoes every write to these keys since this call, and removes the keys on a lease
  */
 export async function forgetfulFromNow(keys: Connection): Promise<() => Promise<void>> {
   const kept: KeyValue[] = []

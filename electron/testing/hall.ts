@@ -13,7 +13,7 @@ export interface HallPlan {
   rows: number
   /** Seats of each block of a row. */
   blocks: readonly number[]
-  /** What is other than usual of a seat. */
+  /** Overrides fields of a seat. */
   change?(seat: Seat): Partial<Seat>
 }
 

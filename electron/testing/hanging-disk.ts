@@ -6,7 +6,7 @@ import { join } from 'node:path'
 /** Only root may make such a disk. */
 export const mayMount = process.platform === 'linux' && process.getuid?.() === 0
 
-/** A disk of its own, for the nodes that it takes or for whatever else, which can be made to hang: who writes to it waits. */
+/** A separate disk, for nodes or other data, that a test can freeze so that writes to it block. */
 export function makeDisk() {
   const folder = mkdtempSync(join(tmpdir(), 'hanging-disk-'))
   const run = (command: string, ...args: string[]) => execFileSync(command, args, { stdio: 'ignore' })
@@ -24,7 +24,7 @@ export function makeDisk() {
         symlinkSync(join(mounted, name), join(dataDir, 'etcd', name))
       }
     },
-    /** It hangs until `work` ends, however that ends: a node that waits for its disk cannot even be killed. */
+    /** Freezes the disk during `work`, and always thaws it: a node that waits for its disk cannot even be killed. */
     async whileFrozen(work: () => Promise<unknown>) {
       run('fsfreeze', '--freeze', mounted)
       try {

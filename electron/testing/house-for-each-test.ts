@@ -8,13 +8,13 @@ import { openSmallHouse, smallHouse } from './house'
 import { startTerminal, type TestTerminal, type TestTerminalOptions } from './terminal'
 import { workerCluster } from './worker-cluster'
 
-/** What a test of a file finds there; what it started ends with it. */
+/** The fixture that each test gets. Everything that a test starts through it ends with the test. */
 export interface HouseOfTest {
   readonly cluster: TestCluster
   readonly namespace: string
-  /** Straight to the cluster, whatever the terminals go through. */
+  /** A direct connection to the cluster, which bypasses the terminals' proxies. */
   readonly keys: Connection
-  /** @param options.connection instead of the cluster's: one that disturbs */
+  /** @param options.connection replaces the cluster's connection, to inject faults */
   start(
     id?: string,
     options?: Partial<TestTerminalOptions> & Partial<Pick<TestCluster, 'connection'>>,
@@ -31,8 +31,8 @@ export interface HouseOfTest {
 }
 
 /**
- * The small house on sale, in a namespace of its own for each test of the file that calls this. Whatever a test does: at
- * its end the books are in order. Not `audited`: its tests write by hand what no terminal would.
+ * Puts the small house on sale in a fresh namespace for each test of the calling file, and audits the books after each
+ * test. Pass `audited: false` if the tests write values that no terminal would.
  */
 export function houseForEachTest({ floor, audited = true }: { floor?: number; audited?: boolean } = {}) {
   let cluster: TestCluster
@@ -73,7 +73,7 @@ export function houseForEachTest({ floor, audited = true }: { floor?: number; au
       const terminal: TestTerminal = {
         ...started,
         async [Symbol.asyncDispose]() {
-          // A test may end it itself.
+          // The test may have ended the terminal already.
           if (terminals.delete(terminal)) await started[Symbol.asyncDispose]()
         },
       }

@@ -13,7 +13,7 @@ export const smallHouse = {
   floor: { areaId: 'floor', ticketType: 'floor', adultMinor: 15_00 },
 }
 
-/** Puts the small house on sale. `floorCapacity` numbers stand on the floor. */
+/** Puts the small house on sale, with `floorCapacity` standing places. */
 export async function openSmallHouse(connection: Connection, floorCapacity = 200): Promise<void> {
   const { eventId, hall, floor } = smallHouse
   const venueId = 'house'

@@ -1,6 +1,6 @@
 import type { Kept } from '../services/kept'
 
-/** What a terminal would keep in its data folder, for a test in which that has no part. */
+/** An in-memory stand-in for a value that a terminal stores in its data folder. */
 export function keptInMemory<T>(value?: T): Kept<T> {
   let kept = value
   return {

@@ -10,8 +10,8 @@ export interface LaunchedApp extends AsyncDisposable {
 }
 
 /**
- * The application as a host starts it, with a page: on the cluster that is given, else on that of its data folder, of so
- * many nodes where it is new. It can sell.
+ * Starts the application as a host does, with a page, and waits until it can sell. It uses the given cluster, or else
+ * its data folder's embedded cluster, which gets `nodes` nodes if it is new.
  */
 export async function launchApp(...how: Parameters<typeof beginApp>): Promise<LaunchedApp> {
   const begun = await beginApp(...how)
@@ -22,7 +22,7 @@ export async function launchApp(...how: Parameters<typeof beginApp>): Promise<La
   return begun
 }
 
-/** The same while it still comes up. */
+/** Like `launchApp`, but does not wait until the application is ready. */
 export async function beginApp(
   dataDir: string,
   cluster: ClusterAccess = { endpoints: [] },

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 const loopback = ['0100007F', '00000000000000000000000001000000']
 const listening = '0A'
 
-/** A process of Linux and all that it started. */
+/** A Linux process and all its descendants. */
 function familyOf(pid: number): number[] {
   const parents = readdirSync('/proc')
     .filter(name => /^\d+$/.test(name))
@@ -33,7 +33,7 @@ function socketsOf(pid: number): string[] {
   })
 }
 
-/** Where a process of Linux, with all that it started, waits for others: at this computer alone, or also for other ones. */
+/** Counts the listening sockets of a Linux process and its descendants: on loopback, and on other addresses. */
 export function listeningOf(pid: number): { here: number; outside: number } {
   const own = new Set(familyOf(pid).flatMap(socketsOf))
   const addresses = ['/proc/net/tcp', '/proc/net/tcp6'].flatMap(table =>

@@ -26,7 +26,7 @@ beforeAll(async () => {
     projectDir: project,
     targets: Platform.LINUX.createTarget('dir'),
     config: {
-      // electron-builder writes into what it is given.
+      // electron-builder mutates the configuration that it gets.
       ...structuredClone(configuration),
       electronDist: join(folder, 'electron'),
       directories: { ...configuration.directories, output: join(folder, 'dist') },
@@ -179,7 +179,7 @@ describe('the packed application', () => {
 
 describe('the installers', () => {
   it('are configured by electron-builder’s own schema, for every platform', async () => {
-    // It looks at the whole configuration before it packs anything, as it did above.
+    // electron-builder validates the whole configuration before it packs anything, so it did that above too.
     const misspelt = { ...structuredClone(configuration), asarUnpacked: [] } as Configuration
     await expect(
       build({ projectDir: project, targets: Platform.LINUX.createTarget('dir'), config: misspelt }),

@@ -14,14 +14,14 @@ import { overMessagePort } from '../router/serve-message-port'
 import { overWebSocket } from '../router/serve-web-socket'
 import { asMainPort } from './electron-stand-in/message-channel'
 
-/** What a test has of one page's connection to a router. Without a transport there is only the client. */
+/** One page's connection to a router. Without a transport it has no `wire`. */
 export interface PageConnection<Client> {
   client: Client
   wire?: Wire
   close(): Promise<void>
 }
 
-/** The transport itself, around the client. */
+/** Raw access to the transport, bypassing the client. */
 export interface Wire {
   send(message: string | Uint8Array): void
   /** Sends a message as it is; resolves with the next one that comes. */
@@ -39,7 +39,7 @@ export type Connect = <Client>(pages: Pages) => Promise<PageConnection<Client>>
 const clientOver = <Client>(link: ClientLink<Record<never, never>>) =>
   createORPCClient(link as never) as Client
 
-/** The router called in place: what the transports are held against. */
+/** Calls the router directly: the reference that the transports are compared with. */
 const memory: Connect = async <Client>(pages: Pages) => {
   const context = pages.openPage(() => {})
   const client = createRouterClient(pages.router, { context }) as Client
@@ -101,7 +101,7 @@ const webSocket: Connect = async <Client>(pages: Pages) => {
     logged,
   }
   return {
-    // ws has what the link uses of the browser's class.
+    // ws implements the parts of the browser's WebSocket that the link uses.
     client: clientOver<Client>(new SocketLink({ websocket: socket as never })),
     wire,
     async close() {

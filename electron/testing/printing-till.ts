@@ -66,7 +66,7 @@ export async function sellSeats(page: TerminalClient, ...slots: number[]) {
   return page.selling.commit({ ...sale, payments: cash(slots.length * seatMinor) })
 }
 
-/** Row and seat as they stand on a ticket of the small house: `A 4`. */
+/** Row and seat as printed on a ticket of the small house: `A 4`. */
 export const seatOn = ({ lines }: Sheet): string | undefined =>
   lines.map(line => line.trim().replace(/ +/, ' ')).find(line => /^[AB] \d+$/.test(line))
 

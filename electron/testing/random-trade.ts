@@ -8,7 +8,7 @@ import type { Tender } from '../services/selling/changes'
 import { placeOf } from '../services/selling/changes/refunds'
 import { newSale, type TestTerminal } from './terminal'
 
-/* Trade by chance in three currencies, for the second book-keeper. Each currency has three events, named after it. */
+/* Random trade in three currencies, for the second book-keeper. Each currency has three events, named after it. */
 
 const currencies = ['EUR', 'CHF', 'JPY']
 const priceTypes = ['adult', 'child', 'carer']
@@ -22,7 +22,7 @@ const vouchers = {
   },
 } as const
 
-/** What puts the events, vouchers and gift cards into a house. */
+/** The writes that put the events, vouchers and gift cards into a house. */
 export function tradingHouse(random: Random) {
   const { event, area, ticketType, voucher, gift } = keyspace
   const start = new Date(Date.now() + 400 * 86_400_000).toISOString()

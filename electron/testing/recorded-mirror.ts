@@ -3,7 +3,7 @@ import { type MirrorOptions, type MirrorState, mirror } from '../cluster/watch'
 import { quietLog } from './log'
 
 export interface RecordedMirror extends Disposable {
-  /** What the keys are by all that was delivered: value by key. */
+  /** The value of each key according to the deliveries so far. */
   readonly picture: ReadonlyMap<string, string>
   /** The revision of every snapshot, in order. */
   readonly snapshots: readonly number[]
@@ -15,7 +15,7 @@ export interface RecordedMirror extends Disposable {
   reached(revision: number): Promise<void>
 }
 
-/** Mirrors the whole namespace and writes down what it is told. */
+/** Mirrors the whole namespace and records every delivery. */
 export function recordMirror(
   connection: Connection,
   options: Partial<Pick<MirrorOptions, 'prefix' | 'snapshotPrefixes' | 'onChanges' | 'log'>> = {},
@@ -82,7 +82,7 @@ export function recordMirror(
   }
 }
 
-/** What a fresh read says the keys are: value by key. */
+/** Reads the current value of each key from the cluster. */
 export async function freshPicture(connection: Connection): Promise<Map<string, string>> {
   const picture = new Map<string, string>()
   for await (const page of connection.pages('')) for (const kv of page.kvs) picture.set(kv.key, kv.value)

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
 
-/** The refusal's data; anything else that comes out fails the test. */
+/** Returns the refusal's data; any other outcome fails the test. */
 export async function refusedWith(code: RefusalCode, work: Promise<unknown>): Promise<unknown> {
   const outcome = await work.then(
     value => ({ value }),

@@ -9,16 +9,16 @@ import { quietLog } from './log'
 export interface ReportingCopy extends AsyncDisposable {
   readonly loader: Loader
   readonly store: Store
-  /** What it said of itself so far. */
+  /** The states that the loader has reported so far. */
   readonly states: readonly LoaderState[]
   /**
-   * The rows of each table once `revision`, or else the cluster's newest, is there; without what the cluster itself has
-   * forgotten.
+   * The rows of each table once the copy has reached `revision` (default: the cluster's newest). Leaves out data that
+   * the cluster itself no longer has.
    */
   content(revision?: number): Promise<Record<string, unknown[]>>
 }
 
-/** @param file it goes on where that ends; else it is in memory */
+/** @param file a store to resume from; by default the copy is in memory */
 export async function keepReportingCopy(keys: Connection, file = ':memory:'): Promise<ReportingCopy> {
   const store = await openStore(file, 'UTC')
   const states: LoaderState[] = []

@@ -12,7 +12,7 @@ import { workerCluster } from './worker-cluster'
 /** The small house with one till, and a reporting copy of what it sells. */
 export interface ReportingHouse extends AsyncDisposable {
   till: TestTerminal
-  /** Everything that was sold before is in the reports. */
+  /** Waits until all earlier sales are in the reports. */
   caughtUp(): Promise<void>
   /** Rows of a report as objects, by the names of its columns; of today's sales unless `filter` says otherwise. */
   read(name: ReportName, filter?: Partial<ReportFilter>): Promise<Record<string, unknown>[]>

@@ -14,7 +14,7 @@ import { quietLog } from './log'
 
 const [dataDir = '', size, step] = process.argv.slice(2)
 
-/** At one blow, as when the power goes: nobody is left to tidy up. */
+/** Kills all processes at once, as a power cut does, so that none can clean up. */
 function killEverything() {
   const record: ProcessRecord = JSON.parse(readFileSync(join(dataDir, 'etcd', 'processes.json'), 'utf8'))
   // The nodes are of the supervisor's process group.
@@ -22,7 +22,7 @@ function killEverything() {
   process.kill(process.pid, 'SIGKILL')
 }
 
-/** The same, but that it kills everything as soon as `step` was done. */
+/** Wraps `target` so that it kills everything as soon as `step` is done. */
 const deadly = <T extends object>(target: T): T =>
   new Proxy(target, {
     get(_, name) {
@@ -40,7 +40,7 @@ const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })
 const cluster = await startLocalCluster({ dataDir, nodes: 1, binary, log: quietLog })
 const connection = connect({ ...cluster, namespace: 'house/', seed: 'T01', log: quietLog })
 
-/** A member says its name when it has begun. */
+/** A member has a name only once it has started. */
 async function untilAllHaveBegun() {
   while ((await connection.care.members()).some(({ name }) => name === '')) await delay(20)
 }

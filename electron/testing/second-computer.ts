@@ -7,7 +7,7 @@ const run = (command: string) => {
   execFileSync(program, rest, { stdio: 'pipe' })
 }
 
-/** Whether this machine lets us make networks: Linux does for root. */
+/** Whether this process may create network namespaces, which needs root on Linux. */
 export function mayMakeNetworks(): boolean {
   const name = `ticketcd-try-${process.pid}`
   try {
@@ -30,14 +30,14 @@ export function secondComputer() {
   run(`ip link set ${cable} up`)
   run(`ip -n ${name} address add ${network}.2/29 dev ${farEnd}`)
   for (const each of ['lo', farEnd]) run(`ip -n ${name} link set ${each} up`)
-  // What its name service says: programs within read this in the place of /etc/hosts.
+  // Programs in the namespace read this folder's hosts file instead of /etc/hosts.
   const names = `/etc/netns/${name}`
   mkdirSync(names, { recursive: true })
   writeFileSync(`${names}/hosts`, `127.0.0.1 localhost\n${network}.3 ${hostname()}\n`)
   return {
-    /** Where it finds this computer. */
+    /** This computer's address, as seen from the second computer. */
     address: `${network}.1`,
-    /** What runs a program there. */
+    /** The command prefix that runs a program on the second computer. */
     within: ['ip', 'netns', 'exec', name],
     cut: () => run(`ip link set ${cable} down`),
     mend: () => run(`ip link set ${cable} up`),
@@ -47,7 +47,7 @@ export function secondComputer() {
       await work()
       run(`tc qdisc delete dev ${cable} root`)
     },
-    /** This computer gets `newAddress`, to which its name leads, in the place of the one before. */
+    /** `readdress` replaces this computer's address with `newAddress`, which its name resolves to. */
     newAddress: `${network}.3`,
     readdress() {
       run(`ip address delete ${network}.1/29 dev ${cable}`)

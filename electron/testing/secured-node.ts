@@ -12,22 +12,22 @@ import { defaultCacheDir } from '../data-folder'
 import { quietLog } from './log'
 
 export interface SecuredNodeOptions {
-  /** What the node shows; without it the node speaks plain HTTP. */
+  /** The node's certificate; without it the node speaks plain HTTP. */
   certificate?: KeyPair
   /** Clients must show a certificate of this authority. */
   clientAuthority?: string
-  /** What a sign-in brings: a token that the node keeps, or one that it signed; it ends so soon. */
+  /** The sign-in tokens: whether the node stores or signs them, and how long they last. */
   tokens?: { kind: 'kept' | 'signed'; ttlSeconds: number }
-  /** Its measurements are told at an address of their own, which tills are not given. */
+  /** The node serves its metrics at a separate address, which tills are not given. */
   hidesMeasurements?: true
-  /** With more it is full. */
+  /** The size at which the store is full. */
   quotaBytes?: number
 }
 
 /** One etcd with certificates and users, as a venue would run it. */
 export interface SecuredNode extends AsyncDisposable {
   readonly endpoint: string
-  /** From the next connection on, the node shows this one. */
+  /** The node presents this certificate from the next connection on. */
   show(certificate: KeyPair): Promise<void>
 }
 
@@ -70,7 +70,7 @@ export async function startSecuredNode(options: SecuredNodeOptions = {}): Promis
       ...[`--data-dir=${join(folder, 'data')}`, `--listen-client-urls=${endpoint}`],
       ...[`--advertise-client-urls=${endpoint}`, `--listen-peer-urls=${peer}`],
       ...[`--initial-advertise-peer-urls=${peer}`, `--initial-cluster=default=${peer}`],
-      // A hash of a password is to be made in a moment here.
+      // The lowest bcrypt cost keeps password hashing fast.
       ...['--bcrypt-cost=4', '--enable-grpc-gateway=false', ...secured],
     ],
     { stdio: ['ignore', 'ignore', 'pipe'] },
@@ -113,7 +113,7 @@ async function freePorts(): Promise<number[]> {
   return ports
 }
 
-/** The user that may do everything, and what it does to another one. */
+/** Changes other users' permissions, as root. */
 export interface Users extends AsyncDisposable {
   /** Lets the user read and write under the prefix, or only read. */
   permit(username: string, prefix: string, what?: 'Readwrite' | 'Read'): Promise<void>

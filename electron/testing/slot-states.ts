@@ -2,8 +2,8 @@ import { isCollected } from '#shared/domain/order-rules'
 import type { Claim, StoredOrder } from '../keyspace'
 
 /**
- * What a slot can be. In etcd: no claim; a claim that says so; for `reserved`, `paying` and `collecting` (a reservation
- * that is being paid) its order says which.
+ * A slot's condition. In etcd a free slot has no claim; otherwise the claim gives the condition. For `reserved`,
+ * `paying` and `collecting` (a reservation that is being paid), the claim's order decides.
  */
 export type SlotCondition = 'free' | 'held' | 'blocked' | 'reserved' | 'collecting' | 'paying' | 'sold'
 
@@ -11,15 +11,15 @@ export type SlotCondition = 'free' | 'held' | 'blocked' | 'reserved' | 'collecti
 interface SlotStep {
   from: SlotCondition
   to: SlotCondition
-  /** What the transaction compares, and so writes or deletes, for the slot. The ledger and the audit record come besides. */
+  /** The keys that the transaction compares, and writes or deletes, besides the ledger and the audit record. */
   owner: 'no claim' | 'basket' | 'basket and order' | 'order' | 'both orders' | 'block' | 'block and basket'
-  /** By which procedures, or by what, it is taken. */
+  /** The procedures or events that cause the step. */
   by: string
 }
 
 /**
- * Every step that a slot can take; nothing else ever happens to one. What starts at `free` also compares the ticket types
- * that the place is sold by, or the area that it is blocked in, so that no edit of them is gone past.
+ * Every step that a slot can take. A step from `free` also compares the ticket types that sell the place, or the area
+ * in which it is blocked, so that it cannot miss a concurrent edit.
  */
 export const slotSteps = {
   hold: { from: 'free', to: 'held', owner: 'no claim', by: 'selling.hold, baskets.holdGroup' },
@@ -76,8 +76,8 @@ export const slotSteps = {
 export type SlotStepName = keyof typeof slotSteps
 
 /**
- * What a slot is by its claim and, where that names one, its order.
- * @returns nothing for a reservation whose order does not say how it stands: such a claim has no owner
+ * Derives a slot's condition from its claim and, if the claim names one, its order.
+ * @returns undefined for a reservation whose order gives no matching status: such a claim has no owner
  */
 export function conditionOf(
   claim: Claim | undefined,

@@ -26,7 +26,7 @@ export async function startAppProcess(options: Options, within: readonly string[
       if (problem) throw new Error(problem)
       return value
     },
-    /** @returns what ended it */
+    /** @returns the signal that ended the process */
     async kill(): Promise<NodeJS.Signals | null> {
       const gone = once(child, 'exit')
       child.kill('SIGKILL')

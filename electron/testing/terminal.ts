@@ -23,20 +23,20 @@ export interface TestTerminal extends AsyncDisposable {
   readonly selling: Selling
   readonly expiry: Expiry
   readonly events: Events
-  /** A manager: what takes a yes has their own. */
+  /** A manager, who approves their own steps. */
   readonly seller: Approved
   /** Where it keeps its journal; a terminal started there again is the same one. */
   readonly dataDir: string
-  /** Ends without a goodbye: nothing is flushed, told or released. */
+  /** Ends abruptly: nothing is flushed, announced or released. */
   crash(): void
-  /** Everything the cluster has acknowledged is shown here. */
+  /** Waits until the replica has everything that the cluster has acknowledged. */
   caughtUp(): Promise<void>
 }
 
 export interface TestTerminalOptions {
   id?: string
   namespace: string
-  /** Instead of the cluster's: a fault proxy. */
+  /** Replaces the cluster's endpoints, for example with a fault proxy. */
   endpoints?: string[]
   dataDir?: string
   holdTtlMs?: number
@@ -135,7 +135,7 @@ export const standing = (count: number): Wanted[] => [
   },
 ]
 
-/** Exact cash. */
+/** A cash payment; exact unless `tenderedMinor` is given. */
 export const cash = (amountMinor: number, tenderedMinor = amountMinor) => [
   { method: 'cash' as const, amountMinor, tenderedMinor },
 ]

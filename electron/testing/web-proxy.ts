@@ -1,15 +1,15 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 
-/** A web proxy that leads nowhere and counts who asked. */
+/** A web proxy that forwards nothing and counts its callers. */
 export interface WebProxy extends AsyncDisposable {
   readonly asked: number
-  /** Every spelling by which a computer tells its programs of this proxy. */
+  /** The environment variables, in every spelling, that point programs at this proxy. */
   readonly environment: Readonly<Record<string, string>>
 }
 
 const spellings = ['http_proxy', 'https_proxy', 'grpc_proxy', 'all_proxy']
-/** What would make an exception of this computer. */
+/** The variables that could exempt this computer from the proxy. */
 const exceptions = ['no_proxy', 'no_grpc_proxy']
 
 export async function startWebProxy(): Promise<WebProxy> {
@@ -29,7 +29,7 @@ export async function startWebProxy(): Promise<WebProxy> {
     environment: Object.fromEntries([
       ...inBothCases(spellings, address),
       ...inBothCases(exceptions, ''),
-      // Newer versions of Node heed them only then.
+      // Newer versions of Node use the proxy variables only with this setting.
       ['NODE_USE_ENV_PROXY', '1'],
     ]),
     async [Symbol.asyncDispose]() {

@@ -19,7 +19,7 @@ export async function openWindow(address: string): Promise<Window> {
   socket.binaryType = 'arraybuffer'
   // Not `once`: it would reject when the connection fails, with nobody waiting for it.
   const ended = new Promise<void>(resolve => socket.once('close', () => resolve()))
-  // ws has what the link uses of the browser's class.
+  // ws implements the parts of the browser's WebSocket that the link uses.
   const terminal: TerminalClient = createORPCClient(new RPCLink({ websocket: socket as never }))
   await once(socket, 'open')
   return {

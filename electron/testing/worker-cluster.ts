@@ -12,7 +12,7 @@ export function workerCluster(): Promise<TestCluster> {
   return shared
 }
 
-/** Run before each test file: what a file leaves connected does not outlive it. */
+/** Runs before each test file, so that the file's connections are closed when it ends. */
 export function closeConnectionsAfterFile(): void {
   afterAll(async () => (await shared)?.closeConnections())
 }

@@ -4,7 +4,7 @@ import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 
 const placeMinor = 15_00
-/** As most are bought. */
+/** The most common order size. */
 export const ticketsPerOrder = 2
 /** What an order costs, in minor units of the arena's currency. */
 export const orderMinor = ticketsPerOrder * placeMinor

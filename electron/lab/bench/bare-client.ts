@@ -5,15 +5,15 @@ import type { Op, Txn } from '../../cluster/model'
 /** A terminal's transaction, ready to be sent by a bare client. */
 export interface Prepared {
   request: ITxnRequest
-  /** Compares of a revision, which is another one in this client's namespace. */
+  /** The revision compares. Their revisions differ in this client's namespace. */
   revisions: { compare: ICompare; key: string }[]
   /** The keys among them that the transaction writes. */
   moved: string[]
 }
 
 /**
- * Clients of one process share their connections unless told otherwise, and sixteen watches on one connection are read
- * at once. Terminals stand on computers of their own: each has its own connection, and so has each bare client.
+ * By default, clients in one process share a connection, which reads sixteen watches at once. Real terminals run on
+ * separate computers with a connection each, so each bare client gets its own connection too.
  */
 export const bareEtcd = (endpoint: string) =>
   new Etcd3({ hosts: endpoint, grpcOptions: { 'grpc.use_local_subchannel_pool': 1 } })
@@ -21,7 +21,7 @@ export const bareEtcd = (endpoint: string) =>
 /** The same requests as a terminal's, with nothing of the application around them. */
 export interface BareClient {
   prepare(txn: Txn): Prepared
-  /** Tells the revision of a key that this client did not write. */
+  /** Stores the revision of a key that this client did not write. */
   learn(key: string, modRevision: number): void
   /** @throws Error when etcd refuses the transaction. */
   send(prepared: Prepared): Promise<void>
@@ -33,9 +33,7 @@ export interface BareClient {
 /** Longer than any bench runs. */
 const leaseTtlSeconds = 3_600
 
-/**
- * Grants itself a lease, for what terminals put on theirs.
- */
+/** The client grants itself a lease for the keys that terminals put on their leases. */
 export async function startBareClient(options: { endpoint: string; namespace: string }): Promise<BareClient> {
   const { endpoint, namespace } = options
   const client = bareEtcd(endpoint)

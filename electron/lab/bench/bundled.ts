@@ -4,8 +4,9 @@ import { build } from 'vite'
 const root = join(import.meta.dirname, '..', '..', '..')
 
 /**
- * Bundles a bench's process as the application is bundled. Run from its sources, every closure that a sale makes is given its
- * name by the loader, which the application never pays for. @returns the bundle's path
+ * Bundles a bench's process like the application. When run from source, the loader names every closure that a sale
+ * creates, a cost that the application never pays.
+ * @returns the bundle's path
  */
 export async function bundled(path: string): Promise<string> {
   const outDir = join(root, 'node_modules', '.cache', 'bench')

@@ -1,6 +1,6 @@
 import { CommandFailure, type Invocation } from '../../cli/command'
 
-/** A flag that counts something. @throws CommandFailure when it is not a whole number from `least` on. */
+/** Parses a count flag. @throws CommandFailure unless it is a whole number of at least `least`. */
 export function countOf(values: Invocation['values'], name: string, otherwise: number, least = 1): number {
   const text = values[name]
   if (text === undefined) return otherwise

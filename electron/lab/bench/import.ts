@@ -6,20 +6,20 @@ import { nodesOf, pairsOf } from './flags'
 import { compare, interleavedPairs, type Pair, report } from './measure'
 import { populationOf } from './population'
 
-/** Enough of each for about half a second. */
+/** Enough keys to keep each way of writing busy for about half a second. */
 const keysAtOnce = 25_600
 const keysOneByOne = 256
 
-/** Keys a second: written when they are there already, and drawn while they are written, as populate does. */
+/** Keys a second. `writing` uses prepared keys; `populating` generates them while it writes, as populate does. */
 interface Rates {
   writing: number
   populating: number
 }
 
 /**
- * `cli bench import`: populate's keys by its writer, beside the same keys put one after another by a bare client, as
- * TickETCD did. `ratio` compares the writing; `populating` is the same with the drawing of the keys in ours and not
- * in the other. On a cluster of its own.
+ * `cli bench import`: compares populate's writer with a bare client that puts the same keys one by one, as TickETCD
+ * did. `ratio` compares only the writing; `populating` adds the generation of the keys to our side. Runs on its own
+ * cluster.
  */
 export async function benchImport({ flags, values, io }: Invocation): Promise<number> {
   const count = pairsOf(values)

@@ -1,5 +1,5 @@
 /**
- * The smallest value that at least `share` of the others do not exceed (nearest rank).
+ * The smallest value that at least `share` of all values do not exceed (nearest rank).
  * @throws RangeError when there is no value.
  */
 export function percentile(values: readonly number[], share: number): number {

@@ -1,10 +1,10 @@
-/** One comparison: what ours and what the raw operation measured, right after each other. */
+/** One measurement of our code and one of the raw operation, taken back to back. */
 export interface Pair<T = number> {
   ours: T
   raw: T
 }
 
-/** A median and the interval that holds the true one in at least 95 of 100 measurements. */
+/** A median and its confidence interval of at least 95 %. */
 export interface Estimate {
   median: number
   low: number
@@ -12,8 +12,8 @@ export interface Estimate {
 }
 
 /**
- * Measures `count` pairs. Which of the two goes first alternates, so that neither always has the warmer machine; one
- * unmeasured pair goes ahead.
+ * Measures `count` pairs after one warm-up pair. The sides take turns to go first, so that neither always has the
+ * warmer machine.
  */
 export async function interleavedPairs<T = number>(
   count: number,
@@ -32,7 +32,7 @@ export async function interleavedPairs<T = number>(
   return pairs
 }
 
-/** One figure of both, and of the pairs' ratios, ours ÷ raw: their median, not the ratio of medians. */
+/** Estimates of one figure. `ratio` is the median of the pairs' ratios (ours ÷ raw), not the ratio of medians. */
 export interface Comparison {
   ratio: Estimate
   ours: Estimate

@@ -4,7 +4,7 @@ import { writeAll } from '../../cluster/bulk'
 import type { Connection } from '../../cluster/model'
 import { keyspace, prefixEnd } from '../../keyspace'
 
-/** As long as a real one; nobody signs in to a bench. */
+/** As long as a real password hash; nobody signs in to a bench. */
 const placeholderHash = `$argon2id$v=19$m=19456,t=2,p=1$${'A'.repeat(22)}$${'A'.repeat(43)}`
 
 /** What `cli populate` writes with these settings; the same settings make the same keys, on any day. */
@@ -12,8 +12,8 @@ export const populationOf = (settings: Record<string, unknown>): Population =>
   createPopulation(completeSettings(settings, '2026-11-20'), placeholderHash)
 
 /**
- * Writes a house in which so many orders of two tickets or so were sold, in event after event, none of which is sold out.
- * @throws Error unless the cluster has them all
+ * Writes a house with `orders` orders of about two tickets, spread over events that are not sold out.
+ * @throws Error unless the cluster has all the orders
  */
 export async function writeSoldOrders(connection: Connection, orders: number): Promise<void> {
   const population = populationOf({

@@ -3,12 +3,12 @@ import { readFile } from 'node:fs/promises'
 /** Linux counts a process's time in hundredths of a second (proc(5), USER_HZ). */
 const ticksPerSecond = 100
 
-/** The processor's time that these processes have had, their own and the system's for them. */
+/** The processor time, user and system, that these processes have used. */
 export async function usedSeconds(pids: readonly number[]): Promise<number> {
   let ticks = 0
   for (const pid of pids) {
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
-    // Behind the command, which may hold spaces, the 12th and 13th fields.
+    // The 12th and 13th fields after the command, which may contain spaces.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
     ticks += Number(fields[11]) + Number(fields[12])
   }

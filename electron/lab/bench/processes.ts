@@ -6,11 +6,11 @@ import { pathToFileURL } from 'node:url'
 /** What a process of a bench can be asked to do; inputs and answers are plain values. */
 export type Tasks = Record<string, (input: never) => Promise<unknown>>
 
-/** A process of its own, such as the other terminal of a bench. It ends with the one that started it. */
+/** A child process, such as a terminal of a bench. It ends with its parent. */
 export interface TaskProcess<T extends Tasks> extends AsyncDisposable {
   /** @throws what the task threw, or that the process ended. */
   ask<N extends keyof T>(name: N, input: Parameters<T[N]>[0]): Promise<Awaited<ReturnType<T[N]>>>
-  /** As the system would: frozen, woken, or killed in the middle of whatever it does. */
+  /** Freezes, resumes or kills the process, whatever it is doing. */
   signal(name: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void
   /** Resolves when it is gone, for whatever reason. */
   readonly gone: Promise<void>
@@ -27,15 +27,15 @@ interface Note {
 }
 
 /**
- * Runs the module at `path`, which calls `serveTasks`, in a process of its own.
- * @param onNote called with what it `tell`s without being asked
+ * Runs the module at `path`, which calls `serveTasks`, in a child process.
+ * @param onNote receives the notes that the child sends with `tell`
  */
 export function startProcess<T extends Tasks>(
   path: string,
   onNote?: (note: unknown) => void,
 ): TaskProcess<T> {
   const loader = pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href
-  // A profile of the bench is also one of its processes.
+  // Profiling the bench also profiles its child processes.
   const profiling = process.execArgv.filter(flag => flag.startsWith('--cpu-prof'))
   const child = fork(path, {
     execArgv: [...profiling, ...(path.endsWith('.ts') ? ['--import', loader] : [])],
@@ -77,12 +77,12 @@ async function ended(child: ChildProcess): Promise<void> {
   await gone
 }
 
-/** Says something to whoever started this process; it is on its way even if this process is killed next. */
+/** Sends a note to the parent process. The note is on its way even if this process is killed next. */
 export function tell(note: unknown): void {
   if (process.connected) process.send?.({ note } satisfies Note)
 }
 
-/** The other side of `startProcess`: does what it is asked until whoever started it lets go, then `close`. */
+/** The child's side of `startProcess`: runs tasks until the parent disconnects, then calls `close`. */
 export function serveTasks(tasks: Tasks, close: () => Promise<void> = async () => {}): void {
   const answer = async ({ id, name, input }: Question): Promise<Answer> => {
     try {
@@ -101,6 +101,6 @@ export function serveTasks(tasks: Tasks, close: () => Promise<void> = async () =
     await close()
     process.exit(0)
   })
-  // Ctrl+C reaches every process of the terminal: the one that was typed into decides.
+  // Ctrl+C reaches the whole process group; only the parent acts on it.
   process.on('SIGINT', () => {})
 }

@@ -7,10 +7,10 @@ export interface Sent {
   at: number
 }
 
-/** A connection that remembers the transactions which were carried out, so that they can be made again. */
+/** A connection that records its successful transactions, so that they can be replayed. */
 export interface Recorded {
   connection: Connection
-  /** What was carried out since the last time. */
+  /** Returns the transactions recorded since the last call. */
   take(): Sent[]
 }
 

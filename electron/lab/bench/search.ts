@@ -13,7 +13,7 @@ const firstNames = ['Søren', 'Łucja', 'Siobhán', 'Anne-Marie', 'Işıl', 'Tom
 const lastNames = ['O’Connor', 'Fitz-Gerald', 'Weiß', 'Đorđević', 'van der Berg', 'Smith', 'Kjær']
 const searches = ['soren oconnor', 'fitzgerald', 'weiss lucja', '087 5504321', 'nobody at all']
 
-/** `cli bench search`: every beginning of some searches, as a cashier types them. */
+/** `cli bench search`: times every prefix of some searches, as a cashier types them. */
 export async function benchSearch({ flags, io }: Invocation): Promise<number> {
   await using cluster = await startCluster({ nodes: 1 })
   const connection = cluster.connection()

@@ -8,10 +8,10 @@ export interface TerminalProcesses<T extends Tasks> extends AsyncDisposable {
 }
 
 /**
- * Terminals `T01`, `T02`…, spread over one process for each processor: more would each have to compile the same code
- * first.
+ * Starts terminals `T01`, `T02`… in one process for each processor. Any further process would have to compile the same
+ * code again.
  * @param path the module that each process runs
- * @param start has a process start its terminals
+ * @param start asks a process to start its terminals
  */
 export async function startTerminalProcesses<T extends Tasks>(
   path: string,

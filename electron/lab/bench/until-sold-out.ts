@@ -2,13 +2,13 @@
 export interface SellOut {
   /** Of each order. */
   latenciesMs: number[]
-  /** From the first wish to the last sale. */
+  /** From the first request to the last sale. */
   elapsedMs: number
 }
 
 /**
- * Every client sells one order after another until nothing is left, or none is begun any more after `forMs`.
- * @param sellOne sells one order; says false when nothing is left
+ * Every client sells order after order until the event is sold out. No order starts after `forMs`.
+ * @param sellOne sells one order; returns false when nothing is left
  */
 export async function untilSoldOut<C>(
   clients: readonly C[],

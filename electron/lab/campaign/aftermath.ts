@@ -5,7 +5,7 @@ import type { Arena } from './faults/fault'
 import type { Picture } from './history'
 import { patiently } from './patiently'
 
-/** Waits until nothing changes any more, and has everybody say what it is then. */
+/** Waits until the store stops changing, then collects its final state and every terminal's picture. */
 export async function quiet({ cluster, terminals }: Pick<Arena, 'cluster' | 'terminals'>) {
   for (let tries = 1; ; tries++) {
     const { revision } = await patiently(() => cluster.direct.range('', '\0', { limit: 1 }))
@@ -23,7 +23,7 @@ export async function quiet({ cluster, terminals }: Pick<Arena, 'cluster' | 'ter
   }
 }
 
-/** The project's own audit, as the command line runs it. `kept`: what the orders keep, by currency. */
+/** Runs the audit as the command line does. `kept` is the money kept from the orders, by currency. */
 export async function audit(
   endpoints: string[],
   namespace: string,

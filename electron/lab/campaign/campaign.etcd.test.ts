@@ -8,7 +8,7 @@ import { hasCommit } from './other-release'
 import { wholeRun } from './profile'
 import { reportLines } from './report'
 
-/** What every change is shown to: a new seed each time, so that many changes make a long campaign. */
+/** The short campaign of the test suite. It takes a new seed each time, so test runs add up to a long campaign. */
 const short = {
   ...wholeRun,
   orders: 120,
@@ -38,11 +38,11 @@ describe('a campaign', () => {
   // Windows cannot freeze a process.
   it.skipIf(process.platform === 'win32').each([
     ['a fresh seed', randomInt(1_000_000)],
-    // Not tried again where it fails: a promise that is broken once is broken.
+    // No retry: a single broken promise is a failure.
   ])('keeps every promise under faults (%s: %i)', { timeout: 2 * shortMs, retry: 0 }, async (_, seed) => {
     let result = await toldRun(seed)
     expect(result.violations).toEqual([])
-    // Too little happened, on a machine that was busy with something else: that says nothing, and is done again.
+    // On a busy machine too little may happen. Such a run proves nothing and is repeated.
     if (result.void) result = await toldRun(seed + 1_000_000)
     expect(result).toMatchObject({ violations: [], voidBecause: [], ok: true })
   })

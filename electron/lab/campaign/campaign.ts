@@ -16,7 +16,7 @@ import { strike, withTimeLimit } from './strike'
 import { type CampaignTerminal, createTerminal, type TerminalSettings } from './terminals'
 import type { LateMessage } from './till/network'
 
-/** What a campaign came to. */
+/** A campaign's result. */
 export interface CampaignResult {
   orders: number
   faults: number
@@ -24,7 +24,7 @@ export interface CampaignResult {
   oversold: number
   lost: number
   duplicated: number
-  /** It says nothing: too little happened. */
+  /** The run proves nothing, because too little happened. */
   void: boolean
   ok: boolean
   /** How many faults met an operation under way. */
@@ -47,16 +47,16 @@ const windowsPerTerminal = 3
 const holdTtlMs = 8_000
 /** One terminal's clock is an hour ahead. */
 const wrongByMs = 3_600_000
-/** A terminal's windows need so long at most: what they do ends with patience of its own. */
+/** The longest that a terminal's windows need to stop: each of their operations has its own timeout. */
 const stopWithinMs = 60_000
-/** About as many operations as make one order, how long one takes, and for how much of the time faults let it. */
+/** Estimates: operations per order, an operation's duration, and the share of time in which faults allow selling. */
 const operationsPerOrder = 5
 const operationMs = 60
 const sellingShare = 0.35
-/** Long after the last sale, at most: it is a second behind them. */
+/** A generous limit for the reporting copy to catch up: it is normally a second behind the sales. */
 const copyWithinMs = 30_000
 
-/** Sells under faults, and checks what came of it. @throws Error when the campaign itself could not be held. */
+/** Sells under faults, and checks the history. @throws Error when the campaign itself could not run. */
 export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
   const { orders, seed, signal, onProgress = () => {} } = options
   const namespace = `campaign-${randomUUID()}/`
@@ -104,14 +104,14 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   )
   await Promise.all(stopped)
   onProgress(`${Math.round(elapsed() / 1_000)} s: every window is closed`)
-  // Nobody sells any more: what still arrives finds everything as it was told, and may as well arrive now.
+  // Selling has stopped, so waiting would change nothing for the late messages: deliver them now.
   await lateMessages.deliverAll()
   onProgress(`${Math.round(elapsed() / 1_000)} s: every late message has arrived`)
   const { revision, pictures, finally: finalKeys } = await quiet(arena)
   await observer.reached(revision)
   onProgress(`${Math.round(elapsed() / 1_000)} s: nothing changes any more`)
   const attempts = (await Promise.all(terminals.map(terminal => terminal.attempts()))).flat()
-  // A basket's lease may end after everybody said what is: that belongs to no picture.
+  // A basket's lease may end after the pictures were taken: ignore those later revisions.
   const steps = observer.steps.filter(step => step.revision <= revision)
   const { forgotten } = observer
   const verdict = check({ steps, forgotten, attempts, finally: finalKeys, pictures })
@@ -170,7 +170,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   }
 }
 
-/** What the campaign started, which ends with it, the last first. */
+/** The resources that the campaign started; disposes of them in reverse order. */
 class Belongings implements AsyncDisposable {
   readonly #all: AsyncDisposable[] = []
   use<T extends AsyncDisposable>(one: T): T {

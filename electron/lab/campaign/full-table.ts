@@ -1,11 +1,11 @@
 import type { CampaignResult } from './campaign'
 
-/** A run of the full campaign: what it came to, or why it could not be held. */
+/** A run of the full campaign: its result, or why it broke off. */
 export type Run =
   | { held: true; result: CampaignResult }
   | { held: false; seed: number; nodes: number; problem: string }
 
-/** What the full campaign came to. Only runs that say something are counted in, but a promise broken in any run. */
+/** The full campaign's totals. Void runs are left out, except that a broken promise counts in any run. */
 export interface Total {
   orders: number
   operations: number
@@ -15,7 +15,7 @@ export interface Total {
   oversold: number
   lost: number
   duplicated: number
-  /** Runs that say something. */
+  /** Runs that finished and are not void. */
   counted: number
   /** Runs in which too little happened, each of them made again with another seed. */
   voidRuns: number
@@ -55,7 +55,7 @@ export function rowOf(run: Run): string {
 const says = ({ ok, violations, voidBecause }: CampaignResult) =>
   violations.length > 0 ? '**broken**' : ok ? 'kept' : `void: ${voidBecause.join('; ')}`
 
-/** @param wanted how many runs must say something, and in how many ambiguous operations at least */
+/** @param wanted the minimum numbers of counted runs, orders and ambiguous operations */
 export function totalOf(
   runs: readonly Run[],
   wanted: { runs: number; orders: number; ambiguous: number },
@@ -86,7 +86,7 @@ export function totalOf(
   }
 }
 
-/** The last line of the table, and a sentence about what it stands on. */
+/** The table's totals row, and a sentence about the runs and the machine. */
 export function totalLines(total: Total, machine: string): string[] {
   const { orders, operations, ambiguous, faults, met, oversold, lost, duplicated } = total
   const counts = [orders, operations, ambiguous, faults, met, oversold, lost, duplicated]

@@ -6,12 +6,12 @@ import { type Run, rowOf, tableHead, totalLines, totalOf } from './full-table'
 import { fullCampaign, fullRun } from './profile'
 import { reportLines } from './report'
 
-/** Further from the first seeds than anybody counts. */
+/** Added to the seed of a repeated run; large enough not to collide with the regular seeds. */
 const otherSeed = 1_000_000
 
 /**
- * Every seed on three nodes and on five, as a table in markdown; what went wrong is told beside it. A run that says
- * nothing, because too little happened in it or because it broke off, is made once more with another seed.
+ * Runs every seed on three nodes and on five, and prints a markdown table; failures go to stderr. A run that is void or
+ * breaks off is repeated once with another seed.
  */
 export async function runFull({ values, flags, io, signal }: Invocation): Promise<number> {
   const first = countOf(values, 'seed', 1, 0)

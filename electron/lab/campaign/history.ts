@@ -12,11 +12,11 @@ export interface Step {
   changes: Written[]
 }
 
-/** What an attempt is meant to do to the store, by the ids under which that can be found there. */
+/** The write that an attempt intends, with the ids that identify it in the store. */
 export type Subject =
   | { does: 'make-order'; orderId: string }
   | { does: 'change-order'; orderId: string; operationId: string }
-  /** As the audit trail has it. */
+  /** Identified by its id in the audit trail. */
   | { does: 'administer'; operationId: string }
   | { does: 'make-customer'; username: string }
   | { does: 'open-basket' | 'change-basket' | 'close-basket'; basketId: string }
@@ -24,8 +24,8 @@ export type Subject =
   | { does: 'nothing-checked' }
 
 /**
- * What a till was told. `refused`: it was surely not done; `unknown`: it may have been done, or may still be, which is
- * also what a killed terminal knows; `broken`: something was thrown that no till has a word for.
+ * The outcome reported to a till. `refused`: certainly not done. `unknown`: may have been done or may still be, as when
+ * the terminal was killed. `broken`: an error that is not a refusal.
  */
 export type Outcome = 'ok' | 'refused' | 'unknown' | 'broken'
 
@@ -36,7 +36,7 @@ export interface Attempt {
   operation: string
   subject: Subject
   startedAt: number
-  /** Never, when the terminal was killed in the middle of it. */
+  /** Undefined if the terminal was killed during the attempt. */
   endedAt: number | undefined
   outcome: Outcome
   code: string | undefined
@@ -61,7 +61,7 @@ export interface History {
   /** Revisions that were seen, and that the store has forgotten. */
   forgotten: readonly Step[]
   attempts: readonly Attempt[]
-  /** What a range said at the end, by key. */
+  /** The store's final values, by key, from a range read. */
   finally: ReadonlyMap<string, string>
   pictures: readonly Picture[]
 }

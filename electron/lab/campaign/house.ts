@@ -9,26 +9,26 @@ const seatsPerRow = 40
 const venueId = 'house'
 const sectionId = 'hall'
 
-/** Where a campaign sells: seats that everybody wants from the first row on, under two ticket types, and standing. */
+/** The campaign's house: seats under two ticket types, which all tills want from the front, and standing places. */
 export const house = {
   eventId: 'gala',
   hall: { areaId: 'hall', ticketTypes: ['hall', 'club'] },
   floor: { areaId: 'floor', ticketType: 'floor' },
   /** Another night, so that a basket may have tickets of two events. */
   second: { eventId: 'matinee', floor: { areaId: 'floor', ticketType: 'floor' } },
-  /** A small one that is called off. */
+  /** A small event that gets cancelled. */
   calledOff: { eventId: 'reading', floor: { areaId: 'floor', ticketType: 'floor' } },
-  /** The first can be used three times at once, the other always; both come back with a refund. */
+  /** The first voucher has three uses, the second has no limit. A refund gives a use back. */
   vouchers: ['LAST-THREE', 'TENTH'],
   gifts: ['GIFT-1', 'GIFT-2'],
 } as const
 
 const giftMinor = 200_00
 
-/** The prices that edits go to and fro between. */
+/** The prices that edits switch between. */
 export const pricesMinor = [15_00, 16_00, 20_00, 40_00] as const
 
-/** Puts it on sale, with room for about `orders`. */
+/** Puts the house on sale, with room for about `orders` orders. */
 export async function openHouse(connection: Connection, orders: number): Promise<void> {
   const seats = Math.min(4_000, Math.max(400, 2 * orders))
   const standing = Math.max(3_000, 5 * orders)

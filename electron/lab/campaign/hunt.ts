@@ -2,7 +2,7 @@ import { type CampaignResult, runCampaign } from './campaign'
 import { mutants } from './mutants'
 import type { CampaignOptions } from './options'
 
-/** What is done to a mutant: enough of what its rule is for, and no more. */
+/** The default campaign for a mutant: just large enough to expose it. */
 const hunting = {
   orders: 60,
   nodes: 3,
@@ -18,7 +18,7 @@ const hunting = {
   ],
 } satisfies Omit<CampaignOptions, 'seed'>
 
-/** How often a mutant is let loose before it is said to have got away. */
+/** How many runs a mutant gets before it counts as not caught. */
 const tries = 3
 
 /** A mutant, and what gave it away. */
@@ -33,7 +33,7 @@ export interface Hunt {
   rules: Record<string, number>
 }
 
-/** Lets a mutant loose until it is caught. */
+/** Runs campaigns with a mutant until it is caught, at most `tries` times. */
 export async function hunt(
   mutant: string,
   seed: number,
@@ -55,16 +55,16 @@ export async function hunt(
   }
 }
 
-/** The right engine, let loose as mutants are: what would be told of it would be told of each of them. */
+/** A control run: the correct engine under the mutants' settings. If it fails, catching them proves nothing. */
 export interface Control {
-  /** The mutants that are let loose so. */
+  /** The mutants that run with these settings. */
   mutants: string[]
   kept: boolean
   seconds: number
   rules: Record<string, number>
 }
 
-/** Each of these mutants in turn, after the right engine under the very same schedule. */
+/** Hunts each mutant in turn, after a control run of the correct engine under the same schedule. */
 export async function huntEach(
   hunted: readonly string[],
   seed: number,

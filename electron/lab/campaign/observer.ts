@@ -5,24 +5,24 @@ import { sharedNow } from '../bench/clock'
 import type { Step, Written } from './history'
 
 /**
- * A member that says nothing for so long is left for the next; it costs nothing, since the cursor is ours. Each that is
- * silent gives the next one twice the time: what filled a store comes in one message, which a busy machine reads slowly.
+ * After this much silence the observer moves to the next member, which costs nothing because it keeps its own cursor.
+ * The limit doubles each time: the writes that filled a store come in one message, which a busy machine reads slowly.
  */
 const silenceMs = 2_000
 const maxReceiveBytes = 256 * 1024 * 1024
-/** Each stream begins with so many revisions that were seen before: a store that has forgotten some has others in their place. */
+/** How many known revisions each new stream rereads: a store that has lost revisions has others in their place. */
 const readAgain = 1_000
 
 /** The witness of a campaign: every revision of the store, read off a bare watch directly at the nodes. */
 export interface Observer extends AsyncDisposable {
   /** The store's history, as it is now. */
   readonly steps: readonly Step[]
-  /** What was in it, and is not any more. */
+  /** Revisions that the store had and has lost. */
   readonly forgotten: readonly Step[]
   readonly revision: number
   /** Why the history is not complete, if it is not. */
   readonly problem: string | undefined
-  /** @throws when it is not seen in time. */
+  /** @throws if the observer does not see the revision in time. */
   reached(revision: number, withinMs?: number): Promise<void>
 }
 
@@ -38,8 +38,8 @@ interface WatchAnswer {
 }
 
 /**
- * Watches the whole store, not the namespace alone: revisions then have no gaps, so that one that was missed shows.
- * @param onStep told of each revision, and of the one that takes its place where the store forgets it
+ * Watches the whole store, not just the namespace: revisions then have no gaps, so a missed revision shows.
+ * @param onStep called for each revision, and again for its replacement if the store loses it
  */
 export function observe(options: {
   endpoints: readonly string[]
@@ -89,7 +89,7 @@ export function observe(options: {
     for (const [revision, changes] of byRevision) take(revision, changes)
   }
 
-  /** Over one stream, until it breaks, falls silent, or cannot be continued. */
+  /** Reads one stream until it breaks, falls silent, or cannot be continued. */
   const watchOnce = async (endpoint: string) => {
     const client = new Etcd3({
       hosts: endpoint,

@@ -8,19 +8,19 @@ export interface CampaignOptions {
   mutant?: string | undefined
   /** The commit of another release, which every second terminal runs. */
   beside?: string | undefined
-  /** It goes on for at least so long, and with so many faults. */
+  /** The run's minimum duration and minimum number of faults. */
   leastMs: number
   leastFaults: number
-  /** After this it ends, with however little was done. */
+  /** The run ends after this time, however little was done. */
   mostMs: number
   leastAmbiguous: number
   /** The share of faults that must have met an operation under way. */
   leastMet: number
-  /** Names of the only faults there are; all of them without. */
+  /** Limits the run to the faults with these names. Default: all. */
   faults?: readonly string[] | undefined
-  /** Names of the only operations there are; all of them without. */
+  /** Limits the run to the operations with these names. Default: all. */
   operations?: readonly string[] | undefined
-  /** The mean pause of a cashier between two operations; without, so long that `orders` fill `leastMs`. */
+  /** A cashier's mean pause between two operations. The default spreads `orders` over `leastMs`. */
   thinkMs?: number | undefined
   /** Cashiers at each terminal. */
   windows?: number | undefined

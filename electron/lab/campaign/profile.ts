@@ -1,4 +1,4 @@
-/** What a run has to be, for what it says to count. */
+/** The conditions for a run to count. */
 export const wholeRun = {
   leastMs: 60_000,
   leastFaults: 12,
@@ -7,7 +7,7 @@ export const wholeRun = {
   leastMet: 0.3,
 } as const
 
-/** What a run of the full campaign has to be; each seed is one on three nodes and one on five. */
+/** The settings of a run of the full campaign. Each seed runs once on three nodes and once on five. */
 export const fullRun = {
   ...wholeRun,
   orders: 250,
@@ -16,5 +16,5 @@ export const fullRun = {
   mostMsPerOrder: 400,
 } as const
 
-/** What the full campaign has to be as a whole. */
+/** The conditions for the full campaign to count. */
 export const fullCampaign = { seeds: 20, leastAmbiguous: 200 } as const

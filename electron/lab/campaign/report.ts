@@ -1,6 +1,6 @@
 import type { CampaignResult } from './campaign'
 
-/** How many violations are told one by one. */
+/** How many violations are printed individually. */
 const toldAtMost = 20
 
 const counted = (tally: Record<string, number>) =>

@@ -8,16 +8,16 @@ import { house } from './house'
 const violation = (rule: string, about: string): Violation => ({ rule, counts: 'other', about })
 
 /**
- * Compares a reporting copy that was kept all through a campaign with one that is made of what there is at its end, and
- * what both say was taken with what the audit found.
- * @param kept by the orders, by currency, in minor units
+ * Compares a reporting copy that ran throughout a campaign with a copy built at the end, and the revenue in both with
+ * the audit's.
+ * @param kept the money kept from the orders, by currency, in minor units
  */
 export async function copyViolations(
   copy: ReportingCopy,
   connection: Connection,
   { revision, kept }: { revision: number; kept: Readonly<Record<string, number>> },
 ): Promise<Violation[]> {
-  // A copy notes how far it has come only with a change that reports tell of: this one leaves everything as it is.
+  // A copy advances its revision only on a change that matters to reports, so rewrite the event unchanged.
   const event = await connection.get(keyspace.event.key(house.eventId))
   if (event) await connection.txn({ compare: [], success: [put(event.key, event.value)] })
   await using anew = await keepReportingCopy(connection)

@@ -11,10 +11,10 @@ export interface Struck {
 }
 
 const pauseBetweenFaultsMs = 1_500
-/** What the last fault broke is whole again by then. */
+/** How long the last fault may take to heal. */
 const healWithinMs = 90_000
 
-/** Lets every series of faults loose, until enough has happened. */
+/** Runs every series of faults until enough has happened. */
 export async function strike(
   options: CampaignOptions,
   arena: Omit<Arena, 'random' | 'strike'>,
@@ -38,7 +38,7 @@ export async function strike(
       }).catch((error: unknown) => failed.abort(error))
     }),
   )
-  // What one series waits for, such as a terminal that starts, may never come when the other one has failed.
+  // If one series fails, the other may wait for ever, for example for a terminal to start.
   await Promise.race([
     withTimeLimit(failing, options.mostMs + healWithinMs, 'a fault has no end'),
     once(failed),

@@ -8,30 +8,30 @@ import type { LateMessage, Weather } from './till/network'
 import { readAttempts } from './till/recorder'
 import type { StartInput, TerminalTasks } from './till/terminal-process'
 
-/** A terminal as the campaign holds it: its process may be another one a moment later. */
+/** The campaign's handle on a terminal, which outlives restarts of its process. */
 export interface CampaignTerminal extends AsyncDisposable {
   readonly id: string
-  /** One before each node. */
+  /** One proxy in front of each node. */
   readonly proxies: readonly FaultProxy[]
   /** Starts a process on the terminal's folder; resolves once it is recovered and sells. */
   start(): Promise<void>
-  /** SIGKILL, and gone. */
+  /** Sends SIGKILL and waits for the process to end. */
   kill(): Promise<void>
   freeze(): void
   thaw(): void
   weather(weather: Weather): Promise<void>
-  /** Its windows come to an end. @throws when they do not in time. */
+  /** Stops its windows. @throws if they do not stop in time. */
   stop(): Promise<void>
   picture(revision: number, withinMs: number): Promise<Picture | undefined>
-  /** What it attempted, over all its lives. */
+  /** The terminal's attempts, across all restarts. */
   attempts(): Promise<Attempt[]>
 }
 
 export interface TerminalSettings
   extends Omit<StartInput, 'id' | 'endpoints' | 'dataDir' | 'recordPath' | 'life'> {
-  /** The nodes themselves. */
+  /** The nodes' direct endpoints. */
   nodes: readonly string[]
-  /** Of another release. */
+  /** The terminal script of another release. */
   tillScript: string | undefined
   onLate(message: LateMessage): void
 }

@@ -22,9 +22,9 @@ export interface Scenario {
 /** A protocol as a small program. */
 export interface Model {
   title: string
-  /** What is done, by a short name. Each rule can be switched off, to see what it is there for. */
+  /** Each rule's description, by a short name. A rule can be switched off to show why it is needed. */
   rules: Readonly<Record<string, string>>
   scenarios: readonly Scenario[]
-  /** Too much to see all of it, so it is only walked through at random. */
+  /** Scenarios too large to search exhaustively; they get only random walks. */
   walks: readonly Scenario[]
 }

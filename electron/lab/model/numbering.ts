@@ -1,6 +1,6 @@
 /**
- * Gives each part of a state a number: equal parts have equal numbers, different ones different. A part is written out
- * once and then goes by its number; `write` may leave out the order of what has none.
+ * Numbers the parts of a state: two parts get the same number exactly when they are equal. Each part is serialised only
+ * once; `write` may ignore the order of unordered data.
  */
 export function createNumbering() {
   const numbers = new Map<string, number>()

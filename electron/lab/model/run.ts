@@ -32,7 +32,7 @@ const since = (start: number) => `${((performance.now() - start) / 1000).toFixed
 if (values.trace) tell(values.trace)
 else run()
 
-/** The shortest way to what goes wrong without a rule. */
+/** Prints the shortest trace to a violation without the named rule. */
 function tell(name: string) {
   const model = models.find(({ rules }) => name in rules)
   if (!model) {

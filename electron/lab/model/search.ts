@@ -4,7 +4,7 @@ export interface Step<State> {
   after: State
 }
 
-/** A small world of which every state can be seen: how it begins, what can happen in it, and what never must. */
+/** A state space small enough to search: its first state, its steps, and its safety check. */
 export interface World<State = unknown> {
   first: State
   /** Everything that can happen next. */
@@ -66,7 +66,7 @@ function traceTo(reachedBy: readonly { says: string; from: number }[], last: num
   return trace
 }
 
-/** One way through the world, at random, until nothing can happen any more or something is wrong. */
+/** Takes random steps until no step is possible or a property is violated. */
 export function walk<State>(
   world: World<State>,
   random: () => number,

@@ -11,7 +11,7 @@ import { cash, newSale, seats, standing, startTerminal } from '../terminal'
 
 const { eventId, hall, floor } = smallHouse
 
-/** A small house after some sales, as the terminals wrote it. Names are keys. */
+/** A small house after some sales, as the terminals wrote it. The string fields are etcd keys. */
 export interface Business {
   kvs: readonly KeyValue[]
   /** Sold out of a basket: seats 0 and 1. */
@@ -29,7 +29,7 @@ export interface Business {
   purchase: string
 }
 
-/** Sells in the small house, with everything that leaves a key. */
+/** Sells in the small house, in every way that leaves a key. */
 export async function openBusiness(cluster: TestCluster): Promise<Business> {
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
@@ -100,7 +100,7 @@ async function everything(connection: Connection): Promise<KeyValue[]> {
   return all
 }
 
-/** The business in a namespace of its own; what hung on a lease hangs on `leaseId`. */
+/** Copies the business into a fresh namespace. Keys that had a lease get `leaseId`. */
 export async function copyOf(
   { kvs }: Business,
   cluster: TestCluster,
@@ -120,8 +120,8 @@ export function storedAt({ kvs }: Business, key: string): string {
 }
 
 /**
- * Writes the value at `key` again, on no lease, with `changes` made: each names a place in it, such as
- * `lines.0.slot`, and what stands there then; undefined takes it out.
+ * Rewrites the value at `key` with `changes`, without a lease. Each change maps a path, such as `lines.0.slot`, to its
+ * new value; undefined removes the field.
  */
 export function edited(business: Business, key: string, changes: Record<string, unknown>): Op {
   const value = changed(business, key, changes)
@@ -130,7 +130,7 @@ export function edited(business: Business, key: string, changes: Record<string, 
   return put(key, JSON.stringify(value))
 }
 
-/** The till's last audit record with `changes` made as `edited` makes them, sealed anew, and its ledger. */
+/** Rewrites the till's last audit record with `changes` (as in `edited`) and a new hash, and updates its ledger. */
 export function lastRecord(
   business: Business,
   changes: Record<string, unknown>,
@@ -139,7 +139,7 @@ export function lastRecord(
   return sealed(business, changed(business, lastRecordKey, changes), ledger)
 }
 
-/** A record more of the till, after its last: as that one but for `changes`; and its ledger. */
+/** Appends a copy of the till's last audit record with `changes`, and updates its ledger. */
 export function oneMoreRecord(
   business: Business,
   changes: Record<string, unknown>,

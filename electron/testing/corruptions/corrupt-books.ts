@@ -11,9 +11,9 @@ const invoiceOf = (number: string) => ({
   buyer: { name: 'A School', street: 'Lane 1', postalCode: '1010', city: 'Town', country: 'AT' },
 })
 
-/** Inevitable where the ledger was changed, and its last record was not. */
+/** The audit also reports this when the ledger was changed and its last record was not. */
 const apart = `number-record ${ledgerKey} ${recordKey(3)}`
-/** Inevitable where an order has a number that no record gave, or that one of another order gave. */
+/** The audit also reports this when an order's number was issued by no record, or by another order's record. */
 const notFound = (orderKey: string, record?: string) =>
   ['number-record', orderKey, record].filter(Boolean).join(' ')
 
@@ -29,7 +29,7 @@ export const corruptBooks: NamedCorruption[] = [
           'payments.0.tenderedMinor': adultMinor + 1,
         }),
       ],
-      // Inevitable: the audit record has the total that it was sold for.
+      // Side effect: the audit record still has the original total.
       found: [`order-total ${b.last}`, `sale-audit ${b.last} ${recordKey(3)}`],
     }),
   ],
@@ -44,7 +44,7 @@ export const corruptBooks: NamedCorruption[] = [
     'a payment that is missing',
     b => ({
       plant: [edited(b, b.last, { payments: [] })],
-      // Inevitable: its receipt number stands nowhere else.
+      // Side effect: the receipt number is stored nowhere else.
       found: [`order-paid ${b.last}`, `receipt-numbers ${ledgerKey}`],
     }),
   ],
@@ -254,7 +254,7 @@ export const corruptBooks: NamedCorruption[] = [
     'an order that vanished',
     b => ({
       plant: [remove(b.stood)],
-      // Inevitable: everything that was written with it is left over.
+      // Side effect: every key that was written with the order is orphaned.
       found: [
         ...b.kvs
           .filter(({ key, value }) => key.startsWith('claim:') && value.includes(orderIdOf(b.stood)))
@@ -276,7 +276,7 @@ export const corruptBooks: NamedCorruption[] = [
     'an audit record with another total',
     b => ({
       plant: [edited(b, recordKey(2), { 'detail.totalMinor': 1 })],
-      // Inevitable: it is no longer the total of its order.
+      // Side effect: the record's total no longer matches its order.
       found: [`audit-chain ${recordKey(2)}`, `sale-audit ${b.stood} ${recordKey(2)}`],
     }),
   ],
@@ -284,7 +284,7 @@ export const corruptBooks: NamedCorruption[] = [
     'an audit record that is missing',
     b => ({
       plant: [remove(recordKey(2))],
-      // Inevitable: it told of a sale.
+      // Side effect: this was the audit record of a sale.
       found: [
         ...[notFound(b.stood), notFound(b.stood)],
         `audit-chain ${recordKey(3)}`,
@@ -296,7 +296,7 @@ export const corruptBooks: NamedCorruption[] = [
     'the last audit record missing',
     b => ({
       plant: [remove(recordKey(3))],
-      // Inevitable: it told of a sale.
+      // Side effect: this was the audit record of a sale.
       found: [
         `number-record ${ledgerKey} ${recordKey(2)}`,
         ...[notFound(b.last), notFound(b.last)],

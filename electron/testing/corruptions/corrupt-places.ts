@@ -2,7 +2,7 @@ import { put, remove } from '../../cluster/txn'
 import { edited, storedAt } from './business'
 import { floorKey, type NamedCorruption, orderIdOf, seatKey } from './corruption'
 
-/** Places with no owner, two owners, or none of the house's. */
+/** Places with no owner or two owners, and places that the house does not have. */
 export const corruptPlaces: NamedCorruption[] = [
   [
     'a claim whose owner is not there',
@@ -51,7 +51,7 @@ export const corruptPlaces: NamedCorruption[] = [
     'a place with two owners',
     b => ({
       plant: [edited(b, b.last, { 'lines.0.slot': 1 })],
-      // Inevitable: the place that it had before is listed by nobody now.
+      // Side effect: no order lists this order's former place now.
       found: [`one-owner ${b.last} ${b.seated} ${seatKey(1)}`, `claim-owner ${seatKey(5)} ${b.last}`],
     }),
   ],

@@ -6,7 +6,7 @@ const pinHash = '$argon2id$v=19$m=19456,t=2,p=1$c29tZXNhbHQ$aGFzaA'
 const person = (fields: Record<string, unknown>) =>
   JSON.stringify({ v: 1, username: 'ada', name: 'Ada', role: 'manager', state: 'active', ...fields })
 
-/** A line of the till's last sale at half its price, with one `why` on it, and paid so. */
+/** Changes that halve the price and the payment of the till's last sale, with `why` as the justification. */
 const halved = (why: { approvedBy: string; reason: string }) => ({
   'lines.0.priceMinor': adultMinor / 2,
   'lines.0.repriced': { listedMinor: adultMinor, ...why },
@@ -15,13 +15,13 @@ const halved = (why: { approvedBy: string; reason: string }) => ({
 })
 const half = { 'detail.totalMinor': adultMinor / 2 }
 
-/** Audit records that do not tell of what there is, and what no record tells of. */
+/** Audit records that do not match the data, and data that has no audit record. */
 export const corruptTrail: NamedCorruption[] = [
   [
     'numbers in an audit record that leap',
     b => ({
       plant: lastRecord(b, { 'numbers.receipt': 5 }),
-      // Inevitable: the ledger, and whoever looks for the receipt that it was to have given, see it.
+      // Side effect: the record no longer matches the ledger, or the receipt that it should have issued.
       found: [
         `audit-numbers ${recordKey(3)}`,
         `number-record ${b.last}`,
@@ -33,7 +33,7 @@ export const corruptTrail: NamedCorruption[] = [
     'an audit record without numbers',
     b => ({
       plant: lastRecord(b, { numbers: undefined }),
-      // Inevitable, since the numbers of its sale were given by it.
+      // Side effect: this record issued its sale's numbers.
       found: [
         `audit-numbers ${recordKey(3)}`,
         ...[`number-record ${b.last}`, `number-record ${b.last}`],
@@ -45,7 +45,7 @@ export const corruptTrail: NamedCorruption[] = [
     'an order whose number is found with another one',
     b => ({
       plant: lastRecord(b, { action: 'reprint', subject: b.stood }),
-      // Inevitable: it was the record of its sale.
+      // Side effect: this was the audit record of a sale.
       found: [
         `sale-audit ${b.last}`,
         ...[`number-record ${b.last} ${recordKey(3)}`, `number-record ${b.last} ${recordKey(3)}`],

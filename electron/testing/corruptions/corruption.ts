@@ -2,7 +2,7 @@ import type { Connection, Op } from '../../cluster/model'
 import { smallHouse } from '../house'
 import type { Business } from './business'
 
-/** What is planted into a copy of the business, and every violation that comes of it: its rule, and its keys. */
+/** The writes to plant in a copy of the business, and every violation that they cause: its rule and its keys. */
 export interface Corruption {
   plant: Op[] | ((copy: { connection: Connection; leaseId: string }) => Promise<Op[]>)
   found: string[]
@@ -16,7 +16,7 @@ export const { adultMinor } = smallHouse.hall
 const sixDigits = (slot: number) => String(slot).padStart(6, '0')
 export const seatKey = (slot: number) => `claim:recital:hall:${sixDigits(slot)}`
 export const floorKey = (slot: number) => `claim:recital:floor:${sixDigits(slot)}`
-/** The till's audit records: 1, 2 and 3 tell of its three sales. */
+/** The till's audit records: 1, 2 and 3 belong to its three sales. */
 export const recordKey = (n: number) => `audit:T01:${String(n).padStart(10, '0')}`
 /** The till's ledger: three orders, three receipts, three records. */
 export const ledgerKey = 'ledger:T01'

@@ -5,7 +5,7 @@ import { adultMinor, seatKey } from './corruption'
 
 const at = '2026-11-20T12:00:00.000Z'
 
-/** What a keyspace may also be like, and no rule is against. */
+/** Changes to a keyspace that break no rule. */
 export const harmless: [what: string, plant: (business: Business) => Op[]][] = [
   [
     'a seat that the house blocks',
@@ -70,7 +70,7 @@ export const harmless: [what: string, plant: (business: Business) => Op[]][] = [
   ],
 ]
 
-/** The money for seats returned, on the till's receipt of this number. */
+/** A refund of these seats, with the till's receipt number `receipt`. */
 function refundOf(slots: readonly number[], receipt: number) {
   const lines = slots.map(slot => ({ eventId: 'recital', areaId: 'hall', slot }))
   const amountMinor = slots.length * adultMinor
@@ -86,6 +86,6 @@ function refundOf(slots: readonly number[], receipt: number) {
   }
 }
 
-/** The record of such a refund, which gave its receipt. */
+/** The audit record of such a refund, which issued its receipt. */
 const refunded = (business: Business, subject: string) =>
   oneMoreRecord(business, { action: 'refund', subject, 'numbers.receipt': 4 }, { lastReceipt: 4 })

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events'
 
-/** What Electron's `app` was told, in order, with whether Electron was ready by then. */
+/** A recorded call to Electron's `app`, and whether Electron was ready at the time. */
 export interface Told {
   what: string
   args: unknown[]
@@ -43,7 +43,7 @@ class Application extends EventEmitter {
 
   quit(): void {
     tell('app.quit')
-    // As in Electron: whoever prevents it has to exit in the end.
+    // As in Electron: a listener that prevents quitting has to exit by itself later.
     let prevented = false
     this.emit('will-quit', {
       preventDefault: () => {

@@ -3,7 +3,7 @@ import { app, told } from './application'
 import { answers, DownloadItem, ipcMain, menuNow, permissions, protocolHandlers, session } from './platform'
 import { windows } from './windows'
 
-/** What may happen to the application, for a test to make happen; each says what the application did. */
+/** The events that a test can trigger in the application. Each returns how the application reacted. */
 
 const lastWindow = () => {
   const window = windows.at(-1)
@@ -11,7 +11,7 @@ const lastWindow = () => {
   return window
 }
 
-/** Emits an event that can be prevented, and tells whether it was. */
+/** Emits an event, and returns whether a listener prevented it. */
 function prevented(emit: (event: { preventDefault(): void }) => void): boolean {
   let result = false
   emit({
@@ -36,7 +36,7 @@ export const deeds = {
   startAgain: () => app.emit('second-instance'),
   closeWindow: () => lastWindow().close(),
 
-  /** Whether the page is kept from going to `url`; as Electron tells it, for the page and for a frame in it. */
+  /** Emits Electron's navigation event for the page or a frame, and returns whether the application blocked it. */
   isHeldBack(event: 'will-navigate' | 'will-redirect' | 'will-frame-navigate', url: string): boolean {
     return prevented(details => lastWindow().webContents.emit(event, { ...details, url }))
   },
@@ -69,7 +69,7 @@ export const deeds = {
     )
   },
 
-  /** Asks for a port as the page, as a frame in it, or as a page that has gone elsewhere; tells whether one came. */
+  /** Asks for a port as the page, a frame in it, or a page that navigated away. Returns whether a port came. */
   requestPort(asWhom: 'page' | 'frame' | 'gone'): boolean {
     const { webContents } = lastWindow()
     const before = webContents.ports.length
@@ -77,7 +77,7 @@ export const deeds = {
     ipcMain.emit('ticketcd:request-port', { sender: webContents, senderFrame })
     return webContents.ports.length > before
   },
-  /** Asks for the page as a PDF; tells how that begins, or nothing: there is none. */
+  /** Asks for the page as a PDF. Returns the start of the PDF, or undefined if there is none. */
   async pageAsPdf(asWhom: 'page' | 'frame', isBroken = false): Promise<string | undefined> {
     const { webContents } = lastWindow()
     webContents.isBroken = isBroken
@@ -90,7 +90,7 @@ export const deeds = {
   },
   ask: (message: string) => lastWindow().webContents.ports.at(-1)?.ask(message),
 
-  /** A page downloads; tells where the file went, `asked` where a person is asked, or nothing: it was cancelled. */
+  /** Simulates a download. Returns the file's path, `asked` if a person is asked, or undefined if it is cancelled. */
   download(url: string, mimeType: string, fileName: string): string | undefined {
     const item = new DownloadItem(url, mimeType, fileName)
     if (

@@ -1,7 +1,6 @@
 /**
- * A stand-in for the module `electron`, for machines without Electron's runtime: the built main bundle runs on it
- * under Node. It does nothing by itself but remember; a test makes things happen by the deeds, over the process's
- * channel.
+ * A stand-in for the module `electron`, for machines without Electron's runtime: the built main bundle runs on it under
+ * Node. It only records calls; a test triggers events by calling `deeds` over the process's IPC channel.
  */
 import { deeds } from './deeds'
 import { answerRequests } from './wire'

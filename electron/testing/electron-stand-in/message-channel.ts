@@ -14,7 +14,7 @@ export function asMainPort(port: MessagePort): MainPort {
   }
 }
 
-/** What a page does with its end. */
+/** The page's end of a message channel. */
 export interface PageSide {
   /** Sends a message; resolves with the next one that comes. */
   ask(message: string): Promise<unknown>

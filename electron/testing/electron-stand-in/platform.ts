@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { tell, tellBeforeReady } from './application'
 
-/** The rest of Electron that the application uses: it remembers what it is given, and gives it back to the deeds. */
+/** The other parts of Electron that the application uses. They store their arguments for `deeds` to read. */
 
 type Handler = (request: Request) => Promise<Response>
 
@@ -19,7 +19,7 @@ type PermissionCheck = (contents: unknown, permission: string, origin: string) =
 export const permissions: { request?: PermissionRequest; check?: PermissionCheck; device?: () => boolean } =
   {}
 
-/** What a page's download says of itself, and what becomes of it. */
+/** A page's download: its properties, and where it is saved. */
 export class DownloadItem extends EventEmitter {
   savePath: string | undefined
   constructor(
@@ -48,7 +48,7 @@ export const session = {
   }),
 }
 
-/** What pages may ask, by the name of the question. */
+/** The handlers that pages can invoke, by channel name. */
 export const answers = new Map<string, (event: unknown) => Promise<unknown>>()
 
 export const ipcMain = Object.assign(new EventEmitter(), {
@@ -75,7 +75,7 @@ export const shell = {
   },
   showItemInFolder: (path: string) => tell('shell.showItemInFolder', path),
 }
-/** A keyring that turns every text around. */
+/** A fake keyring that encrypts a text by reversing it. */
 const turned = (text: string) => [...text].reverse().join('')
 export const safeStorage = {
   isEncryptionAvailable: () => true,

@@ -6,7 +6,7 @@ import type { PageSide } from './message-channel'
 class StandInContents extends EventEmitter {
   url = ''
   reloads = 0
-  /** It cannot be drawn. */
+  /** Makes printing to PDF fail. */
   isBroken = false
   /** The ports the page was given, newest last. */
   readonly ports: PageSide[] = []

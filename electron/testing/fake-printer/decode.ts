@@ -10,7 +10,7 @@ export type Command =
   | { does: 'tell'; status: number }
   | { does: 'tell-when-printed' }
 
-/** Takes ESC/POS apart as it comes in. What it does not know is an error: a real printer would print rubbish. */
+/** Decodes an ESC/POS stream. An unknown command is an error, because a real printer would print rubbish. */
 export function createDecoder(): { take(bytes: Uint8Array): Command[] } {
   let left: number[] = []
   let code = ''

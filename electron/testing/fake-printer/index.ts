@@ -19,22 +19,21 @@ export interface FakePrinter extends AsyncDisposable {
   /** When the first byte of the last connection came, on the monotonic clock. */
   readonly lastBeginAt: number
   /**
-   * `off` hangs up and answers no more; `out-of-paper` and `cover-open` keep what comes until the printer is well
-   * again; `mute` prints and never answers; `stuck` takes everything, prints it, and never says that it is printed;
-   * `stuck-after-one` says so once.
+   * `off` hangs up and stops answering. `out-of-paper` and `cover-open` buffer jobs until the printer is well again.
+   * `mute` prints and never answers. `stuck` prints everything and never confirms it; `stuck-after-one` confirms once.
    */
   become(mood: Mood): Promise<void>
-  /** Settles when it was asked so often how it is, also before now. */
+  /** Resolves once the printer has had `count` status requests in total. */
   asked(count: number): Promise<void>
   /** Settles when nobody is connected to it. */
   hungUp(): Promise<void>
-  /** Settles when the drawer was kicked so often, also before now. */
+  /** Resolves once the drawer has been kicked `count` times in total. */
   kicked(count: number): Promise<void>
-  /** Settles when so many pieces of paper were cut off, also before now. */
+  /** Resolves once `count` pieces of paper have been cut off in total. */
   printed(count: number): Promise<void>
 }
 
-/** A roll printer on a loopback port: it prints on pictures, and answers as a printer answers. */
+/** A fake roll printer on a loopback port: it renders its paper as images, and answers like a real printer. */
 export async function startFakePrinter(dots = 576): Promise<FakePrinter> {
   let mood: Mood = 'well'
   let kicks = 0

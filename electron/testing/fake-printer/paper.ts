@@ -5,11 +5,11 @@ import type { Command } from './decode'
 
 /** A piece of paper that was cut off. */
 export interface Sheet {
-  /** The lines the printer wrote in its own letters. */
+  /** The lines printed in the printer's own font. */
   lines: string[]
   /** What the QR codes on its picture say, as a camera reads them. */
   code: string | undefined
-  /** How many lines came as pictures of themselves. */
+  /** How many lines were sent as images. */
   pictures: number
   /** The paper, as it looks. */
   png: Buffer
@@ -22,7 +22,7 @@ const margin = 24
 const page = '€�‚ƒ„…†‡ˆ‰Š‹Œ�Ž��‘’“”•–—˜™š›œ�žŸ'
 const western = (byte: number) =>
   byte >= 0x80 && byte < 0xa0 ? page[byte - 0x80] : String.fromCharCode(byte)
-/** Of the printer's first page, the one of its lines and boxes, only the line is used. */
+/** The printer's first code page. Only the horizontal line of its box-drawing characters is used. */
 const boxes = (byte: number) => (byte < 0x80 ? String.fromCharCode(byte) : byte === 0xc4 ? '─' : '�')
 
 /** Prints commands on paper `dots` wide, until it is cut. */

@@ -9,8 +9,8 @@ import { type Figures, type House, startTills } from './sell-out'
 const house: House = { rows: 40, blocks: [15, 20, 15] }
 
 /**
- * `cli bench best`: orders a second of terminals that all ask for the best two of one hall, to its last seat, beside
- * the same terminals that take any two of as many places.
+ * `cli bench best`: orders a second when all terminals ask for the best two seats until a hall is sold out, compared
+ * with the same terminals taking any two of equally many places.
  */
 export async function benchBest({ flags, values, io }: Invocation): Promise<number> {
   const clients = countOf(values, 'clients', 32)
@@ -27,7 +27,7 @@ export async function benchBest({ flags, values, io }: Invocation): Promise<numb
   return 0
 }
 
-/** Pairs of events that are sold out. @throws Error when a place was not sold, or not once. */
+/** Sells out pairs of events. @throws Error unless every place was sold exactly once. */
 export async function measureBest(
   cluster: TestCluster,
   options: {

@@ -1,15 +1,15 @@
 import { compare, type Pair } from '../measure'
 import type { Figures } from './sell-out'
 
-/** As `--json` says it: `ours` asks for the best, `raw` for any. */
+/** The `--json` result: `ours` asks for the best seats, `raw` for any places. */
 export interface BestResult {
-  /** Of the orders a second, ours ÷ raw. */
+  /** Orders a second, ours ÷ raw. */
   ratio: number
   interval: [low: number, high: number]
   pairs: number
   ours: Figures
   raw: Figures
-  /** Requests to hold that came back with nothing, for each order of ours. */
+  /** Hold requests that got no seats, per order of `ours`. */
   conflictsPerOrder: number
 }
 
@@ -34,7 +34,7 @@ export function bestResult(pairs: readonly Pair<Figures>[]): BestResult {
   }
 }
 
-/** The same for a person. */
+/** Formats the result as text. */
 export function bestInWords(clients: number, result: BestResult): string[] {
   const { ratio, interval, pairs, ours, raw } = result
   return [

@@ -7,7 +7,7 @@ import { percentile } from '../latencies'
 import { startTerminalProcesses } from '../terminal-processes'
 import type { BestTasks, Choosing } from './terminal-process'
 
-/** What selling an event out comes to. */
+/** The figures of selling out one event. */
 export interface Figures {
   ordersPerSecond: number
   p95Ms: number
@@ -21,7 +21,7 @@ export interface Tills extends AsyncDisposable {
   sellOut(choosing: Choosing): Promise<Figures>
 }
 
-/** A hall with two aisles, and as many places to stand. */
+/** A hall with two aisles. The standing area has the same capacity. */
 export interface House {
   rows: number
   blocks: readonly number[]

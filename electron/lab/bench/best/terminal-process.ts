@@ -19,9 +19,9 @@ export type Choosing = 'best' | 'random'
 /** What a process's terminals did until an event was sold out. */
 export interface SoldOut extends SellOut {
   orders: number
-  /** Requests to hold that came back with nothing: somebody had been faster at every place they asked for. */
+  /** Hold requests that got no seats, because other terminals were faster for every choice. */
   conflicts: number
-  /** Groups that were passed over within requests that did hold one. */
+  /** Groups of seats that successful requests skipped because they were taken. */
   passedOver: number
 }
 
@@ -29,7 +29,7 @@ let tills: TestTerminal[] = []
 let conflicts = 0
 let passedOver = 0
 
-/** Counts what becomes of the requests that open a basket. */
+/** Counts the outcomes of the requests that open a basket. */
 function counted(connection: Connection): Connection {
   return {
     ...connection,
@@ -60,7 +60,7 @@ async function sellOrder(till: TestTerminal, eventId: string, choosing: Choosing
     await selling.hold(seller, { ...sale, wanted: wish })
   } catch (error) {
     if (isRefusal(error, 'SOLD_OUT')) return false
-    // So many were faster that the till gave up: the customer asks again.
+    // The till lost so many races that it gave up: the customer asks again.
     if (isRefusal(error, 'SEAT_TAKEN')) return sellOrder(till, eventId, choosing)
     throw error
   }

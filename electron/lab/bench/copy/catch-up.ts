@@ -8,16 +8,16 @@ import { startTerminals } from '../sale/terminals'
 
 export interface CatchUp {
   clients: number
-  /** By all terminals together, at their best. */
+  /** Orders that all terminals together sell at full speed. */
   soldPerSecond: number
-  /** By the copy, from the changes of the same sales. */
+  /** Orders of the same sales that the copy loads. */
   takenPerSecond: number
 }
 
-/** Of an event each. What the copy missed shall take it longer than its pause between two writes. */
+/** Rounds of selling, one event each. Catching up must take longer than the copy's pause between two writes. */
 const sellings = 5
 
-/** Terminals sell as fast as they can while nobody keeps a copy; then it takes in what it missed. */
+/** Terminals sell at full speed while the reporting copy is stopped; then the copy catches up. */
 export async function measureCatchUp(
   cluster: TestCluster,
   { clients, forMs }: { clients: number; forMs: number },

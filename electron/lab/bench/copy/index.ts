@@ -6,8 +6,8 @@ import { measureCatchUp } from './catch-up'
 import { measureSteady, type SteadyFigures } from './steady'
 
 /**
- * `cli bench copy`: what the reporting copy costs whoever sells at a steady rate, how far it is behind them, and how
- * much faster it takes in orders than terminals can sell them.
+ * `cli bench copy`: how much the reporting copy slows terminals that sell at a steady rate, how far it lags behind
+ * them, and how much faster it loads orders than they can sell.
  */
 export async function benchCopy({ flags, values, io }: Invocation): Promise<number> {
   const [pairs, ordersPerSecond] = [pairsOf(values), countOf(values, 'rate', 200)]

@@ -14,9 +14,9 @@ import { percentile } from '../latencies'
 import { interleavedPairs, type Pair } from '../measure'
 
 export interface SteadyFigures {
-  /** From the wish to the acknowledgement. */
+  /** From the request to the acknowledgement. */
   p50Ms: number
-  /** From the acknowledgement until the copy has the order; undefined where there is none. */
+  /** From the acknowledgement until the copy has the order; undefined without a copy. */
   lagP95Ms?: number
 }
 
@@ -28,7 +28,7 @@ interface SteadyOptions {
   onPair?(pair: Pair<SteadyFigures>, index: number): void
 }
 
-/** Each waits for its own journal: one alone could not sell 200 orders a second. */
+/** Each terminal waits for its journal, so a single terminal could not sell 200 orders a second. */
 const terminalIds = ['T01', 'T02', 'T03']
 
 /** Terminals sell at a steady rate, with the process of the reporting copy at work and with it stopped. */
@@ -121,7 +121,7 @@ async function sellSteadily(
   return Promise.all(sales)
 }
 
-/** Notes when the copy stood at which revision. */
+/** Records when the copy reached each revision. */
 function follow(warehouse: Warehouse) {
   const seen: { revision: number; at: number }[] = []
   const waiting = new Set<() => void>()

@@ -6,10 +6,10 @@ import { readReport } from '../../../warehouse/reports/read'
 import type { Store } from '../../../warehouse/store'
 import { interleavedPairs, type Pair } from '../measure'
 
-/** What was taken by type of event, in minor units. */
+/** Revenue by type of event, in minor units. */
 type Answer = ReadonlyMap<string, number>
 
-/** Milliseconds until the copy said what was taken by type of event, and until the same was added up from the keys. */
+/** Times revenue by type of event, in milliseconds: read from the copy, and added up from the keys. */
 export async function measureBesideKeys(
   connection: Connection,
   store: Store,

@@ -15,18 +15,19 @@ import { measureBesideKeys } from './beside-keys'
 import { measureEachReport, type ReportTime, repeatSales } from './many-tickets'
 
 interface Measured {
-  /** Milliseconds until each had its answer. */
+  /** Milliseconds that the copy and the keys each took to answer. */
   pairs: Pair[]
-  /** How fast the copy was made of what was there. */
+  /** How fast the copy was built from the existing orders. */
   ordersPerSecond: number
-  /** Every report over so many tickets. */
+  /** The number of tickets that `times` was measured with. */
   tickets: number
   times: ReportTime[]
 }
 
 /**
- * `cli bench report`: revenue by type of event from the reporting copy, beside the same answer added up from the keys of
- * the orders, as TickETCD did. On a cluster of its own, with `--sold` orders in it. Then every report over `--tickets`.
+ * `cli bench report`: compares reading revenue by type of event from the reporting copy with adding it up from the
+ * orders' keys, as TickETCD did. Runs on its own cluster with `--sold` orders. Then times every report over `--tickets`
+ * tickets.
  */
 export async function benchReport({ flags, values, io }: Invocation): Promise<number> {
   const options = {

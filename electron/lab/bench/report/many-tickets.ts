@@ -12,9 +12,9 @@ export interface ReportTime {
 }
 
 /**
- * Repeats what was sold in a copy on the same weekdays of earlier weeks, until it has `count` tickets or a few more.
- * @param file of a store that nobody has open
- * @returns how many tickets it has
+ * Duplicates a copy's sales onto the same weekdays of earlier weeks, until it has at least `count` tickets.
+ * @param file the store's file, which must not be open
+ * @returns how many tickets the copy has
  */
 export async function repeatSales(file: string, count: number): Promise<number> {
   const database = await DuckDBInstance.create(file)

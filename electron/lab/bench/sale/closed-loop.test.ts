@@ -15,7 +15,7 @@ it('gives each client its next thing when the one before is done, and never two 
   })
   expect(elapsedMs).toBe(30)
   for (const { done } of clients) expect(done).toBeGreaterThan(1)
-  // What ended after the time was up does not count.
+  // Operations that ended after the time was up do not count.
   const done = clients.reduce((sum, client) => sum + client.done, 0)
   expect(latenciesMs.length).toBeLessThanOrEqual(done)
   expect(latenciesMs.length).toBeGreaterThanOrEqual(done - clients.length)

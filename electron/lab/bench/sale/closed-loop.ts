@@ -1,13 +1,13 @@
-/** What clients did who each began the next thing as soon as the one before was done. */
+/** The result of a closed loop, in which each client starts an operation as soon as its previous one ends. */
 export interface Load {
-  /** Of each thing that was done within `elapsedMs`. */
+  /** One for each operation that finished within `elapsedMs`. */
   latenciesMs: number[]
   elapsedMs: number
 }
 
 /**
- * `clients` at once, for `forMs`, or until the first of them has nothing left to do: so the load is whole to its end.
- * @param next begins a client's next thing, or says that there is none
+ * Runs `clients` concurrently for `forMs`. Stops early when a client runs out of work, so the load never tails off.
+ * @param next starts a client's next operation, or returns undefined if there is none
  */
 export async function closedLoop<C>(
   clients: readonly C[],

@@ -4,7 +4,7 @@ import { countOf, nodesOf, pairsOf } from '../flags'
 import { besideInWords, saleInWords } from './report'
 import { measureRow, titles } from './rows'
 
-/** `cli bench hold`: of `bench sale`, only places that are held and then sold, as most are at a counter. */
+/** `cli bench hold`: the part of `bench sale` that holds places and then sells them, as a counter mostly does. */
 export async function benchHold({ flags, values, io }: Invocation): Promise<number> {
   const clients = countOf(values, 'clients', 32)
   const pairs = pairsOf(values)

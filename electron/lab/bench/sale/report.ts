@@ -1,9 +1,9 @@
 import { compare, type Estimate, type Pair } from '../measure'
 import type { Figures } from './terminals'
 
-/** One way of selling, as `--json` says it. */
+/** The `--json` result for one way of selling. */
 export interface SaleResult {
-  /** Of the orders a second, ours ÷ raw. */
+  /** Orders a second, ours ÷ raw. */
   ratio: number
   interval: [low: number, high: number]
   pairs: number
@@ -40,13 +40,13 @@ export function saleResult(pairs: readonly Pair<Figures>[]): SaleResult {
   }
 }
 
-/** What is beside what, for a person. */
+/** Describes the two sides of the comparison. */
 export const besideInWords = (clients: number): string[] => [
   `${clients} terminals, each with its replica and its journal, sell two places an order. Beside them,`,
   'through the same members, bare clients make the same transactions, with a watch each:',
 ]
 
-/** The same for a person. */
+/** Formats the result as text. */
 export function saleInWords(
   title: string,
   { ratio, interval, pairs, ours, raw, p95Ratio, nodesCpuRatio, nodesBytesRatio }: SaleResult,

@@ -6,7 +6,7 @@ import { type Figures, startTerminals, type TerminalsOptions } from './terminals
 
 /** How long each side of a pair is loaded. */
 const loadMs = 1_000
-/** Before the first pair: code that has just been loaded takes three times as long. */
+/** Unmeasured rounds before the first pair: freshly loaded code takes three times as long. */
 const warmUps = 8
 
 /** What can be measured of a sale. */
@@ -23,7 +23,7 @@ export const titles: Record<Row, string> = {
   transactionsAlone: 'Sold at once, beside bare clients that do not watch',
 }
 
-/** Measures one row, telling of each pair as it goes. */
+/** Measures one row, and prints each pair as it finishes. */
 export async function measureRow(
   cluster: TestCluster,
   row: Row,

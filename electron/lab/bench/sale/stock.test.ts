@@ -5,7 +5,7 @@ import { timesAgain } from '../again'
 import type { BareClient, Prepared } from '../bare-client'
 import { Stock } from './stock'
 
-/** Prepares nothing: what is taken from the stock is told by its keys. */
+/** A fake client that prepares nothing and only records the transactions' keys. */
 function keysOnly(): { bare: BareClient; keys: string[] } {
   const keys: string[] = []
   const nothing = async () => {}

@@ -2,10 +2,10 @@ import type { Txn } from '../../../cluster/model'
 import { again, timesAgain } from '../again'
 import type { BareClient, Prepared } from '../bare-client'
 
-/** Orders that are kept to be made again; each serves ten times. */
+/** How many orders are kept for replay; each is used ten times. */
 const keptOrders = 100
 
-/** What a bare client has to send, the transactions of one order after another, made from its terminal's. */
+/** The queue of orders that a bare client sends, copied from its terminal's transactions. */
 export class Stock {
   #made: { order: Txn[]; time: number }[] = []
   #ready: Prepared[][] = []
@@ -18,7 +18,7 @@ export class Stock {
     if (this.#made.length > keptOrders) this.#made.shift()
   }
 
-  /** Makes `count` orders ready, where so many can be made. */
+  /** Prepares orders until `count` are ready, or no more can be made. */
   fill(count: number): void {
     while (this.#ready.length < count) {
       const next = this.#made.shift()

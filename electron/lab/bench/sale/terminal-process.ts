@@ -16,7 +16,10 @@ export type Way = 'at-once' | 'held'
 let tills: Till[] = []
 let way: Way = 'at-once'
 
-/** By terminal. A cashier takes longer to choose than a disk to write; here the sale before stands for that time. */
+/**
+ * Each terminal's next sale, prepared during the current sale. That stands in for the time a cashier takes to choose,
+ * which is longer than the journal's write.
+ */
 const nextSales = new Map<string, ReturnType<typeof newSale>>()
 
 async function sellOrder({ id, selling, seller }: TestTerminal, eventId: string): Promise<void> {

@@ -11,12 +11,12 @@ import { startTerminalProcesses } from '../terminal-processes'
 import type { Load } from './closed-loop'
 import type { TerminalTasks, Way } from './terminal-process'
 
-/** What a load comes to. */
+/** The figures of one period of load. */
 export interface Figures {
   ordersPerSecond: number
   p50Ms: number
   p95Ms: number
-  /** What an order costs all nodes together. NaN where the system does not tell it: only Linux does. */
+  /** What an order costs all nodes together. Only Linux reports it; NaN elsewhere. */
   nodesCpuMs: number
   nodesBytes: number
 }
@@ -25,11 +25,11 @@ export interface Figures {
 export interface Terminals extends AsyncDisposable {
   /** Where the terminals sell. */
   readonly namespace: string
-  /** All of them sell an event of their own, for `forMs` or until half of it is sold. */
+  /** All terminals sell a fresh event, for `forMs` or until half of it is sold. */
   sell(forMs: number): Promise<Figures>
-  /** The bare clients make the same transactions as those that sold before, for at most `forMs`. */
+  /** The bare clients replay the terminals' transactions, for at most `forMs`. */
   repeat(forMs: number): Promise<Figures>
-  /** Both once, whatever comes of it: at first a computer that is busy may get nothing done in time. */
+  /** Runs both sides once and ignores the result: at first a busy computer may finish nothing in time. */
   warmUp(forMs: number): Promise<void>
   /** @throws Error unless the cluster has each acknowledged order, and no other. */
   verify(): Promise<void>
@@ -102,7 +102,7 @@ async function figuresOf(cluster: TestCluster, work: () => Promise<Load[]>): Pro
   const latencies = loads.flatMap(load => load.latenciesMs)
   if (latencies.length === 0) throw new CommandFailure('This computer is too busy: nothing was done in time.')
   return {
-    // Each process has its own window, and stops a little earlier or later than the others.
+    // Adds up rates, because each process measures a slightly different period.
     ordersPerSecond: loads.reduce(
       (sum, { latenciesMs, elapsedMs }) => sum + (latenciesMs.length * 1_000) / elapsedMs,
       0,

@@ -15,16 +15,16 @@ export interface Till {
   stock: Stock
 }
 
-/** An event of both namespaces: who sells what there is asked of. */
+/** The event to sell, which exists in both namespaces. */
 export interface Arena {
   eventId: string
-  /** When it was opened in the terminals' namespace. */
+  /** The revision at which it was opened in the terminals' namespace. */
   revision: number
-  /** The same in the bare clients'. */
+  /** The revision at which it was opened in the bare clients' namespace. */
   bareRevision: number
 }
 
-/** A bare client shall not run out of orders: so many are ready for each that its terminal just sold. */
+/** Orders prepared for each order that the terminal just sold, so that the bare client does not run out. */
 const stockFactor = 5
 
 export async function startTill(
@@ -40,9 +40,7 @@ export async function startTill(
   return { terminal, sent, bare, stock: new Stock(bare) }
 }
 
-/**
- * Makes ready what the bare client will send, from what its terminal `made`, so that it need not while it is measured.
- */
+/** Prepares the bare client's requests from the orders its terminal `made`, outside the measured time. */
 export function restock({ bare, stock }: Till, { eventId, bareRevision }: Arena, made: Txn[][]): void {
   bare.learn(ticketTypeKey(eventId), bareRevision)
   for (const order of made) stock.add(order)

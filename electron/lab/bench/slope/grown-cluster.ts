@@ -6,16 +6,16 @@ import { startProcess, type TaskProcess } from '../processes'
 import type { Arena } from '../sale/till'
 import type { Commits, SlopeTasks } from './terminal-process'
 
-/** A cluster in which so many orders were sold before, and a terminal that goes on selling. */
+/** A cluster that already has `orders` orders, and a terminal that sells more. */
 export interface GrownCluster extends AsyncDisposable {
   readonly orders: number
-  /** Of the fullest member. */
+  /** The database size of the fullest member. */
   readonly dbSizeBytes: number
-  /** So many orders, one after another. */
+  /** Sells `count` orders, one after another. */
   commits(count: number): Promise<Commits>
 }
 
-/** Far more than are sold while it is measured. */
+/** Far more places than the measurement sells. */
 const capacity = 60_000
 
 export async function growCluster(orders: number, nodes: 1 | 3 | 5): Promise<GrownCluster> {

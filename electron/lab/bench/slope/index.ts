@@ -10,11 +10,11 @@ const commitsPerRound = 60
 const warmUps = 3
 
 /**
- * `cli bench slope`: whether a commit takes longer the more was sold before.
+ * `cli bench slope`: whether a commit gets slower as orders accumulate.
  *
- * Three clusters that differ in nothing but that, and are measured in turns: were one cluster measured, filled up and
- * measured again, whatever else changed in the minutes between would count as growth; and three namespaces of one
- * cluster would share the one store whose size is the question. A cluster that is not measured is idle.
+ * Measures three clusters in turns that differ only in their number of orders; the other two are idle meanwhile. With
+ * one growing cluster, any other change in the minutes between measurements would count as growth. Three namespaces
+ * would share one store, and the store's size is what is being tested.
  */
 export async function benchSlope({ flags, values, io }: Invocation): Promise<number> {
   const sold = countOf(values, 'sold', 500_000, 1_000)

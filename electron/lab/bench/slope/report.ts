@@ -4,16 +4,16 @@ import { logLogSlope } from './log-log'
 /** The p50 of a commit on each cluster, right after each other: the transaction by a terminal, and by a bare client. */
 export type Round = { orders: number; oursMs: number; rawMs: number }[]
 
-/** The exponent with which the p50 of a commit grows with the orders sold before: the median of the rounds'. */
+/** The exponent with which a commit's p50 grows with the number of earlier orders: the median over the rounds. */
 export interface Slope {
   slope: number
   interval: [low: number, high: number]
 }
 
-/** As `--json` says it. */
+/** The `--json` result. */
 export interface SlopeResult extends Slope {
   rounds: number
-  /** The p50 of a commit where most was sold, ours ÷ raw. */
+  /** The p50 of a commit on the largest cluster, ours ÷ raw. */
   ratio: number
   ours: Slope
   raw: Slope
@@ -42,7 +42,7 @@ export function slopeResult(rounds: readonly Round[]): SlopeResult {
   return { ...ours, rounds: rounds.length, ratio: ratio.median, ours, raw: slopeOf('rawMs'), sizes }
 }
 
-/** The same for a person. */
+/** Formats the result as text. */
 export function slopeInWords({ slope, interval, rounds, raw, sizes }: SlopeResult): string[] {
   return [
     `The p50 of a commit grows with the orders sold before to the power of ${slope} ` +

@@ -7,14 +7,14 @@ import type { Start } from './report'
 
 const project = join(import.meta.dirname, '..', '..', '..', '..')
 
-/** `npm start`, as typed where there is no display: it prints the address of its page. */
+/** A running `npm start` without a display, which prints its page's address. */
 export interface StartedApplication {
   address: string
   /** Ends it, and its cluster with it. */
   stop(): Promise<void>
 }
 
-/** @throws Error with what it said, when it ends without an address. */
+/** @throws Error with the application's output, if it ends without printing an address. */
 export async function startApplication(dataDir: string, ...flags: string[]): Promise<StartedApplication> {
   const { DISPLAY, WAYLAND_DISPLAY, ...env } = process.env
   const child = spawn('npm', ['start', '--', '--data-dir', dataDir, ...flags], {
@@ -44,7 +44,7 @@ async function addressOf(child: ChildProcess): Promise<string> {
 
 async function end(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return
-  // What npm runs holds its output until it has ended too, and with it the cluster.
+  // npm's child keeps the output open, so `close` fires only when the application and its cluster have ended.
   const ended = once(child, 'close')
   child.kill()
   await ended

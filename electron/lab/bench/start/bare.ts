@@ -29,7 +29,7 @@ export async function startCluster(dataDir: string, binary: EtcdBinary): Promise
 async function ended(node: ChildProcess): Promise<void> {
   if (node.exitCode !== null || node.signalCode !== null) return
   const exit = once(node, 'exit')
-  // etcd may be killed at any moment; asked to end, it would wait for its peers.
+  // Killing etcd is safe at any moment, and a graceful stop would wait for its peers.
   node.kill('SIGKILL')
   await exit
 }

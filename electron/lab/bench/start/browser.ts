@@ -2,7 +2,7 @@ import { type Browser, chromium, type Page } from '@playwright/test'
 import { findBrowser } from '../../../browser-host/find-browser'
 import { CommandFailure } from '../../../cli/command'
 
-/** A headless Chromium with nothing in it, as both sides of the bench open one. */
+/** Launches an empty headless Chromium; both sides of the bench use it. */
 export function launchBrowser(): Promise<Browser> {
   const executablePath = findBrowser()?.path
   if (executablePath === undefined)
@@ -15,7 +15,7 @@ export function launchBrowser(): Promise<Browser> {
   })
 }
 
-/** What of a page's own world is needed here; this folder is typed without one. */
+/** The page globals used here; this folder is compiled without DOM types. */
 interface PageWorld {
   document: { querySelectorAll(selector: string): Iterable<{ textContent: string; click(): void }> }
 }

@@ -4,11 +4,11 @@ import { compare, type Pair } from '../measure'
 export interface Start {
   /** Ours: until `npm start` says its address. Raw: until a quorum of bare etcd processes answers. */
   serverMs: number
-  /** From there until a new browser shows ours: a counter that answers; raw: a page that is a file. */
+  /** From then until a new browser shows a working counter (ours) or a static file (raw). */
   pageMs: number
 }
 
-/** As `--json` says it. */
+/** The `--json` result. */
 export interface StartResult {
   /** Of both halves together, ours ÷ raw. */
   ratio: number
@@ -31,7 +31,7 @@ export function startResult(pairs: readonly Pair<Start>[]): StartResult {
   return { ratio, interval: [low, high], pairs: pairs.length, ours: of('ours'), raw: of('raw') }
 }
 
-/** The same for a person. */
+/** Formats the result as text. */
 export function startInWords({ ratio, interval, pairs, ours, raw }: StartResult): string[] {
   return [
     'A second npm start until its counter answers in a new browser, beside the bare start of the same three',

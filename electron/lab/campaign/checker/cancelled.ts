@@ -1,7 +1,7 @@
 import type { Step } from '../history'
 import { isKind, type Violation, type World } from './world'
 
-/** An event whose cancellation is called done has nothing left that anybody has, and never gets anything again. */
+/** Checks that an event has no claims once its cancellation is marked done, and never gets any again. */
 export class Cancelled {
   readonly #done = new Set<string>()
 

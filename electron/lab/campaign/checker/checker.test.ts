@@ -3,9 +3,7 @@ import type { Attempt, History, Outcome, Step, Subject, Written } from '../histo
 import { check } from '.'
 import { livePlaces } from './orders'
 
-/*
- * Histories by hand: a seat, a basket, an order, and what the checker says of them.
- */
+/* Tests the checker on small made-up histories: a seat, a basket, an order. */
 
 const place = (slot: number) => ({ eventId: 'gala', areaId: 'hall', slot })
 const line = (slot: number, priceMinor = 1_000) => ({
@@ -62,7 +60,7 @@ const attempt = (
 })
 const makes = (orderId: string): Subject => ({ does: 'make-order', orderId })
 
-/** A history whose store ends as its revisions say, with the rules it breaks. */
+/** Returns the rules that a history breaks. The store's final state is derived from the revisions. */
 function broken(seen: Step[], tried: Attempt[] = [], more: Partial<History> = {}): string[] {
   const finallyIs = new Map<string, string>()
   for (const { key, value } of seen.flatMap(({ changes }) => changes))
@@ -213,7 +211,7 @@ describe('what was told', () => {
     const late = steps([ticketType()], open, over, meanwhile, open, over)
     expect(broken(late, tried)).toEqual(['let-go-and-opened-again'])
     expect(broken(steps([ticketType()], [...open, ...other], over, meanwhile, open, over), tried)).toEqual([])
-    // Before it was told that the places are free.
+    // Allowed: the basket reopens before the cashier is told that the places are free.
     expect(broken(steps([ticketType()], open, over, open, over, meanwhile), tried)).toEqual([])
   })
 

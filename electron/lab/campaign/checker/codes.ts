@@ -3,8 +3,8 @@ import { livePlaces } from './orders'
 import { isKind, type Violation, type World } from './world'
 
 /*
- * Vouchers and gift cards are spent and given back in the very revisions in which the orders say so: each moves by what
- * the orders beside it moved.
+ * Checks that a voucher or gift card changes in the same revision as the orders that spend or refund it, and by the
+ * same amount.
  */
 
 type Value = Record<string, unknown> | undefined
@@ -17,7 +17,7 @@ function add(sums: Sums, key: string, by: number): void {
   sums.set(key, (sums.get(key) ?? 0) + by)
 }
 
-/** What an order has of each code, times `sign`: one use of a voucher, or so much of a gift card. */
+/** Adds an order's use of each code to `sums`, times `sign`: one use of a voucher, or an amount of a gift card. */
 function addTaken(sums: Sums, value: Value, sign: 1 | -1): void {
   if (livePlaces(value).length > 0)
     for (const { code } of listOf(value, 'discounts')) if (code) add(sums, `voucher:${code}`, sign)
@@ -28,7 +28,7 @@ function addTaken(sums: Sums, value: Value, sign: 1 | -1): void {
     if (method === 'gift') add(sums, `gift:${reference}`, -sign * Number(amountMinor))
 }
 
-/** @param before the world, and `after` it with this revision carried out. */
+/** `before` and `after` are the store before and after this revision. */
 export function codeViolations({ revision, changes }: Step, before: World, after: World): Violation[] {
   const taken: Sums = new Map()
   for (const { key } of changes.filter(each => isKind('order', each.key))) {

@@ -1,27 +1,27 @@
 import type { Step } from '../history'
 import { isKind, type World } from './world'
 
-/** When something was done, as the witness saw it. */
+/** When a write took effect, as the observer saw it. */
 export interface Effect {
   revision: number
   at: number
 }
 
-/** A basket that came to be. */
+/** The creation of a basket. */
 export interface Opening extends Effect {
-  /** The lease it hangs on carried another basket then, so that it could not be revoked. */
+  /** Its lease carried another basket at the time, so the lease could not be revoked. */
   leaseIsShared: boolean
 }
 
-/** What was done, by the ids of who attempted it. */
+/** The writes that took effect, by the ids that the attempts use. */
 export interface Effects {
-  /** Each time an order came to be, by its id. */
+  /** Each time an order was created, by its id. */
   made: Map<string, Effect[]>
   /** Each time an operation was written into an order, by order and operation. */
   changed: Map<string, Effect[]>
   /** Each time the audit trail says that a step was carried out, by its id. */
   administered: Map<string, Effect[]>
-  /** Each time a user came to be, by username. */
+  /** Each time a user was created, by username. */
   people: Map<string, Effect[]>
   opened: Map<string, Opening[]>
   closed: Map<string, Effect[]>
@@ -42,7 +42,7 @@ export const noEffects = (): Effects => ({
 export const changeOf = (orderId: string, operationId: string) => `${orderId} ${operationId}`
 export const stepOf = (basketId: string, stepId: string) => `${basketId} ${stepId}`
 
-/** What an order says was done to it. */
+/** The ids of the operations recorded in an order. */
 export function operationsOf(value: Record<string, unknown> | undefined): string[] {
   const operations = Array.isArray(value?.operations) ? (value.operations as unknown[]) : []
   return operations.map(each =>

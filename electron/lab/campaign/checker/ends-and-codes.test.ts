@@ -5,7 +5,7 @@ import { codeViolations } from './codes'
 import { Ends } from './ends'
 import { applied, type Violation, type World } from './world'
 
-/* What ends by itself, and what orders take beside places. Histories by hand. */
+/* Tests the checks of expiry, vouchers and gift cards on small made-up histories. */
 
 const put = (key: string, value: object): Written => ({
   key,

@@ -1,7 +1,7 @@
 import type { Step } from '../history'
 import { isKind, type Stored, type Violation, type World } from './world'
 
-/** What is let go by time, as the audit trail calls it. */
+/** The audit trail's actions for expiry. */
 const byTime = new Set(['reservation-expired', 'block-ran-out'])
 
 /** When a reservation or a timed block ends, in epoch milliseconds. */
@@ -12,8 +12,9 @@ function endOf({ value }: Stored): number | undefined {
 }
 
 /**
- * What has an end is let go by time only when that is over on every clock: on that of whoever does it, and at some
- * revision since the end was set on those of all terminals that ran then, as their last heartbeats said.
+ * Checks that a reservation or timed block expires only after its end has passed on every clock. That means the
+ * releasing terminal's clock and, at some revision since the end was set, the last heartbeats of all terminals that
+ * were running then.
  */
 export class Ends {
   readonly #ends = new Map<string, { at: number; over: boolean }>()
@@ -49,7 +50,7 @@ export class Ends {
     return violations
   }
 
-  /** The time that it is on all clocks; past every end where no terminal says what it has. */
+  /** The time on the slowest clock; infinity if no terminal reports its clock. */
   #slowest(): number {
     return Math.min(Number.POSITIVE_INFINITY, ...this.#clocks.values())
   }

@@ -11,12 +11,12 @@ import { applied, isKind, type Violation, type World } from './world'
 
 export type { Violation } from './world'
 
-/** Those after the first few are mostly of one cause with them. */
+/** How many violations get a trail. Later violations mostly have the same cause as the first few. */
 const toldWithTrail = 20
 
 /** What a history shows. */
 export interface Verdict {
-  /** Orders that came to be. */
+  /** How many orders were created. */
   orders: number
   /** Attempts whose outcome nobody was told. */
   ambiguous: number
@@ -63,7 +63,10 @@ export function check(history: History): Verdict {
   }
 }
 
-/** Whatever was seen in the store was confirmed. A sale that goes with it counts as lost where a till was told of it. */
+/**
+ * Every observed revision was confirmed, so the store must not forget it. A forgotten sale counts as lost if it was
+ * acknowledged to a till.
+ */
 function forgottenViolations({ forgotten }: History): Violation[] {
   return forgotten
     .filter(({ changes }) => changes.length > 0)
@@ -75,7 +78,7 @@ function forgottenViolations({ forgotten }: History): Violation[] {
     }))
 }
 
-/** At the end the witness, the store and every terminal's picture are the same. */
+/** At the end the observer, the store and every terminal's picture must agree. */
 function endViolations(history: History, world: World): Violation[] {
   const other = (rule: string, about: string): Violation => ({ rule, counts: 'other', about })
   const seen = new Map<string, string>()

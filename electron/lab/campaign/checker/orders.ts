@@ -2,12 +2,12 @@ import type { Step } from '../history'
 import { operationsOf } from './effects'
 import { claimOf, isKind, type Line, linesOf, type PlaceRef, type Violation, type World } from './world'
 
-/** What is past its end, or was never begun, has no places. */
+/** The statuses in which an order has places. */
 const withPlaces = new Set(['sold', 'reserved', 'paying'])
 
-/** What an order may be after what it was. */
+/** The statuses that may follow each status. */
 const steps: Record<string, readonly string[]> = {
-  // Reserved again where it was, and its card was not charged.
+  // A reservation returns to `reserved` if its card was not charged.
   paying: ['paying', 'sold', 'released', 'reserved'],
   reserved: ['reserved', 'paying', 'sold', 'released'],
   sold: ['sold', 'void'],
@@ -16,8 +16,8 @@ const steps: Record<string, readonly string[]> = {
 }
 
 /**
- * The places an order has: its lines without those whose money went back. One that was given back and bought again by an
- * exchange is there twice, and went back once.
+ * An order's places: its lines minus the refunded ones. A place that was returned and then bought again in an exchange
+ * has two lines and one refund.
  */
 export function livePlaces(value: Record<string, unknown> | undefined): string[] {
   if (!value || !withPlaces.has(String(value.status))) return []
@@ -30,7 +30,7 @@ export function livePlaces(value: Record<string, unknown> | undefined): string[]
   return live
 }
 
-/** Who has which place by the orders alone, whatever the claims say. */
+/** Tracks which order has each place, from the orders alone and ignoring the claims. */
 export class Places {
   readonly #orders = new Map<string, string>()
 
@@ -93,7 +93,7 @@ interface TypeValue {
   prices?: { priceType: string; priceMinor: number }[]
 }
 
-/** What is taken from the free places is on sale then, and costs what it costs then. */
+/** Checks that a newly claimed place is on sale at that revision, at that revision's price. */
 export function priceViolations({ revision, changes }: Step, before: World, after: World): Violation[] {
   const taken = new Set(
     changes.filter(({ key }) => isKind('claim', key) && !before.has(key)).map(({ key }) => key),

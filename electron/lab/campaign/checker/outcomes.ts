@@ -3,18 +3,18 @@ import { changeOf, type Effect, type Effects, stepOf } from './effects'
 import type { Violation } from './world'
 
 /*
- * What was told, beside what was done: an acknowledged success was done once, a definite failure not at all, anything
- * else at most once. Attempts at one thing are judged together: what is told last is what counts.
+ * Compares reported outcomes with the store: an acknowledged success took effect once, a definite failure never,
+ * anything else at most once. Attempts at the same operation are judged together, and the last answer counts.
  */
 
-/** Attempts at one thing, and the times it was done. */
+/** The attempts at one operation, and each time it took effect. */
 interface Matter {
   id: string
   attempts: Attempt[]
   effects: readonly Effect[]
 }
 
-/** An acknowledged success with the revision that made it so. */
+/** An acknowledged success, with the revision at which it took effect. */
 export interface Acknowledged {
   attempt: Attempt
   /** When it was first attempted. */
@@ -43,7 +43,7 @@ export function judgeOutcomes(
     if (!ok || !effect) continue
     const startedAt = Math.min(...matter.attempts.map(askedAt))
     const about = `${ok.operation} ${matter.id} by ${ok.id}, done at ${effect.revision}`
-    // Letting go of what ends by itself is a success that does nothing.
+    // Releasing a basket that has already expired succeeds without a write.
     if (ok.subject.does === 'close-basket') continue
     if (ok.operation !== 'drop' && effect.at < startedAt)
       violations.push({ rule: 'before-it-was-asked', counts: 'other', about })
@@ -55,8 +55,8 @@ export function judgeOutcomes(
 }
 
 /**
- * Dropping a place that somebody else freed is a success that does nothing, and is answered with the mark of an earlier
- * change. A drop's own mark is drawn in it, so one that was there before cannot be its own.
+ * Dropping a place that somebody else freed succeeds without a write, and returns the mark of an earlier change. A drop
+ * generates its own mark, so a mark that existed before the drop began is not its own.
  */
 function isEarlierMark(
   { attempt, startedAt, revision }: Acknowledged,
@@ -68,7 +68,7 @@ function isEarlierMark(
 
 const isOk = ({ outcome }: Attempt) => outcome === 'ok'
 
-/** What a terminal recovers was asked for in an earlier life, and may have been done at any time since, also by others. */
+/** A recovered operation began before the restart. Any terminal may have completed it at any time since. */
 const askedAt = ({ operation, startedAt }: Attempt) =>
   operation === 'recover' ? Number.NEGATIVE_INFINITY : startedAt
 
@@ -95,7 +95,7 @@ function mattersOf(attempts: readonly Attempt[], effects: Effects): Matter[] {
     else if (subject.does === 'close-basket')
       add(`end of basket ${subject.basketId}`, attempt, closedBy(effects, subject.basketId))
     else if (subject.does === 'change-basket' && stepId !== undefined) {
-      // Only an acknowledged change tells its mark; which one a failed change would have left is not known here.
+      // Only an acknowledged change reports its mark; the mark of a failed change is unknown here.
       const step = stepOf(subject.basketId, stepId)
       add(`step ${step}`, attempt, effects.stepped.get(step))
     }
@@ -104,8 +104,8 @@ function mattersOf(attempts: readonly Attempt[], effects: Effects): Matter[] {
 }
 
 /**
- * An opening without an answer is sent again, and its late copy may open the basket once more after that ended. It hangs
- * on a lease that nobody uses or renews any more: it takes a seat from nobody, and has to be gone in the end.
+ * A terminal resends an unanswered opening, and the late copy may reopen the basket after it ended. That basket is on a
+ * lease that nobody uses or renews: it takes a seat from nobody, and must be gone at the end.
  */
 function openedBy(effects: Effects, basketId: string): readonly Effect[] {
   const opened = effects.opened.get(basketId) ?? []
@@ -113,7 +113,7 @@ function openedBy(effects: Effects, basketId: string): readonly Effect[] {
   return closed.length >= opened.length ? opened.slice(0, 1) : opened
 }
 
-/** It ends as often as it was opened, and not more often. */
+/** A basket may close once for each time it was opened. */
 function closedBy(effects: Effects, basketId: string): readonly Effect[] {
   const opened = effects.opened.get(basketId) ?? []
   const closed = effects.closed.get(basketId) ?? []
@@ -121,15 +121,15 @@ function closedBy(effects: Effects, basketId: string): readonly Effect[] {
 }
 
 /**
- * Who was told that a basket is let go has its places free for good: its lease is revoked before, if a copy of its
- * opening may still come. Only a lease that other customers' baskets hang on stays until those end.
+ * Checks that a basket stays closed once its release is acknowledged: if a copy of its opening may still arrive, the
+ * terminal revokes the lease first. The exception is a lease with other customers' baskets, which stays until they end.
  */
 function reopened(
   attempts: readonly Attempt[],
   { opened }: Effects,
   acknowledged: readonly Acknowledged[],
 ): Violation[] {
-  /** The witness may have seen it late: surely after `time` is what comes after something that only began then. */
+  /** The observer may lag. A revision is surely after `time` if it follows an operation that began after `time`. */
   const isAfter = (revision: number, time: number) =>
     acknowledged.some(other => other.startedAt > time && other.revision < revision)
   return attempts.flatMap(({ id, subject, outcome, endedAt }) => {
@@ -156,14 +156,14 @@ function violationOf({ id, attempts, effects }: Matter): Violation | undefined {
   const [effect] = effects
   if (!effect)
     return attempts.some(isOk) ? { rule: 'acknowledged-and-lost', counts: 'lost', about } : undefined
-  // A refused let-go did nothing, and the basket ended all the same: at its deadline, or by a supervisor. Nothing that
-  // is deleted can say who did it.
+  // After a refused release the basket may still end: at its deadline, or by a supervisor. A deleted key does not
+  // record who deleted it.
   if (attempts.some(({ subject }) => subject.does === 'close-basket')) return undefined
   const last = lastWord(attempts)
   return last?.outcome === 'refused' ? { rule: 'told-no-and-done', counts: 'duplicated', about } : undefined
 }
 
-/** What was told for certain after everything else about it had ended; nothing, when something may still be under way. */
+/** The last attempt with a definite outcome; undefined if an attempt of unknown outcome overlaps or follows it. */
 function lastWord(attempts: readonly Attempt[]): Attempt | undefined {
   const definite = attempts.filter(({ outcome }) => outcome === 'ok' || outcome === 'refused')
   const last = definite.reduce<Attempt | undefined>(
@@ -179,7 +179,7 @@ const nameOf = (subject: Attempt['subject']) => Object.values(subject).join(' ')
 const doneAt = ({ attempt: { operation, id, subject }, revision }: Acknowledged) =>
   `${operation} ${id} (${nameOf(subject)}) at ${revision}`
 
-/** Whatever ended before another began is at a lower revision. */
+/** Checks real-time order: an operation that ended before another began has the lower revision. */
 export function orderViolations(acknowledged: readonly Acknowledged[]): Violation[] {
   const byEnd = [...acknowledged].sort((a, b) => a.endedAt - b.endedAt)
   const byStart = [...acknowledged].sort((a, b) => a.startedAt - b.startedAt)

@@ -2,11 +2,11 @@ import type { Step } from '../history'
 import { claimOf, isKind, linesOf, type Stored, type Violation, type World } from './world'
 
 /*
- * Every claim's way: free → held → sold → free, each step by its owner. Whoever has a slot is asked (its basket or
- * order is written or deleted in the same revision) before another may have it.
+ * Checks every claim's transitions: free → held → sold → free, each made by its owner. A slot may change owner only in
+ * a revision that also writes or deletes the old owner's basket or order.
  */
 
-/** From which state of a slot to which others, for a slot with an owner or none. */
+/** The states that may follow each state of a slot. */
 const steps: Record<string, readonly string[]> = {
   free: ['hold', 'reservation', 'sale', 'block'],
   hold: ['free', 'hold', 'reservation', 'sale', 'block'],
@@ -17,7 +17,7 @@ const steps: Record<string, readonly string[]> = {
 
 const stateOf = (claim: Stored | undefined) => (claim ? String(claim.value.state) : 'free')
 
-/** The key of who has it; a block is its own. */
+/** The key of the claim's basket or order. A block owns itself. */
 function ownerOf(key: string, claim: Stored | undefined): string | undefined {
   if (!claim) return undefined
   const { state, terminalId, basketId, orderId } = claim.value
@@ -25,7 +25,7 @@ function ownerOf(key: string, claim: Stored | undefined): string | undefined {
   return state === 'block' ? key : `order:${orderId}`
 }
 
-/** @param before the world, and `after` it with this revision carried out. */
+/** `before` and `after` are the store before and after this revision. */
 export function slotViolations(step: Step, before: World, after: World): Violation[] {
   const { revision } = step
   const violations: Violation[] = []
@@ -71,7 +71,7 @@ export function slotViolations(step: Step, before: World, after: World): Violati
   return violations
 }
 
-/** A basket and all it holds hang on one lease, and what leaves it does not stay behind. */
+/** Checks that a basket and its claims share one lease, and that a place removed from it leaves no hold behind. */
 function basketViolations(revision: number, key: string, before: World, after: World): Violation[] {
   const basket = after.get(key)
   const lines = basket ? linesOf(basket.value) : []

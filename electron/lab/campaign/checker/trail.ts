@@ -1,16 +1,16 @@
 import type { Attempt, History, Subject, Written } from '../history'
 import { isKind, linesOf, parsed } from './world'
 
-/** The most that is told of one violation. */
+/** The most lines printed for one violation. */
 const linesAtMost = 60
-/** Ids that are drawn: of baskets, orders and operations. */
+/** Generated ids: of baskets, orders and operations. */
 const drawnId = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g
 const attemptId = /[\w.]*\w/g
 const namedKey = /\b(?:claim|basket|order|ledger|ticket|event):[^\s,;()]*[^\s,;():]/g
 
 /**
- * What happened to the keys and ids that `about` names, and who attempted what with them, in the order in which it was
- * seen: where an engineer begins to look for the cause. Times are in milliseconds of the campaign.
+ * Lists the writes and attempts that involve the keys and ids in `about`, in the order observed: the starting point for
+ * debugging. Times are in milliseconds of the campaign.
  */
 export function trailOf(about: string, { steps, attempts }: Pick<History, 'steps' | 'attempts'>): string[] {
   const ids = new Set(about.match(drawnId))

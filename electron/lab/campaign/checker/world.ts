@@ -1,6 +1,6 @@
 import type { Step } from '../history'
 
-/** What is wrong, and what it amounts to for the people at the counter. */
+/** A broken rule, and its consequence at the counter. */
 export interface Violation {
   rule: string
   /** `other`: a rule of the design is broken, whether or not somebody noticed. */
@@ -9,11 +9,11 @@ export interface Violation {
   revision?: number
   /** The keys or attempts it is about, and what was found. */
   about: string
-  /** What happened to those keys, and who attempted what with them, one after another. */
+  /** The writes to those keys and the attempts that involve them, in order. */
   trail?: string[]
 }
 
-/** A value as the store has it, taken apart without the code that wrote it. */
+/** A stored value, parsed without the code that wrote it. */
 export interface Stored {
   value: Record<string, unknown>
   leaseId: string | undefined
@@ -47,7 +47,7 @@ export function parsed(text: string): Record<string, unknown> | undefined {
 
 export const isKind = (kind: string, key: string) => key.startsWith(`${kind}:`)
 
-/** The tickets of a basket or an order, also where those of a group are written in short. */
+/** The tickets of a basket or an order. Also reads the compact form that groups use. */
 export function linesOf(value: Record<string, unknown>): Line[] {
   if (Array.isArray(value.lines)) return value.lines as Line[]
   if (typeof value.lines !== 'object' || value.lines === null) return []
@@ -58,11 +58,11 @@ export function linesOf(value: Record<string, unknown>): Line[] {
   })
 }
 
-/** A place's claim, as its key is written: every id of a campaign is plain. */
+/** The key of a place's claim. A campaign's ids need no encoding. */
 export const claimOf = ({ eventId, areaId, slot }: PlaceRef) =>
   `claim:${eventId}:${areaId}:${String(slot).padStart(6, '0')}`
 
-/** Carries a revision out. */
+/** Applies a revision to `world`. */
 export function applied(world: World, { revision, changes }: Step): void {
   for (const { key, value, leaseId } of changes) {
     const json = value === undefined ? undefined : parsed(value)

@@ -11,7 +11,7 @@ import { quietLog } from '../../../testing/log'
 import { startProcess } from '../../bench/processes'
 import type { NodeAddress, NodeTasks } from './nodes-process'
 
-/** For so long a new node may take in what is there before it votes. */
+/** How long a new node may take to catch up before it votes. */
 const catchUpMs = 60_000
 
 /** A cluster that a campaign may do anything to. */
@@ -23,23 +23,23 @@ export interface CampaignCluster extends AsyncDisposable {
   readonly direct: Connection
   kill(node: NodeAddress): Promise<void>
   /**
-   * Starts those of these nodes that the application would start, with what is on the disks now.
-   * @returns all that it leaves out: everybody where a person has to decide
+   * Starts those of these nodes that the application would start, given what is on the disks now.
+   * @returns the nodes left out: all nodes if a person has to decide
    */
   revive(...nodes: readonly NodeAddress[]): Promise<NodeAddress[]>
-  /** While none runs: starts what is started when a person has decided for the data of this node. @returns who is left out */
+  /** Starts the stopped cluster as if a person had chosen this node's data. @returns the nodes left out */
   goOnWith(node: NodeAddress): Promise<NodeAddress[]>
-  /** The node that knows most of what was written, while none runs. */
+  /** The node with the most advanced log. Call it while no node runs. */
   knowsMost(): Promise<NodeAddress>
-  /** Notes how far the nodes have come, as the application does each minute, and that this one votes. */
+  /** Records each node's progress, as the application does every minute, and that this node votes. */
   note(node: NodeAddress): Promise<void>
   freeze(node: NodeAddress): Promise<void>
   thaw(node: NodeAddress): Promise<void>
-  /** Who leads as far as anybody answers. */
+  /** The leader, according to the nodes that answer. */
   leader(): Promise<NodeAddress | undefined>
-  /** As the application has another node take the place of one: away first, then a new one, which copies before it votes. */
+  /** Replaces a node as the application does: removes it, then adds a new member that catches up before it votes. */
   replace(node: NodeAddress): Promise<void>
-  /** Who does not answer for the cluster. */
+  /** The nodes that do not answer as members of the cluster. */
   silent(): Promise<NodeAddress[]>
   /** Waits until every node answers for the cluster. @throws when one does not in time. */
   whole(withinMs?: number): Promise<void>
@@ -73,7 +73,7 @@ export async function startCampaignCluster(options: {
       return nodes.filter(({ name }) => leftOut.includes(name))
     }
     const silent = async () => {
-      // The connection asks those members that it has heard of last.
+      // Refreshes the member list, because the connection asks only the members it last heard of.
       await direct.care.members().catch(() => {})
       const members = await direct.members({ deadlineMs: 1_000 })
       const answering = members.filter(({ answers }) => answers).map(({ endpoint }) => endpoint)

@@ -16,9 +16,9 @@ import { patiently } from '../patiently'
 import { type Beginning, type StartRule, theRule, whoBegins } from './start-rule'
 
 /*
- * The parent of a campaign's etcd nodes. The embedded cluster's own supervisor starts a dead node again at once; here the
- * campaign decides when. Which nodes start, and with what, is the embedded cluster's rule, by notes that it writes itself.
- * The nodes end with this process, and this process with the campaign.
+ * The parent process of a campaign's etcd nodes. The embedded cluster's supervisor restarts a dead node at once; here
+ * the campaign decides when. The embedded cluster's own rule and notes still decide which nodes start, and how. The
+ * nodes end with this process, and this process ends with the campaign.
  */
 
 /** Where a node is; its name is stable, its process and its data are not. */
@@ -43,7 +43,7 @@ let noted: NotedCluster
 const running = new Map<string, ChildProcess>()
 const folder = () => join(given.dataDir, 'etcd')
 
-/** Starts nodes one after another. Where some have no data, they ask the ones before them who belongs to the cluster. */
+/** Starts nodes one after another. A node without data gets the member list from the nodes started before it. */
 async function begin(beginnings: readonly Beginning[], cluster = noted.now): Promise<void> {
   const isAwaited = beginnings.some(({ as }) => as !== 'member')
   for (const { node, as, flags = [] } of beginnings) {
@@ -99,7 +99,7 @@ const tasks = {
     }))
   },
 
-  /** SIGKILL, and gone. */
+  /** Sends SIGKILL and waits for the process to end. */
   kill: ({ name }: { name: string }) => end(name),
 
   async signal({ name, signal }: { name: string; signal: 'SIGSTOP' | 'SIGCONT' }): Promise<void> {
@@ -107,9 +107,9 @@ const tasks = {
   },
 
   /**
-   * Starts those of these nodes that the rule lets start with what is on the disks now.
-   * @param goOnWith the node with whose data a person has decided to go on
-   * @returns the names of all that it leaves out: everybody where a person has to decide
+   * Starts those of these nodes that the rule allows, given what is on the disks now.
+   * @param goOnWith the node whose data a person chose to continue with
+   * @returns the names of the nodes left out: all nodes if a person has to decide
    */
   async start({
     names,
@@ -123,7 +123,7 @@ const tasks = {
     return noted.now.nodes.map(({ name }) => name).filter(name => !may.some(({ node }) => node.name === name))
   },
 
-  /** Starts a node without data, which the cluster was just told of. @param beside all that the cluster knows */
+  /** Starts an empty node that was just added to the cluster. @param beside the members that the cluster knows */
   async startNewcomer({ name, beside }: { name: string; beside: readonly string[] }): Promise<void> {
     await end(name)
     await rm(nodeDataPath(join(folder(), name)), { recursive: true, force: true })
@@ -139,7 +139,7 @@ const tasks = {
     )
   },
 
-  /** Notes how far the nodes have come, as is done each minute, and that this one votes. */
+  /** Records each node's progress, as the application does every minute, and that this node votes. */
   note: ({ name }: { name: string }) => noted.counts(name),
 }
 

@@ -1,7 +1,7 @@
 import { LocalClusterFailure } from '../../../cluster/local'
 import { type FoundNode, goingOnWith, type Starting, whoStarts } from '../../../cluster/local/who-starts'
 
-/** A node that starts; `flags` are what a wrong rule tells etcd besides. */
+/** A node to start; `flags` are extra etcd flags that a mutant's rule adds. */
 export interface Beginning extends Starting {
   flags?: readonly string[]
 }
@@ -9,14 +9,14 @@ export interface Beginning extends Starting {
 /** Which nodes start after all were down. */
 export interface StartRule {
   whoStarts(found: readonly FoundNode[], usedBefore: boolean): Beginning[]
-  /** Where a person has decided to go on with what one node has. */
+  /** The nodes to start after a person chose to continue with one node's data. */
   goingOnWith(...decided: Parameters<typeof goingOnWith>): Beginning[]
 }
 
-/** The embedded cluster's own. */
+/** The embedded cluster's real rule. */
 export const theRule: StartRule = { whoStarts, goingOnWith }
 
-/** @returns nobody where a person has to decide */
+/** @returns no nodes if a person has to decide */
 export function whoBegins(
   rule: StartRule,
   found: readonly FoundNode[],

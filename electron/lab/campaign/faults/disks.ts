@@ -6,19 +6,19 @@ import type { Arena, Fault } from './fault'
 import { theLeader } from './nodes'
 import { junkKey, makeRoom, withAdmin } from './room'
 
-/** For so long before a power cut some nodes hang, while the others sell. */
+/** How long some nodes hang before a power cut, while the others serve sales. */
 const behindMs = 1_500
-/** The others have agreed long before, if they can agree without the one that is so late. */
+/** The late node's delay: ample time for the others to elect a leader, if they can without it. */
 const lateMs = 4_000
-/** Who is silent for so long is replaced. */
+/** A node that is silent for this long is replaced. */
 const silentMs = 10_000
 
 /** The nodes of a cluster, as a power cut finds them: only `whole` and `spoiled` have the last sales. */
 interface Parts {
   whole: NodeAddress
-  /** Those whose disks suffer; as many as may fail at once. */
+  /** The nodes whose disks are damaged: as many as may fail at once. */
   spoiled: readonly NodeAddress[]
-  /** As many, who hang while the last sales are made. */
+  /** Equally many nodes that hang during the last sales. */
   behind: readonly NodeAddress[]
 }
 
@@ -39,8 +39,8 @@ const wipe = ({ dataPath }: NodeAddress) => rm(dataPath, { recursive: true, forc
 const copyPath = ({ dataPath }: NodeAddress) => `${dataPath}.copy`
 
 /**
- * Others take the places of those that were left out. An admin also replaces a node that stays silent: such is the one that
- * knows the last sales, where the others went on without them.
+ * Replaces the nodes that were left out and, as an admin would, any node that stays silent. The node with the last
+ * sales stays silent if the others went on without those sales.
  */
 async function comeBack(arena: Arena, leftOut: readonly NodeAddress[]): Promise<void> {
   const { cluster } = arena
@@ -50,7 +50,7 @@ async function comeBack(arena: Arena, leftOut: readonly NodeAddress[]): Promise<
   await replace(leftOut)
   await cluster.whole(silentMs).catch(async () => replace(await cluster.silent()))
   await cluster.whole()
-  // A new member carries out all that ever was, such as writes that once filled the store, and then says that it is full.
+  // A new member replays the whole log, including writes that once filled the store, and then reports being full.
   await makeRoom(arena)
 }
 
@@ -63,7 +63,7 @@ async function powerCut(
   const { cluster, observer, strike } = arena
   await each(behind, cluster.freeze)
   await pause(behindMs)
-  // The observer may listen to one that hangs, and has to know what was confirmed.
+  // The observer may be watching a frozen node, and must first see everything that was confirmed.
   const { revision } = await patiently(() => cluster.direct.range('', '\0', { limit: 1 }))
   await observer.reached(revision)
   strike()
@@ -74,7 +74,7 @@ async function powerCut(
   await comeBack(arena, await cluster.revive(whole))
 }
 
-/** Takes a copy of the data of some nodes, and goes on until it is an old one. */
+/** Copies the data of some nodes, then runs the cluster until the copy is outdated. */
 async function copyData({ cluster }: Arena, nodes: readonly NodeAddress[]): Promise<void> {
   await each(nodes, cluster.kill)
   await each(nodes, node => cp(node.dataPath, copyPath(node), { recursive: true }))
@@ -85,7 +85,7 @@ async function copyData({ cluster }: Arena, nodes: readonly NodeAddress[]): Prom
   await each(nodes, cluster.note)
 }
 
-/** What happens to the data of nodes. */
+/** Faults of the nodes' data. */
 export const diskFaults: readonly Fault[] = [
   {
     name: 'disk lost',
@@ -123,7 +123,7 @@ export const diskFaults: readonly Fault[] = [
     name: 'all disks lost but one',
     async run(arena) {
       const { cluster, observer, strike } = arena
-      // Right after something was confirmed, if anybody sells just now: that is forgotten first.
+      // Strikes right after a confirmed write, if tills are selling: the newest writes are the first to be lost.
       await observer.reached(observer.revision + 20, 3_000).catch(() => {})
       strike()
       await each(cluster.nodes, cluster.kill)

@@ -9,11 +9,11 @@ export interface Arena {
   terminals: readonly CampaignTerminal[]
   observer: Observer
   random: Random
-  /** Says that the fault strikes now; before that it only chooses and prepares. */
+  /** Records that the fault strikes now; until then the fault only prepares. */
   strike(): void
 }
 
-/** Something that goes wrong, and is right again when `run` resolves. */
+/** A fault, which is healed again when `run` resolves. */
 export interface Fault {
   name: string
   run(arena: Arena): Promise<void>

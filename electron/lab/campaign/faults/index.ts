@@ -4,7 +4,7 @@ import { nodeFaults } from './nodes'
 import { storeFaults } from './store'
 import { tillFaults } from './tills'
 
-/** Two series side by side: what happens to nodes and their store, one after another, and what happens to tills. */
+/** Two series of faults run in parallel: one for the nodes and their store, one for the tills. */
 export const series: Readonly<Record<'nodes' | 'tills', readonly Fault[]>> = {
   nodes: [...nodeFaults, ...diskFaults, ...storeFaults],
   tills: tillFaults,

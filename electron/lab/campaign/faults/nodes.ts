@@ -4,7 +4,7 @@ import type { Arena, Fault } from './fault'
 
 const someNode = ({ cluster, random }: Arena) => random.pick(cluster.nodes)
 export const theLeader = async (arena: Arena) => (await arena.cluster.leader()) ?? someNode(arena)
-/** So many that the rest is no quorum. */
+/** Picks enough nodes that the rest have no quorum. */
 const majority = ({ cluster, random }: Arena) =>
   random.shuffled(cluster.nodes).slice(0, Math.floor(cluster.nodes.length / 2) + 1)
 
@@ -24,7 +24,7 @@ async function freezeAndThaw({ cluster, strike }: Arena, nodes: readonly NodeAdd
   await cluster.whole()
 }
 
-/** What happens to the processes of nodes. */
+/** Faults of the nodes' processes. */
 export const nodeFaults: readonly Fault[] = [
   {
     name: 'node killed',
@@ -43,7 +43,7 @@ export const nodeFaults: readonly Fault[] = [
     run: async arena => freezeAndThaw(arena, [await theLeader(arena)], 1_500 + arena.random.below(2_000)),
   },
   {
-    // Longer than a terminal goes on asking, so that cashiers are told that the outcome is unknown.
+    // Lasts longer than a terminal retries, so cashiers are told that the outcome is unknown.
     name: 'quorum frozen',
     run: arena => freezeAndThaw(arena, majority(arena), 9_500 + arena.random.below(1_000)),
   },

@@ -2,7 +2,7 @@ import { Etcd3 } from 'etcd3'
 import { patiently } from '../patiently'
 import type { Arena } from './fault'
 
-/** A member without a leader may else never answer. */
+/** Without a deadline, a member that has no leader may never answer. */
 const answerMs = 5_000
 export const junkKey = 'campaign-junk'
 
@@ -31,8 +31,8 @@ export async function compactNow({ cluster, observer }: Arena): Promise<void> {
 }
 
 /**
- * Makes room on every member. A member says by itself that it is full, when it comes to the write that filled it: so it
- * has room only once each has dropped what was compacted, which is later than the answer to the compaction.
+ * Frees space on every member. Each member raises its own alarm when it applies the write that filled it. So the
+ * cluster has room only once every member has dropped the compacted data, which happens after the compaction returns.
  */
 export async function makeRoom(arena: Arena): Promise<void> {
   const { cluster } = arena
@@ -56,7 +56,7 @@ export async function makeRoom(arena: Arena): Promise<void> {
       const { alarms } = await admin.maintenance.alarm({ action: 'Get' })
       for (const { memberID } of alarms)
         await admin.maintenance.alarm({ action: 'Deactivate', memberID, alarm: 'Nospace' })
-      // A member's word may be on its way still.
+      // A member's alarm may still be on its way.
       if (alarms.length > 0) throw new Error('A member said that it is full')
       await admin.put(junkKey).value('').exec()
     }),

@@ -5,10 +5,10 @@ import { compactNow, junkKey, makeRoom, withAdmin } from './room'
 
 const junkBytes = 1_000_000
 
-/** What happens to the store. */
+/** Faults of the store. */
 export const storeFaults: readonly Fault[] = [
   {
-    // While every till's watch is away: what it has not seen is gone when it comes back.
+    // Compacts while every till's watch is disconnected, so the revisions it missed are gone when it reconnects.
     name: 'compacted past every cursor',
     async run(arena) {
       const { cluster, terminals, strike, random } = arena

@@ -8,7 +8,7 @@ const aTill = ({ terminals, random }: Arena): CampaignTerminal => random.pick(te
 const some = ({ terminals, random }: Arena) =>
   random.shuffled(terminals).slice(0, 1 + random.below(terminals.length))
 
-/** Spoils the lines of some tills for a while. */
+/** Disturbs the connections of some tills for a while. */
 async function spoil(
   arena: Arena,
   forMs: number,
@@ -21,7 +21,7 @@ async function spoil(
   for (const { proxies } of tills) for (const proxy of proxies) await proxy.resume()
 }
 
-/** Weather over some tills for a while. One that is being started again has fair weather. */
+/** Sets the network `Weather` of some tills for a while. A till that is restarting gets `fair`. */
 async function weather(arena: Arena, kind: Exclude<Weather, 'fair'>, forMs: number): Promise<void> {
   const tills = some(arena)
   arena.strike()
@@ -34,11 +34,11 @@ async function killAndStart(arena: Arena, till: CampaignTerminal): Promise<void>
   arena.strike()
   await till.kill()
   await pause(arena.random.below(1_000))
-  // It may need the other series to heal before it is ready.
+  // The till may not be ready until the current node fault has healed.
   await till.start()
 }
 
-/** What happens to terminals, and between them and the nodes. */
+/** Faults of the terminals, and of the network between them and the nodes. */
 export const tillFaults: readonly Fault[] = [
   {
     name: 'answers dropped',
@@ -61,7 +61,7 @@ export const tillFaults: readonly Fault[] = [
   { name: 'long silence', run: arena => weather(arena, 'silence', 12_000) },
   { name: 'terminal killed', run: arena => killAndStart(arena, aTill(arena)) },
   {
-    // With messages of it still under way.
+    // Some of the terminal's messages are still under way.
     name: 'terminal killed in bad weather',
     async run(arena) {
       const till = aTill(arena)
@@ -93,10 +93,10 @@ export const tillFaults: readonly Fault[] = [
     },
   },
   {
-    // As if it had run out: etcd deletes its keys at one revision in both cases.
+    // Revoking a lease acts like its expiry: etcd deletes its keys at one revision in both cases.
     name: 'lease ended',
     async run({ cluster, strike, random }) {
-      // There may be no quorum just now: then it waits for one.
+      // Retries, because there may be no quorum just now.
       const { kvs } = await patiently(() => cluster.direct.range('basket:', 'basket;'))
       const leases = [...new Set(kvs.flatMap(({ leaseId }) => leaseId ?? []))]
       strike()

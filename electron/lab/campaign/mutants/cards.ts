@@ -2,7 +2,7 @@ import type { Connection, KeyValue } from '../../../cluster/model'
 import { askedCards } from './hunting'
 import type { Mutant } from './mutant'
 
-/** A reservation whose card is asked, as if nobody had come for it. */
+/** Makes a reservation that is being paid by card look like an uncollected reservation. */
 const unasked = (kv: KeyValue): KeyValue =>
   kv.key.startsWith('order:') && kv.value.includes('"reservedUntil"')
     ? { ...kv, value: kv.value.replace('"status":"paying"', '"status":"reserved"') }

@@ -2,16 +2,16 @@ import type { Connection, KeyValue } from '../../../cluster/model'
 import { contestedCodes, wrongClock } from './hunting'
 import type { Mutant } from './mutant'
 
-/** A clock that is past every end. */
+/** A time after every expiry. */
 const late = '9999-12-31T23:59:59.000Z'
 
-/** A heartbeat that keeps nobody waiting; nothing else is read from its clock. */
+/** Sets a heartbeat's clock to `late`, so that it delays no expiry. Nothing else reads that clock. */
 const unheeded = (kv: KeyValue): KeyValue =>
   kv.key.startsWith('presence:')
     ? { ...kv, value: JSON.stringify({ ...JSON.parse(kv.value), clock: late }) }
     : kv
 
-/** What a terminal sees, with every other clock past every end: it then decides by its own alone. */
+/** Shows a terminal all other clocks as `late`, so it decides expiry by its own clock alone. */
 function ownClockAlone(connection: Connection): Connection {
   return {
     ...connection,

@@ -1,13 +1,13 @@
 import type { CampaignOptions } from '../options'
 
-/** How a mutant is let loose: what differs from how all others are. */
+/** The campaign options that a mutant overrides. */
 export type Hunting = Partial<
   Pick<CampaignOptions, 'faults' | 'operations' | 'terminals' | 'windows' | 'orders' | 'thinkMs' | 'leastMs'>
 >
 
 /**
- * Copies of a sale die as soon as their terminal sells again: so one cashier each who thinks for long, sells what was
- * not held, since a hold would end before the copies arrive, and what nobody else wants, and asks what became of it.
+ * A sale's late copies can no longer succeed once its terminal sells again. So each terminal has one slow cashier, who
+ * sells uncontested places without a hold (it would expire before the copies arrive) and then asks for the outcome.
  */
 export const quietTills: Hunting = {
   faults: ['long silence'],
@@ -26,7 +26,7 @@ export const dyingTills: Hunting = {
   thinkMs: 2_000,
 }
 
-/** Tills that come to the same few orders while what one of them read is long under way. */
+/** Tills work on the same few orders while delayed answers make their reads stale. */
 export const crossedTills: Hunting = {
   faults: ['answers delayed'],
   operations: ['hold', 'reserve', 'extend a reservation', 'collect'],
@@ -48,7 +48,7 @@ export const contestedSeats: Hunting = {
   leastMs: 15_000,
 }
 
-/** What is on sale changes all the time, and tills hear of it late. */
+/** Prices change all the time, and tills learn of it late. */
 export const editedHouse: Hunting = {
   faults: ['answers delayed'],
   operations: ['sell at once', 'edit a price'],
@@ -57,7 +57,7 @@ export const editedHouse: Hunting = {
   leastMs: 15_000,
 }
 
-/** One terminal's clock is wrong in every campaign: here things end all the time. */
+/** Reservations and blocks expire all the time. (One terminal's clock is wrong in every campaign.) */
 export const wrongClock: Hunting = {
   faults: [],
   operations: ['hold', 'reserve', 'block for a while'],
@@ -84,7 +84,7 @@ export const contestedCodes: Hunting = {
   leastMs: 10_000,
 }
 
-/** Tills that sell all the time, so that whatever a start forgets was sold to somebody. */
+/** Tills sell all the time, so any data that a restart loses includes sales. */
 const busyTills: Hunting = { thinkMs: 50, orders: 0, leastMs: 10_000 }
 
 /** The last sales are only on a node that starts late, and on one that has lost them. */

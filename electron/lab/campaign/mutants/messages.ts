@@ -3,9 +3,9 @@ import { put } from '../../../cluster/txn'
 import { crossedTills, editedHouse, quietTills } from './hunting'
 import type { Mutant } from './mutant'
 
-/* Engines whose transactions say too little, or too much. */
+/* Mutants that change what transactions compare or write. */
 
-/** The transaction with other compares. */
+/** A mutant that sends only the compares that `keep` accepts. */
 const compares = (breaks: string, keep: (compare: Compare, txn: Txn) => boolean): Mutant => ({
   breaks,
   wrap: connection => ({
@@ -24,21 +24,21 @@ export const puts = (kind: string, ops: readonly Op[]): boolean =>
       (op.op === 'put' && op.key.startsWith(`${kind}:`)) || (op.op === 'txn' && puts(kind, op.txn.success)),
   )
 
-/** Nothing but an order that stands for a try which was given up. */
+/** Whether a transaction writes only the tombstone of an abandoned order. */
 export const isTombstone = ({ success }: Txn): boolean =>
   success.length === 1 &&
   puts('order', success) &&
   success[0]?.op === 'put' &&
   success[0].value.includes('"abandoned"')
 
-/** Without steps that write such keys, also in nested transactions. */
+/** Removes the operations that write keys of this kind, also in nested transactions. */
 function without(kind: string, ops: readonly Op[]): Op[] {
   return ops
     .filter(op => !('key' in op && op.op !== 'get' && op.key.startsWith(`${kind}:`)))
     .map(op => (op.op === 'txn' ? { ...op, txn: { ...op.txn, success: without(kind, op.txn.success) } } : op))
 }
 
-/** Each change of a ledger sent by itself, after what it counts. */
+/** Sends each ledger update separately, after the order that it counts. */
 function ledgerApart(connection: Connection): Connection['txn'] {
   return async (txn, options) => {
     if (!puts('order', txn.success) || !puts('ledger', txn.success)) return connection.txn(txn, options)
@@ -51,7 +51,7 @@ function ledgerApart(connection: Connection): Connection['txn'] {
   }
 }
 
-/** Several claims one after another, and their basket last. */
+/** Writes several claims one after another, and their basket last. */
 function looseSteps(connection: Connection): Connection['txn'] {
   return async (txn, options) => {
     const claims = txn.success.filter(op => op.op === 'put' && op.key.startsWith('claim:'))
@@ -73,7 +73,7 @@ function looseSteps(connection: Connection): Connection['txn'] {
   }
 }
 
-/** A slot of each ticket type: the second type's claims are other keys. */
+/** Gives the second ticket type its own claim keys, so each type can claim the same slot. */
 function byTicketType(connection: Connection): Connection['txn'] {
   const types = new Map<string, string>()
   const keyFor = (key: string) => {
@@ -97,7 +97,7 @@ function byTicketType(connection: Connection): Connection['txn'] {
   }
 }
 
-/** A lease of its own for each step that changes an open basket. */
+/** Uses a new lease for each step that changes an open basket. */
 function leaseChanged(connection: Connection): Connection['txn'] {
   return async (txn, options) => {
     const opens = txn.compare.some(each => isAbout('basket', each) && isAbsence(each))
@@ -111,7 +111,7 @@ function leaseChanged(connection: Connection): Connection['txn'] {
   }
 }
 
-/** The order that a refused step read says that it was this step, if its status is what the step wanted. */
+/** Makes a refused step look done if the order already has the status that the step wanted. */
 function byStatus(connection: Connection): Connection['txn'] {
   return async (txn, options) => {
     const result = await connection.txn(txn, options)
@@ -131,7 +131,7 @@ function byStatus(connection: Connection): Connection['txn'] {
   }
 }
 
-/** What a move writes hangs on the lease of the basket that it takes away. */
+/** Puts a moved basket's keys on the lease of the old basket. */
 function onOldLease(connection: Connection): Connection['txn'] {
   return async (txn, options) => {
     const from = txn.success.find(op => op.op === 'delete' && op.key.startsWith('basket:'))

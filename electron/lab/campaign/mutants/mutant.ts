@@ -4,15 +4,15 @@ import type { Hunting } from './hunting'
 
 /** What a mutant may know of the terminal it sits in. */
 export interface Life {
-  /** While the terminal settles what an earlier life left open. */
+  /** True while the terminal settles the operations left open before its restart. */
   recovering: boolean
 }
 
-/** A wrong engine: the right one, over a connection or a start of the nodes that breaks one rule of the design. */
+/** A deliberately wrong engine: the real engine with a connection or start rule that breaks one design rule. */
 export interface Mutant {
   /** The rule that it breaks, as a sentence for `--mutant list`. */
   breaks: string
-  /** Where it shows best; else it is let loose as all others. */
+  /** The options that expose it best; without them the defaults apply. */
   hunting?: Hunting
   wrap?(connection: Connection, life: Life): Connection
   start?: Partial<StartRule>

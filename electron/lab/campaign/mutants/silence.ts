@@ -7,7 +7,7 @@ import type { Life, Mutant } from './mutant'
 
 const isSilence = (error: unknown) => error instanceof ClusterFailure && error.kind === 'outcome-unknown'
 
-/** What a tombstone would find, without writing it. */
+/** Reads what a tombstone's transaction would find, without writing the tombstone. */
 async function onlyRead(connection: Connection, txn: Txn): Promise<TxnResult> {
   const result = await connection.txn({ compare: [], success: txn.failure ?? [] })
   const [read] = result.results
@@ -15,7 +15,7 @@ async function onlyRead(connection: Connection, txn: Txn): Promise<TxnResult> {
   return found ? { ...result, succeeded: false } : { ...result, results: [{ op: 'put', count: 1 }] }
 }
 
-/** Sends again what was not answered, at once, `times` more: whoever asked only hears the last answer. */
+/** Resends an unanswered transaction at once, up to `times` times. The caller sees only the last answer. */
 async function again(connection: Connection, txn: Txn, times: number): Promise<TxnResult> {
   try {
     return await connection.txn(txn)
@@ -61,7 +61,7 @@ export const silenceMutants: Record<string, Mutant> = {
       } catch (error) {
         if (!isSilence(error)) throw error
         const second = await connection.txn(txn)
-        // A yes is told as what it is, one of two.
+        // The mutant believes only a refusal: after a success it still reports the lost answer.
         if (second.succeeded) throw error
         return second
       }

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant'
 
-/** Engines whose picture is wrong. */
+/** Mutants that corrupt a terminal's replica. */
 export const watchMutants: Record<string, Mutant> = {
   'library-watch-cursor': {
     breaks: 'after a cut the watch goes on from the newest revision, as the client library may',

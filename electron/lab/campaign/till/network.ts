@@ -4,10 +4,11 @@ import type { Random } from '../../../demo/random'
 import { tell } from '../../bench/processes'
 
 /**
- * What a network may do to a message beside what the proxies do to bytes. `lose-answers`: some are carried out and
- * never answered. `deliver-late`: some stay under way after their sender has given up, even after it died, and arrive.
- * `hush`: none is answered, and all arrive when whoever sent them, if killed, has been started again. `silence`: the
- * same, when whoever sent them no longer waits.
+ * Network faults that act on whole messages; the proxies act on bytes.
+ * - `lose-answers`: some messages are carried out and never answered.
+ * - `deliver-late`: some arrive after their sender has given up, or even died.
+ * - `hush`: none is answered, and all arrive after a killed sender has had time to restart.
+ * - `silence`: none is answered, and all arrive after their sender has stopped waiting.
  */
 export type Weather = 'fair' | 'lose-answers' | 'deliver-late' | 'hush' | 'silence'
 
@@ -19,18 +20,18 @@ export interface LateMessage {
 
 const share = 0.5
 /**
- * When a late message arrives, at the earliest and from then on at the latest. A terminal is up again in two or three
- * seconds; it sends a sale again for eight, and then asks what became of it.
+ * A late message arrives after `leastMs` plus up to `spreadMs`. A terminal restarts in two or three seconds; it resends
+ * a sale for eight seconds, and then asks for the outcome.
  */
 const arrival = {
   'deliver-late': { leastMs: 0, spreadMs: 5_000 },
   hush: { leastMs: 8_000, spreadMs: 2_000 },
   silence: { leastMs: 14_000, spreadMs: 4_000 },
 }
-/** Who sent it waits no longer for an answer. */
+/** How long the sender waits for an answer. */
 const patienceMs = 150
 
-/** A connection over a network with weather. */
+/** Wraps a connection so that its messages suffer the current `Weather`. */
 export function throughWeather(connection: Connection, weather: () => Weather, random: Random): Connection {
   const noAnswer = () => new ClusterFailure('outcome-unknown', 'The network lost it')
   return {

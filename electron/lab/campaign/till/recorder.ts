@@ -7,21 +7,21 @@ import { sharedNow } from '../../bench/clock'
 import type { Attempt, Outcome, Subject } from '../history'
 
 /*
- * A terminal's own record of what it attempted: one line when an attempt begins, one when it ends, in the system's
- * memory at once, so that a kill loses nothing of it.
+ * A terminal's record of its attempts: one line when an attempt begins, one when it ends. Each line goes to the
+ * operating system at once, so killing the process loses nothing.
  */
 
 type Line =
   | { t: 'begin'; id: string; operation: string; subject: Subject; at: number }
   | { t: 'end'; id: string; at: number; outcome: Outcome; code?: string; stepId?: string }
 
-/** What became of an attempt, for whoever made it. */
+/** An attempt's outcome, as its caller sees it. */
 export type Told<T> =
   | { outcome: 'ok'; value: T }
   | { outcome: 'refused' | 'unknown' | 'broken'; code: string }
 
 export interface Recorder {
-  /** Does it, and writes down when, and what was said. `stepOf` tells the mark it left in its basket. */
+  /** Runs `work` and records its times and outcome. `stepOf` returns the mark that it left in its basket. */
   attempt<T>(
     operation: string,
     subject: Subject,
@@ -52,7 +52,7 @@ export function openRecorder(path: string): Recorder {
   }
 }
 
-/** As the router puts it into words. */
+/** Classifies an error as the router does. */
 function wordFor(error: unknown): { outcome: 'refused' | 'unknown' | 'broken'; code: string } {
   const said = error instanceof ClusterFailure ? refusalOf(error) : error
   if (!isRefusal(said))
@@ -60,7 +60,7 @@ function wordFor(error: unknown): { outcome: 'refused' | 'unknown' | 'broken'; c
   return { outcome: said.code === 'OUTCOME_UNKNOWN' ? 'unknown' : 'refused', code: said.code }
 }
 
-/** Reads what a terminal wrote down over all its lives. */
+/** Reads the attempts that a terminal recorded, across all restarts. */
 export async function readAttempts(path: string, terminalId: string): Promise<Attempt[]> {
   const text = await readFile(path, 'utf8').catch(() => '')
   const attempts = new Map<string, Attempt>()

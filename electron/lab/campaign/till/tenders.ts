@@ -7,7 +7,7 @@ import type { Window } from './window'
 
 type Tender = Input<'selling', 'commit'>['payments'][number]
 
-/** How often somebody comes with a gift card, and how often one wants money back on one. */
+/** The share of payments, and of refunds, that use a gift card. */
 const giftShare = 0.15
 
 /** Cash, or what a gift card has on it and the rest in cash. Every till takes the same few cards. */
@@ -25,7 +25,7 @@ export async function tendersFor(
   return [{ method: 'gift', amountMinor, code }, ...(rest > 0 ? cash(rest) : [])]
 }
 
-/** The same with cards instead of cash: one, or two of friends who pay half each. */
+/** Like `tendersFor` with cards instead of cash: one card, or two that pay half each. */
 export async function cardsFor(window: Window, dueMinor: number): Promise<Tender[]> {
   const card = (amountMinor: number): Tender => ({ method: 'card', amountMinor })
   return (await tendersFor(window, dueMinor)).flatMap(tender => {

@@ -42,7 +42,7 @@ export interface StartInput {
   /** How far its clock is ahead of the right one. */
   clockAheadMs: number
   mutant: string | undefined
-  /** Names of the only operations that are done; all of them without. */
+  /** Limits the run to the operations with these names. Default: all. */
   operations: readonly string[] | undefined
 }
 
@@ -58,7 +58,7 @@ const clockOf = ({ clockAheadMs }: StartInput): Clock => ({
   now: () => systemClock.now() + clockAheadMs,
 })
 
-/** A start that the cluster does not let come to its end is made again, as the application does. */
+/** Retries a start that fails because of the cluster, as the application does. */
 async function startUntilReady(input: StartInput, random: Random): Promise<TestTerminal> {
   const { id, namespace, dataDir, holdTtlMs } = input
   const clock = clockOf(input)
@@ -92,7 +92,7 @@ async function startUntilReady(input: StartInput, random: Random): Promise<TestT
   }
 }
 
-/** An order or a step of this terminal as its journal has it: begun, and what became of it. */
+/** An order or a step that this terminal's journal has as begun, and its outcome. */
 type Entry = { subject: Subject; done: boolean | undefined }
 
 async function journalled(dataDir: string): Promise<Map<string, Entry>> {
@@ -111,7 +111,7 @@ async function journalled(dataDir: string): Promise<Map<string, Entry>> {
   return entries
 }
 
-/** What the recovered terminal says of everything that its earlier life left open: done, or never. */
+/** Records the outcome that recovery gave each operation left open before the restart: done, or never. */
 async function recordRecovery(before: ReadonlyMap<string, Entry>, dataDir: string): Promise<void> {
   const after = await journalled(dataDir)
   for (const [id, { subject, done }] of before) {
@@ -156,7 +156,7 @@ const tasks = {
     weather = next
   },
 
-  /** Ends the windows: what is open is settled and let go. Nothing is written after by itself either. */
+  /** Stops the windows, which settle and release what is open. Also stops expiry, so nothing more is written. */
   async stop(): Promise<void> {
     working = false
     await Promise.all(work)
@@ -165,7 +165,7 @@ const tasks = {
     await presence?.close()
   },
 
-  /** What this terminal shows once it shows `revision`, or when it was given enough time for that. */
+  /** Returns this terminal's picture once it has reached `revision`, or after `withinMs`. */
   async picture({
     revision,
     withinMs,

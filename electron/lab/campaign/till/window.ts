@@ -19,13 +19,13 @@ export interface Held {
 /** One cashier with one customer after another: what the operations work on. */
 export interface Window {
   terminal: TestTerminal
-  /** The terminal's, which may be wrong. */
+  /** The terminal's clock, which may be wrong. */
   clock: Pick<Clock, 'now'>
   random: Random
   recorder: Recorder
-  /** Baskets that stand open here, as far as this window was told. */
+  /** The open baskets, as far as this window knows. */
   held: Held[]
-  /** What this window was not told the outcome of: it sends the same again, or asks what became of it. */
+  /** Operations of unknown outcome: the window resends them or asks for the outcome. */
   unsettled: { again(): Promise<void>; settle(): Promise<void> }[]
   /** Orders that were sold here, with the tickets they have left as far as this window was told. */
   sold: Sold[]
@@ -34,11 +34,11 @@ export interface Window {
 /** An order as the cashier at a window knows it. */
 export interface Sold {
   order: Order
-  /** Those it has left. */
+  /** The tickets that the order still has. */
   lines: readonly TicketLine[]
 }
 
-/** Who may do what no cashier may. */
+/** The user for operations that a cashier may not do. */
 export const manager = { username: 'manager', name: 'Manager', role: 'manager' } as const
 
 export const hasBasket = ({ held }: Window) => held.length > 0
@@ -47,16 +47,16 @@ export function forget(window: Window, basket: Held): void {
   window.held = window.held.filter(other => other !== basket)
 }
 
-/** How many sales a window can still be asked about. */
+/** How many sales a window remembers. */
 const remembered = 30
 
-/** A sale that was told: its tickets may come back. */
+/** Remembers an acknowledged sale, so that its tickets can be returned later. */
 export function remember(window: Window, order: Order, lines: readonly TicketLine[] = order.lines): void {
   const others = window.sold.filter(other => other.order.orderId !== order.orderId)
   window.sold = [...others, { order, lines }].slice(-remembered)
 }
 
-/** What this terminal's pages are shown of its till now. */
+/** The till's current state, as this terminal's pages see it. */
 export async function tillNow({ selling }: TestTerminal) {
   for await (const { value } of selling.till.follow(undefined, undefined)) return value
   throw new Error('A feed begins with a snapshot')
@@ -83,7 +83,7 @@ export function bestSeats({ terminal, random }: Window, most: number): Wanted[] 
     .map(slot => ({ pick: 'slot', eventId, areaId: hall.areaId, slot, ticketType, priceType: 'adult' }))
 }
 
-/** One to `most` of the hall's seats together, the best there are, and whichever they are. */
+/** Asks for one to `most` adjacent seats of the hall; the engine chooses the best. */
 export function bestTogether({ random }: Window, most: number): Wanted[] {
   const { eventId, hall } = house
   const ticketType = random.pick(hall.ticketTypes)
@@ -110,7 +110,7 @@ export function something(window: Window, most = 3): Wanted[] {
   return wanted.length > 0 ? wanted : anyPlaces(window, most)
 }
 
-/** What `wanted` costs by what this terminal shows; the transaction compares it. */
+/** The price of `wanted` according to this terminal's replica; the transaction checks it. */
 export function priceMinor({ terminal }: Window, wanted: readonly Wanted[]): number {
   return wanted.reduce((sum, want) => {
     const type = terminal.replica.state.houses.get(want.eventId)?.ticketTypes.get(want.ticketType)

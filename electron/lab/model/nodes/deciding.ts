@@ -12,8 +12,8 @@ import {
 } from './state'
 
 /**
- * A person lets the cluster go on from one node, and is told which sales it does not have. It starts with as many
- * empty nodes as a majority needs.
+ * A person continues the cluster from one node, and is told which sales that node lacks. The node starts together with
+ * as many empty nodes as a majority needs.
  */
 export function goOnFrom(state: State, name: NodeName, keeps: Keeps): State | undefined {
   const { disk } = state.nodes[name]
@@ -54,7 +54,7 @@ function told({ confirmed, missing = [] }: State, { log }: Disk): Pick<State, 'c
   }
 }
 
-/** The other nodes, each with the one of `members` that it is now: those first that are one of them by the notes. */
+/** Assigns the other nodes to `members`. Nodes whose noted id is in `members` keep it, and come first. */
 function othersOf(state: State, name: NodeName, members: readonly number[]): [NodeName, number][] {
   const noted = (other: NodeName) => members.indexOf(state.notes[other]?.member ?? 0)
   const others = nodeNames.filter(other => other !== name)

@@ -14,14 +14,14 @@ export function isWhole({ nodes, notes }: State, name: NodeName, keeps: Keeps): 
   return !keeps('reachedCompared') || comesAsFarAs(disk, note, keeps)
 }
 
-/** Logs are compared as raft does: a later term is further, whatever the length. */
+/** Compares logs as raft does: a later term is ahead, whatever the length. */
 function comesAsFarAs({ log }: Disk, { reached }: Note, keeps: Keeps): boolean {
   const term = log.at(-1)?.term ?? 0
   if (!keeps('reachedTerm') || term === reached.term) return log.length >= reached.index
   return term > reached.term
 }
 
-/** The nodes that run tell how far they are. */
+/** Records how far each running node's log has come. */
 export function noteReached(state: State): State | undefined {
   if (state.application !== 'runs' || !state.leader) return undefined
   const noted = nodeNames.reduce((next, name) => {

@@ -1,7 +1,7 @@
 import { canElect, isMember, leadersDisk, salesOf } from './raft'
 import { nodeNames, type State, withNode } from './state'
 
-/** What must never be. The worst first: the first that is violated names the trace. */
+/** The safety properties, the most serious first. The first violated property names the trace. */
 const properties: { wrong: string; violated(state: State): boolean }[] = [
   {
     wrong: 'a lost sale: it was confirmed, and the node that leads does not have it',
@@ -52,7 +52,7 @@ const isInLeader = (state: State, id: number) =>
 const isSomeLost = (state: State) =>
   state.leader !== undefined && state.confirmed.some(({ id }) => !isInLeader(state, id))
 
-/** Whether the nodes that have what they ever wrote could agree on a leader. */
+/** Whether the undamaged nodes could elect a leader. */
 function couldServe(state: State): boolean {
   const sound = nodeNames.filter(name => !state.damaged.includes(name))
   return canElect(sound.reduce((next, name) => withNode(next, name, { runs: true }), state))

@@ -4,7 +4,7 @@ import { type Disk, type Entry, type NodeName, nodeNames, type Sale, type State,
  * What the model needs of raft: a leader's log, which the others take over, and elections.
  */
 
-/** Who votes by the first entries of a log. A change of it counts from when it is committed. */
+/** The voters according to a log's committed entries: a membership change counts once it is committed. */
 export const votersAt = ({ log }: Disk, committed: number): readonly number[] =>
   log.slice(0, committed).findLast(({ voters }) => voters)?.voters ?? []
 
@@ -13,13 +13,13 @@ export const salesOf = (log: readonly Entry[]): Sale[] => log.flatMap(({ sale })
 /** The disk of the node that leads. */
 export const leadersDisk = ({ leader, nodes }: State): Disk | undefined => leader && nodes[leader].disk
 
-/** Whether what the leader confirms is confirmed: a majority has an entry of its own term. */
+/** Whether the leader can confirm writes: a majority has an entry of its term. */
 export const isServing = (state: State): boolean => {
   const disk = leadersDisk(state)
   return disk !== undefined && disk.log[state.committed - 1]?.term === disk.term
 }
 
-/** The leader writes an entry. It writes down with it how far it knows its log to be committed. */
+/** The leader appends an entry, and stores its commit index with it. */
 export function append(state: State, entry: Omit<Entry, 'term'>): State {
   const { leader, committed } = state
   const disk = leadersDisk(state)
@@ -28,7 +28,7 @@ export function append(state: State, entry: Omit<Entry, 'term'>): State {
   return confirm(withNode(state, leader, { disk: { ...disk, log, committed } }))
 }
 
-/** A node makes its log the same as the leader's: what it has beyond that is cut. */
+/** A node copies the leader's log, and drops any entries that the leader does not have. */
 export function follow(state: State, name: NodeName): State | undefined {
   const [disk, leaders] = [state.nodes[name].disk, leadersDisk(state)]
   if (!state.leader || !leaders || !disk || name === state.leader) return undefined
@@ -47,15 +47,15 @@ export function follow(state: State, name: NodeName): State | undefined {
   })
 }
 
-/** A node that the cluster does not know, or knows no more, hears nothing of it. */
+/** Only current members get messages from the cluster. */
 export const isMember = ({ voters, notes }: State, name: NodeName, { member }: Disk): boolean =>
   voters.includes(member) || notes[name]?.member === member
 
-/** Two logs that have an entry of one term in one place are the same up to there. */
+/** Two logs with the same term at the same index are identical up to that index. */
 export const agreesAt = (one: Disk, other: Disk, index: number) =>
   one.log[index - 1]?.term === other.log[index - 1]?.term
 
-/** What a majority of the voters has on disk is committed, once an entry of the leader's term is among it. */
+/** Commits the entries that a majority of voters have on disk, once they include an entry of the leader's term. */
 function confirm(state: State): State {
   const leaders = leadersDisk(state)
   if (!leaders) return state
@@ -79,7 +79,7 @@ function confirm(state: State): State {
   }
 }
 
-/** `candidate` becomes the leader with the voices of `supporters`, if they are a majority and none knows more. */
+/** Elects `candidate` with the votes of `supporters`, if they make a majority and no supporter's log is ahead. */
 export function elect(state: State, candidate: NodeName, supporters: readonly NodeName[]): State | undefined {
   const own = state.nodes[candidate].disk
   const electorate = own ? votersAt(own, own.committed) : []
@@ -101,13 +101,13 @@ export function elect(state: State, candidate: NodeName, supporters: readonly No
 export const canElect = (state: State): boolean =>
   nodeNames.some(name => partiesOf(name).some(supporters => elect(state, name, supporters)))
 
-/** With whom a node may win: alone, or with one other, which is a majority of three. */
+/** The supporters that a candidate may win with: none, or one other node, which makes a majority of three. */
 export const partiesOf = (candidate: NodeName): NodeName[][] => [
   [],
   ...nodeNames.filter(name => name !== candidate).map(name => [name]),
 ]
 
-/** Whether a log knows more, as elections compare them. */
+/** Whether log `one` is ahead of `other`, as elections compare them. */
 export function isAhead(one: Disk, other: Disk): boolean {
   const [term, otherTerm] = [one, other].map(({ log }) => log.at(-1)?.term ?? 0) as [number, number]
   return term > otherTerm || (term === otherTerm && one.log.length > other.log.length)

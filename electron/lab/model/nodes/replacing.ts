@@ -7,7 +7,7 @@ import { emptyDisk, type NodeName, newNote, type State, withNode, withNote } fro
  * How a node that is not whole comes back, once the others serve.
  */
 
-/** The cluster counts no more on the node. */
+/** Removes the node from the cluster's members. */
 export function removeMember(state: State, name: NodeName, keeps: Keeps): State | undefined {
   const member = memberOf(state, name)
   if (!keeps('newMember') || !isReplaced(state, name, keeps) || !state.voters.includes(member))
@@ -15,7 +15,7 @@ export function removeMember(state: State, name: NodeName, keeps: Keeps): State 
   return append(state, { voters: state.voters.filter(voter => voter !== member) })
 }
 
-/** The node comes back empty: as somebody the cluster never knew, and without a vote. */
+/** The node comes back empty, as a new member without a vote. */
 export function comeBack(state: State, name: NodeName, keeps: Keeps): State | undefined {
   const member = memberOf(state, name)
   if (!isReplaced(state, name, keeps)) return undefined
@@ -30,7 +30,7 @@ export function comeBack(state: State, name: NodeName, keeps: Keeps): State | un
   }
 }
 
-/** A node that has caught up gets its vote. It is noted first. */
+/** A node that has caught up gets its vote. The application records that in its notes first. */
 export function getVote(state: State, name: NodeName, keeps: Keeps): State | undefined {
   const [{ disk }, note, leaders] = [state.nodes[name], state.notes[name], leadersDisk(state)]
   if (!disk || !note || !leaders || state.voters.includes(disk.member) || !isSettled(state)) return undefined
@@ -45,7 +45,7 @@ const memberOf = ({ notes }: State, name: NodeName) => notes[name]?.member ?? 0
 const isReplaced = (state: State, name: NodeName, keeps: Keeps) =>
   !state.nodes[name].runs && state.notes[name] && !isWhole(state, name, keeps) && isSettled(state)
 
-/** Who votes is changed only when the change before is committed. */
+/** Whether the last membership change is committed; only then may the voters change again. */
 function isSettled(state: State): boolean {
   const leaders = leadersDisk(state)
   if (!leaders || !isServing(state)) return false

@@ -1,9 +1,6 @@
 import type { Keeps as AnyKeeps } from '../model'
 
-/**
- * The rules by which the application starts the nodes of its cluster. The sentence says what is done, `scenarios.ts`
- * shows what happens where it is not.
- */
+/** The rules by which the application starts its cluster's nodes. `scenarios.ts` shows what goes wrong without each. */
 export const rules = {
   // Who starts
   leftoversEnded: 'nodes of an earlier run are ended before anything else',

@@ -7,7 +7,7 @@ export interface Scenario {
   needs: readonly RuleName[]
   /** What has happened before, in the words of the steps. */
   given?: readonly string[]
-  /** What may happen from then on; one sale where nothing is said, and no fault. */
+  /** What may happen from then on. Default: one sale and no fault. */
   faults: Partial<Left>
 }
 

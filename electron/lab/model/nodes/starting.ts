@@ -16,7 +16,7 @@ import {
  * Which nodes the application starts.
  */
 
-/** The application begins: there never was a cluster, or a majority is whole, or a person has to decide. */
+/** The application starts: it founds a cluster, finds a majority of whole nodes, or asks a person to decide. */
 export function startApplication(found: State, keeps: Keeps): State {
   const state = keeps('leftoversEnded') ? nodeNames.reduce(endNode, found) : found
   const isFirst = nodeNames.every(name =>
@@ -36,7 +36,7 @@ function isMajorityWhole(state: State, keeps: Keeps): boolean {
   return keeps('majorityEnough') ? 2 * whole.length > voting.length : whole.length === voting.length
 }
 
-/** All nodes are told to begin a cluster together. Who has data goes on with it. */
+/** All nodes are told to found a cluster together. A node that has data keeps it. */
 function founded(state: State): State {
   return nodeNames.reduce<State>(
     (next, name, n) => {
@@ -48,8 +48,8 @@ function founded(state: State): State {
 }
 
 /**
- * Whether a node is started while nobody leads: only of the whole nodes those that know most, as many as a majority needs. The
- * others wait for these, unless they cannot agree on a leader.
+ * Whether a node starts while there is no leader. A bare majority starts first: the whole nodes with the most advanced
+ * logs. The others wait for them, unless they cannot elect a leader.
  */
 export function isAmongFirst(state: State, name: NodeName, keeps: Keeps): boolean {
   if (!keeps('furthestFirst') || state.leader) return true

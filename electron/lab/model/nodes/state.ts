@@ -6,7 +6,7 @@
 export const nodeNames = ['node-1', 'node-2', 'node-3'] as const
 export type NodeName = (typeof nodeNames)[number]
 
-/** Of a node's log. An election begins with an entry that has nothing but its term. */
+/** An entry of a node's log. A new leader first writes an entry that has only its term. */
 export interface Entry {
   term: number
   sale?: Sale
@@ -22,12 +22,12 @@ export interface Sale {
 
 /** What a node has on its disk. */
 export interface Disk {
-  /** Its member id: by this the others know it. */
+  /** The member id by which the other nodes know it. */
   member: number
   /** The last term it voted in. */
   term: number
   log: readonly Entry[]
-  /** How far it knew its log to be committed when it last wrote to it. */
+  /** The node's commit index when it last wrote to its log. */
   committed: number
 }
 
@@ -67,15 +67,15 @@ export interface State {
   /** How many revisions were left out. */
   skipped: number
 
-  // What the properties ask.
+  // Bookkeeping for the properties.
 
-  /** Every sale that was confirmed, but for those that a person was told to be missing. */
+  /** Every confirmed sale, except those reported to a person as missing. */
   confirmed: readonly Sale[]
-  /** What a person was told to be missing; undefined where nobody had to decide. */
+  /** The sales reported to a person as missing; undefined if nobody had to decide. */
   missing: readonly Sale[] | undefined
-  /** Whose disk is not as they left it, until they have everything again. */
+  /** The nodes whose disk was lost or rolled back, until they have caught up. */
   damaged: readonly NodeName[]
-  /** The last term that a member voted in, where its disk does not know it any more. */
+  /** The last term that each member voted in, if its disk has lost that vote. */
   forgotten: Readonly<Record<number, number>>
   votedTwice: boolean
   left: Left
@@ -84,15 +84,15 @@ export interface State {
 /** What may still happen: how often, or to which nodes. */
 export interface Left {
   sales: number
-  /** Times at which the application notes how far the nodes are. */
+  /** How often the application may still record the nodes' progress. */
   notes: number
   powerCuts: number
-  /** Times at which the application alone is killed. */
+  /** How often the application may still be killed without its nodes. */
   kills: number
   deaths: readonly NodeName[]
   lostDisks: readonly NodeName[]
   olderCopies: readonly NodeName[]
-  /** Whether such a copy may also be put back where nothing was noted since it was made. */
+  /** Whether an older copy may be restored even if no progress was recorded since it was made. */
   unnotedCopies: boolean
 }
 

@@ -39,7 +39,7 @@ const spent = (state: State, change: Partial<Left>): State => ({
   left: { ...state.left, ...change },
 })
 
-/** The state in which a fault may hit this node once less; undefined where it may not at all. */
+/** Uses up one fault of this kind for the node; undefined if none is left. */
 function hit(state: State, fault: 'deaths' | 'lostDisks' | 'olderCopies', name: NodeName): State | undefined {
   const at = state.left[fault].indexOf(name)
   return at < 0 ? undefined : spent(state, { [fault]: state.left[fault].toSpliced(at, 1) })
@@ -85,7 +85,7 @@ function copied(state: State, name: NodeName, add: Add) {
     add(`${name}'s disk is copied`, { ...copying, copy: { of: name, disk, isOutdated: false } })
 }
 
-/** All nodes that may are started together, but for one that may be late. */
+/** All eligible nodes start together, except that one node may be late. */
 function stepsOfStart(state: State, keeps: Keeps, add: Add) {
   const begun = startApplication(state, keeps)
   if (begun.application === 'asks') return add('the application starts, and asks a person', begun)

@@ -18,8 +18,8 @@ import {
 } from './state'
 
 /*
- * What a terminal does when its message is answered, and when it is not. As ../make-order.ts, ../holding.ts and
- * ../open-baskets.ts do.
+ * What a terminal does when its message is answered, and when it is not. Models sales/make-order.ts, baskets/holding.ts
+ * and baskets/open-baskets.ts in electron/services/selling.
  */
 
 /** The message is carried out or refused, and the answer arrives. */
@@ -60,8 +60,8 @@ function basketAnswered(
 }
 
 /**
- * Its places are free, and the cashier is told so. A doubtful lease is revoked before: what happens between the two is
- * undone by the second, and nothing was told yet, so they are one step here.
+ * Tells the cashier that the basket's places are free. A doubtful lease is revoked first. Releasing and revoking are
+ * one step here, because the revocation undoes anything in between and the cashier has had no answer yet.
  */
 function letGo(state: State, by: TerminalName, keeps: Keeps): State {
   const { basket, dropped } = state.tills[by]
@@ -71,7 +71,7 @@ function letGo(state: State, by: TerminalName, keeps: Keeps): State {
   return told(withTill(free, by, { basket: undefined }), by, key.basket(basket.id), 'let go')
 }
 
-/** A basket's change was refused: what the cluster says is taken as the truth, on the lease we remember. */
+/** After a refused change the terminal adopts the stored basket, but keeps the lease that it remembers. */
 function asStored(state: State, basket: Basket): Basket | undefined {
   const name = key.basket(basket.id)
   const stored = read(state, 'basket', name)
@@ -96,7 +96,7 @@ function saleAnswered(
     return succeeded && asksDevice ? withDeviceAsked(going, matter.order, order.lines) : going
   }
   const isInDoubt = till.unsettled.some(other => idOf(other) === idOf(matter))
-  // Every copy of every try compares the ledger; a basket only those that sell it.
+  // Every copy of every try compares the ledger; only the tries that sell a basket compare the basket.
   const says = keeps('deadByOwnCompare') ? /^ledger:/ : /^(ledger|basket):/
   const copiesAreDead =
     order !== undefined ||
@@ -118,12 +118,12 @@ function operationAnswered(
   const { matter, refunds, next } = purpose
   if (!succeeded) return toldAsItIs(state, by, matter, keeps)
   const basket = state.tills[by].basket
-  // An exchange took its basket along.
+  // An exchange has deleted its basket.
   const after = withTill(done(state, by, matter, refunds), by, { basket: basket && asStored(state, basket) })
   return next ? withTill(after, by, { waiting: next }) : after
 }
 
-/** Tells what the order says, once no copy of the message can be carried out any more. */
+/** Reports the outcome that the stored order shows, once no copy of the message can be carried out any more. */
 export function toldAsItIs(state: State, by: TerminalName, matter: Matter, keeps: Keeps): State {
   const order = read(state, 'order', key.order(matter.order))
   if (!matter.operation) {
@@ -161,7 +161,7 @@ function done(state: State, by: TerminalName, matter: Matter, refunds: boolean):
   return { ...after, handedBack: { ...state.handedBack, [matter.order]: back } }
 }
 
-/** The cashier is told how it ended; it is no longer open, in memory or in the journal. */
+/** Tells the cashier the outcome, and closes the matter in memory and in the journal. */
 export function told(state: State, by: TerminalName, id: string, word: Word): State {
   const till = state.tills[by]
   const others = (matters: readonly Matter[]) => matters.filter(matter => idOf(matter) !== id)
@@ -205,7 +205,7 @@ function basketUnanswered(
   const doubtful = (opens ? after : basket)?.lease ?? 0
   // Only an opening is sent again; any other change is fenced.
   const change: Partial<Till> = opens ? {} : { unanswered: undefined }
-  // The id of a basket whose opening is in doubt is not used again; its lease takes along what may still come.
+  // A basket id whose opening is in doubt is not reused; a late copy's keys are deleted with its lease.
   if (basket && !opens) change.basket = { ...basket, inDoubt: true }
   if (keeps('doubtfulLeaseDropped')) {
     change.dropped = dropped.includes(doubtful) ? dropped : [...dropped, doubtful]

@@ -1,8 +1,6 @@
 import type { Message, State, Txn } from './state'
 
-/*
- * What the model needs of etcd: transactions, and leases that take their keys along.
- */
+/* What the model needs of etcd: transactions, and leases that delete their keys when they end. */
 
 /** Carries a transaction out, or refuses it: a compare does not hold, or a lease has ended. */
 export function carryOut(state: State, txn: Txn): { state: State; succeeded: boolean } {

@@ -3,8 +3,8 @@ import { isDead } from './etcd'
 import { type Basket, key, type Message, type State, type Till, terminalNames } from './state'
 
 /**
- * States that differ only in what nobody can ever notice are one state: which numbers the revisions of a key have (only
- * equal or not counts), and copies that can never be carried out. Parts that stay as they are stay the same objects.
+ * Merges states that differ only in unobservable ways: the numbers of a key's revisions (only equality matters), and
+ * copies that can never be carried out. Unchanged parts remain the same objects.
  */
 export function normalForm(state: State): State {
   const late = state.late.some(message => isDead(state, message))
@@ -23,7 +23,7 @@ export function normalForm(state: State): State {
   }
 }
 
-/** Without leases that have ended, and without a message that cannot be sent again within the bounds. */
+/** Removes ended leases from a till, and a message that it cannot resend within the bounds. */
 function forgetting(till: Till, { leases, left }: State): Till {
   const hasEnded = (lease: number) => lease !== 0 && !leases.includes(lease)
   const isResent = till.unanswered !== undefined && left.resends > 0

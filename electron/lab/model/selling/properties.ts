@@ -3,7 +3,7 @@ import { cardsOf } from './wishes/orders'
 
 type LiveOrders = ReturnType<typeof liveOrders>
 
-/** What must never be after a step. `orders` are those that live after it. */
+/** A safety property, checked after each step. `orders` are the live orders after the step. */
 interface Property {
   wrong: string
   violated(after: State, before: State, orders: LiveOrders): boolean
@@ -184,7 +184,7 @@ function heldPast(after: State, before: State): boolean {
   })
 }
 
-/** Whether a key stands until a time: a timed block, or a reservation. */
+/** Whether a key expires: a timed block, or a reservation. */
 function isTimed(state: State, name: string): boolean {
   const value = state.keys[name]?.value
   return (

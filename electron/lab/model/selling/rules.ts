@@ -1,8 +1,8 @@
 import type { Keeps as AnyKeeps } from '../model'
 
 /**
- * The rules of the protocol. Each can be switched off in the model, to see what it is there for; the real code keeps
- * them all. The sentence says what is done, `scenarios.ts` shows what happens where it is not.
+ * The rules of the protocol. The real code keeps them all; the model can switch each off, and `scenarios.ts` shows what
+ * goes wrong then.
  */
 export const rules = {
   // Ownership

@@ -8,7 +8,7 @@ export interface Scenario {
   needs: readonly RuleName[]
   /** Each happens at most once, in any order in which it can. */
   wishes: readonly w.Wish[]
-  /** How many faults of each kind may come in between; none where nothing is said. */
+  /** How many faults of each kind may occur. Default: none. */
   faults?: Partial<Omit<Left, 'wishes'>>
   /** What is there from the beginning. */
   given?: Readonly<Record<string, Value>>
@@ -296,7 +296,7 @@ export const scenarios: readonly Scenario[] = [
   },
 ]
 
-/** Everything at once: too much to see all of it, so it is only walked through at random. */
+/** Everything at once: too large to search exhaustively, so it gets only random walks. */
 export const wholeDay: Scenario = {
   title: 'a whole day',
   needs: [],

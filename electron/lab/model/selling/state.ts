@@ -26,10 +26,10 @@ export interface Order {
   operations: readonly string[]
   number: string
   price: number
-  /** Nothing was held before: its price is right only if it is today's. */
+  /** Sold without a hold, so its price must be the current price. */
   atOnce: boolean
   voucher: boolean
-  /** Of one that is paid with two cards: how many had their last word. */
+  /** For an order paid with two cards: how many cards have a final result. */
   charged?: number
 }
 export interface Ledger {
@@ -71,7 +71,7 @@ export interface Put {
   lease: number
 }
 
-/** Something begun whose end the cashier must be told: the making of an order, or an operation on it. */
+/** A sale, or an operation on an order, whose outcome the cashier must be told. */
 export interface Matter {
   order: string
   operation?: string
@@ -111,17 +111,17 @@ export interface Till {
   basket: Basket | undefined
   /** How many baskets it opened; its ids come from that. */
   opened: number
-  /** The lease of the next basket; 0: it asks for a new one. */
+  /** The lease for the next basket; 0 if the terminal must ask for a new lease. */
   lease: number
-  /** Leases it wants to be rid of. */
+  /** Leases that the terminal wants to revoke. */
   dropped: readonly number[]
   /** Sent, and not answered yet. A terminal waits for one message at a time. */
   waiting: Message | undefined
   /** The last message, if it had no answer: it may be sent again. */
   unanswered: Message | undefined
-  /** What had no answer and no settlement since. */
+  /** Matters that got no answer and are not settled yet. */
   unsettled: readonly Matter[]
-  /** On its disk: begun, and without an end. */
+  /** Matters that the journal on disk has as begun and not finished. */
   journal: readonly Matter[]
   /** What its cashier was told, by order or operation id, or by a basket's key. */
   told: Readonly<Record<string, Word>>
@@ -138,13 +138,13 @@ export interface State {
   /** Copies of messages nobody waits for any more: each may be carried out at any time, or never. */
   late: readonly Message[]
   tills: Readonly<Record<TerminalName, Till>>
-  /** The card device's word on a sale, or on a further card of it. */
+  /** The card device's state for each sale, or for a further card of a sale. */
   device: Readonly<Record<string, 'asked' | 'paid' | 'declined'>>
-  /** The seats the device was asked money for, and who keeps them meanwhile: the key of a basket or order. */
+  /** The seats that the device was asked to charge for, and the key of the basket or order that keeps them. */
   charged: Readonly<Record<string, { keeper: string; lines: readonly number[] }>>
   /** Money handed back, in tickets, by order. */
   handedBack: Readonly<Record<string, number>>
-  /** Whose clock is past the end of the timed block or reservation. */
+  /** The terminals whose clock is past the end of the timed block or reservation. */
   past: readonly TerminalName[]
   /** A till ended a lease that another till's basket was on. */
   promiseBroken: boolean
@@ -169,7 +169,7 @@ export const key = {
   voucher: 'voucher',
 }
 
-/** The owner of a block that stands until a time. */
+/** The owner of a timed block. */
 export const timedBlock = 'house, until a time'
 
 export const revisionOf = (state: State, name: string) => state.keys[name]?.revision ?? 0

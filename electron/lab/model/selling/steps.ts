@@ -91,7 +91,7 @@ function stepsOfTheWorld(state: State, add: Add) {
   }
 }
 
-/** Tombstone or fence; or, where that rule is off, a read that is believed. */
+/** Settles a matter with a tombstone or a fence. With that rule off, it trusts a plain read. */
 function settling(state: State, by: TerminalName, matter: Matter, keeps: Keeps): State {
   const believesRead =
     !keeps(matter.operation ? 'fence' : 'tombstone') ||
@@ -115,7 +115,7 @@ const fencing = (state: State, by: TerminalName, basket: NonNullable<Till['baske
     },
   })
 
-/** The memory is gone, and with it who waits for what is under way. The journal and the cashier remember. */
+/** A crash wipes the terminal's memory, so it no longer waits for its message. The journal and the cashier remember. */
 function crashed(state: State, by: TerminalName): State {
   const { waiting } = state.tills[by]
   return {
@@ -148,7 +148,7 @@ function recovered(state: State, by: TerminalName): State {
   })
 }
 
-/** A lease the terminal wants to be rid of, with nothing of its own on it as far as it knows. */
+/** Revokes a dropped lease, which the terminal believes to carry none of its own keys. */
 function revoked(state: State, by: TerminalName, lease: number): State {
   const isOthers = terminalNames.some(
     name => name !== by && state.tills[name].basket?.lease === lease && !state.tills[name].basket?.inDoubt,

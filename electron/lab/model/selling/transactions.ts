@@ -14,8 +14,8 @@ import {
 } from './state'
 
 /*
- * The transactions of the protocol, as in electron/services/selling but for names and prices. A rule that is switched
- * off leaves out its compare, its write, or puts it elsewhere.
+ * The transactions of electron/services/selling, with simplified names and prices. Switching a rule off omits its
+ * compare or its write, or moves it elsewhere.
  */
 
 const unchanged = (state: State, name: string): Compare => ({ key: name, revision: revisionOf(state, name) })
@@ -51,7 +51,7 @@ export function holdTxn(keeps: Keeps, state: State, after: Basket, added: readon
   }
 }
 
-/** Takes slots out of a basket; without lines left it goes too. */
+/** Removes slots from a basket, and deletes the basket if it becomes empty. */
 export function dropTxn(keeps: Keeps, after: Basket, dropped: readonly number[]): Txn {
   const emptied = after.lines.length === 0
   return {
@@ -143,14 +143,14 @@ const voucherUsed = (state: State, by: 1 | -1): Put => ({
   lease: 0,
 })
 
-/** Only where a voucher is spent, or given back, beside the sale's or the refund's own transaction. */
+/** Spends or returns a voucher outside the sale's or refund's transaction. Used only with that rule off. */
 export const looseVoucherTxn = (state: State, by: 1 | -1): Txn => ({
   compare: [],
   put: [voucherUsed(state, by)],
   remove: [],
 })
 
-/** Only where a group is committed in loose steps: the rest of the basket goes to the order that is there. */
+/** Adds the rest of the basket to the existing order. Used only when a group is committed in separate steps. */
 export const restOfGroupTxn = (sale: Sale, order: Order, basket: Basket): Txn => ({
   compare: [
     { key: key.order(sale.id), revision: 'present' },
@@ -204,7 +204,7 @@ export const operationTxn = (
   remove: (change.freed ?? []).map(key.claim),
 })
 
-/** Gives an order the seats of `basket` for those it has. */
+/** Replaces an order's seats with the basket's seats. */
 export function exchangeTxn(keeps: Keeps, state: State, id: string, after: Order, basket: Basket): Txn {
   const taken = { compare: orderUnchanged(keeps, state, id), put: putOrder(id, after) }
   return {
@@ -267,7 +267,7 @@ export const closeSaleTxn = (state: State): Txn => ({
   remove: [],
 })
 
-/** Deletes the baskets that are open once the sale is closed: from then on no new one can be. */
+/** Deletes the open baskets after the sale is closed, when no new basket can be opened. */
 export function freeBasketsTxn(state: State): Txn {
   const baskets = Object.entries(state.keys).filter(([, { value }]) => value.is === 'basket')
   return {

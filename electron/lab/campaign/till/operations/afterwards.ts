@@ -8,7 +8,7 @@ import { aSale, change, hasSold, recentOrder } from './steps'
 const isPaying = (order: Order) => order.status === 'paying' && openCard(order) !== undefined
 const isDue = ({ payments }: Order) => payments.some(({ status }) => status === 'refund-due')
 
-/** What is said of an order's money after it was made. */
+/** Operations on the payment of an existing order. */
 export const afterwardOperations: readonly Operation[] = [
   {
     name: 'the last word on a card',
@@ -25,7 +25,7 @@ export const afterwardOperations: readonly Operation[] = [
     },
   },
   {
-    // The device said no, and the customer has another way.
+    // The device declined the card, and the customer pays another way.
     name: 'pay instead of a card',
     weight: 2,
     can: ({ sold }) => sold.some(({ order }) => isPaying(order)),
@@ -69,7 +69,7 @@ export const afterwardOperations: readonly Operation[] = [
     },
   },
   {
-    // Its till may be dead.
+    // The order's own till may be dead.
     name: 'a supervisor’s word on a card',
     weight: 1,
     can: hasSold,

@@ -20,7 +20,7 @@ import type { Operation } from './operation'
 const isSeat = ({ areaId }: TicketLine) => areaId === house.hall.areaId
 const hasSeat = ({ lines }: Held) => lines.some(isSeat)
 
-/** What happens to a basket before it is sold. */
+/** Operations on a basket before it is sold. */
 export const basketOperations: readonly Operation[] = [
   {
     name: 'hold',
@@ -146,7 +146,7 @@ export const basketOperations: readonly Operation[] = [
   },
 ]
 
-/** Holds places in a new basket. One that was changed by others meanwhile is open all the same, if the till shows it. */
+/** Holds places in a new basket. `BASKET_CHANGED` still counts as success if the till shows the basket. */
 export function openBasket(
   { terminal, recorder }: Window,
   operation: string,
@@ -165,7 +165,7 @@ export function openBasket(
   })
 }
 
-/** Whatever was said of a basket's change: what this terminal has of it now is what the cashier sees. */
+/** Updates the cashier's view of a basket from the terminal, whatever the outcome of the change was. */
 async function lookAt(window: Window, basket: Held, told: Told<unknown>): Promise<void> {
   const { baskets } = await tillNow(window.terminal)
   const shown = baskets.find(({ basketId }) => basketId === basket.basketId)

@@ -8,12 +8,12 @@ import type { Operation } from './operation'
 
 const { eventId, hall } = house
 const kinds = ['house', 'kill', 'press', 'companion'] as const
-/** So far back are blocked seats looked for: nobody blocks any but the best. */
+/** How many seats are searched for blocks: only the best seats are ever blocked. */
 const lookedAt = 400
 
 const rangeOf = (slot: number): SlotRange => ({ areaId: hall.areaId, first: slot, last: slot })
 
-/** A few of the best seats, as ranges; every one of them alone, as they need not be neighbours. */
+/** A few of the best seats, each as its own range because they need not be neighbours. */
 const someSeats = (window: Window) =>
   bestSeats(window, 3).flatMap(want => (want.pick === 'slot' ? rangeOf(want.slot) : []))
 
@@ -47,7 +47,7 @@ export const blockOperations: readonly Operation[] = [
     async run(window) {
       const { terminal, recorder } = window
       const step = { operationId: newId(), eventId, ranges: someBlocked(window).map(rangeOf) }
-      // The trail names each part of a step, and so few seats are one.
+      // The audit trail numbers the parts of a step, and these few seats fit in part 1.
       const subject = { does: 'administer', operationId: `${step.operationId}.1` } as const
       await recorder.attempt('unblock', subject, () => terminal.selling.blocks.unblock(manager, step))
     },

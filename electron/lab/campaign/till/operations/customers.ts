@@ -48,7 +48,7 @@ export const customerOperations: readonly Operation[] = [
   },
 ]
 
-/** One that was not told about is asked for again, as the same. */
+/** Creates a customer. If the outcome is unknown, queues a retry with the same data. */
 async function make(window: Window, customer: { username: string; email: string }): Promise<void> {
   const { terminal, recorder, unsettled } = window
   const { username } = customer

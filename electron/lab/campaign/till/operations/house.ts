@@ -4,7 +4,7 @@ import { house, pricesMinor } from '../../house'
 import { manager, type Window } from '../window'
 import type { Operation } from './operation'
 
-/** The night that is called off once half of its places are taken: late, as a campaign goes. */
+/** The event that is cancelled once half of its places are taken, which is late in a campaign. */
 const calledOff = ({ terminal }: Window) => {
   const { eventId, floor } = house.calledOff
   const night = terminal.replica.state.houses.get(eventId)
@@ -12,7 +12,7 @@ const calledOff = ({ terminal }: Window) => {
   return { cancellation: night?.event?.value.cancellation, area }
 }
 
-/** What happens to the house while it is sold. */
+/** Operations that change the house while it is on sale. */
 export const houseOperations: readonly Operation[] = [
   {
     name: 'edit a price',
@@ -42,7 +42,7 @@ export const houseOperations: readonly Operation[] = [
     run: window => cancel(window, 'cancel an event'),
   },
   {
-    // Asked for at another terminal, it is from then on that terminal's to go on with.
+    // A terminal that asks to continue a cancellation takes it over.
     name: 'go on with a cancellation',
     weight: 0.5,
     can(window) {

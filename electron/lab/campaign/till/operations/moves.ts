@@ -1,7 +1,7 @@
 import { aBasket, forget, hasBasket, newIds, type Window } from '../window'
 import type { Operation } from './operation'
 
-/** Baskets that stand anywhere, as this terminal shows them. */
+/** The open baskets of all terminals, as this terminal's replica shows them. */
 const standing = ({ terminal }: Window) =>
   [...terminal.replica.state.baskets.values()].map(({ value }) => value)
 const aside = (window: Window) => standing(window).filter(basket => basket.aside)
@@ -20,7 +20,7 @@ const sentHere = (window: Window) =>
       !window.held.some(held => held.basketId === basketId),
   )
 
-/** What passes a basket on: to later, to another terminal, to a supervisor. */
+/** Operations that put a basket aside, or pass it to another terminal or a supervisor. */
 export const moveOperations: readonly Operation[] = [
   {
     name: 'put aside',
@@ -142,7 +142,7 @@ export const moveOperations: readonly Operation[] = [
       const ids = newIds()
       const part = { pick: 'any', eventId: 'matinee', ticketType: 'floor', priceType: 'adult' } as const
       const parts = [{ ...part, count: 101 + random.below(120) }]
-      // A group that is not held whole was opened all the same, and let go.
+      // Not checked: a group that cannot be held in full still opens a basket, which is then released.
       const told = await recorder.attempt('hold a group', { does: 'nothing-checked' }, () =>
         terminal.selling.baskets.holdGroup(terminal.seller, { ...ids, parts, ifNotAll: 'let-go' }),
       )

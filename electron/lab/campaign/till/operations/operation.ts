@@ -1,11 +1,11 @@
 import type { Window } from '../window'
 
-/** Something a cashier does. To add one: an entry in a table whose attempts say what they are to do. */
+/** Something a cashier does. To add an operation, put it in a table and give each of its attempts a `Subject`. */
 export interface Operation {
   name: string
-  /** How often, beside the others that can be done now. */
+  /** Its frequency relative to the other operations that are possible now. */
   weight: number
-  /** Whether there is something to do it with. */
+  /** Whether the operation is possible now. */
   can?(window: Window): boolean
   run(window: Window): Promise<void>
 }

@@ -6,7 +6,7 @@ import { letGo, openBasket } from './baskets'
 import type { Operation } from './operation'
 import { aSale, change, hasSold, recentOrder } from './steps'
 
-/** Every till may come to the same: whoever collects first has it. */
+/** The reservations of all tills: the first till to collect a reservation gets it. */
 const reserved = ({ terminal }: Window) =>
   [...terminal.replica.state.reservations.keys()].map(key => key.slice('order:'.length))
 const hasReserved = (window: Window) => reserved(window).length > 0
@@ -91,7 +91,7 @@ export const orderOperations: readonly Operation[] = [
           with: { orderId: other.order.orderId, place: theirs },
         }),
       )
-      // Its tickets are others now, and this window was not told which.
+      // The other order's tickets may have changed, and this window does not know the new ones.
       if (told !== 'refused') window.sold = window.sold.filter(sale => sale !== other)
     },
   },

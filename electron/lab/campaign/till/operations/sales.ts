@@ -19,10 +19,10 @@ import {
 } from '../window'
 import type { Operation } from './operation'
 
-/** The basket stands all the same: it can be asked for again, or be paid in another way. */
+/** Refusals that leave the basket open: the cashier can retry, or take another payment. */
 const laterPerhaps = ['NO_QUORUM', 'STORAGE_FULL', 'VOUCHER_UNUSABLE', 'GIFT_TOO_LOW']
 
-/** What makes orders. */
+/** Operations that create orders. */
 export const saleOperations: readonly Operation[] = [
   { name: 'commit', weight: 8, can: hasBasket, run: window => commit(window, aBasket(window)) },
   {
@@ -66,7 +66,7 @@ export const saleOperations: readonly Operation[] = [
   },
   { name: 'sell at once', weight: 5, run: window => sellAtOnce(window, something(window)) },
   {
-    // Which nobody else wants: their late copies find them free.
+    // Nobody competes for these places, so the sale's late copies find them free.
     name: 'sell standing places at once',
     weight: 1,
     run: window => sellAtOnce(window, anyPlaces(window, 3)),
@@ -101,7 +101,7 @@ export const saleOperations: readonly Operation[] = [
     can: ({ unsettled }) => unsettled.length > 0,
     async run({ unsettled, random }) {
       const matter = unsettled.shift()
-      // As a cashier would: the same again, or asking what became of it.
+      // As a cashier would: retries, or asks for the outcome.
       await (random.next() < 0.4 ? matter?.again() : matter?.settle())
     },
   },
@@ -167,7 +167,7 @@ function noteSale(
     window.unsettled.push({ again, settle: () => settle(window, orderId, again) })
 }
 
-/** Asks what became of an order. `ok` is that it was made, `refused` that it never will be. */
+/** Asks for an order's outcome. `ok` means that it was made, `refused` that it never will be. */
 async function settle(window: Window, orderId: string, again: () => Promise<void>): Promise<void> {
   const { terminal, recorder } = window
   const told = await recorder.attempt('settle', { does: 'make-order', orderId }, async () => {

@@ -10,10 +10,10 @@ export const hasSold = ({ sold }: Window) => sold.some(({ lines }) => lines.leng
 export const aSale = ({ sold, random }: Window): Sold =>
   random.pick(sold.filter(({ lines }) => lines.length > 0))
 
-/** How many orders are looked at, for one that something can be done with. */
+/** How many orders are searched for a suitable one. */
 const lookedAt = 12
 
-/** One of the orders, of any till, that were begun right after one of this window's: ids sort by time. */
+/** Picks an order, of any till, that was begun right after an order of this window: ids sort by time. */
 export async function recentOrder(
   { terminal, sold, random }: Window,
   isWanted: (order: Order) => boolean,
@@ -26,7 +26,7 @@ export async function recentOrder(
   return random.shuffled(orders.filter(isWanted))[0]
 }
 
-/** A step on an order, sent again or asked about when its outcome was not told. */
+/** Takes a step on an order. If the outcome is unknown, the window later resends the step or asks about it. */
 export async function change(
   window: Window,
   operation: string,
@@ -54,7 +54,7 @@ export async function change(
   return tryIt(operation, () => work(step))
 }
 
-/** What this window can still do something with: the tickets whose money is here. */
+/** Remembers the order's unrefunded tickets, for this window's later operations. */
 function note(window: Window, order: Order): void {
   const isBack = (line: Order['lines'][number]) =>
     order.refunds.some(({ lines }) =>

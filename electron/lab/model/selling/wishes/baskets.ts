@@ -49,7 +49,7 @@ export function hold(by: TerminalName, ...slots: number[]): Wish {
   }
 }
 
-/** Takes slots out of its basket; all of them lets it go. */
+/** Removes slots from the terminal's basket. Removing all slots releases the basket. */
 export function drop(by: TerminalName, ...slots: number[]): Wish {
   return {
     says: `${by} drops ${seats(slots)}`,

@@ -41,7 +41,7 @@ export const freeBaskets = (by: TerminalName): Wish =>
     () => 'cancellation',
   )
 
-/** The clocks pass the end of what is timed, in any order. */
+/** A terminal's clock passes the end of the timed block or reservation. Clocks may do so in any order. */
 export const clockPasses = (by: TerminalName): Wish => ({
   says: `the clock of ${by} passes the end`,
   begin: state => (state.past.includes(by) ? undefined : { ...state, past: [...state.past, by].sort() }),

@@ -5,7 +5,7 @@ import { exchangeTxn, looseVoucherTxn, operationTxn } from '../transactions'
 import { commit } from './sales'
 import { begun, certainBasket, isIdle, notice, send, timeIsOver, type Wish } from './wish'
 
-/** What an operation makes of an order as it is now; nothing if it cannot be done to it. */
+/** Computes the order after an operation; undefined if the operation does not apply. */
 type Change = (
   order: Order,
   state: State,
@@ -69,7 +69,7 @@ export const expire = (by: TerminalName, order: string): Wish =>
         : undefined,
   )
 
-/** What becomes of an order whose money moves outside the drawer: the device's word decides. */
+/** Settles a card payment according to the device's result. */
 export function settlePayment(by: TerminalName, order: string): Wish {
   const says = `${by} settles the payment of ${order}`
   const onOrder = operation(by, 'settlement', order, says, (before, state, keeps) => {
@@ -89,10 +89,10 @@ export function settlePayment(by: TerminalName, order: string): Wish {
   }
 }
 
-/** What the device knows the cards of two friends by, who pay an order together. */
+/** The device's ids for the two cards that pay one order together. */
 export const cardsOf = (order: string) => [order, `${order}, second card`] as const
 
-/** Collects a reservation with two cards: from now on it waits for them, and does not run out. */
+/** Collects a reservation with two cards: from now on the order waits for the cards and does not expire. */
 export const collectByCards = (by: TerminalName, order: string): Wish =>
   operation(by, 'collection', order, `${by} collects the reservation ${order} with two cards`, before =>
     before.status === 'reserved' ? { after: { ...before, status: 'paying', charged: 0 } } : undefined,
@@ -113,7 +113,7 @@ export const askDevice = (by: TerminalName, order: string): Wish => ({
   },
 })
 
-/** Says that the device charged one of the two cards, as it was read off it. */
+/** The cashier reads off the device that it charged one of the two cards, and records that. */
 export const sayCharged = (by: TerminalName, order: string, card: 'first' | 'second'): Wish =>
   operation(
     by,
@@ -129,7 +129,7 @@ export const sayCharged = (by: TerminalName, order: string, card: 'first' | 'sec
     },
   )
 
-/** Gives an order the seats of the basket for those it has. */
+/** Replaces an order's seats with the basket's seats. */
 export const exchange = (by: TerminalName, order: string): Wish =>
   operation(
     by,

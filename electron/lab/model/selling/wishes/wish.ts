@@ -13,7 +13,7 @@ import {
   withTill,
 } from '../state'
 
-/** Something a person at a terminal wants once: it looks at the state and sends a message, if it can be done now. */
+/** A person's one-time action at a terminal. `begin` sends its message if the state allows the action. */
 export interface Wish {
   says: string
   begin(state: State, keeps: Keeps): State | undefined
@@ -28,7 +28,7 @@ export const send = (state: State, by: TerminalName, message: Message): State =>
 export const isIdle = (state: State, by: TerminalName) =>
   state.tills[by].status === 'running' && state.tills[by].waiting === undefined
 
-/** The basket this terminal has and knows. */
+/** The terminal's basket, if the terminal is idle and the basket is not in doubt. */
 export const certainBasket = (state: State, by: TerminalName): Basket | undefined => {
   const { basket } = state.tills[by]
   return isIdle(state, by) && basket && !basket.inDoubt ? basket : undefined
@@ -36,7 +36,7 @@ export const certainBasket = (state: State, by: TerminalName): Basket | undefine
 
 export const typeOf = (state: State) => read(state, 'type', key.type)
 
-/** The id goes to the journal before its first message; the cashier waits for a word. */
+/** Writes the id to the journal before its first message; the cashier waits for the outcome. */
 export function begun(state: State, by: TerminalName, matter: Matter, keeps: Keeps): State {
   const till = state.tills[by]
   const isKnown = till.journal.some(other => idOf(other) === idOf(matter))
@@ -57,7 +57,7 @@ export const timeIsOver = (state: State, by: TerminalName, keeps: Keeps) =>
     ? terminalNames.every(name => state.past.includes(name))
     : state.past.includes(by)
 
-/** What only sends a transaction; nothing is told of it, or that it is done. */
+/** A wish that only sends a transaction. The cashier is told nothing or, with `tells`, that it is done. */
 export function plain(
   by: TerminalName,
   says: string,

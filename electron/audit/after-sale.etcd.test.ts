@@ -16,7 +16,7 @@ const house = houseForEachTest()
 let proxy: FaultProxy
 /** Behind the proxy. */
 let north: TestTerminal
-/** What happens right before north sends its next transaction. */
+/** Runs right before north sends its next transaction. */
 let beforeNext: (() => void) | undefined
 let south: TestTerminal
 
@@ -27,7 +27,7 @@ beforeEach(async () => {
   south = await house.start('T02')
 })
 
-/** A connection that tells of its transactions before they are sent. */
+/** A connection that calls `beforeNext` before it sends a transaction. */
 const watched: TestCluster['connection'] = (...wanted) => {
   const connection = house.cluster.connection(...wanted)
   return {
@@ -138,7 +138,7 @@ describe('a refund', () => {
       kind: 'outcome-unknown',
     })
     const fresh = await house.start('T01', { dataDir: north.dataDir })
-    // Its start fences what was left open.
+    // The terminal's start fences off the step that was left open.
     expect(await fresh.selling.settleStep(step)).toBeUndefined()
     await proxy.resume()
     await fresh.caughtUp()

@@ -13,7 +13,7 @@ import { workerCluster } from '../testing/worker-cluster'
 import { askTerminals, compared } from './ask-terminals'
 import { auditKeyspace } from './audit-keyspace'
 
-/** Lets a terminal be seen, and answer. @returns how it stops */
+/** Publishes a terminal's presence and makes it answer proofs. @returns a way to stop it */
 async function present({ connection, replica, id: terminalId }: TestTerminal) {
   const { close } = await keepPresence({
     connection,

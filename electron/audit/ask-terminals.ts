@@ -10,9 +10,9 @@ import { terminalCounts } from './rules/terminal-counts'
 
 /** A till answers as soon as its watch brings the question; one that needs longer is behind. */
 const answerWithinMs = 3_000
-/** What a proof that dies leaves behind is gone after so long. */
+/** The keys of a proof that crashed expire after this time. */
 const leaseTtlSeconds = 30
-/** A node that hangs costs one try, and so does the choice of another leader. */
+/** A hanging node costs one try, and so does a leader election. */
 const triesAtMost = 5
 
 /** What every running terminal shows at one revision. */
@@ -23,7 +23,7 @@ export interface ShownEverywhere {
   silent: string[]
 }
 
-/** Terminals whose counts are the cluster's, those that show others, and those that did not answer. */
+/** The terminals whose counts match the cluster's, those whose counts differ, and those that did not answer. */
 export type ComparedTerminals = ProofResult['terminals']
 
 /** @param violations what the audit of that revision found */
@@ -40,16 +40,16 @@ export function compared(
 }
 
 /**
- * Asks every running terminal, wherever it stands, what it shows as taken: by a key that all of them see at the same
- * revision. Question and answers are gone when this comes back.
- * @throws ClusterFailure when the cluster takes no question
+ * Asks every running terminal which places it shows as taken. The question is a key, so all terminals see it at the
+ * same revision. Question and answers are deleted before this returns.
+ * @throws ClusterFailure when the question cannot be written
  */
 export async function askTerminals(connection: Connection, log: Log): Promise<ShownEverywhere> {
   for (let tries = 1; ; tries++) {
     try {
       return await askOnce(connection, log)
     } catch (error) {
-      // A connection sends a write once. Each question is another one, so this may be asked again.
+      // The connection never retries a write. Retrying here is safe, because each try asks a new question.
       const mayPass = error instanceof ClusterFailure && error.kind !== 'refused'
       if (!mayPass || tries === triesAtMost) throw error
     }

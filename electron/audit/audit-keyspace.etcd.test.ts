@@ -97,8 +97,8 @@ describe('an audit', () => {
     const broken = corruptions.flatMap(([, corrupt]) =>
       corrupt(business).found.map(line => line.split(' ')[0]),
     )
-    // etcd takes a lease away with its keys: see leases.test.ts. What terminals show is not in the keyspace: see
-    // audit-command.etcd.test.ts.
+    // Two rules cannot be broken here. etcd deletes a lease together with its keys: see leases.test.ts. The terminals'
+    // counts are not in the keyspace: see audit-command.etcd.test.ts.
     expect([...new Set([...broken, 'lease-over', 'terminal-counts'])].sort()).toEqual(
       [...sentences.keys()].sort(),
     )

@@ -17,21 +17,20 @@ export interface AuditResult {
   orders: number
   claims: number
   baskets: number
-  /** Numbers of orders, receipts and invoices that terminals have given. */
+  /** How many order, receipt and invoice numbers the terminals have issued. */
   numbers: number
   /** Audit records. */
   records: number
   purchases: number
-  /** What all sold orders received and did not give back, by currency, in minor units: the reports say the same. */
+  /** Payments less refunds of all sold orders, by currency, in minor units. The reports show the same sums. */
   kept: Record<string, number>
   violations: Violation[]
 }
 
 /**
- * Reads the whole namespace at one revision (the newest when none is named) and checks every rule. Nothing is used of
- * the code that wrote it but the names of the keys and the shapes of their values. It keeps less than a kilobyte a key.
- *
- * @param onProgress told how many keys are read so far, after each page.
+ * Reads the whole namespace at one revision (default: the newest) and checks every rule. It shares only key names and
+ * value schemas with the code that wrote the data. It needs less than a kilobyte of memory per key.
+ * @param onProgress called after each page with the number of keys read so far.
  * @throws ClusterFailure `compacted` when the cluster has forgotten that revision.
  */
 export async function auditKeyspace(

@@ -1,6 +1,6 @@
 /**
- * The process that tries backups out: its own, and at a lower priority, so that neither the restoring nor the audit of a
- * large house is felt where tickets are sold. It checks one backup and ends, or ends with the application.
+ * Checks a backup in a separate, low-priority process, so that restoring and auditing a large house does not slow down
+ * selling. The process ends after one backup, or with the application.
  */
 import { BackupFailure } from '../cluster/backup/failure'
 import { LocalClusterFailure } from '../cluster/local'
@@ -9,7 +9,7 @@ import { log, workFor } from '../own-process/within'
 import { type BackupToCheck, checkBackup } from './check-backup'
 import type { CheckAnswer } from './checker-process'
 
-// The node it tries a backup with ends when it does.
+// No cleanup is needed: the temporary node ends with this process.
 const tell = workFor<BackupToCheck, CheckAnswer>(
   async backup => tell(await answer(backup)),
   async () => {},

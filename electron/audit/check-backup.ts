@@ -9,13 +9,12 @@ export interface BackupToCheck {
   path: string
   binary: EtcdBinary
   namespace: string
-  /** Root's, where the cluster has users. */
+  /** The credentials of `root`, if the cluster has users. */
   credentials: Credentials | undefined
 }
 
 /**
- * Restores a backup into a cluster that is thrown away afterwards, and audits that. `revision` is what the backup was
- * taken at.
+ * Restores a backup into a temporary cluster and audits it. The result's `revision` is the backup's revision.
  * @throws BackupFailure, LocalClusterFailure
  */
 export function checkBackup({ path, ...how }: BackupToCheck, log: Log): Promise<AuditResult> {

@@ -117,7 +117,7 @@ describe('the paper of a ticket that came by an exchange', () => {
       })
     expect(issueAt(await swap(0, 5), 5)).toBe(2)
     expect(issueAt(await swap(5, 0), 0)).toBe(3)
-    // What it had in between is not among its tickets any more, and its paper is out all the same.
+    // The order no longer lists the ticket it had between two exchanges, but that ticket was issued and still counts.
     await exchange(other.orderId, 5, seats(7))
     expect(issueAt(await exchange(one.orderId, 0, seats(5)), 5)).toBe(4)
   })

@@ -1,8 +1,9 @@
 import type { AuditRecord } from '../keyspace'
 
 /**
- * What tills have not always written. A rule that needs such evidence holds for each till from the revision of the first audit
- * record that shows it, because the tills of a house are updated one after another. A new rule that old data cannot meet gets a row.
+ * Evidence that early releases did not write. The tills of a house are updated one by one, so a rule that needs such
+ * evidence applies to each till from the revision of its first audit record that has it. Add a row for each new rule
+ * that old data cannot meet.
  */
 const shownBy = {
   numbers: (record: AuditRecord) => record.numbers !== undefined,
@@ -10,7 +11,10 @@ const shownBy = {
 type Name = keyof typeof shownBy
 
 export class Evidence {
-  /** By name and terminal. 0 where the terminal's first record has it, Infinity while none has. */
+  /**
+   * The revision from which evidence is due, by name and terminal. 0 if the terminal's first record has the evidence,
+   * Infinity while no record has it.
+   */
   readonly #since = new Map<string, number>()
 
   /** Takes each terminal's records in their order. */

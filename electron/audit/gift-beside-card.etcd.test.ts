@@ -11,8 +11,8 @@ import { newSale, seats, type TestTerminal } from '../testing/terminal'
 import { auditKeyspace } from './audit-keyspace'
 
 /*
- * A gift card pays a part, and a device the rest. Until the device's last word the part stays off the card, and in no
- * order of anybody's messages is it taken or credited twice.
+ * A gift card pays a part, and a card device the rest. That part stays deducted from the gift card until the device's
+ * final answer, and no sequence of messages debits or credits it twice.
  */
 
 const { hall } = smallHouse
@@ -20,11 +20,11 @@ const giftMinor = 10_00
 
 const house = houseForEachTest()
 let till: TestTerminal
-/** How many of the next transactions are carried out and never answered; `aheadMs` lets nobody send them again. */
+/** How many of the next transactions are applied but not answered. `aheadMs` advances the clock to prevent retries. */
 let unanswered: number
 let patient: boolean
 let aheadMs: number
-/** What happens right before the next transaction. */
+/** Runs right before the next transaction. */
 let beforeNext: (() => Promise<void>) | undefined
 
 beforeEach(async () => {
@@ -110,7 +110,7 @@ it.each([
   const order = await till.selling.settlePayment(till.seller, { ...step, by: 'device', outcome })
   expect(order).toMatchObject({ status: 'released', payments: [{ status: 'declined' }, { status: card }] })
   expect(await balance()).toBe(giftMinor)
-  // Said again, it is the same word.
+  // Reporting the same outcome again changes nothing.
   await till.selling.settlePayment(till.seller, { ...step, by: 'device', outcome })
   expect(await balance()).toBe(giftMinor)
 })
@@ -147,7 +147,7 @@ it('is where the order says, once a step without an answer is settled', async ()
 
 it('looks again at a card that somebody else moves between the reading and the word', async () => {
   const step = await begun()
-  // Another card's worth is put on it at this very moment.
+  // Somebody tops up the gift card at this very moment.
   const text = keyspace.gift.encode({ balanceMinor: 5_00, issuedMinor: giftMinor + 5_00, currency: 'EUR' })
   beforeNext = async () => {
     await house.keys.txn({ compare: [], success: [put(keyspace.gift.key('G1'), text)] })

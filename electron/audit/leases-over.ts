@@ -2,12 +2,12 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Connection } from '../cluster/model'
 import type { Facts } from './reading/facts'
 
-/** A lease that has run out is taken away with its keys within this time; then it is over while keys hang on it. */
+/** etcd deletes an expired lease and its keys within this time. Keys that stay longer are a violation. */
 const patienceMs = 5_000
 
 /**
- * The leases of baskets and holds that are over although their keys are still there now. One that has ended since the
- * keys were read took them along, and all is well.
+ * Finds expired leases whose baskets or holds still exist. A lease that expired after the keys were read, and took its
+ * keys with it, is fine.
  */
 export async function findLeasesOver(
   connection: Connection,

@@ -16,7 +16,7 @@ it.each(['follower', 'leader'])(
     const namespace = cluster.freshNamespace()
     const house = cluster.connection(namespace)
     await openSmallHouse(house)
-    // A connection that knows nothing yet, as that of each proof.
+    // A fresh connection, as each proof has.
     const connection = cluster.connection(namespace)
     const [first] = connection.endpoints
     const members = await house.members()

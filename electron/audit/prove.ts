@@ -6,12 +6,12 @@ import { auditKeyspace } from './audit-keyspace'
 import { sentences } from './rules'
 import { topics } from './topics'
 
-/** So many violations of one topic are told; `found` counts them all. */
+/** At most this many violations per topic are reported; `found` counts them all. */
 const toldPerTopic = 20
 
 /**
  * Asks every running terminal what it shows, and audits everything at that revision.
- * @param onProgress told how many keys of how many are read
+ * @param onProgress called with the number of keys read, and the total
  * @throws ClusterFailure when the cluster does not answer
  */
 export async function prove(
@@ -21,7 +21,7 @@ export async function prove(
 ): Promise<ProofResult> {
   const everywhere = await askTerminals(connection, log)
   const at = new Date().toISOString()
-  // No kind of key begins with a character after the letters.
+  // Every kind of key sorts before '~'.
   const { count: total } = await connection.range('', '~', { revision: everywhere.revision, countOnly: true })
   const audited = await auditKeyspace(connection, {
     ...everywhere,

@@ -1,6 +1,6 @@
 /**
- * The process of one proof: its own, since taking apart hundreds of thousands of values and looking at them together would
- * be felt at the counter. It tells how far it is, then what it found.
+ * Runs one proof in a separate process, because parsing and cross-checking hundreds of thousands of values would slow
+ * down the counter. It reports its progress, then the result.
  */
 import type { ProofResult } from '#shared/contract/proof'
 import type { ClusterAccess } from '../cluster/access/model'

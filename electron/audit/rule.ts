@@ -1,4 +1,4 @@
-/** Where a rule does not hold: the keys concerned, the one to look at first in front, and what is wrong with them. */
+/** A breach of a rule: the keys concerned, most relevant first, and what is wrong with them. */
 export interface Finding {
   keys: string[]
   detail: string
@@ -9,7 +9,7 @@ export interface Violation extends Finding {
   rule: string
 }
 
-/** Something that must hold: said in one sentence, and looked for by a pure function. */
+/** An invariant, stated in one sentence and checked by a pure function. */
 export interface Rule<Subject> {
   readonly name: string
   readonly sentence: string

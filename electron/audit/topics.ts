@@ -14,7 +14,7 @@ import { recordRules } from './rules/records'
 import { terminalCounts } from './rules/terminal-counts'
 import { trailRules } from './rules/trail'
 
-/** What people ask, and the rules that answer it together. */
+/** The rules that answer each question of the proof. */
 const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
   places: [...placeRules, ...ownerRules],
   orders: [ownerClaim],

@@ -87,7 +87,7 @@ it('names the order because of which a figure differs', async () => {
   const orders: Order[] = []
   while (orders.length < 6) orders.push(await sellSome(till, random))
   const order = orders.findLast(own => own.status === 'sold') as Order
-  // Money that went back for no ticket: the reports of tickets miss it.
+  // A refund without a ticket: the ticket-based reports miss it.
   const refund = {
     refundId: 'r',
     operationId: 'r',

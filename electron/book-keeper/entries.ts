@@ -1,8 +1,8 @@
 import type { Order, Place, Refund, TicketLine } from '#shared/domain/order'
 
 /*
- * The second book-keeper's journal: what each order means, worked out from its stored fields. It shares no arithmetic with
- * selling, the reports or the papers, so that it finds their mistakes.
+ * The second book-keeper's journal: what each order means, worked out from its stored fields. It shares no arithmetic
+ * with selling, the reports or the papers, so that it finds their mistakes.
  */
 
 /** When something was booked, and to whom. */
@@ -12,7 +12,7 @@ export interface Booked {
   till: string
 }
 
-/** A ticket that came or went. `kept` is what the house keeps more by it, with the fee. */
+/** A ticket added to an order or removed from it. `kept` is the change in the house's money, fee included. */
 export interface TicketEntry extends Booked {
   line: TicketLine
   tickets: number
@@ -22,7 +22,7 @@ export interface TicketEntry extends Booked {
 
 export const total = (amounts: readonly number[]): number => amounts.reduce((sum, amount) => sum + amount, 0)
 
-/** Whole parts in proportion to `weights`; the largest remainders get what is left, the first first. */
+/** Splits into integers in proportion to `weights`. The largest remainders get the rest; earlier parts win ties. */
 function shareOut(amount: number, weights: readonly number[]): number[] {
   const whole = total(weights)
   if (whole === 0) return weights.map(() => 0)
@@ -36,7 +36,7 @@ function shareOut(amount: number, weights: readonly number[]): number[] {
   return parts.map(({ part }) => part)
 }
 
-/** The step with this id; the sale itself where there is none. A void is booked to the seller of its sale. */
+/** How the step with this id is booked, or the sale if there is no such step. A void goes to the sale's seller. */
 export function bookedAs(order: Order, at: string, operationId?: string): Booked {
   const step = order.steps?.find(own => own.operationId === operationId)
   const seller = step && order.status !== 'void' ? step.by : order.seller
@@ -46,11 +46,11 @@ export function bookedAs(order: Order, at: string, operationId?: string): Booked
 const isAt = (place: Place) => (line: Place) =>
   line.eventId === place.eventId && line.areaId === place.areaId && line.slot === place.slot
 
-/** What is off each of these tickets, which together have `offMinor` off. */
+/** The discount on each ticket, given a total discount of `offMinor`. */
 function offEach(order: Order, lines: readonly TicketLine[], offMinor: number): number[] {
   const prices = lines.map(line => line.priceMinor)
   if (order.exchanges || order.cancelled) {
-    // The discounts have changed since, and only the tickets still say what they were.
+    // The order's discounts have changed since the sale. Only the tickets still have the original amounts.
     const said = lines.map(line => total(line.offMinor ?? []))
     if (total(said) === offMinor) return said
     if (order.exchanges) return shareOut(Math.max(0, Math.min(offMinor, total(prices))), prices)
@@ -67,7 +67,7 @@ function offEach(order: Order, lines: readonly TicketLine[], offMinor: number): 
   return prices.map((price, n) => price - (left[n] ?? 0))
 }
 
-/** Tickets that came together, for `paidMinor`. */
+/** Entries for tickets bought together for `paidMinor`. */
 function bought(
   order: Order,
   lines: readonly TicketLine[],
@@ -78,7 +78,7 @@ function bought(
   const feeOn = (line: TicketLine) => (line.priceMinor > 0 ? feeMinor : 0)
   const offMinor = total(lines.map(line => line.priceMinor + feeOn(line))) - paidMinor
   const off = offEach(order, lines, offMinor)
-  // What an exchange of an earlier release left unexplained stands with the first ticket.
+  // An exchange by an earlier release may leave an unexplained rest. It is booked to the first ticket.
   off[0] = (off[0] ?? 0) + offMinor - total(off)
   return lines.map((line, n) => ({
     ...booked,

@@ -9,7 +9,7 @@ type Amounts = Record<string, number>
 interface Books {
   /** Adds to a row; with `at`, only if that is on the day that is asked for. */
   add(report: ReportName, row: string, amounts: Amounts, at?: string): void
-  /** Adds to every report that tells whole orders apart. */
+  /** Adds to every report that groups whole orders. */
   book(order: Order, booked: Booked, amounts: Amounts): void
   when(at: string): HouseMoment
 }
@@ -20,7 +20,7 @@ export const dayName = ({ day }: HouseMoment): string => new Date(day * 86_400_0
 export const includedTax = (grossMinor: number, basisPoints: number): number =>
   Math.floor((2 * grossMinor * basisPoints + 10_000 + basisPoints) / (2 * (10_000 + basisPoints)))
 
-/** What the reports must say of these orders, which are of one currency: of one day, or of all. */
+/** The figures that the reports must show for these orders of one currency, for one day or for all days. */
 export function figuresOf(
   orders: readonly Order[],
   momentOf: (at: number) => HouseMoment,
@@ -95,7 +95,7 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
   }
 }
 
-/** Taken, given back and due back come from the order's money alone, where the reports have them from the tickets. */
+/** Computes taken, given back and due back from the order's money alone. The reports derive them from the tickets. */
 function bookTaken(order: Order, { add, book, when }: Books): void {
   const { exchanges = [], settledAt = order.startedAt } = order
   for (const { method, status, amountMinor, roundingMinor = 0, at } of order.payments) {

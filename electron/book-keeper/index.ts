@@ -8,7 +8,7 @@ import { summarySheets } from '../warehouse/summary/workbook'
 import { dayName, figuresOf } from './figures'
 import { checks, reported, type Scope } from './reported'
 
-/** A figure as a report says it, and as the orders do. */
+/** A figure as a report shows it (`says`), and as computed from the orders (`right`). */
 interface Compared extends Scope {
   report: ReportName
   row: string
@@ -17,15 +17,15 @@ interface Compared extends Scope {
   right: number
 }
 
-/** A figure in which they disagree. */
+/** A figure on which the report and the orders disagree. */
 export interface Difference extends Compared {
   /** The numbers of the first orders that cause it. */
   orders: string[]
 }
 
-/** The summaries of so many days with a sale are checked, the latest. */
+/** Summaries are checked for this many of the latest days with a sale. */
 const summaryDays = 7
-/** So many differences are traced, each to so many orders: tracing reads the reports again and again. */
+/** Limits how many differences are traced, and to how many orders each: tracing reads the reports many times. */
 export const traced = { differences: 5, orders: 3 }
 
 /** Works the reports out again from the orders alone, and compares figure by figure. */
@@ -85,7 +85,7 @@ async function compare(
   })
 }
 
-/** Halves the orders until single ones are left that show the difference alone. */
+/** Bisects the orders to find single orders that show the difference on their own. */
 async function causesAmong(
   orders: Order[],
   most: number,

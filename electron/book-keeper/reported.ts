@@ -16,7 +16,7 @@ export interface Scope {
 interface Checked {
   /** The columns that name a row. Rows of one name are added up. */
   by?: string[]
-  /** It is read for each event, which names its rows. */
+  /** The report is read once per event, and the event names its rows. */
   isOfEvent?: true
   /** Only the rows that both sides have are compared: the report lists the latest orders, or the events ahead. */
   isPartial?: true

@@ -1,4 +1,4 @@
-/** The first of `node-1`, `node-2`… that no node has: after one has left, their count says nothing of that. */
+/** The first unused name of `node-1`, `node-2`… Counting the nodes would not do once a node has left. */
 export function freeNodeName(nodes: readonly { name: string }[]): string {
   const taken = new Set(nodes.map(({ name }) => name))
   let number = 1

@@ -6,11 +6,11 @@ const settledMs = 30_000
 const againMs = 250
 
 /**
- * Lets a new member come while the others serve. It takes in all data without a vote, so that it can never cost the quorum,
- * and votes as soon as it has caught up.
- * @param start called when the cluster knows of it: from then on it can be started
- * @param withinMs how long it may take from there, unless `signal` aborts
- * @throws ClusterFailure, also where a member has that address already; the cluster is then what it was
+ * Adds a member to the running cluster. It copies all data as a learner, so it can never cost the quorum, and is
+ * promoted as soon as it has caught up.
+ * @param start called once the cluster knows the member, which can then be started
+ * @param withinMs how long catching up may take, unless `signal` aborts
+ * @throws ClusterFailure, also if a member already has that address; the cluster is then unchanged
  */
 export async function admitMember(
   care: ClusterCare,
@@ -26,24 +26,24 @@ export async function admitMember(
     await start()
     await promoted(care, memberId, withinMs, signal)
   } catch (error) {
-    // What stopped it says more than what keeps the cluster from being what it was.
+    // Report the original error, even if the cleanup fails too.
     await removed(care, memberId).catch(() => {})
     throw error
   }
 }
 
 /**
- * Takes a member away for good while the others serve; one that leads hands that over first.
+ * Removes a member from the running cluster. A leader hands over its leadership first.
  * @throws ClusterFailure when too few would be left, or too few answer
  */
 export async function dismissMember(care: ClusterCare, member: Member): Promise<void> {
   const heir = (await care.members()).find(each => each.memberId !== member.memberId && !each.learner)
-  // It may not be the leader, or the heir may be dead: then those that are left choose.
+  // Ignore a failure: the member may not lead, or the heir may be dead. The remaining members can elect a leader.
   if (heir) await care.moveLeader(heir.memberId).catch(() => {})
   await removed(care, member.memberId)
 }
 
-/** Removes whom an earlier try left without a vote, when it was cut short: etcd takes one at a time. */
+/** Removes learners left by an interrupted try: etcd allows only one learner at a time. */
 export async function removeLearners(care: ClusterCare): Promise<void> {
   const members = await care.members({ agreed: true })
   for (const { memberId } of members.filter(({ learner }) => learner)) await care.remove(memberId)
@@ -68,7 +68,7 @@ async function promoted(
     try {
       return await care.promote(memberId)
     } catch (error) {
-      // Refused as long as it is behind.
+      // etcd refuses the promotion while the learner is behind.
       if (!(error instanceof ClusterFailure) || performance.now() > giveUpAt) throw error
       const members = await care.members().catch(() => [])
       if (members.some(member => member.memberId === memberId && !member.learner)) return
@@ -78,8 +78,8 @@ async function promoted(
 }
 
 /**
- * Changes who belongs to the cluster, once: an answer that was lost, as when the leader changed meanwhile, is looked for in the
- * list of members before it is asked for again.
+ * Applies a membership change exactly once. After a lost answer, as during a change of leader, it checks the member
+ * list before it retries.
  */
 async function settled<T>(
   care: ClusterCare,
@@ -94,11 +94,11 @@ async function settled<T>(
     } catch (error) {
       if (!(error instanceof ClusterFailure)) throw error
       isOpen ||= error.kind === 'outcome-unknown'
-      // Without a lost answer, what stands in the list is not of our doing.
+      // Unless an answer was lost, a matching member list is not the result of our change.
       const members = isOpen ? await care.members().catch(() => undefined) : undefined
       const done = members && outcome(members)
       if (done !== undefined) return done
-      // After a lost answer a refusal may mean that it is done, and the member that was asked for the list is behind.
+      // After a lost answer, a refusal may mean that the change is done and the list came from a lagging member.
       if ((error.kind === 'refused' && !isOpen) || performance.now() > giveUpAt) throw error
       await pause(againMs)
     }

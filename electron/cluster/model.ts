@@ -1,9 +1,9 @@
 import type { ClusterAccess } from './access/model'
 
 /**
- * The words of etcd as the rest of the application uses them: revisions and versions are numbers (etcd counts from 1
- * and stays far below 2^53 here), keys and values are text, lease ids are opaque text. Keys are always without the
- * namespace, which the connection puts on and takes off.
+ * etcd's types as the rest of the application uses them: revisions and versions are numbers (etcd counts from 1 and
+ * stays far below 2^53 here), keys and values are text, lease ids are opaque text. Keys never include the namespace,
+ * which the connection adds and strips.
  */
 export interface KeyValue {
   key: string
@@ -79,9 +79,9 @@ export class ClusterFailure extends Error {
     readonly kind: FailureKind,
     message: string,
     /**
-     * What etcd said, where it is one of the things callers act on. A write that ended with `no-space` is
-     * `outcome-unknown` (etcd applies the write that goes over its quota, and says so all the same), but it was
-     * answered: no copy of it is under way, so a read tells what became of it.
+     * The cause, if it is one that callers act on. A write that failed with `no-space` is `outcome-unknown`, because
+     * etcd applies the write that exceeds its quota and still returns the error. But it was answered, so no copy is in
+     * flight and a read shows its outcome.
      */
     readonly reason?:
       | 'lease-not-found'
@@ -101,7 +101,7 @@ export class ClusterFailure extends Error {
   }
 }
 
-/** Whether the cluster takes changes from nobody until a person has mended it: it is full, or has damaged data. */
+/** Whether the cluster refuses all writes until a person repairs it: it is full, or has damaged data. */
 export function needsMending(error: unknown): error is ClusterFailure {
   return error instanceof ClusterFailure && (error.reason === 'no-space' || error.reason === 'corrupt')
 }
@@ -119,7 +119,7 @@ export interface CallOptions {
   deadlineMs?: number | undefined
 }
 
-/** How a member is, as it says itself. */
+/** A member's state, as the member reports it. */
 export interface MemberDetails {
   version: string
   leader: boolean
@@ -127,10 +127,10 @@ export interface MemberDetails {
   learner: boolean
   raftIndex: number
   appliedIndex: number
-  /** On the disk, and what of it holds data. */
+  /** The database's size on disk, and the part of it that holds data. */
   dbSizeBytes: number
   dbInUseBytes: number
-  /** Its own, such as `NOSPACE` and `CORRUPT`: one of them, and the whole cluster takes no writes until it is disarmed. */
+  /** This member's alarms, such as `NOSPACE` and `CORRUPT`. Any alarm blocks all writes until it is disarmed. */
   alarms: string[]
 }
 
@@ -142,7 +142,7 @@ export type MemberStatus = { endpoint: string } & (
       /** Hexadecimal, as etcd's own tools write it. */
       memberId?: string
       raftTerm?: number
-      /** Where there are users, only `root` is told the details, and may look after the cluster. */
+      /** In a cluster with users, only `root` gets the details and may do maintenance. */
       mayMaintain: boolean
     } & Partial<MemberDetails>)
   | { answers: false; problem: string }
@@ -158,17 +158,17 @@ export interface Member {
   learner: boolean
 }
 
-/** What keeps the cluster itself in order; no sale needs any of it. All ids are hexadecimal. */
+/** Cluster maintenance; no sale needs any of it. All ids are hexadecimal. */
 export interface ClusterCare {
-  /** As any member that answers knows them, also without a quorum; `agreed`: as a quorum does, which is never an old list. */
+  /** The list from any member that answers, even without a quorum. With `agreed`: a quorum's list, never stale. */
   members(options?: { agreed?: boolean }): Promise<Member[]>
-  /** The member's own measurements, as text of Prometheus; rejects where they cannot be reached. */
+  /** The member's metrics in Prometheus text format; rejects if they cannot be reached. */
   metrics(endpoint: string): Promise<string>
   /** Gives the space of what was deleted back to the disk. The member answers nobody until it is done. */
   defragment(endpoint: string): Promise<void>
-  /** By the id of the member that raised each; the id is `0` where somebody did so for all. Needs a quorum. */
+  /** Each alarm with the id of the member that raised it; `0` means all members. Needs a quorum. */
   alarms(): Promise<{ memberId: string; alarm: string }[]>
-  /** Ends the alarms whose cause can be gone: of space, and of members that do not belong to the cluster any more. */
+  /** Clears the alarms whose cause may be gone: space alarms, and alarms of removed members. */
   disarm(): Promise<void>
   /** Lets another member lead. */
   moveLeader(toMemberId: string): Promise<void>
@@ -181,16 +181,19 @@ export interface ClusterCare {
 
 /** The one way to the cluster. Everything it rejects with is a `ClusterFailure`. */
 export interface Connection {
-  /** Those it uses now: where it was given all members, it goes with them as they come and go. */
+  /** The endpoints in use. A connection that was given all members follows them as they come and go. */
   readonly endpoints: readonly string[]
   readonly namespace: string
-  /** How the cluster is reached now, for whoever reaches it by a connection of his own. */
+  /** The current access settings, for code that opens its own connection. */
   readonly access: ClusterAccess & { namespace: string }
-  /** The same cluster is reached another way from now on. Calls and watches go on; what is under way has a few seconds to end. */
+  /**
+   * Switches to new endpoints or credentials of the same cluster. Calls and watches continue; calls in flight get a few
+   * seconds to finish.
+   */
   moveTo(access: Pick<ClusterAccess, 'endpoints' | 'credentials'>): void
 
   get(key: string, options?: CallOptions & { revision?: number | undefined }): Promise<KeyValue | undefined>
-  /** As some member remembers it, which may be old: for what has to go on where no member has a quorum. */
+  /** A possibly stale read from any member, for features that must work without a quorum. */
   getOld(key: string): Promise<KeyValue | undefined>
   /** One linearizable read of the keys from `from` up to, not including, `to`. Retried, within bounds. */
   range(from: string, to: string, options?: RangeOptions & CallOptions): Promise<RangeResult>
@@ -200,8 +203,8 @@ export interface Connection {
     options?: { revision?: number; pageSize?: number; keysOnly?: boolean },
   ): AsyncIterable<RangeResult>
   /**
-   * Has a quorum write something to its disks that changes nothing. Retried, within bounds.
-   * @param options.atOnce asks all members side by side: in turn, silent ones would cost a deadline each
+   * Makes a quorum write a no-op to its disks. Retried, within bounds.
+   * @param options.atOnce asks all members in parallel; asked in turn, each silent member would cost a deadline
    */
   confirm(options?: CallOptions & { atOnce?: boolean }): Promise<void>
   /** When a quorum last confirmed a transaction, by `performance.now()`; 0: never. */
@@ -221,14 +224,17 @@ export interface Connection {
 
   /** Opens a raw watch on the keys under `prefix` from `startRevision` on. `cluster/watch` is its only user. */
   openWatch(request: WatchRequest): WatchStream
-  /** Tells when an answer came from another cluster than the one before. @returns the way to stop listening. */
+  /**
+   * Calls `listener` when an answer comes from a different cluster than the last.
+   * @returns the way to stop listening.
+   */
   onClusterChanged(listener: (clusterId: string) => void): () => void
 
   /** Asks every endpoint by itself, side by side; one that does not answer within `deadlineMs` has a `problem`. */
   members(options?: CallOptions): Promise<MemberStatus[]>
   /**
-   * The whole store of one member, every namespace of it, as `etcdctl snapshot save` writes it to a file. It comes from a
-   * follower where there is one, which has less to do.
+   * The whole store of one member, every namespace of it, as `etcdctl snapshot save` writes it to a file. It comes from
+   * a follower where there is one, which has less to do.
    */
   snapshot(): AsyncIterable<SnapshotPart>
   compact(revision: number): Promise<void>
@@ -257,7 +263,7 @@ export interface WatchResponse {
   clusterId: string
   /** The member's revision when it made the response; a member may be behind the one asked before. */
   revision: number
-  /** The first response: the watch stands. */
+  /** The first response: the watch is established. */
   created: boolean
   changes: Change[]
 }

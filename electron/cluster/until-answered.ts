@@ -2,9 +2,9 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { ClusterFailure, needsMending } from './model'
 
 /**
- * Does `work` again for as long as the cluster does not answer, or has to be mended first.
+ * Retries `work` while the cluster does not answer or needs repair.
  * @param options.againMs between two tries
- * @param options.evenRefused also when it says no: rights may be given later
+ * @param options.evenRefused also retry after a refusal: permissions may be granted later
  * @throws what `work` throws otherwise, and when `signal` aborts
  */
 export async function untilAnswered<T>(

@@ -12,10 +12,10 @@ interface FillingRow {
   free: boolean[]
 }
 
-/** Seats are wanted by the middle of the house, less so towards the sides and the back. */
+/** People prefer the middle of the house to the sides and the back. */
 const sideways = 0.35
 const backwards = 0.12
-/** How little a single seat left alone is liked, and how much people differ in taste. */
+/** The penalty for leaving a single seat free, and how much tastes vary. */
 const lonelySeat = 5
 const taste = 3
 
@@ -112,7 +112,7 @@ function costOf(row: FillingRow, start: number, size: number): number {
   return distance + (Number(left) + Number(right)) * lonelySeat
 }
 
-/** Every zone once, in an order of chance: more free seats and a better zone come first more often. */
+/** Every zone once, in random order, weighted towards better zones and those with more free seats. */
 function zonesByDemand(rows: readonly FillingRow[], random: Random): string[] {
   const free = new Map<string, number>()
   for (const row of rows)

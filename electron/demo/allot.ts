@@ -2,7 +2,7 @@ import type { TicketType } from '#shared/domain/event'
 import type { Random } from './random'
 import type { Show } from './shows'
 
-/** A place given to somebody, and what they pay for it by. */
+/** A place given to a customer, with its ticket type. */
 export interface Allotted {
   areaId: string
   areaName: string
@@ -11,12 +11,12 @@ export interface Allotted {
   ticketType: TicketType
 }
 
-/** Places for a party, one for each price type in it and in its order, taken at `atMs` (epoch milliseconds). */
+/** Allots one place for each price type in `party`, in that order, at `atMs` (epoch milliseconds). */
 export type Allot = (party: readonly string[], atMs: number) => Allotted[]
 
 /**
- * Gives places away in areas without numbered seats: any free number of an area that still has room for everyone, by
- * the first ticket that was on sale for it then.
+ * Allots places in areas without numbered seats: any free slots of an area with room for the whole party, using the
+ * first ticket type on sale for that area at the time.
  */
 export function allotNumbers(show: Pick<Show, 'event' | 'areas' | 'ticketTypes'>, random: Random): Allot {
   const pools = show.areas.map(({ areaId, name, capacity }) => ({

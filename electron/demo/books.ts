@@ -13,7 +13,7 @@ export interface TillBooks {
   nextReceipt(): string
   /** The record that continues the chain. */
   record(what: { at: string; actor: string; subject: string } & Action): Entry
-  /** Where the numbers stand now. */
+  /** The ledger with the current numbers. */
   ledger(): Entry
 }
 

@@ -18,7 +18,7 @@ export type DemoOutcome =
 const { config } = keyspace
 const demoKey = config.demo.key()
 
-/** What a cluster has that somebody works with; one in which a terminal was only started has none of it. */
+/** The prefixes of a cluster in use. Merely starting a terminal writes none of them. */
 const worked = ['user:', 'venue:', 'section:', 'event:', 'area:', 'ticket:', 'claim:', 'order:', 'config:']
 
 const noneUnder = (prefix: string): Compare => ({
@@ -30,11 +30,10 @@ const noneUnder = (prefix: string): Compare => ({
 })
 
 /**
- * Fills an empty cluster with the demonstration house, made from `seed` (an integer) and `now` (epoch milliseconds). Nobody
- * can sign in before everything is there: the users are written last. A load that was cut short is completed by the
- * next call, with the seed and the moment it began with.
- *
- * @param onProgress told in a sentence how far it is.
+ * Fills an empty cluster with the demonstration house, made from `seed` (an integer) and `now` (epoch milliseconds).
+ * Nobody can sign in before everything is there: the users are written last. A load that was cut short is completed by
+ * the next call, with the seed and the moment it began with.
+ * @param onProgress called with a sentence about the progress.
  * @throws ClusterFailure when the cluster refuses or stays away for about a minute.
  */
 export async function loadDemo(options: {
@@ -69,7 +68,7 @@ export async function loadDemo(options: {
       put(demoKey, config.demo.encode({ seed, asOf, users: shown })),
     ],
   })
-  // Not ours: either a copy of this message was faster, or somebody else completed it, or set the cluster up.
+  // If the write failed, a copy of it was faster, or another terminal finished the load or set the cluster up.
   if (!succeeded && !(await isComplete(connection))) return { outcome: 'not-empty' }
   log.info({ 'event.action': 'demo-loaded', 'demo.keys': entries.length }, 'Loaded the demonstration')
   return { outcome: 'loaded', users: shown.length, keys: entries.length + values.length + 1 }
@@ -77,12 +76,12 @@ export async function loadDemo(options: {
 
 type DemoNote = { seed: number; asOf: string; users: { username: string; password: string }[] }
 
-/** Puts up the note that the demonstration is being loaded, or finds the one of a load that was cut short. */
+/** Writes the marker that the demonstration is being loaded, or finds the marker of an interrupted load. */
 async function begin(
   connection: Connection,
   note: DemoNote,
 ): Promise<(Pick<DemoNote, 'seed' | 'asOf'> & { modRevision: number }) | DemoOutcome> {
-  // A full cluster refuses even a write whose condition does not hold, and this till is to start on it.
+  // Read first: a full cluster refuses even a write whose condition fails, and the till must still start on it.
   if (await isComplete(connection)) return { outcome: 'already-loaded' }
   const { succeeded, revision, results } = await sendUntilAnswered(connection, {
     compare: worked.map(noneUnder),
@@ -103,7 +102,7 @@ async function isComplete(connection: Connection): Promise<boolean> {
 
 const percent = (part: number, whole: number) => `${Math.floor((100 * part) / whole)} %`
 
-/** Everybody of the house. The customers share a password that nobody knows: they come to the window. */
+/** All users of the house. The customers share a random password, since they only buy at the counter. */
 async function demoUsers(): Promise<User[]> {
   const hashes = demoHouse.users.map(
     async ({ password, ...user }): Promise<User> => ({

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 
-/** A stream of chance that is the same for the same seed, on every machine. */
+/** A random generator that gives the same sequence for the same seed on every machine. */
 export interface Random {
   /** A number in [0, 1). */
   next(): number

@@ -6,7 +6,7 @@ import { writtenByNewer } from './json-file'
 
 /** A file of JSON lines that only ever grows. */
 export interface JournalFile<Line> {
-  /** Written when it returns, so a crash of this process cannot take it back. On disk a moment later, or after `sync`. */
+  /** On return the line survives a crash of this process. It reaches the disk a moment later, or on `sync`. */
   append(line: Line): void
   /** Resolves when every line so far is on disk, where a power cut cannot take it back. */
   sync(): Promise<void>
@@ -28,8 +28,8 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
     return file.datasync()
   }
   return {
-    // Into the system's memory, at once: a line takes a few microseconds there, and ten times as long through a thread
-    // of its own. Only the way to the disk is awaited.
+    // Writes synchronously to the system's cache: a line takes a few microseconds, and ten times as long through a
+    // worker thread. Only the flush to disk is awaited.
     append(line) {
       const text = `${torn ? '\n' : ''}${JSON.stringify(line)}\n`
       torn = true
@@ -47,9 +47,9 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
 }
 
 /**
- * Reads a journal from its first line on; one that is not there has none. A line that is no JSON is passed over, and so
- * is the last one while it is being written.
- * @throws Error at a line with a `v` above 1, by which a later release says that no older one may pass over it
+ * Reads a journal's lines from the start; a missing file has none. Skips lines that are not JSON, including a last line
+ * that is still being written.
+ * @throws Error at a line with a `v` above 1, which a later release uses to mark lines that must not be skipped
  */
 export async function* linesOf<Line>(path: string, log?: Log): AsyncGenerator<Line> {
   if (!existsSync(path)) return

@@ -3,8 +3,8 @@ import { open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 
 /**
- * Writes a file so that a power cut leaves the old one or the new one, never half of it, and never the old one again
- * afterwards. Readable by the owner only.
+ * Writes a file atomically and durably: a power cut leaves the old or the new content, and only the new once this has
+ * resolved. Readable by the owner only.
  */
 export async function writeWhole(path: string, text: string): Promise<void> {
   const draft = `${path}.${randomUUID()}`
@@ -24,7 +24,7 @@ export async function writeWhole(path: string, text: string): Promise<void> {
   await syncFolder(dirname(path))
 }
 
-/** After it a power cut does not take back what was named, or renamed, in the folder. */
+/** Makes file creations and renames in the folder survive a power cut. */
 export async function syncFolder(path: string): Promise<void> {
   // Windows cannot open folders.
   if (process.platform === 'win32') return
@@ -32,7 +32,7 @@ export async function syncFolder(path: string): Promise<void> {
   try {
     await folder.sync()
   } catch (error) {
-    // Some network disks cannot do this to a folder; PostgreSQL passes over the same two (fsync_fname).
+    // Some network disks cannot sync a folder. PostgreSQL ignores the same two errors (fsync_fname).
     if (!['EINVAL', 'EBADF'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
   } finally {
     await folder.close()

@@ -13,7 +13,7 @@ export type Decoded<T> =
 
 /** One kind of key: how it is named, what its value looks like. */
 export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly string[] = readonly string[]> {
-  /** What stands before the first colon. */
+  /** The part of the key before the first colon. */
   readonly name: string
   /** `name:` and the leading parts given, each closed by a colon: everything under them. */
   prefix(...leading: string[]): string
@@ -21,14 +21,14 @@ export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly s
   /** The parts of `key`, decoded; undefined when it is not one of this kind. */
   parts(key: string): string[] | undefined
   /**
-   * The text to store, in the oldest version that holds the value, so that older tills can go on changing it; but never in an
-   * older one than its own `v`. A value that does not fit its schema is a bug here, and throws.
+   * The text to store. Uses the oldest version that can hold the value, so that older tills can still change it, but
+   * never a version below the value's own `v`. A value that does not fit its schema is a bug, and throws.
    */
   encode(value: z.input<S>): string
   decode(text: string): Decoded<z.output<S>>
   /**
-   * Whether `text` begins and ends as this build writes values. Enough for whoever shows nothing of it: orders are
-   * long, and taking those of every till apart at every till would cost more than everything else it does with them.
+   * Whether `text` begins and ends like a value written by this build. This is enough for values that are not shown:
+   * orders are long, and parsing every order at every till would cost more than all other work on them.
    */
   isWhole(text: string): boolean
   /** @throws Refusal `UNREADABLE` when the value does not fit. */
@@ -41,15 +41,17 @@ type Json = Record<string, unknown>
 
 export interface Format<Value> {
   /**
-   * The highest `v` that this release knows, 1 unless said: the level that brought the kind's present shape. A higher one is read
-   * where its shape fits, and never written over.
+   * The highest `v` that this release knows (default 1): the level that introduced the kind's current shape. A value
+   * with a higher `v` is read if its shape fits, and never overwritten.
    */
   version?: number
-  /** Makes a value of the next version out of one of version `from`. Reading calls it once for each version in between. */
+  /**
+   * Makes a value of the next version out of one of version `from`. Reading calls it once for each version in between.
+   */
   upgrade?(stored: Json, from: number): Json
   /** The way back, to version `to`. Undefined where that version cannot hold the value. */
   downgrade?(stored: Json, to: number): Json | undefined
-  /** What is stored of a value, where that is not all of it as it is; the schema reads both. */
+  /** Returns a more compact form of the value for storing. The schema reads both forms. */
   shorten?(value: Value): unknown
 }
 
@@ -62,10 +64,10 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
 ): Aggregate<S, { [K in keyof N]: string }> {
   const { version = 1, shorten = value => value } = format
   const start = `${name}:`
-  // Checking values is the largest part of what a sale costs a till. Compiled at its first use, so that no start waits for all.
+  // Validation is the largest part of a sale's cost at a till. Compile on first use, so that startup stays fast.
   let compiled: S | undefined
   const shape = () => (compiled ??= z.compile(schema))
-  // The claims of one order say the same, and come one after another.
+  // Cache the last result: the claims of one order have the same text, and arrive together.
   let last: { text: string; decoded: Decoded<z.output<S>> } | undefined
   const decode = (text: string): Decoded<z.output<S>> => {
     if (last?.text !== text) last = { text, decoded: decodeText(text, shape(), format) }

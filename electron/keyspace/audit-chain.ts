@@ -2,7 +2,7 @@ import { hash as hashOf } from 'node:crypto'
 import type { Ledger } from './inventory'
 import type { AuditRecord } from './terminals'
 
-/** What the first record of a terminal stands on. */
+/** The previous hash of a terminal's first record. */
 export const chainStart = ''
 
 /** Audit numbers sort as text. */
@@ -11,8 +11,8 @@ export function auditPart(n: number): string {
 }
 
 /**
- * The last numbers a terminal had given when a record was written. They never fall from one record to the next, so the
- * record that gave a number is found in a few looks: see `electron/services/orders/trail.ts`.
+ * The last numbers that a terminal had issued when a record was written. They never decrease, so a few reads find the
+ * record that issued a number: see `electron/services/orders/trail.ts`.
  */
 export function numbersOf({ lastOrder, lastReceipt, lastInvoice }: Ledger): AuditRecord['numbers'] {
   return {

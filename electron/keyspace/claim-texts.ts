@@ -4,8 +4,8 @@ type OwnedClaim = Exclude<Parameters<typeof claim.encode>[0], { state: 'block' }
 type Owner = OwnedClaim extends infer C ? Omit<C, 'ticketType' | 'priceType'> : never
 
 /**
- * The texts of one owner's claims, each written out once: they differ in nothing but ticket and price type.
- * @param owner what all of them say
+ * Encodes one owner's claims and caches the texts, which differ only in ticket type and price type.
+ * @param owner the fields common to all its claims
  */
 export function claimTextsOf(owner: Owner): (kind: { ticketType: string; priceType: string }) => string {
   const written = new Map<string, string>()

@@ -18,7 +18,7 @@ const setting = <S extends z.ZodType>(name: string, schema: S, format?: Format<z
   return { ...kind, key: () => kind.key(name) }
 }
 
-/** Settings, each under `config:<name>`. TickETCD kept its static lists so; ours have a shape each. */
+/** Settings, each under `config:<name>`, where TickETCD kept its static lists. Each has its own schema. */
 export const config = {
   eventTypes: setting('event-types', z.looseObject({ names })),
   locations: setting('locations', z.looseObject({ names })),
@@ -30,7 +30,7 @@ export const config = {
     'price-types',
     z.looseObject({ types: z.array(z.looseObject({ priceType: id, name: z.string() })) }),
   ),
-  /** The highest `v` that may be written. Absent until an admin raises the house: then it is 1. */
+  /** The highest `v` that may be written. Absent, meaning 1, until an admin raises the level. */
   level: setting('level', z.looseObject({ level: z.number().int().min(1) })),
   /** The house this cluster sells for. */
   venue: setting(
@@ -58,7 +58,7 @@ export const config = {
       fee: fee.optional(),
       /** Cash in euro is rounded to five cents. */
       roundsEuro: z.boolean().optional(),
-      /** Names of price types whose free tickets take nobody's yes: a carer's, a small child's. */
+      /** Names of price types whose free tickets need no approval, such as a carer's or a small child's. */
       freeToAll: z.array(z.string().max(40)).max(40).optional(),
       /** How long after its sale an order may be voided. */
       voidWithinMs: z.number().int().min(0).max(86_400_000).optional(),
@@ -72,8 +72,8 @@ export const config = {
     }),
   ),
   /**
-   * Present only in demonstration data, made from `seed` and `asOf`: the users whose passwords the sign-in screen may
-   * show. They come last, so without any the demonstration is still being loaded.
+   * Present only in demonstration data, which is made from `seed` and `asOf`. The sign-in screen may show the passwords
+   * of `users`. They are written last, so an empty list means that loading is unfinished.
    */
   demo: setting(
     'demo',
@@ -83,11 +83,11 @@ export const config = {
       users: z.array(z.looseObject({ username: z.string(), password: z.string() })),
     }),
   ),
-  /** Tells whose the backups are that several houses keep in one folder. A restored cluster is still the same owner. */
+  /** Identifies this house's backups in a folder that several houses share. A restore keeps the id. */
   backupOwner: setting('backup-owner', z.looseObject({ ownerId: id })),
   backup: setting('backup', verifiedBackup),
   /** Written after a restore, since the cluster itself has forgotten what came after the backup. */
   restored: setting('restored', restoredCluster),
-  /** Present while `populate` is at work or was stopped: how far the run with these settings surely is. */
+  /** Present while `populate` runs or is interrupted: how many batches of this run are known to be stored. */
   populate: setting('populate', z.looseObject({ run: z.string(), batchesDone: z.number().int().min(0) })),
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { type Place, place, ticketLine } from '#shared/domain/order'
 
-/** From so many tickets on their lines are written out once a kind. Fewer stay as they are read most easily. */
+/** Lines are packed from this many tickets on. Fewer lines stay plain, which is easier to read. */
 const packedFrom = 101
 
 type Line = z.infer<typeof ticketLine>
@@ -12,7 +12,7 @@ type Kind = z.infer<typeof kind>
 /** The number of the kind, the slot, and the label where it differs from the row before. */
 type Row = [kind: number, slot: number, placeLabel?: string]
 
-/** A group has thousands of them: looked at by hand, a tenth of the time that a schema takes. */
+/** A group has thousands of rows, and this custom check takes a tenth of a schema's time. */
 const row = z.custom<Row>(
   value =>
     Array.isArray(value) &&
@@ -34,7 +34,7 @@ const packedLines = z
     })
   })
 
-/** The slots of one area, in the order in which they stand. */
+/** The slots of each area, in their original order. */
 const packedPlaces = z
   .array(place.omit({ slot: true }).extend({ slots: z.array(z.number().int().min(0).max(999_999)) }))
   .transform((areas): Place[] =>
@@ -48,9 +48,9 @@ export const storedPlaces = z.union([z.array(place), packedPlaces])
 export const storedLines = z.union([z.array(ticketLine), packedLines])
 
 /**
- * The lines of a group, so small that 2,000 of them, their claims and their order fit into the 1.5 MiB that etcd takes
- * in one request: everything but slot and label is said once for all lines that agree in it. A few lines stay plain,
- * and so do lines that have little in common.
+ * Packs a group's lines, so that 2,000 lines with their claims and order fit into etcd's request limit of 1.5 MiB.
+ * Lines that differ only in slot and label store their other fields once. Short lists stay plain, and so do lines that
+ * have little in common.
  */
 export function packLines(lines: readonly Line[]): unknown {
   if (lines.length < packedFrom) return lines
@@ -74,7 +74,7 @@ export function packLines(lines: readonly Line[]): unknown {
   }
 }
 
-/** Whether two lines surely say the same but for slot and label; most follow one that does. */
+/** A quick check that two lines differ only in slot and label, as most neighbouring lines do. */
 function sameKind(a: Line, b: Line): boolean {
   const fields = Object.keys(a)
   return (
@@ -83,7 +83,7 @@ function sameKind(a: Line, b: Line): boolean {
   )
 }
 
-/** The places of a group: each run of them in one area names it once. */
+/** Packs a group's places: consecutive places in one area name that area once. */
 export function packPlaces(places: readonly Place[]): unknown {
   if (places.length < packedFrom) return places
   const areas: { eventId: string; areaId: string; slots: number[] }[] = []

@@ -68,7 +68,7 @@ for (const kind of Object.values(keyspace))
 const settingByKey = new Map<string, Aggregate>()
 for (const kind of Object.values(config)) settingByKey.set(kind.key(), kind as unknown as Aggregate)
 
-/** The kind that `key` is of, or undefined when nobody here would have written it. */
+/** The kind of `key`; undefined if this application writes no such key. */
 export function kindOf(key: string): Aggregate | undefined {
   return kindAndParts(key)?.kind
 }

@@ -19,8 +19,8 @@ export function slotPart(slot: number): string {
 }
 
 /**
- * Who has a slot. No key, no claim: the slot is free. Whoever creates, changes or deletes one also compares and
- * writes its owner, in the same transaction.
+ * Who has a slot. A slot without a key is free. Every transaction that creates, changes or deletes a claim also
+ * compares and writes the claim's owner.
  */
 export const claim = aggregate(
   'claim',
@@ -48,16 +48,16 @@ export const claim = aggregate(
       reason: blockReason,
       by: nameId,
       releaseAt: instant.optional(),
-      /** The last step that wrote it: tells a step whose answer was lost whether it was carried out. */
+      /** The last step that wrote the block. After a lost answer, it shows whether the step was applied. */
       operationId: id.optional(),
-      /** The lost sale that it is kept for, which owns it until somebody has decided about that. */
+      /** The lost sale that the place is kept for. It owns the block until the sale is brought back or settled. */
       lostSale: z.looseObject({ terminalId: id, lostId: id }).optional(),
     }),
   ]),
 )
 export type Claim = ReturnType<typeof claim.read>
 
-/** What one terminal is about to sell. Hangs on the lease its claims hang on. `openUntil` is for other tills' eyes. */
+/** What one terminal is about to sell, on the same lease as its claims. `openUntil` is for other tills to show. */
 export const basket = aggregate(
   'basket',
   ['terminalId', 'basketId'],
@@ -69,15 +69,15 @@ export const basket = aggregate(
     sellerName: z.string(),
     openedAt: instant,
     openUntil: instant,
-    /** The last step that wrote it: tells a step whose answer was lost whether it was carried out. */
+    /** The last step that wrote the basket. After a lost answer, it shows whether the step was applied. */
     stepId: id,
     currency,
     lines: storedLines,
     /** How often it was given more time, counted through all its moves. */
     extensions: z.number().int().min(0).optional(),
-    /** Put aside for somebody who comes back; until it is recalled it is nobody's sale. */
+    /** Put aside for a customer who will come back. No seller works on the basket until it is recalled. */
     aside: z.looseObject({ customerName: z.string().max(80) }).optional(),
-    /** The basket this one was moved from, how, and by whom. Its terminal may not know yet that it has it. */
+    /** The basket this one was moved from, how, and by whom. The receiving terminal may not know of the move yet. */
     movedFrom: z
       .looseObject({
         terminalId: id,
@@ -91,10 +91,10 @@ export const basket = aggregate(
 )
 export type StoredBasket = ReturnType<typeof basket.read>
 
-/** The mark that an order was given up: every late copy of its commit finds it and dies. */
+/** Marks an order as given up, so that every late copy of its commit fails. */
 const tombstone = z.looseObject({ orderId: id, status: z.literal('abandoned'), terminalId: id, at: instant })
 
-/** An order keeps lines of a group in short wherever it has them: those that were exchanged or cancelled, too. */
+/** An order packs a group's lines everywhere, including exchanged and cancelled lines. */
 export const storedOrder = settledOrder.extend({
   lines: storedLines,
   exchanges: z
@@ -123,7 +123,7 @@ export const order = aggregate(
 )
 export type StoredOrder = ReturnType<typeof order.read>
 
-/** Where a terminal's numbers stand. Every order, receipt and audit number comes out of a compare on this key. */
+/** A terminal's last numbers. Every order, receipt and audit number is issued under a compare on this key. */
 export const ledger = aggregate(
   'ledger',
   ['terminalId'],
@@ -135,7 +135,7 @@ export const ledger = aggregate(
     auditHash: z.string(),
     /** The hash of the last audit record that the cluster has forgotten: the terminal has gone on without it. */
     forgotten: z.string().optional(),
-    /** Orders that wait for a card which this terminal's device is asked for; see `openCard`. */
+    /** Orders that wait for a card payment on this terminal's device; see `openCard`. */
     asked: z.array(id).optional(),
   }),
   risesWithHouse,
@@ -150,7 +150,7 @@ export const gift = aggregate(
   z.looseObject({ balanceMinor: amountMinor, issuedMinor: amountMinor, currency }),
 )
 
-/** A ticket that went through the door; made only where absent, so it goes through once. */
+/** A ticket that was admitted at the door. Created only if absent, so a ticket is admitted once. */
 export const checkin = aggregate(
   'checkin',
   ['eventId', 'areaId', 'slot'],

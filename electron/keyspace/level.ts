@@ -1,17 +1,17 @@
 import type { Format } from './aggregate'
 
 /**
- * What each level of a house allows. A release that stores something which the release before would misread adds a level here,
- * and gives its number to the kinds concerned as their `version` (docs/FORMATS.md).
+ * What each level of a house allows. A release that stores something which the release before would misread adds a
+ * level here, and gives its number to the kinds concerned as their `version` (docs/FORMATS.md).
  */
 export const levels = {
   first: 1,
-  /** The audit trail names nobody but by username. */
+  /** The audit trail identifies people by username only. */
   trailWithoutNames: 2,
 }
 
 /** The highest level that this release knows. */
 export const releaseLevel = Math.max(...Object.values(levels))
 
-/** For a till's record and its ledger. Their shape stays and their `v` rises with the house, which stops every older till. */
+/** For a till's record and ledger: the shape stays, but `v` rises with the house's level, which stops older tills. */
 export const risesWithHouse: Format<unknown> = { version: releaseLevel, downgrade: stored => stored }

@@ -4,8 +4,8 @@ type Issue = z.core.$ZodIssue
 type Path = readonly PropertyKey[]
 
 /**
- * Reads a value in which a later release has used a new word, such as a state or a way to pay. Each such word becomes `other`,
- * so a list of words is open to later releases exactly when it has `other` in it. Changes `json`.
+ * Parses a value in which a later release used a new enum member, such as a state or a payment method. Each unknown
+ * member becomes `other`, so later releases may extend exactly the enums that include `other`. Mutates `json`.
  * @returns undefined where the value does not fit even so
  */
 export function parseWithOthers<S extends z.ZodType>(

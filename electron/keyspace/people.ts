@@ -20,20 +20,20 @@ export const user = aggregate(
     /** A customer made at a counter has none, and cannot sign in. */
     passwordHash: z.string().startsWith('$argon2id$').optional(),
     pinHash: z.string().startsWith('$argon2id$').optional(),
-    /** In a row, at whichever terminals. */
+    /** Consecutive wrong PINs, counted across all terminals. */
     wrongPins: z.number().int().min(0).optional(),
   }),
 )
 export type User = ReturnType<typeof user.read>
 
-/** Tells a password of somebody from their next one, for those who are not to have its hash. */
+/** A fingerprint that changes with the password, for code that must not get the password hash. */
 export const passwordMark = (passwordHash = ''): string =>
   createHash('sha256').update(passwordHash).digest('base64url')
 
-/** Whose an e-mail address is, in small letters: made only where absent, so that two tills never give it to two. */
+/** The owner of a lower-case e-mail address. Created only if absent, so two tills never give it to two people. */
 export const email = aggregate('email', ['address'], z.looseObject({ username: nameId }))
 
-/** An order under its buyer: enough to list, the order itself has the rest. */
+/** An index of orders by buyer, with enough fields for a list. The order has the rest. */
 export const purchase = aggregate(
   'purchase',
   ['username', 'eventId', 'orderId'],
@@ -45,14 +45,14 @@ export const purchase = aggregate(
     totalMinor: z.number().int(),
     currency: z.string(),
     tickets: z.array(z.looseObject({ ticketType: id, priceType: id, quantity: z.number().int().min(1) })),
-    /** How many of them have come back since. */
+    /** How many of the tickets have been returned since. */
     givenBack: z.number().int().min(1).optional(),
   }),
 )
 
 export const favourite = aggregate('favourite', ['username', 'eventId'], z.looseObject({ at: instant }))
 
-/** Wants to be told when at most `limit` tickets are left. */
+/** A user's request to be notified when at most `limit` tickets are left. */
 export const notification = aggregate(
   'notification',
   ['username', 'eventId'],

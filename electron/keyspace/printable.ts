@@ -1,9 +1,9 @@
-/** Fields that are never shown, printed or exported, in whatever kind of value they stand. */
+/** Fields that are never shown, printed or exported, in any kind of value. */
 const secret = new Set(['passwordHash', 'pinHash'])
 
 /**
- * A stored value as a person may see it: parsed, and without secrets. Text that is no JSON comes back as it is, unless
- * it stands where a secret could be in it.
+ * A stored value for display: parsed, and without secrets. Text that is not JSON is returned unchanged, unless its key
+ * is of a kind that holds secrets.
  */
 export function printable(key: string, text: string): unknown {
   try {

@@ -11,7 +11,9 @@ import { aggregate } from './aggregate'
 import { shortOrder, storedOrder } from './inventory'
 import { risesWithHouse } from './level'
 
-/** A till that was once enrolled; its id is never given again. `folder` tells a cloned data folder from the real one. */
+/**
+ * A till that was once enrolled; its id is never given again. `folder` tells a cloned data folder from the real one.
+ */
 export const terminal = aggregate(
   'terminal',
   ['terminalId'],
@@ -34,16 +36,16 @@ export const terminal = aggregate(
         }),
       )
       .optional(),
-    /** `manual` unless said. */
+    /** Default: `manual`. */
     cardDevice: cardDeviceKind.optional(),
     printer: printerSettings.optional(),
-    /** Absent: it writes none. */
+    /** Absent: the till writes no summaries. */
     summaryFolder: summaryFolder.optional(),
-    /** Absent: the data folder's own, and an embedded cluster is backed up there. */
+    /** Absent: an embedded cluster is backed up into the data folder. */
     backupFolder: backupFolder.optional(),
     /**
-     * The cluster that its journal was last compared with; empty while it is to do that again. Absent: nobody waits for it,
-     * since it never did, or since an admin said that it will not come back.
+     * The cluster that the till last compared its journal with; empty while it must compare again. Absent if nobody
+     * waits for this till: it has never compared, or an admin said that it will not come back.
      */
     comparedWith: z.string().optional(),
   }),
@@ -51,20 +53,25 @@ export const terminal = aggregate(
 )
 export type StoredTerminal = ReturnType<typeof terminal.read>
 
-/** A running till, on a lease. Rewritten every few seconds: its `clock`, and the heartbeat of everybody's watch. */
+/**
+ * A running till, on a lease. Rewritten every few seconds, to publish its `clock` and as a heartbeat for all watches.
+ */
 export const presence = aggregate(
   'presence',
   ['terminalId'],
   z.looseObject({
     terminalId: id,
     folder: z.string(),
-    /** Which start of it: what runs from a copy of its folder knows another one. Absent for older ones. */
+    /**
+     * Identifies this start of the till. A till run from a copy of the folder knows a different id. Older releases omit
+     * it.
+     */
     life: id.optional(),
-    /** The nodes of the cluster run with it, and end with it. */
+    /** This till runs the cluster's nodes, which end when it does. */
     runsNodes: z.boolean().optional(),
-    /** Of the application. Releases up to 0.3.0 do not say it. */
+    /** The application's version. Releases up to 0.3.0 omit it. */
     version: z.string().optional(),
-    /** The highest level of a house that it knows; 1 unless said. */
+    /** The highest house level that the till knows. Default: 1. */
     level: z.number().int().optional(),
     clock: instant,
     beat: z.number().int().min(0),
@@ -113,15 +120,15 @@ export const shift = aggregate(
 )
 
 /**
- * What a cluster has forgotten, as the journals of terminals remember it. An order that is gone stands here under the
- * terminal that made it, and can be brought back. After a step that is gone, `order` is what the order was by it.
+ * A sale or step that the cluster has forgotten and a terminal's journal remembers. A lost order is stored under the
+ * terminal that made it, and can be brought back. For a lost step, `order` is the order's state after that step.
  */
 export const lost = aggregate(
   'lost',
   ['terminalId', 'lostId'],
   lostSale.extend({
     order: storedOrder.optional(),
-    /** Its places are kept from sale: their claims name it, and whoever writes one of them writes this record, too. */
+    /** The sale's places are blocked. Their claims name this record, and every write to them also writes it. */
     keepsPlaces: z.boolean().optional(),
   }),
   { shorten: value => ({ ...value, ...(value.order && { order: shortOrder(value.order) }) }) },
@@ -140,7 +147,7 @@ export const audit = aggregate(
     action: z.string(),
     subject: z.string(),
     detail: z.record(z.string(), z.unknown()),
-    /** The last numbers that its terminal had given, this step's among them. */
+    /** The last numbers that the terminal had issued, including those of this step. */
     numbers: z
       .looseObject({ order: z.number(), receipt: z.number(), invoice: z.number().optional() })
       .optional(),
@@ -151,8 +158,8 @@ export const audit = aggregate(
 export type AuditRecord = ReturnType<typeof audit.read>
 
 /**
- * An administrative step that was carried out: what tells it from its repetition, however long ago it was.
- * Written with what it did, and only where absent; `n` is its audit record.
+ * Marks an administrative step as done, so that a repetition is recognised however late it comes. Written together with
+ * the step's changes, and only if absent; `n` is the number of its audit record.
  */
 export const step = aggregate(
   'step',

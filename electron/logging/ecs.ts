@@ -20,7 +20,7 @@ function stackWithCauses(error: Error): string {
   return error.cause instanceof Error ? `${stack}\ncaused by: ${stackWithCauses(error.cause)}` : stack
 }
 
-/** Spreads an Error that stands at `err`, as pino has it; every other field stays as it is. */
+/** Expands an Error in pino's `err` field into ECS fields. Other fields are unchanged. */
 function spreadError({ err, ...fields }: Record<string, unknown>): Record<string, unknown> {
   if (err instanceof Error) return { ...fields, ...errorFields(err) }
   return err === undefined ? fields : { ...fields, err }

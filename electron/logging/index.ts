@@ -13,11 +13,11 @@ export interface LogOptions {
   /** The folder that holds `logs/`. */
   dataDir: string
   service: { name: string; version: string }
-  /** The least level that is written; `info` unless told. */
+  /** The lowest level that is written. Default: `info`. */
   level?: string
-  /** How large one file may become, and how many full ones are kept beside it. 10 files of 5 MiB unless told. */
+  /** The maximum size of a file, and how many full files are kept beside it. Default: 5 MiB, and 9 files. */
   rotation?: { size: string; keep: number }
-  /** Told once when the log cannot be written, e.g. on a full disk; the application goes on without it. */
+  /** Called once when the log cannot be written, e.g. on a full disk; the application goes on without it. */
   onFailure(error: Error): void
 }
 
@@ -27,7 +27,7 @@ export interface LogFile {
   close(): Promise<void>
 }
 
-/** How much may wait for a disk that does not take it, in bytes; what comes on top is dropped. */
+/** How many bytes are buffered while the disk accepts nothing. Further output is dropped. */
 const BUFFER_BYTES = 4 * 1024 * 1024
 
 /**

@@ -1,6 +1,6 @@
 const CENSORED = '[redacted]'
 
-/** A field whose name holds one of these words never reaches the disk, however deep it stands. */
+/** A field whose name contains one of these words never reaches the disk, however deeply it is nested. */
 const SECRET_WORDS = new Set([
   'authorization',
   'cookie',
@@ -14,7 +14,7 @@ const SECRET_WORDS = new Set([
   'token',
 ])
 
-/** Secrets that stand inside a text: a token or a user's password in an address, a password hash, a private key. */
+/** Secrets inside a text: a token or a user's password in a URL, a password hash, a private key. */
 const SECRET_TEXTS: readonly [pattern: RegExp, replacement: string][] = [
   [/\b(token|password|secret)=[^&\s"'#]+/gi, `$1=${CENSORED}`],
   [/\$argon2(?:id|i|d)\$[^\s"']+/g, CENSORED],
@@ -32,12 +32,12 @@ function wordsOf(name: string): string[] {
 
 const isSecret = (name: string) => wordsOf(name).some(word => SECRET_WORDS.has(word))
 
-/** `text` without the secrets that can be told by their form. */
+/** `text` without the secrets that a pattern can recognise. */
 export function redactText(text: string): string {
   return SECRET_TEXTS.reduce((rest, [pattern, replacement]) => rest.replace(pattern, replacement), text)
 }
 
-/** One finished JSON line without its secrets: whatever way a value came into the line, it passes here. */
+/** Redacts a finished JSON line, so that every value is covered, however it got into the line. */
 export function redactLine(line: string): string {
   const redacted: unknown = JSON.parse(line, (name, value: unknown) => {
     if (isSecret(name)) return CENSORED

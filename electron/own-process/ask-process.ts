@@ -2,10 +2,10 @@ import type { Log } from '../logging/log'
 import { startProcess } from '.'
 
 /**
- * Has one thing done by a process of its own, which ends with it.
- * @param options.read what a message says: the answer, or nothing while there is none yet. What it throws is why none comes
+ * Runs one job in a separate process, which ends with the job.
+ * @param options.read returns the answer in a message, or undefined to keep waiting; if it throws, the job fails
  * @param options.signal ends that process
- * @param options.failure makes what is thrown where it ended without an answer, from how it did
+ * @param options.failure builds the error for a process that ended without an answer, given how it ended
  */
 export function askProcess<To, From, Answer>(options: {
   script: string

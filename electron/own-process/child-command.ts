@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
 /**
- * How the application's own runtime runs its script `name` in a process of its own. Built, that is a file beside the
- * entry or above its chunks; from source it runs through tsx.
- * @param source the folder its source stands in
+ * The arguments that make the application's runtime run the script `name` as a child process. In a build, the script is
+ * a file beside the entry or above its chunks; from source it runs through tsx.
+ * @param source the folder of the script's source
  */
 export function childCommand(name: string, source: string): string[] {
   const here = import.meta.dirname

@@ -3,21 +3,21 @@ import { createInterface } from 'node:readline'
 import type { Log } from '../logging/log'
 import { childCommand } from './child-command'
 
-/** Work that must not be felt where tickets are sold: it has a process of its own, at a lower priority. */
+/** A separate, low-priority process for work that must not slow down selling. */
 export interface OwnProcess<To> {
   readonly pid: number | undefined
   send(message: To): void
-  /** Lets it end by itself, and ends it when that takes longer than a few seconds. */
+  /** Asks the process to exit, and kills it after a few seconds. */
   end(): Promise<void>
 }
 
-/** So long, in milliseconds, it may take to end by itself. */
+/** How long the process gets to exit by itself. */
 const politeMs = 3_000
 
 /**
  * Starts one of the application's own scripts, which answers with `workFor` (within.ts).
- * @param script its name, and that of its source in the folder `source`
- * @param onEnd told once how it ended, unless it was asked to
+ * @param script the script's name, which is also its file name in the folder `source`
+ * @param onEnd called once with how the process ended, unless `end` was called
  */
 export function startProcess<To, From>(options: {
   script: string
@@ -40,7 +40,7 @@ export function startProcess<To, From>(options: {
   if (child.stderr)
     createInterface({ input: child.stderr }).on('line', line => log.info({ 'error.message': line }, script))
   child.on('message', message => onMessage(message as From))
-  // A message to one that could not be started is a second error.
+  // Sending to a process that failed to start emits a second error.
   child.on('error', error => over(`cannot be started: ${error.message}`))
   child.once('exit', (code, signal) => over(`ended by itself (${signal ?? code})`))
   return {

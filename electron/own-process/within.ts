@@ -5,9 +5,10 @@ import pino from 'pino'
 export const log = pino({ level: 'info' }, pino.destination(2))
 
 /**
- * What a process of the application's own does with what it is told. It ends with the application, or when it is let go.
- * @param close puts things in order before it ends
- * @returns what tells the application something
+ * Sets up a child process to handle the application's messages. The process exits when the application ends or
+ * disconnects.
+ * @param close cleans up before the exit
+ * @returns a function that sends a message to the application
  */
 export function workFor<To, From>(
   onMessage: (message: To) => void,

@@ -1,7 +1,7 @@
 import type { TicketLine } from '#shared/domain/order'
 import type { ReplicaState } from './state'
 
-/** An order or a basket whose tickets have the name and the start that their events have now. For showing, never for storing. */
+/** Gives the tickets of an order or basket their events' current name and start. For display, never for storing. */
 export function withEventsNow<Owner extends { lines: readonly TicketLine[] }>(
   { houses }: Pick<ReplicaState, 'houses'>,
   owner: Owner,

@@ -4,15 +4,15 @@ import { keepNewest } from '#shared/domain/keep-newest'
 import { keyspace, type StoredBasket } from '../keyspace'
 import type { ReplicaState } from './state'
 
-/** What the audit record of a move or a freeing says in its `detail`. `terminalId`: where the basket is, or who freed it. */
+/** The `detail` of the audit record of a moved or freed basket. `terminalId`: the till that has it now, or freed it. */
 export type BasketEndDetail = z.infer<typeof basketEnded> & { byName: string }
 
-/** How many are remembered, for a till that asks late. */
+/** How many ended baskets are remembered, for a till that asks late. */
 const remembered = 500
-/** Only these records are taken apart: there is one of another kind for every sale. */
+/** Only records about baskets are parsed, to skip the record that every sale writes. */
 const aboutBasket = `"subject":"${keyspace.basket.prefix()}`
 
-/** Keeps who ended a basket, by its key, if `text` is the audit record of that. */
+/** If `text` is the audit record of a basket's end, stores who ended it, by the basket's key. */
 export function noteBasketEnd({ basketEnds, staff }: ReplicaState, text: string): void {
   if (!text.includes(aboutBasket)) return
   const record = keyspace.audit.decode(text)
@@ -23,8 +23,8 @@ export function noteBasketEnd({ basketEnds, staff }: ReplicaState, text: string)
 }
 
 /**
- * Keeps who ended the basket that this one was moved from. Its audit record is not in a snapshot, and so would be unknown
- * to a till that was not connected while its basket was taken.
+ * Stores who ended the basket that this one was moved from. Snapshots omit audit records, so a till that was
+ * disconnected when its basket was taken would otherwise not know.
  */
 export function noteMovedFrom(
   ends: Map<string, BasketEndDetail>,
@@ -35,7 +35,7 @@ export function noteMovedFrom(
   note(ends, keyspace.basket.key(movedFrom.terminalId, movedFrom.basketId), { how, byName, terminalId })
 }
 
-/** Takes over what an earlier picture of the same cluster knew: what had ended has. */
+/** Copies the ends from an earlier picture of the same cluster: an ended basket stays ended. */
 export function keepBasketEnds(
   ends: Map<string, BasketEndDetail>,
   earlier: ReadonlyMap<string, BasketEndDetail>,

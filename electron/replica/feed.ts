@@ -1,4 +1,4 @@
-/** Where a reader stood when it lost its connection. */
+/** A reader's position when it lost its connection. */
 export interface Resume {
   epoch: string
   revision: number
@@ -16,19 +16,19 @@ const queueLimit = 2_000
 
 interface Reader<C> {
   queue: { revision: number; value: C }[]
-  /** Set when the queue no longer tells the whole story. */
+  /** Set when changes are missing from the queue, so the reader needs a snapshot. */
   startOver: boolean
   wake: () => void
 }
 
 /**
- * What the screens follow: now, then every change, each with the revision it is true at. The source of `now` and of
- * the changes is whoever owns the feed; revisions given to `publish` never fall.
+ * Sends screens the current state, then every change, each with its revision. The feed's owner supplies `now` and the
+ * changes; revisions passed to `publish` never decrease.
  */
 export class Feed<S, C> {
   readonly #readers = new Set<Reader<C>>()
   #past: { revision: number; value: C }[] = []
-  /** A reader that stood at this revision or later can go on from `#past`. */
+  /** A reader at this revision or later can resume from `#past`. */
   #knownSince: number
 
   constructor(private readonly now: () => { epoch: string; revision: number; value: S }) {
@@ -50,7 +50,7 @@ export class Feed<S, C> {
     }
   }
 
-  /** The past is worth nothing any more: everybody gets a snapshot. */
+  /** Discards the remembered changes, and sends every reader a snapshot. */
   startOver(): void {
     this.#past = []
     this.#knownSince = this.now().revision

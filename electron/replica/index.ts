@@ -36,14 +36,14 @@ export interface Replica {
   readonly unreadable: Feed<{ values: UnreadableValue[] }, { values: UnreadableValue[] }>
   /** The live house of an event, or undefined when there is no such event. */
   house(eventId: string): Feed<House, HouseChange> | undefined
-  /** `why`: the words in which an event was found, where the list does not show them. */
+  /** `why`: the matching words of each event, if the list does not show them. */
   search(query: EventQuery): { eventIds: string[]; why: Record<string, string> }
   /** Called after every batch of changes, and after every new picture. @returns how to stop it. */
   onChange(listener: (touched: Touched, revision: number) => void): () => void
   /**
    * Resolves once the picture holds `revision`.
-   * @throws ClusterFailure `unavailable` when the watch has not brought it within a few seconds: a till waits for its
-   * picture between two tries of a sale, and nothing else is sold there meanwhile
+   * @throws ClusterFailure `unavailable` if that takes more than a few seconds: a till waits here between two tries of
+   *   a sale, and can sell nothing else meanwhile
    */
   reached(revision: number): Promise<void>
   readonly watching: MirrorState
@@ -75,14 +75,14 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     at(problems()),
   )
 
-  /** Made beside the old picture, which is shown until the new one is whole; of the keys nothing else is kept. */
+  /** Builds a new picture while the old one is still shown. The raw keys are not kept. */
   const beginPicture = (): Picture => {
     const next = emptyState()
     const touched = { ...nothingTouched(), anew: true }
     return {
       take(kvs) {
         for (const kv of kvs) apply(next, { type: 'put', key: kv.key, kv, revision: kv.modRevision }, touched)
-        // Everything is new: nobody asks which slots are.
+        // A new picture replaces all slots, so there is no need to list them.
         touched.slots.clear()
       },
       done(snapshot) {

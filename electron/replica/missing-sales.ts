@@ -2,7 +2,7 @@ import type { LostSale, MissingSales } from '#shared/domain/lost-sale'
 import type { Replica } from '.'
 import type { ReplicaState } from './state'
 
-/** What the cluster has forgotten and a customer may ask about, decided or not; the newest first. */
+/** The lost sales that a customer may ask about, settled or not, newest first. */
 export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): LostSale[] {
   return [...lostSales.values()]
     .filter(({ action, tickets, totalMinor }) => action !== undefined || tickets > 0 || totalMinor > 0)
@@ -11,8 +11,8 @@ export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): Los
 }
 
 /**
- * What of it nobody has decided about, and the terminals that may have lost more: they compared their journals with another
- * cluster last, or before this one went back.
+ * The unsettled lost sales, and the terminals that may have lost more: those that last compared their journals with
+ * another cluster, or before this cluster lost data.
  */
 export function missingSalesIn({ state, epoch }: Pick<Replica, 'state' | 'epoch'>): MissingSales {
   const tills = [...state.terminals.values()].filter(({ comparedWith = epoch }) => comparedWith !== epoch)

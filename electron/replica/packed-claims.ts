@@ -49,13 +49,13 @@ export function setSlot(claims: PackedClaims, slot: number, state: SlotState, by
   else if (claims.blocks.size > 0) claims.blocks.delete(slot)
 }
 
-/** Places are blocked by the row: neighbours with the same reason share it. */
+/** Whole rows are blocked at once, so neighbours with the same reason share one object. */
 function sharedWhy({ blocks }: PackedClaims, slot: number, { kind, reason }: BlockWhy): BlockWhy {
   const beside = blocks.get(slot - 1)
   return beside?.kind === kind && beside.reason === reason ? beside : { kind, reason }
 }
 
-/** Who holds a slot, or why it is blocked; undefined of others, and where that cannot be read. */
+/** Who holds a slot, or why it is blocked; undefined for other states and for unreadable claims. */
 export function holderOf({ holders, blocks }: PackedClaims, slot: number): string | BlockWhy | undefined {
   return holders.get(slot) ?? (blocks.size > 0 ? blocks.get(slot) : undefined)
 }

@@ -73,7 +73,7 @@ export function apply(state: ReplicaState, change: Change, touched: Touched): vo
   projection?.put(state, parts, decoded.ok ? decoded.value : undefined, change.kv, touched)
 }
 
-/** A record kept as it is under a map: present when readable, absent otherwise. */
+/** A projection that stores a record in a map while it is readable, and removes it otherwise. */
 function record<T>(
   into: (state: ReplicaState, parts: string[], key: string) => { map: Map<string, T>; at: string },
   keep: (value: never, kv: KeyValue) => T,
@@ -204,7 +204,7 @@ const projections: Partial<Record<string, Projection>> = {
     }),
     (_, [terminalId = ''], touched) => touched.presences.add(terminalId),
   ),
-  // Not in a snapshot: a picture that is made anew does not know what was shown when the proof asked.
+  // Snapshots omit proofs: a new picture does not know what the till showed when the proof asked.
   [keyspace.proof.name]: {
     put(_state, [proofId = ''], _value, { leaseId }, touched) {
       if (leaseId !== undefined) touched.proofs.set(proofId, leaseId)

@@ -83,7 +83,7 @@ describe('the replica', () => {
     for (let cut = 0; cut < 200; cut++) {
       await Promise.all(Array.from({ length: 3 }, () => scribble(direct, random)))
       proxy.cut()
-      // Every now and then it has the time to come back before the next cut.
+      // Now and then, let the replica catch up before the next cut.
       if (cut % 10 === 0) await caughtUp(replica, direct)
     }
     await caughtUp(replica, direct)
@@ -115,7 +115,7 @@ describe('the replica', () => {
     await openSmallHouse(connection)
     const replica = createReplica({ connection, log: quietLog, now })
     await replica.ready
-    // An order is not kept here, but that somebody broke it is still seen.
+    // The replica does not keep orders, but still reports a broken one.
     const orderKey = keyspace.order.key('o1')
     const broken = [claimKey(5), keyspace.ticketType.key(eventId, hall.ticketType), orderKey, 'nonsense:1']
     await connection.txn({ compare: [], success: broken.map(key => put(key, '{"v":1,"half')) })

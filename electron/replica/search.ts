@@ -13,7 +13,7 @@ export interface EventQuery {
   limit: number
 }
 
-/** What a list of events shows of each: whoever looks there sees why it was found. */
+/** The fields that the event list shows. A match in them needs no explanation. */
 const shown = new Set(['name', 'type'])
 
 /**
@@ -42,7 +42,7 @@ export function createEventSearch() {
       index.add({ id: eventId, name, presenter, type, location, description })
     },
     clear: () => index.removeAll(),
-    /** For those of `eventIds` whose name does not answer to `text`: the words of them that do, by event. */
+    /** The words that match `text`, by event, for those of `eventIds` that did not match by name. */
     why(state: ReplicaState, text: string, eventIds: readonly string[]): Record<string, string> {
       const wanted = new Set(eventIds)
       const hits = text.trim() === '' ? [] : index.search(text).filter(({ id }) => wanted.has(id))

@@ -45,7 +45,7 @@ export interface ReplicaState {
   sections: Map<string, Versioned<Section>>
   /** Staff, without their hashes. Customers are looked up one at a time. */
   staff: Map<string, UserSummary>
-  /** Which password each of them has, by its mark. */
+  /** The `passwordMark` of each member of staff. */
   passwords: Map<string, string>
   /** By key. */
   baskets: Map<string, Versioned<StoredBasket>>
@@ -54,13 +54,13 @@ export interface ReplicaState {
   /** Blocks that free themselves, by the claim's key. */
   timedBlocks: Map<string, TimedBlock>
   /**
-   * Orders whose places are reserved, by key; without a value when all that is known of one is its claims, or when it is
-   * on an invoice and has no end.
+   * Orders with reserved places, by key. The value is undefined if only the order's claims are known, or if the order
+   * is on an invoice and never expires.
    */
   reservations: Map<string, Reservation | undefined>
   /** `config:*` by key, as parsed JSON. */
   settings: Map<string, unknown>
-  /** When each running terminal last said it is there: its own clock, and its count; and whether the nodes run with it. */
+  /** The last heartbeat of each running terminal. */
   presences: Map<string, Pick<StoredPresence, 'clock' | 'beat' | 'runsNodes' | 'version' | 'level'>>
   /** What is kept of every terminal that was ever enrolled, by its id. */
   terminals: Map<string, StoredTerminal>
@@ -91,7 +91,7 @@ export function emptyState(): ReplicaState {
 
 /** What one batch of changes touched, so that feeds send that and nothing else. */
 export interface Touched {
-  /** It is a new picture: anything may be another, also what it does not show. */
+  /** The picture is new: anything may have changed, including keys that the replica does not keep. */
   anew: boolean
   /** Events whose row in the list is different now. */
   events: Set<string>
@@ -99,7 +99,7 @@ export interface Touched {
   slots: Map<string, Map<string, Set<number>>>
   /** Events whose own record, or whose ticket types, were edited. */
   edited: Set<string>
-  /** Events whose areas or sections are others now: a new picture is needed. */
+  /** Events whose areas or sections changed: their feeds need a new snapshot. */
   rebuilt: Set<string>
   /** Terminals whose baskets changed. */
   baskets: Set<string>
@@ -108,7 +108,7 @@ export interface Touched {
   presences: Set<string>
   /** Proofs that ask what is shown now, and the lease that their answers hang on. */
   proofs: Map<string, string>
-  /** What a page is told before anybody signed in: people, venue, settings, terminals. */
+  /** Whether the data that a page gets before sign-in changed: people, venue, settings, terminals. */
   welcome: boolean
   lostSales: boolean
   unreadable: boolean

@@ -1,7 +1,7 @@
-/** Something that is told whole each time it changes, to whoever waits for it. */
+/** A state that is sent whole to its listeners on each change. */
 export interface Told<T> {
   state(): T
-  /** Resolves as soon as the state is another one than `known`, or when nobody waits any more. */
+  /** Resolves as soon as the state differs from `known`, or `signal` aborts. */
   changed(known: T, signal: AbortSignal | undefined): Promise<void>
 }
 

@@ -13,11 +13,11 @@ export function summarise(house: HouseState | undefined, nowMs: number): EventSu
   return isListed(event, nowMs) ? eventRow(house) : undefined
 }
 
-/** The same of any event, or undefined of one that cannot be read. */
+/** The row of any event, listed or not; undefined if the event is unreadable. */
 export function eventRow(house: HouseState | undefined): EventSummary | undefined {
   const event = house?.event?.value
   if (!house || !event) return undefined
-  // Made anew for every sale of the event, and written out in full: spreads would take a hundred times as long.
+  // This runs for every sale, so the fields are written out: spreads would take a hundred times as long.
   const { eventId, name, presenter, type, location, start, end, salesUntil, status, currency } = event
   const { capacity, sold, reserved, held, blocked } = occupancy(house)
   const fromMinor = lowestPaidMinor(house)
@@ -90,7 +90,7 @@ export function houseView(state: ReplicaState, eventId: string): House | undefin
   return { event, stages, areas, ticketTypes: sortedTypes(house) }
 }
 
-/** What `touched` means for one house on a screen, or undefined when it means nothing there. */
+/** The change to send to the screens that show this house; undefined if `touched` does not affect it. */
 export function houseChange(state: ReplicaState, eventId: string, touched: Touched): HouseChange | undefined {
   const house = state.houses.get(eventId)
   const slots = touched.slots.get(eventId)

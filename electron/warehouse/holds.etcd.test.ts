@@ -9,9 +9,7 @@ import { startLoader } from './loader'
 import { readReport } from './reports/read'
 import { openStore, type Store } from './store'
 
-/*
- * What became of baskets, which only whoever looks on can tell: etcd forgets them.
- */
+/* How baskets ended. Only a running loader can record that, because etcd forgets baskets. */
 
 const { hall } = smallHouse
 

@@ -2,7 +2,7 @@ import { businessDays, type HouseMoment, usualDayStart } from '#shared/domain/bu
 import type { Connection } from '../cluster/model'
 import { keyspace, prefixEnd } from '../keyspace'
 
-/** How this house tells its days. `name` says so in words: rows that were told another way are made anew. */
+/** How this house maps instants to business days. `name` identifies the rule; rows made by another rule are rebuilt. */
 export interface HouseDays {
   name: string
   momentOf(at: number): HouseMoment

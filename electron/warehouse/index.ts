@@ -5,11 +5,11 @@ import { type OwnProcess, startProcess } from '../own-process'
 import { type Told, toldState } from '../replica'
 import type { FromWarehouse, ToWarehouse, WarehouseCalls, WarehousePlan } from './protocol'
 
-/** The reporting copy of this terminal, kept by a process of its own from the first question on. */
+/** This terminal's reporting copy. A separate process keeps it, and starts at the first request. */
 export interface Warehouse extends WarehouseCalls, Told<WarehouseState> {
   /** The process, while there is one. */
   pid(): number | undefined
-  /** The cluster is reached another way now. */
+  /** Call when the cluster's endpoints or credentials have changed. */
   connectAnew(): void
   close(): Promise<void>
 }
@@ -19,7 +19,7 @@ interface Asked {
   reject(problem: unknown): void
 }
 
-/** @param plan what its process is to begin with now */
+/** @param plan returns the current settings for the process */
 export function createWarehouse(plan: () => WarehousePlan, log: Log): Warehouse {
   const asked = new Map<number, Asked>()
   const { set: setState, ...told } = toldState<WarehouseState>({ phase: 'opening' })
@@ -52,7 +52,7 @@ export function createWarehouse(plan: () => WarehousePlan, log: Log): Warehouse 
     asked.clear()
   }
 
-  /** The next question starts another one; until then its state says what happened. */
+  /** The next request starts a new process. Until then the state reports the failure. */
   function ended(how: string) {
     forget()
     log.warn({ 'event.action': 'warehouse-ended' }, `The process of the reports ${how}`)
@@ -81,7 +81,7 @@ export function createWarehouse(plan: () => WarehousePlan, log: Log): Warehouse 
     query: sql => ask('query', sql) as ReturnType<WarehouseCalls['query']>,
     writeSummary: plan => ask('writeSummary', plan) as ReturnType<WarehouseCalls['writeSummary']>,
     async close() {
-      // It may be in the middle of a long question, and its file stands any end.
+      // The process may be killed in a long query. Its file survives that.
       await child?.end()
       forget()
     },

@@ -20,35 +20,35 @@ export interface LoaderOptions {
   momentOf: (at: number) => HouseMoment
   log: Log
   onState(state: LoaderState): void
-  /** A venue was changed, or another one chosen: days may be told another way now. */
+  /** Called when a venue is edited or another is chosen, which may change the business days. */
   onVenueChange?(): void
 }
 
 export interface Loader {
   /** Resolves when everything up to `revision` is in the store. */
   reached(revision: number): Promise<void>
-  /** Ends after what is being written. */
+  /** Stops after the current write. */
   close(): Promise<void>
 }
 
-/** Changes are written together: a write costs as much as a hundred orders in it, and a figure is read no faster. */
+/** Changes are batched: a write's overhead equals a hundred orders, and nobody reads figures faster than this. */
 const betweenWritesMs = 500
-/** A quiet house moves the position so often, so that a restart has little to catch up with. */
+/** How often the position is stored in a quiet house, so that a restart has little to catch up with. */
 const quietPositionMs = 10_000
 const claims = keyspace.claim.prefix()
 
-/** What one key says now. */
+/** The latest state of one key. */
 interface Latest {
-  /** Its last one, where rows outlive their record; else undefined when it is gone. */
+  /** Undefined for a deleted key, unless its rows outlive it: then its last value. */
   value: string | undefined
   isGone?: boolean
-  /** Nothing of an earlier state is stored. */
+  /** The store has no earlier rows for this key. */
   isFirst: boolean
 }
 
 /**
- * Keeps `store` as the cluster is: what it has up to its position, then every change in the order of the revisions, each
- * written with its revision in one transaction, so that no crash loses one or counts it twice.
+ * Keeps `store` in step with the cluster. From the store's position on, changes are written in revision order, in one
+ * transaction with their revision, so that a crash neither loses a change nor counts it twice.
  */
 export async function startLoader(options: LoaderOptions): Promise<Loader> {
   const { connection, store, momentOf, log, onState } = options
@@ -121,7 +121,8 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
       })
       return {
         take(kvs) {
-          // Worked out while the page before is written, and the next one is read while this one is.
+          // A pipeline: compute this page while the previous one is written, and read the next while this one is
+          // written.
           const replacements = replacementsOf(
             kvs.map(({ key, value }) => [key, { value, isFirst: true }]),
             momentOf,
@@ -190,7 +191,7 @@ async function countOf(connection: Connection): Promise<number> {
   return count
 }
 
-/** What these keys say now, in place of what was stored of them. */
+/** The rows that replace the stored rows of these keys. */
 function replacementsOf(
   latest: Iterable<readonly [key: string, latest: Latest]>,
   momentOf: (at: number) => HouseMoment,
@@ -219,7 +220,7 @@ function replacementsOf(
       for (const [table, rows] of telling.rows(read, momentOf, own))
         of(table).rows.push(...(rows as Record<string, unknown>[]))
     } catch (error) {
-      // The admin is told of a value that nobody can read; the rest of the house has its reports.
+      // Unreadable values are reported to the admin. Skip this one, so that the reports still work.
       log.warn(
         { 'event.action': 'warehouse-skipped', 'etcd.key': key, err: error },
         'left a value out of the reports: it cannot be read',

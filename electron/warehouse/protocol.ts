@@ -2,7 +2,7 @@ import type { QueryAnswer, ReportPage, ReportQuestion, WarehouseState } from '#s
 import type { SummaryProblem } from '#shared/contract/summaries'
 import type { Credentials } from '../cluster/access/model'
 
-/** What the warehouse's process is begun with. */
+/** The settings that the warehouse's process starts with. */
 export interface WarehousePlan {
   /** The file, or `:memory:`. */
   file: string
@@ -16,15 +16,15 @@ export interface SummaryPlan {
   folder: string
   /** `2026-12-16` */
   day: string
-  /** Of the house: IANA name. */
+  /** The house's IANA time zone. */
   timeZone: string
   /** Which terminal writes it. */
   by: string
 }
 
-/** What it can be asked. */
+/** The requests that the warehouse's process answers. */
 export interface WarehouseCalls {
-  /** All at one revision, an answer for each. */
+  /** Answers each question, all at one revision. */
   read(questions: readonly ReportQuestion[]): Promise<ReportPage[]>
   /** Throws the copy away and makes it anew. */
   rebuild(): Promise<void>
@@ -42,5 +42,5 @@ export type ToWarehouse =
 export type FromWarehouse =
   | { type: 'state'; state: WarehouseState }
   | { type: 'answer'; id: number; value?: unknown }
-  /** Not answered: why, where whoever asked can do something about it. */
+  /** The request failed. `detail` gives the reason if the caller can act on it. */
   | { type: 'refused'; id: number; detail: string | undefined }

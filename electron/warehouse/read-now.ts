@@ -14,7 +14,7 @@ export interface Copy extends Pick<HouseDays, 'momentOf'> {
   revision: number
 }
 
-/** Runs `work` on a copy that is made for it in memory, of the cluster as it is now. The copy stands still meanwhile. */
+/** Runs `work` on a temporary in-memory copy of the cluster's current state. The copy does not change meanwhile. */
 export async function withCopyNow<T>(
   connection: Connection,
   log: Log,
@@ -44,7 +44,7 @@ export async function readNow(
   return page
 }
 
-/** Makes such a copy know `kept` alone, of `all` orders. */
+/** Reduces such a copy from `all` orders to those in `kept`. */
 export function keepOnly(
   { store, momentOf }: Copy,
   all: readonly Order[],

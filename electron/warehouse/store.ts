@@ -18,7 +18,7 @@ import {
 import type { ColumnKind } from './schema/column'
 import { type AnyTable, sales, schemaVersion, tables } from './schema/tables'
 
-/** Up to where the cluster's changes are in the warehouse. */
+/** The revision up to which the warehouse has the cluster's changes. */
 export interface Position {
   clusterId: string
   revision: number
@@ -27,22 +27,22 @@ export interface Position {
 /** Rows that take the place of all those with the same key. */
 export interface Replacement {
   table: AnyTable
-  /** Values of the table's key whose rows go. Those that cannot be there yet need not be named. */
+  /** The keys whose rows are deleted. Keys that cannot have rows yet may be omitted. */
   gone: readonly string[]
   rows: readonly Readonly<Record<string, unknown>>[]
-  /** Values of the key whose rows stay and are over, in a table that has `endsIn`; those just written among them. */
+  /** For a table with `endsIn`: the keys whose rows are kept and marked as ended, including rows just written. */
   ended?: readonly string[]
 }
 
 /** The file with the reporting copy. One process has it open. */
 export interface Store {
-  /** Where it stands; undefined when it is empty, half built, or of another shape or house time than is wanted. */
+  /** Undefined if the store is empty, half built, or made for another schema version or house time. */
   position(): Promise<Position | undefined>
-  /** Empties it. Until `moveTo` it has no position. */
+  /** Empties the store. It has no position until `write` is given one. */
   clear(): Promise<void>
   /** Writes all or nothing; with the position, if one is given. */
   write(replacements: readonly Replacement[], position?: Position): Promise<void>
-  /** Runs `work` on a connection of its own, which sees one moment. */
+  /** Runs `work` on its own connection, which sees a consistent snapshot. */
   read<T>(work: (connection: DuckDBConnection) => Promise<T>): Promise<T>
   close(): void
 }
@@ -63,7 +63,7 @@ const written: Record<ColumnKind, (value: never) => DuckDBValue> = {
   day: (value: number) => new DuckDBDateValue(value),
   instant: (value: number) => new DuckDBTimestampValue(BigInt(value) * 1_000n),
 }
-/** What stands where an earlier build did not say something: one order must not be the end of all reports. */
+/** Defaults for fields that an earlier build did not write: one order must not break all reports. */
 const unsaid: Record<ColumnKind, DuckDBValue> = {
   text: '',
   count: 0,
@@ -72,17 +72,17 @@ const unsaid: Record<ColumnKind, DuckDBValue> = {
   day: new DuckDBDateValue(0),
   instant: new DuckDBTimestampValue(0n),
 }
-/** Rows that go into the file at once: what DuckDB keeps together itself. */
+/** How many rows are appended at once: DuckDB's own chunk size. */
 const chunkRows = 2_048
 
 /**
  * Opens the warehouse in `file`, or in memory for `:memory:`.
- * @param houseTime how days were told when its rows were written: another zone makes all of them anew
+ * @param houseTime names the rule for business days; if it changes, as with another time zone, all rows are rebuilt
  */
 export async function openStore(file: string, houseTime: string): Promise<Store> {
   const database = await DuckDBInstance.create(file, { memory_limit: '1GB', threads: '2' })
   const writer = await database.connect()
-  // Whoever asks a question reads this copy, and no file of this computer. It cannot be switched on again.
+  // Queries may read this copy only, and no other file on this computer. The setting cannot be reversed.
   await writer.run('SET enable_external_access = false')
   const shape = `${schemaVersion} ${houseTime}`
   await writer.run('CREATE TABLE IF NOT EXISTS loaded (shape VARCHAR, cluster_id VARCHAR, revision BIGINT)')
@@ -110,7 +110,7 @@ export async function openStore(file: string, houseTime: string): Promise<Store>
       transaction(async () => {
         await writer.run('DELETE FROM loaded')
         for (const table of tables) {
-          // What ended while nobody looked is unknown; what is open is read anew.
+          // Drop the open rows: some may have ended unobserved, and those still open are read again.
           if (table.endsIn && (await isAsWanted(writer, table)))
             await writer.run(`DELETE FROM ${table.name} WHERE ${table.endsIn} IS NULL`)
           else await writer.run(creating(table))

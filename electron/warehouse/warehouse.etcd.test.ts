@@ -16,8 +16,8 @@ import { createWarehouse, type Warehouse } from '.'
 import { openStore } from './store'
 
 /*
- * The reporting copy as a terminal has it: in a process of its own, which may end at any moment. From source that takes
- * seconds to start, and it lets everybody else go first.
+ * The reporting copy as a terminal runs it: in a separate process, which may end at any moment. The timeout is long
+ * because that process takes seconds to start from source, and has a low priority.
  */
 vi.setConfig({ testTimeout: 150_000 })
 
@@ -115,7 +115,7 @@ it('stops when the disk is full, while selling goes on, and is made anew when th
   await untilTaken(3 * adultMinor)
 })
 
-/** What may stand where the copy should be, and how it came there. */
+/** Ways to make the copy's file unreadable. */
 const unreadable: Record<string, () => Promise<() => void>> = {
   async 'a broken file'() {
     await writeFile(file(), 'this was a database once')

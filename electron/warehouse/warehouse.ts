@@ -1,6 +1,6 @@
 /**
- * The process that keeps the reporting copy: its own, so that neither a heavy report nor a broken file can be felt where
- * tickets are sold. It ends with the application.
+ * The process that keeps the reporting copy. It is separate, so that neither a heavy report nor a broken file affects
+ * selling. It ends with the application.
  */
 import { rm } from 'node:fs/promises'
 import type { WarehouseState } from '#shared/contract/reports'
@@ -49,7 +49,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
     await loader?.close()
     store?.close()
   }
-  /** A file in which days are told another way makes its rows anew when it is opened. */
+  /** Reopening the file rebuilds its rows if the rule for business days has changed. */
   const reopenIfOtherThan = async (known: string) => {
     if ((await houseDays(connection)).name === known) return
     await close()
@@ -82,7 +82,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
       rebuild: () =>
         inTurn(async () => {
           await opened?.loader.close()
-          // What only this copy remembers is kept, unless the file cannot be written at all.
+          // Keep the rows that only this copy has (ended baskets), unless the file cannot be written at all.
           const isEmptied = await opened?.store.clear().then(
             () => true,
             () => false,

@@ -9,8 +9,8 @@ const claimedByOrders = `
     LEFT JOIN (SELECT event_id, count(*) AS kept FROM reservations GROUP BY event_id) USING (event_id)`
 
 /**
- * The prefixes of the claims among which are blocks: those of events that have more claims than their orders do. Reading
- * all claims, of which the orders tell already, would take a rebuild half as long again.
+ * The claim prefixes that may contain blocks: those of events with more claims than their orders explain. Reading all
+ * claims, most of which the orders already cover, would make a rebuild take half as long again.
  * @param store has every order of this revision
  */
 export async function withBlocks(store: Store, connection: Connection, revision: number): Promise<string[]> {

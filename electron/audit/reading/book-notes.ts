@@ -6,7 +6,7 @@ import { givenBy, numberOf, skipping } from '../rules/trail'
 import { byHandText, type Facts, nothingGiven, purchaseText, type SaleRecord } from './facts'
 import { type NamedNote, noteOf } from './notes'
 
-/** What stands between a terminal and the digits of its numbers. */
+/** The separator between the terminal's id and the digits, for each kind of number. */
 const numberKinds = [
   ['order', '-'],
   ['receipt', '-R'],
@@ -22,10 +22,10 @@ function noteSale({ sales }: Facts, orderKey: string, record: SaleRecord): void 
   records.push(record)
 }
 
-/** What other keys must agree with a record about. */
+/** Notes the parts of an audit record that other keys must agree with. */
 function noteDeed(key: string, record: AuditRecord, facts: Facts): void {
   const { action, subject } = record
-  // Read without the list: a step of a later release belongs to its order, too.
+  // Ignores the list of known actions: a step written by a later release belongs to its order, too.
   const { operationId } = record.detail
   if (typeof operationId === 'string' && subject.startsWith(keyspace.order.prefix()))
     facts.steps.set(key, { subject, action, operationId })
@@ -39,7 +39,7 @@ function noteDeed(key: string, record: AuditRecord, facts: Facts): void {
   if (isAction(action, 'pin-last-try')) facts.pinsLastTried.add(subject)
 }
 
-/** What is written beside a sale, and what it must agree with. */
+/** Notes for the records that accompany a sale and must agree with it. */
 export const bookNotes: NamedNote[] = [
   noteOf(keyspace.ledger, ({ parts: [terminalId = ''], value }, { facts }) => {
     const { lastOrder, lastReceipt, lastInvoice = 0, lastAudit, auditHash } = value
@@ -70,7 +70,7 @@ export const bookNotes: NamedNote[] = [
     noteSale(facts, value.subject, { key, terminalId, total: detailOf(value, 'sale')?.totalMinor })
   }),
 
-  // The records of a sale that was brought back are gone: what the terminal remembered stands for them.
+  // A recovered sale has lost its audit records. The terminal's `lost` record replaces them.
   noteOf(keyspace.lost, ({ key, value: { settled, order } }, { facts }) => {
     if (!settled) facts.undecided.add(key)
     if (!settled?.broughtBack || !order) return

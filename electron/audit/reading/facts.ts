@@ -12,19 +12,16 @@ export interface Line {
 
 type Place = Pick<Line, 'eventId' | 'areaId' | 'slot'>
 
-/**
- * A slot that somebody has. A block owns itself, unless it is kept for a lost sale; any other claim names the key of its
- * owner.
- */
+/** A taken slot. A block has no owner unless it is kept for a lost sale; other claims name their owner's key. */
 export type Claim = Place & { leaseId: string | undefined } & (
     | { state: 'block'; keptFor: string | undefined }
     | { state: 'hold' | 'reservation' | 'sale'; owner: string; ticketType: string; priceType: string }
   )
 
-/** A basket or an order. `keeps` are the lines whose places are its own now; their claims are in `claimState`. */
+/** A basket or an order. `keeps` lists the lines whose places it owns now; their claims are in `claimState`. */
 export interface Owner {
   key: string
-  /** Of each line whose price was changed by hand: who said yes, and why. */
+  /** For each line whose price was changed by hand: who approved it, and why. */
   byHand: readonly ByHand[]
   claimState: 'hold' | 'reservation' | 'sale'
   keeps: readonly Line[]
@@ -49,18 +46,18 @@ export interface Order extends Owner {
   buyer: string | undefined
   startedAt: string
   totalMinor: number
-  /** The terminal that took the money, and what it took: the total before any exchange. */
+  /** The terminal that took the money, and the total before any exchange. */
   soldBy: string
   soldForMinor: number
-  /** What it received and did not give back; 0 before it was sold. */
+  /** Payments less refunds; 0 until the order is sold. */
   keptMinor: number
-  /** Every line it was made with, also those whose places it does not keep. */
+  /** All lines of the order, including those whose places it does not keep. */
   lines: readonly Line[]
-  /** Each receipt number once for the payments and once for each refund that gives it. */
+  /** Receipt numbers: each appears once for the payments, and once for each refund that carries it. */
   receipts: readonly string[]
   /** The number of the invoice that it is on, paid or not. */
   invoice: string | undefined
-  /** What was carried out on it, as its records must tell. */
+  /** The steps carried out on the order. Its audit records must match them. */
   steps: readonly Step[]
   operations: readonly string[]
   /** Vouchers that it used. */
@@ -74,21 +71,21 @@ export type Area = { key: string; eventId: string; areaId: string; capacity: num
   | { kind: 'seated'; sectionKey: string; sectionVersion: number }
 )
 
-/** A step on an order: the audit record that tells of it. */
+/** A step on an order, with the key of its audit record. */
 export interface Step {
   recordKey: string
   action: string
   operationId: string
 }
 
-/** What somebody's own key says that other keys must agree with. */
+/** The fields of a user that other keys must agree with. */
 export interface User {
   email: string | undefined
   hasPin: boolean
   wrongPins: number
 }
 
-/** The last numbers that a terminal had given by a record. */
+/** The last numbers that a terminal had issued when it wrote a record. */
 export interface Given {
   order: number
   receipt: number
@@ -96,8 +93,8 @@ export interface Given {
 }
 
 /**
- * An `audit` record of a sale, or a lost sale that was brought back, which stands for it. `total` is as found: the record's
- * detail has no schema.
+ * The `audit` record of a sale, or the `lost` record that replaces it for a recovered sale. `total` is unchecked,
+ * because a record's detail has no schema.
  */
 export interface SaleRecord {
   key: string
@@ -106,8 +103,8 @@ export interface SaleRecord {
 }
 
 /**
- * What the rules need to know of a keyspace at one revision, and no more, so that a million keys fit in memory. Maps
- * without another word are by key.
+ * Only what the rules need to know of a keyspace at one revision, so that a million keys fit in memory. Maps are
+ * indexed by etcd key unless noted.
  */
 export interface Facts {
   /** The currency of each event, by its id. */
@@ -140,29 +137,29 @@ export interface Facts {
   chains: Map<string, ChainEnd>
   /** By the key of the order that was sold. */
   sales: Map<string, SaleRecord[]>
-  /** The record that first has a number, and the key it is about; by the number as it is said, such as `T01-R000003`. */
+  /** The record that issued a number, and that record's subject; by printed number, such as `T01-R000003`. */
   numberRecords: Map<string, { key: string; subject: string }>
-  /** Numbers that a terminal left out after a restore, since people have them on paper; by terminal. */
+  /** Numbers that a terminal skipped after a restore because they are already printed; by terminal. */
   skipped: Map<string, Skipped[]>
   /** Records of steps on orders, by key. */
   steps: Map<string, { subject: string; action: string; operationId: string }>
-  /** What records tell of: prices that were changed by hand, in one text; the keys of users. */
+  /** From the audit records: manual price changes (as `byHandText`), and three sets of user keys. */
   pricedByHand: Set<string>
   pinsSet: Set<string>
   pinsLastTried: Set<string>
   customersMade: Set<string>
   /** Price types that a ticket type had once, by its key. */
   pricesRemoved: Map<string, string[]>
-  /** By key; only those of whom something is said here. */
+  /** By key; only users with an e-mail address, a PIN or wrong PIN tries. */
   users: Map<string, User>
-  /** Whose an address is. */
+  /** The owner of each e-mail address. */
   addresses: Map<string, string>
   /** What each purchase says, as `purchaseText` puts it. */
   purchases: Map<string, string>
   /** By code. */
   vouchers: Map<string, { uses: number; maxUses: number | undefined }>
   gifts: Map<string, { balanceMinor: number; issuedMinor: number }>
-  /** Leases that are over although keys still hang on them. */
+  /** Expired leases that still have keys. */
   leasesOver: Set<string>
 }
 
@@ -175,7 +172,7 @@ export interface ChainEnd {
   given: Given
 }
 
-/** All numbers of a kind between these two, and they themselves. */
+/** A range of numbers of one kind, both ends included. */
 export interface Skipped {
   kind: keyof Given
   from: number
@@ -184,7 +181,7 @@ export interface Skipped {
 
 export const nothingGiven: Given = { order: 0, receipt: 0, invoice: 0 }
 
-/** A price that was changed by hand, as a line and the record of it have it in common. */
+/** A manual price change as text, for matching a line with its audit record. */
 export const byHandText = ({ approvedBy, reason }: ByHand) => JSON.stringify([approvedBy, reason])
 
 export function noFacts(): Facts {

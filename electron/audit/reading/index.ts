@@ -12,7 +12,7 @@ const notes = new Map([...houseNotes, ...sellingNotes, ...bookNotes])
 
 /**
  * Reads values one after another, in the order of their keys, into `facts`.
- * @returns what takes the next one, and says what is wrong with it by itself.
+ * @returns a function that takes the next value and yields the violations visible in that value alone.
  */
 export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<Violation> {
   const book = createNotebook(facts)
@@ -25,14 +25,14 @@ export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<Violation>
     const read = { key, parts: kind.parts(key) ?? [], text, value: decoded.value, leaseId, createRevision }
     const wrong = [...violationsOf(valueRules, { ...read, kind })]
     yield* wrong
-    // Nobody looks for a claim at another key than its own: there it is no claim.
+    // Skip malformed keys: a claim under such a key is never looked up, so it claims nothing.
     if (!wrong.some(({ rule }) => rule === 'key-form')) yield* notes.get(kind.name)?.(read, book) ?? []
   }
 }
 
 const takenAs = { hold: 0, reservation: 1, sale: 2, block: 3 } as const
 
-/** Of every claim, also of those that no rule may use: a claim that nobody can read takes its slot, as a block does. */
+/** Counts every claim, even one that the rules cannot use: an unreadable claim takes its slot like a block. */
 function noteTaken({ taken }: Facts, key: string, claim: Decoded<Claim>): void {
   const [eventId = '', areaId = ''] = keyspace.claim.parts(key) ?? []
   const areaKey = keyspace.area.key(eventId, areaId)

@@ -3,13 +3,13 @@ import type { Violation } from '../rule'
 import type { Facts } from './facts'
 import type { Read } from './read'
 
-/** What notes have at hand: the facts so far, and the one copy of a text that recurs in thousands of keys. */
+/** The context of a note: the facts so far, and `shared`, which interns texts that recur in thousands of keys. */
 export interface Notebook {
   facts: Facts
   shared(text: string): string
 }
 
-/** Notes what the rules need of one value; what can only be judged while the whole value is there, it judges. */
+/** Notes what the rules need of one value, and runs the checks that need the whole value. */
 type Note<Value> = (read: Read<Value>, book: Notebook) => Iterable<Violation> | undefined
 
 /** The note for a kind, by the kind's name. */
@@ -19,7 +19,7 @@ export function noteOf<Value>(
   kind: { name: string; decode(text: string): Decoded<Value> },
   note: Note<Value>,
 ): NamedNote {
-  // Whoever looks a note up by its kind's name hands it a value that this kind has decoded.
+  // The cast is safe: callers look a note up by its kind's name, and pass a value decoded by that kind.
   return [kind.name, note as Note<unknown>]
 }
 

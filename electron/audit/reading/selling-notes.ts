@@ -6,7 +6,7 @@ import type { Line, Order, Owner } from './facts'
 import { type NamedNote, type Notebook, noteOf } from './notes'
 import type { Read } from './read'
 
-/** Who has which places, and who says so. */
+/** Notes for the claims and their owners. */
 export const sellingNotes: NamedNote[] = [
   noteOf(keyspace.claim, ({ key, parts, value, leaseId }, { facts, shared }) => {
     const [eventId = '', areaId = '', slot] = parts
@@ -116,7 +116,7 @@ const byHandOf = (lines: readonly TicketLine[]) =>
     repriced ? [{ approvedBy: repriced.approvedBy, reason: repriced.reason }] : [],
   )
 
-/** The lines whose places no refund has given back; one that was bought again after that is there once more. */
+/** The lines whose places were not refunded. A place bought again after its refund is included. */
 function withoutReturned(lines: Line[], refunds: StoredOrder['refunds']): Line[] {
   if (refunds.length === 0) return lines
   const nameOf = ({ eventId, areaId, slot }: Pick<Line, 'eventId' | 'areaId' | 'slot'>) =>
@@ -131,14 +131,14 @@ function withoutReturned(lines: Line[], refunds: StoredOrder['refunds']): Line[]
   })
 }
 
-/** Money that moved in one step stands on one receipt, however many parts it has. */
+/** All money moved in one step shares one receipt, however many parts it has. */
 function receiptsOf(moved: readonly { receipt?: string | undefined }[]): string[] {
   return [...new Set(moved.flatMap(({ receipt }) => receipt ?? []))]
 }
 
 /**
- * What was taken from gift cards, and below zero what was credited to them. Beside a device's payment it is taken when
- * that begins, and off the card while it is pending.
+ * Amounts debited from gift cards; credits are negative. Combined with a device payment, a gift card is debited when
+ * that payment begins, so pending amounts count.
  */
 function giftPaymentsOf({ payments, refunds }: StoredOrder): Order['giftPayments'] {
   const taken = payments.filter(

@@ -34,13 +34,13 @@ const orderCharges: Rule<Read<Order>> = {
 
 const sum = (amounts: readonly bigint[]) => amounts.reduce((total, minor) => total + minor, 0n)
 
-/** The tax in a price that has it in it, rounded half up. */
+/** The tax included in a gross price, rounded half up. */
 function taxIn(minor: bigint, basisPoints: bigint): bigint {
   const whole = 10_000n + basisPoints
   return (2n * minor * basisPoints + whole) / (2n * whole)
 }
 
-/** An amount in parts in proportion to `costs`; what rounding leaves goes to the largest remainders, the first first. */
+/** Splits an amount in proportion to `costs`. The rest goes to the largest remainders; earlier parts win ties. */
 function shared(amount: bigint, costs: readonly bigint[]): bigint[] {
   const whole = sum(costs)
   if (whole === 0n) return costs.map(() => 0n)
@@ -52,5 +52,5 @@ function shared(amount: bigint, costs: readonly bigint[]): bigint[] {
   return parts
 }
 
-/** Looked at order by order, as it is read. */
+/** Checked for each order as it is read. */
 export const chargeRules = [orderCharges]

@@ -2,10 +2,10 @@ import { keyspace } from '../../keyspace'
 import type { Facts } from '../reading/facts'
 import type { Rule } from '../rule'
 
-/** Orders that may still use a voucher: one that was let go, or keeps no ticket, has given its use back. */
+/** The states in which an order uses its voucher. A released order, or one without tickets, has returned that use. */
 const using = new Set(['paying', 'reserved', 'sold'])
 
-/** What orders took of one code, and their keys. */
+/** The amount that orders took from one code, and the keys of those orders. */
 type Taken = { keys: string[]; minor: number }
 
 function take(taken: Map<string, Taken>, code: string, key: string, minor: number): void {

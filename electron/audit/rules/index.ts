@@ -15,10 +15,10 @@ import { rawRules, valueRules } from './values'
 
 export { linkRules, rawRules, valueRules }
 
-/** Looked at order by order, as it is read. */
+/** Checked for each order as it is read. */
 export const orderRules = [...moneyRules, ...chargeRules, ...numberFormRules]
 
-/** Looked at when everything is read. */
+/** Checked after everything is read. */
 export const keyspaceRules = [
   ...houseRules,
   ...placeRules,

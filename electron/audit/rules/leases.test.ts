@@ -3,7 +3,7 @@ import { noFacts } from '../reading/facts'
 import { violationsOf } from '../rule'
 import { leaseRules } from './leases'
 
-// A cluster takes a lease away together with its keys, so no corruption of one can show this.
+// etcd deletes a lease together with its keys, so a real cluster cannot be made to break this rule.
 it('finds baskets and holds on a lease that is over', () => {
   const facts = noFacts()
   const line = { eventId: 'e', areaId: 'a', slot: 7, ticketType: 't', priceType: 'adult' }

@@ -9,7 +9,7 @@ const basketLease: Rule<Facts> = {
       for (const line of keeps) {
         const claimKey = claimKeyOf(line)
         const claim = claims.get(claimKey)
-        // A claim of somebody else, and keys without a lease, are against other rules.
+        // Other rules report a claim of another owner, and keys without a lease.
         if (claim?.state !== 'hold' || claim.owner !== key) continue
         if (claim.leaseId === undefined || leaseId === undefined || claim.leaseId === leaseId) continue
         yield { keys: [claimKey, key], detail: `lease ${claim.leaseId}, and its basket on ${leaseId}` }

@@ -20,10 +20,10 @@ const orderTotal: Rule<Read<Order>> = {
   },
 }
 
-/** How far an order is paid, by its status. `captured` and `returned` in minor units. */
+/** Why the payments do not fit the order's status, if they do not. `captured` and `returned` are in minor units. */
 function whyNotPaid(order: Order, captured: number, returned: number): string | undefined {
   const { status, totalMinor, refunds } = order
-  // Given back in a step without a ticket: what was exchanged costs less now.
+  // A refund without tickets comes from an exchange for cheaper ones.
   const withTickets = new Set(refunds.flatMap(one => (one.lines.length > 0 ? [one.operationId] : [])))
   const lowered = sum(refunds.filter(({ operationId }) => !withTickets.has(operationId)))
   if (returned > captured) return `${returned} returned of ${captured} taken`
@@ -78,7 +78,7 @@ const cardWaits: Rule<Read<Order>> = {
   },
 }
 
-/** Looked at order by order, as it is read. */
+/** Checked for each order as it is read. */
 export const moneyRules = [orderTotal, orderPaid, cashTendered, cardWaits]
 
 export const oneCurrency: Rule<Facts> = {

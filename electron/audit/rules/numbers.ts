@@ -57,7 +57,7 @@ const receiptGiven: Rule<Read<Order>> = {
   },
 }
 
-/** Looked at order by order, as it is read. */
+/** Checked for each order as it is read. */
 export const numberFormRules = [orderNumber, invoiceNumber, reservationEnd, receiptGiven]
 
 const orderNumbers: Rule<Facts> = {
@@ -99,7 +99,7 @@ export const numberRules = [orderNumbers, receiptNumbers, invoiceNumbers]
 
 type Ledger = Facts['ledgers'] extends Map<string, infer Value> ? Value : never
 
-/** A number with the key of the order it stands in; or, without one, all from `from` on that were left out. */
+/** A number with its order's key. Without a key: the skipped numbers from `from` to `n`. */
 interface Given {
   from: number
   n: number
@@ -110,7 +110,7 @@ interface Given {
 class Numbers {
   readonly #byTerminal = new Map<string, Given[]>()
 
-  /** `text` that is not in this form is against a rule of its own. */
+  /** Ignores a `text` that does not match `form`: another rule reports it. */
   add(form: RegExp, text: string, key: string): void {
     const [, terminalId, digits] = form.exec(text) ?? []
     if (terminalId === undefined) return

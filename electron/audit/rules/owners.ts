@@ -19,7 +19,7 @@ const claimOwner: Rule<Facts> = {
   },
 }
 
-/** The other way round: what was sold is there. */
+/** The reverse check: from each owner to its claims. */
 export const ownerClaim: Rule<Facts> = {
   name: 'owner-claim',
   sentence: 'Every place that a basket or an order keeps has a claim.',

@@ -22,7 +22,7 @@ const emailAddress: Rule<Facts> = {
   },
 }
 
-/** Wrong PINs in a row after which none is looked at any more. */
+/** This many wrong PINs in a row lock the PIN. */
 const wrongPinsAtMost = 5
 
 const pinTrail: Rule<Facts> = {

@@ -60,7 +60,7 @@ const capacity: Rule<Facts> = {
   },
 }
 
-/** Whether the section is there in the area's version; else its seats cannot be judged. */
+/** Whether the section exists in the version that the area names. Otherwise its seats cannot be checked. */
 function knowsSeats(facts: Facts, area: Area & { kind: 'seated' }): boolean {
   return facts.sections.get(area.sectionKey)?.version === area.sectionVersion
 }
@@ -74,7 +74,7 @@ function sells(
   if (area.kind === 'general-admission') return type.areaId === area.areaId
   if (!knowsSeats(facts, area)) return true
   const zone = zoneAt(facts, area, slot)
-  // No such seat: that is against `claim-place`.
+  // `claim-place` reports a seat that does not exist.
   return zone === undefined || type.zones.includes(zone)
 }
 

@@ -24,7 +24,7 @@ const purchaseIndex: Rule<Facts> = {
   },
 }
 
-/** The purchases that an order must have, and what they say: everything in it of one event. */
+/** The purchases that an order must have, one per event, with their expected texts. */
 function* purchasesOf(order: Order): Generator<[purchaseKey: string, text: string]> {
   const { buyer, orderId, startedAt: at, lines } = order
   if (buyer === undefined) return

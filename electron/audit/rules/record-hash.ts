@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 
 /**
- * The hash that an audit record must have: SHA-256, in hex, over the record as JSON without `v` and `hash`, without
- * spaces, the names of every object in the order of their UTF-16 code units. It is computed from the text as it is
- * stored, with nothing of what wrote it.
+ * The hash that an audit record must have: SHA-256, in hex, over the record as JSON without `v`, `hash` and spaces,
+ * with each object's names sorted by UTF-16 code units. It is computed from the stored text, and shares no code with
+ * the writer.
  */
 export function recordHash(text: string): string {
   const { v, hash, ...sealed } = JSON.parse(text) as Record<string, unknown>

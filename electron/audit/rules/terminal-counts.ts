@@ -5,7 +5,7 @@ import type { Rule } from '../rule'
 const kinds = ['held', 'reserved', 'sold', 'blocked'] as const
 const nothing = [0, 0, 0, 0] as const
 
-/** Looked at when terminals were asked. */
+/** Checked only when the terminals were asked. */
 export const terminalCounts: Rule<Facts> = {
   name: 'terminal-counts',
   sentence: 'What a terminal shows as taken of an area is what the cluster has, at the same revision.',

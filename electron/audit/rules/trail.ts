@@ -9,11 +9,11 @@ import { recordHash } from './record-hash'
 export interface Link {
   evidence: Facts['evidence']
   record: Read<AuditRecord>
-  /** Undefined for the first that there is. */
+  /** Undefined for the first record found. */
   before: ChainEnd | undefined
 }
 
-/** What stands before a chain's first record. */
+/** Stands in for the predecessor of a chain's first record. */
 const noRecord: ChainEnd = { key: '', createRevision: 0, n: 0, hash: '', given: nothingGiven }
 
 /** The number that a record has in its key. */
@@ -32,7 +32,7 @@ const auditChain: Rule<Link> = {
   },
 }
 
-/** What a terminal calls it that numbers are left out: a restore has forgotten whose they are. */
+/** The action that a terminal records when it skips numbers whose orders were lost in a restore. */
 export const skipping: ActionName = 'numbers-skipped'
 
 const auditNumbers: Rule<Link> = {
@@ -44,7 +44,7 @@ const auditNumbers: Rule<Link> = {
     const { key, value } = record
     if (!evidence.isDue('numbers', value.terminalId, before.createRevision)) return
     if (!value.numbers) yield { keys: [key], detail: 'does not say which numbers were given' }
-    // Without the one before it nobody can say which are the next.
+    // The numbers can only be checked if the previous record exists.
     else if (numberOf(record) === before.n + 1) {
       const given = givenBy(value)
       for (const kind of ['order', 'receipt', 'invoice'] as const)
@@ -58,12 +58,12 @@ const auditNumbers: Rule<Link> = {
   },
 }
 
-/** The last numbers that had been given by a record. */
+/** The last numbers issued when a record was written. */
 export function givenBy({ numbers }: AuditRecord): Given {
   return { ...nothingGiven, ...numbers, invoice: numbers?.invoice ?? 0 }
 }
 
-/** Looked at link by link, as the records are read. */
+/** Checked for each link as the records are read. */
 export const linkRules = [auditChain, auditNumbers]
 
 const auditLedger: Rule<Facts> = {

@@ -2,10 +2,10 @@ import type { Aggregate, Decoded } from '../../keyspace'
 import type { Read } from '../reading/read'
 import type { Rule } from '../rule'
 
-/** A key before anything is known of it. */
+/** A key that has not been checked yet. */
 export interface Raw {
   key: string
-  /** Undefined when it is of no kind. */
+  /** Undefined when the key is of no known kind. */
   decoded: Decoded<unknown> | undefined
 }
 
@@ -25,7 +25,7 @@ const unreadableValue: Rule<Raw> = {
   },
 }
 
-/** Looked at before a value may be used. */
+/** Checked before a value is used. */
 export const rawRules = [unknownKey, unreadableValue]
 
 /** A value that can be read, and its kind. */
@@ -78,7 +78,7 @@ const keyAndValue: Rule<Typed> = {
   },
 }
 
-/** Kinds whose keys end by themselves; of the claims, the holds. */
+/** Kinds whose keys are on a lease. Among claims, only holds are. */
 const onLease = new Set(['basket', 'presence', 'proof', 'shown', 'task'])
 
 function endsByItself({ kind, value }: Typed): boolean {
@@ -105,5 +105,5 @@ const withoutLease: Rule<Typed> = {
   },
 }
 
-/** Looked at value by value, whatever its kind. */
+/** Checked for each value, whatever its kind. */
 export const valueRules = [keyForm, keyAndValue, permanentOnLease, withoutLease]

@@ -13,7 +13,7 @@ export const accessOptions = {
   namespace: { type: 'string' },
 } as const
 
-/** What `--help` says of them. A password is no flag: everybody on the computer can read those. */
+/** Their `--help` text. There is no password flag, because every user of the computer can read flags. */
 export const accessHelp = `  --endpoints URLS   the cluster's client URLs, separated by commas; an embedded cluster unless told
   --cacert FILE      the authority that vouches for its nodes; else those this computer trusts
   --cert FILE        the certificate this till shows them, and with --key FILE its key
@@ -24,7 +24,7 @@ Each of these can stand in the environment instead: TICKETCD_ENDPOINTS, TICKETCD
 type Given = { readonly [name in keyof typeof accessOptions]?: string | boolean | undefined }
 
 /**
- * How the cluster is reached, as flags say it and, where they are silent, the environment. Files are read at once.
+ * Reads how to reach the cluster from the flags, falling back to the environment. Files are read at once.
  * @throws AccessFailure that names the flag or the variable, and the file
  */
 export function givenAccess(flags: Given, environment: NodeJS.ProcessEnv = process.env): ClusterAccess {
@@ -44,7 +44,7 @@ export function givenAccess(flags: Given, environment: NodeJS.ProcessEnv = proce
   }
 }
 
-/** A text, and the flag or the variable that it came by. */
+/** A value, and the flag or variable that supplied it. */
 interface Said {
   by: string
   text: string
@@ -124,6 +124,6 @@ export function isEndpoint(text: string): boolean {
   if (!URL.canParse(text)) return false
   const { protocol, username, pathname, search, hash } = new URL(text)
   const isBare = !username && pathname === '/' && !search && !hash
-  // A URL forgets the port that belongs to its scheme.
+  // Test the text, because `URL` drops the default port of a scheme.
   return (protocol === 'http:' || protocol === 'https:') && /:\d+\/?$/.test(text) && isBare
 }

@@ -1,8 +1,8 @@
-/** What a till shows to be let into a cluster. Certificates and keys are PEM. */
+/** A till's credentials for a cluster. Certificates and keys are PEM. */
 export interface Credentials {
-  /** The authorities that may vouch for the nodes; without any those the computer trusts. */
+  /** The authorities trusted to sign the nodes' certificates. Default: those the computer trusts. */
   authority?: string | undefined
-  /** What vouches for this till, with its key. */
+  /** This till's client certificate; `key` is its private key. */
   certificate?: string | undefined
   key?: string | undefined
   username?: string | undefined
@@ -13,14 +13,14 @@ export interface Credentials {
 export interface ClusterAccess {
   /** `http://host:port` or `https://host:port`; without any the till runs a cluster of its own. */
   endpoints: readonly string[]
-  /** Put before every key; without one the application's own. */
+  /** The prefix of every key. Default: the application's namespace. */
   namespace?: string | undefined
   credentials?: Credentials | undefined
-  /** For a till that was invited: every address and name by which the one computer with the nodes was ever found. */
+  /** For an invited till: every address and name ever known for the computer that runs the nodes. */
   hosts?: readonly string[] | undefined
 }
 
-/** An access that cannot be used as it was given. The message is a sentence that names what is wrong. */
+/** The access settings are unusable. The message is a sentence that says what is wrong. */
 export class AccessFailure extends Error {
   override readonly name = 'AccessFailure'
 }

@@ -8,7 +8,7 @@ export function certificateProblem(pem: string): PemProblem | undefined {
   return parsed(() => new X509Certificate(pem)) ? undefined : 'not-a-certificate'
 }
 
-/** @param certificate the one the key has to belong to; its first, where there are several */
+/** @param certificate the certificate that the key must match; of several, the first */
 export function keyProblem(pem: string, certificate: string | undefined): PemProblem | undefined {
   if (/^-----BEGIN ENCRYPTED PRIVATE KEY-----|^Proc-Type: 4,ENCRYPTED/m.test(pem)) return 'key-has-passphrase'
   const key = parsed(() => createPrivateKey(pem))
@@ -21,7 +21,7 @@ function parsed<T>(parse: () => T): T | undefined {
   try {
     return parse()
   } catch {
-    // Node's reason is OpenSSL's, in words for its programmers.
+    // Node's error comes from OpenSSL and would not help a user.
     return undefined
   }
 }

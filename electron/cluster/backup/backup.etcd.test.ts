@@ -244,7 +244,7 @@ describe('restoring', () => {
       let last = 0
       for (let n = 0; n < 100; n++) last = (await write(connection, `sold-${n}`)).revision
       expect(await restore()).toBeGreaterThan(last)
-      // What a till remembers of the first one fits nothing any more.
+      // Revisions that a till remembers from the first cluster no longer match anything.
       await expect(connection.get('kept', { revision: last })).rejects.toMatchObject({ reason: 'compacted' })
       const kept = await connection.get('kept')
       const guarded = { compare: [unchanged('kept', kept?.modRevision ?? 0)], success: [put('kept', 'new')] }
@@ -258,7 +258,7 @@ describe('restoring', () => {
     }
   })
 
-  /** A cluster with the key `now`, and ready beside it one with the key `then`. */
+  /** A cluster with the key `now`, and a prepared replacement with the key `then`. */
   async function prepared() {
     const dataDir = join(folder, 'data')
     const source = (await workerCluster()).connection()

@@ -1,6 +1,6 @@
 import type { BackupProblem } from '#shared/domain/backups'
 
-/** What everything here rejects with, besides a `ClusterFailure`; the message is a sentence for a person. */
+/** Backup functions reject with this or with a `ClusterFailure`. The message is a sentence for a person. */
 export class BackupFailure extends Error {
   override readonly name = 'BackupFailure'
   constructor(
@@ -23,7 +23,7 @@ const reasons: Record<string, [reason: BackupProblem, sentence: string] | undefi
   EDQUOT: ['full', 'does not fit: the disk is full'],
 }
 
-/** What the system said of a file or folder, as a failure; one that is a failure already stays as it is. */
+/** Turns a file system error into a `BackupFailure`. Other errors are returned unchanged. */
 export function fileFailure(path: string, error: unknown): unknown {
   const code = (error as NodeJS.ErrnoException).code
   if (typeof code !== 'string') return error

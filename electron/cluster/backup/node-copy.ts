@@ -9,10 +9,10 @@ import { saveSnapshot } from './snapshot-file'
 import { type ThrowAwayOptions, withThrowAway } from './throw-away'
 
 /**
- * Writes what one node of a data folder's cluster has to a snapshot. No node is running; it is a copy of its data that starts,
- * beside as many empty nodes as it needs for a majority, and goes through the log of what was written last: so nothing of that
- * is lost, also not what the node did not know to be confirmed. The node's own data stays as it is.
- * @returns the revision it had come to
+ * Writes one node's data to a snapshot while the data folder's cluster is down. A copy of the data starts, with enough
+ * empty nodes for a majority, and replays its log. So no entry is lost, even one that the node did not know to be
+ * confirmed. The node's own data is not changed.
+ * @returns the revision that the node had reached
  * @throws BackupFailure `full`…, LocalClusterFailure where the data does not start, ClusterFailure
  */
 export async function snapshotNode(
@@ -43,7 +43,7 @@ export async function snapshotNode(
   )
 }
 
-/** Those that the data knows: what was drawn later and does not vote yet is not among them. */
+/** The nodes that the data knows. A node that was added later and does not vote yet is left out. */
 function voters(cluster: ClusterFile): ClusterFile {
   const noted = cluster.nodes.filter(({ memberId }) => memberId !== undefined)
   return withoutNotes({ ...cluster, nodes: noted.length > 0 ? noted : cluster.nodes })

@@ -17,13 +17,13 @@ import { revisionsToSkip } from './revisions-to-skip'
 import { checkSnapshot } from './snapshot-file'
 
 /**
- * How a data folder's cluster becomes another one: the members in `ready` take the place of `etcd`, whose data goes to
- * `aside`. All three are folders beside each other. The plan is there until the new cluster answers, and as long as it is
- * there everything can be undone. Then it gets another name, until the cluster was told what it is `owed`.
+ * The plan for replacing a data folder's cluster: the folder `etcd` moves to `aside`, and `ready` takes its place. All
+ * three are sibling folders. The plan file exists until the new cluster answers, and until then everything can be
+ * undone. The file is then renamed, and kept until the cluster has received `owed`.
  */
 const plan = z.object({
   v: z.literal(1),
-  /** Only this process carries it out. One that comes after it undoes it: it could tell nobody that it went well. */
+  /** Only this process carries out the plan. A later process undoes it, having nobody to report success to. */
   by: z.object({ pid: z.number(), startedAt: z.string() }),
   token: z.string().min(1),
   tokenBefore: z.string().min(1),
@@ -33,28 +33,28 @@ const plan = z.object({
     .string()
     .regex(/^[\w-]+$/)
     .optional(),
-  /** What the new cluster is to be told; only who prepares it knows what that is. */
+  /** Data to deliver to the new cluster. Only the caller that prepares the replacement knows its shape. */
   owed: z.unknown().optional(),
 })
 type Plan = z.infer<typeof plan>
 
-/** How many a folder without a cluster gets. */
+/** The number of nodes for a data folder that has no cluster. */
 const nodesOfNew = 3
 
 const planPath = (dataDir: string) => join(dataDir, 'restore-plan.json')
 const untoldPath = (dataDir: string) => join(dataDir, 'restore-untold.json')
-/** Each try has a folder of its own: a tool whose application was killed may still be writing into the one before. */
+/** Each try has its own folder: the restore tool of a killed application may still be writing to the previous one. */
 const readyPrefix = 'etcd-restored-'
 const currentPath = (dataDir: string) => join(dataDir, 'etcd')
 
 /**
- * Makes a data folder's cluster anew from a snapshot, beside the one it has, which may go on running. It takes that one's
- * place when this process starts the cluster next.
- * @param options.revision the snapshot's own
- * @param options.seen the highest revision that is known of the cluster of now
- * @param options.at names the folder to which the data of now is put aside
- * @param options.owed says what the new cluster is to be told, for `settleOwed`; it gets that folder
- * @returns that folder, where there is such data: nothing of it is ever deleted
+ * Builds a replacement cluster from a snapshot, while the data folder's current cluster may keep running. The
+ * replacement takes over the next time this process starts the cluster.
+ * @param options.revision the snapshot's revision
+ * @param options.seen the highest known revision of the current cluster
+ * @param options.at the time in the name of the folder that the current data moves to
+ * @param options.owed given that folder, returns the data that `settleOwed` delivers to the new cluster
+ * @returns that folder, if there is current data; the data is never deleted
  * @throws BackupFailure
  */
 export async function prepareReplacement(
@@ -76,7 +76,7 @@ export async function prepareReplacement(
   const known = await readOrDrawCluster(dataDir, nodesOfNew)
   const by = await identify(process.pid)
   if (!by) throw new Error('This process does not find itself among the running ones.')
-  // With another token it is another cluster: nobody takes it for the one that is put aside.
+  // A new token gives the cluster a new identity, so no client mistakes it for the old one.
   const token = randomUUID()
   const ready = `${readyPrefix}${randomUUID()}`
   const aside = existsSync(currentPath(dataDir))
@@ -97,8 +97,8 @@ export async function prepareReplacement(
 }
 
 /**
- * Starts a data folder's cluster, with what this process prepared in its place. Where that does not start, or was left by a
- * process that was killed, the cluster of before is back.
+ * Starts a data folder's cluster, or the replacement that this process prepared. If the replacement does not start, or
+ * was left by a killed process, the previous cluster is put back.
  * @param start gets the reason where a replacement was undone
  * @throws LocalClusterFailure `in-use`, `data-folder`, and whatever `start` throws
  */
@@ -140,9 +140,8 @@ async function replace(dataDir: string, { ready, aside, token }: Plan): Promise<
 }
 
 /**
- * Takes back what was prepared, however far it came. Each of its steps can be the last one before a power cut: the next
- * start goes on from there.
- * @returns whether there was something to take back, and a cluster before it
+ * Undoes a replacement, however far it got. After a power cut at any step, the next start continues from there.
+ * @returns whether there was a replacement to undo, and a previous cluster
  * @throws LocalClusterFailure `in-use`, `data-folder`
  */
 export async function undoReplacement(dataDir: string, log: Log): Promise<boolean> {
@@ -158,12 +157,12 @@ export async function undoReplacement(dataDir: string, log: Log): Promise<boolea
         await syncFolder(dataDir)
       }
     }
-    // First, since the disk may be full of it.
+    // Remove the prepared data first: it may have filled the disk.
     const isLeft = await removeReady(dataDir)
     if (planned) {
       const known = await readOrDrawCluster(dataDir, nodesOfNew)
       const { tokenBefore } = planned
-      // What is noted by now of another cluster's nodes is not true of those that are back.
+      // Notes about the replacement's nodes do not apply to the previous cluster.
       if (known.token !== tokenBefore)
         await writeCluster(dataDir, { ...withoutNotes(known), token: tokenBefore })
       await closePlan(dataDir)
@@ -174,18 +173,18 @@ export async function undoReplacement(dataDir: string, log: Log): Promise<boolea
   }
 }
 
-/** @returns whether there was anything. */
+/** @returns whether there was a prepared folder. */
 async function removeReady(dataDir: string): Promise<boolean> {
   const names = existsSync(dataDir) ? await readdir(dataDir) : []
   const ready = names.filter(name => name.startsWith(readyPrefix))
-  // A tool whose application was killed may still be writing into one: that goes with the next start.
+  // The restore tool of a killed application may still be writing to a folder. The next start removes it.
   for (const name of ready) await rm(join(dataDir, name), { recursive: true, force: true }).catch(() => {})
   return ready.length > 0
 }
 
 /**
- * Lets `tell` bring a restored cluster what it is still owed, if anything: also what a process that was killed owed it.
- * Killed in the middle it is told again, so `tell` must stand repetition.
+ * Calls `tell` with the data still owed to a restored cluster, if any, including data left by a killed process. `tell`
+ * must be idempotent: it is called again if the process is killed midway.
  * @throws LocalClusterFailure `data-folder`, and whatever `tell` throws: then it stays owed
  */
 export async function settleOwed(dataDir: string, tell: (owed: unknown) => Promise<unknown>): Promise<void> {
@@ -193,7 +192,7 @@ export async function settleOwed(dataDir: string, tell: (owed: unknown) => Promi
   const untold = await readPlan(path)
   if (!untold) return
   await tell(untold.owed)
-  // Another restore may have come to its end meanwhile.
+  // Another restore may have finished meanwhile.
   if ((await readPlan(path))?.token === untold.token) await rm(path, { force: true })
 }
 
@@ -205,7 +204,7 @@ async function readPlan(path: string): Promise<Plan | undefined> {
   }
 }
 
-/** For good: a plan that came back with a power cut would undo a cluster in which was sold since. */
+/** Closes the plan durably: if a power cut brought it back, it would undo a cluster that already has new sales. */
 async function closePlan(dataDir: string, owed?: unknown): Promise<void> {
   const path = planPath(dataDir)
   await (owed === undefined ? rm(path) : rename(path, untoldPath(dataDir)))

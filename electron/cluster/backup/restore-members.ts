@@ -9,9 +9,9 @@ import { BackupFailure, fileFailure } from './failure'
 import { requireRoom } from './room'
 
 const toolName = process.platform === 'win32' ? 'etcdutl.exe' : 'etcdutl'
-/** What a member takes for its log at once (etcd, server/storage/wal SegmentSizeBytes). */
+/** The space that a member preallocates for its log (etcd, server/storage/wal SegmentSizeBytes). */
 const logBytes = 64 * 1024 * 1024
-/** A store of the highest size on a slow disk. */
+/** Enough for the largest store on a slow disk. */
 const patienceMs = 30 * 60_000
 
 /** @throws BackupFailure `no-tool` with what to install */
@@ -24,16 +24,15 @@ export async function findRestoreTool({ path, version }: EtcdBinary): Promise<st
   )
 }
 
-/** One of the members that a snapshot becomes, as the others will reach it. */
+/** A member to be restored from a snapshot, with the URLs at which its peers will reach it. */
 export interface MemberToBe {
   name: string
   peerUrls: readonly string[]
 }
 
 /**
- * What `etcdutl` is told, member by member.
- * @param options.skip so many revisions, where whoever knew the cluster before will meet this one in its place and must see
- * that it is another
+ * The `etcdutl` arguments for one member.
+ * @param options.skip revisions to skip, so that clients of the previous cluster notice that it was replaced
  */
 export function restoreArguments(
   snapshot: string,

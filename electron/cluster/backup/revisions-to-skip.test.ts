@@ -14,7 +14,7 @@ it('begins each restore beyond all before it, whichever backup it is of', () => 
   let last = old
   for (let n = 0; n < 100; n++) {
     const at = opening + n * second
-    // In turns the first backup of all, and one that was taken a moment ago.
+    // Alternate between the very first backup and one taken a moment ago.
     const begun = restored(n % 2 ? last : old, at)
     expect(begun).toBeGreaterThan(last)
     last = begun + 20_000

@@ -1,14 +1,16 @@
-/** Faster than any cluster writes: the clock stays ahead of what is written. Whole numbers are exact until the year 4800. */
+/**
+ * Faster than any cluster writes, so the clock stays ahead of the revisions. Integers stay exact until the year 4800.
+ */
 const revisionsPerMs = 100
-/** More than others write between our last look at the cluster and its end. */
+/** More revisions than other tills can write between our last look at the cluster and its shutdown. */
 const lead = 1_000_000_000
 
 /**
- * How many revisions a backup adds to its own when it takes a cluster's place, so that none that was ever seen means
- * anything any more. Each restore goes on from what the clock says, since nobody may know how far the ones before it
- * came; where a clock was wrong, from what was seen here.
- * @param known.revision the backup's own, or 0: that is as safe, but uses them up
- * @param known.seen the highest that this terminal knows of
+ * How many revisions a restore skips, so that no revision seen before is valid afterwards. The new revision comes from
+ * the clock, because the revisions reached after earlier restores may be unknown. If the clock is behind, it comes from
+ * the highest revision known here.
+ * @param known.revision the backup's revision; 0 is as safe, but wastes revisions
+ * @param known.seen the highest revision that this terminal knows of
  */
 export function revisionsToSkip(
   at: Date,

@@ -1,10 +1,10 @@
 import { freeBytes } from '../../files/free-bytes'
 import { BackupFailure, fileFailure } from './failure'
 
-/** So much is always left on a disk: a cluster that stands on it, too, ends when it is full. */
+/** Always leave this much free: a cluster on the same disk stops when the disk is full. */
 const leftBytes = 200_000_000
 
-/** @throws BackupFailure `full` when so much more in `folder` would fill its disk */
+/** @throws BackupFailure `full` when writing `bytes` to `folder` would fill its disk */
 export async function requireRoom(folder: string, bytes: number): Promise<void> {
   const free = await freeBytes(folder).catch(error => {
     throw fileFailure(folder, error)

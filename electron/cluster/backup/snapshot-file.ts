@@ -8,18 +8,18 @@ import { BackupFailure, fileFailure } from './failure'
 
 /** What etcd puts at the end of a snapshot: the SHA-256 of all that is before it. */
 const sumBytes = 32
-/** The mark of a database of bbolt, which etcd keeps its data in, and where it stands (bbolt, db.go and page.go). */
+/** The magic number of bbolt, etcd's database format, and its offset (bbolt, db.go and page.go). */
 const boltMagic = { at: 16, value: 0xed0cdaed }
 
-/** So much at most waits in memory for the disk: else one that is slow would seem to hang at the end. */
+/** Sync after this many bytes. Otherwise a slow disk would seem to hang in the final sync. */
 const unsyncedBytes = 8 * 1024 * 1024
 
-/** What a snapshot is being written to, until it is whole. */
+/** The suffix of a snapshot file until it is complete. */
 export const draftSuffix = '.part'
 
 /**
  * Writes everything the cluster has to a file: whole and checked, or not at all. A file of this name is replaced.
- * @param onProgress told how much is written of how much
+ * @param onProgress called with the bytes written and the total
  * @returns its size in bytes
  * @throws BackupFailure `missing`, `denied`, `full`, `damaged`; ClusterFailure when the cluster stops answering
  */
@@ -64,7 +64,7 @@ export async function saveSnapshot(
 }
 
 /**
- * Reads a snapshot through and compares its sum.
+ * Reads a whole snapshot and verifies its checksum.
  * @returns its size in bytes
  * @throws BackupFailure `missing`, `denied`, `no-backup`, `damaged`
  */
@@ -91,7 +91,7 @@ export async function checkSnapshot(path: string): Promise<number> {
 const beginsLikeOne = (start: Buffer) =>
   start.length >= boltMagic.at + 4 && start.readUInt32LE(boltMagic.at) === boltMagic.value
 
-/** Adds up all but the last bytes, which say what the sum should be. */
+/** Hashes all but the last bytes, which hold the expected checksum. */
 function sumAtTheEnd() {
   const hash = createHash('sha256')
   let last = Buffer.alloc(0)

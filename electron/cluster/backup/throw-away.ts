@@ -13,17 +13,17 @@ import { BackupFailure } from './failure'
 export interface ThrowAwayOptions {
   binary: EtcdBinary
   namespace: string
-  /** Root's, where the cluster has users. */
+  /** The credentials of `root`, if the cluster has users. */
   credentials?: Credentials | undefined
   log: Log
 }
 
 const folderPrefix = 'ticketcd-backup-'
 
-/** What cannot be removed stays, such as what another user left: nothing is the worse for it. */
+/** Ignores errors, such as on another user's folder: a leftover does no harm. */
 const remove = (path: string) => rm(path, { recursive: true, force: true }).catch(() => {})
 
-/** A folder of this process; where that is killed, it goes with the next one's. */
+/** A folder named after this process. If the process is killed, the next `sweep` removes it. */
 export const temporaryFolder = () => mkdtemp(join(tmpdir(), `${folderPrefix}${process.pid}-`))
 
 /** Removes what killed processes left. */
@@ -34,7 +34,7 @@ async function sweep(): Promise<void> {
   }
 }
 
-/** The copy has the users of its cluster, or none where it was taken before there were any. */
+/** Tries without credentials, then with them: the backup may be older than the cluster's users. */
 async function enter(copy: ConnectOptions, credentials: Credentials | undefined): Promise<Connection> {
   for (const shown of [undefined, credentials]) {
     const connection = connect({ ...copy, credentials: shown })
@@ -52,16 +52,16 @@ async function enter(copy: ConnectOptions, credentials: Credentials | undefined)
   )
 }
 
-/** A cluster that does not run, and the node of it whose data is wanted. */
+/** A stopped cluster, and the node whose data is wanted. */
 export interface StandIn {
   cluster: ClusterFile
   node: string
 }
 
 /**
- * Runs a cluster of one node whose data `fill` puts there, and throws it away when `work` is done with it.
- * @param fill gets what the cluster is made of, and the folder that holds a folder for each node
- * @param standIn it has the addresses of that cluster, since the data of its node knows them, and as many nodes as it needs
+ * Runs a temporary one-node cluster on the data that `fill` writes, and deletes it after `work`.
+ * @param fill gets the cluster's description, and the parent folder of the nodes' folders
+ * @param standIn use this cluster's addresses, which the node's data contains, and enough nodes for a majority
  * @throws LocalClusterFailure, ClusterFailure, BackupFailure, and whatever `fill` and `work` throw
  */
 export async function withThrowAway<T>(
@@ -78,7 +78,7 @@ export async function withThrowAway<T>(
     const goOnWith = standIn && { goOnWith: standIn.node }
     const cluster = await startLocalCluster({ dataDir, nodes: 1, binary, log, ...goOnWith })
     try {
-      // Of those that copy it, one may be behind.
+      // Ask the wanted node only: a node that copies it may be behind.
       const [wanted] = cluster.nodes.filter(({ name }) => name === standIn?.node)
       const endpoints = wanted ? [wanted.endpoint] : cluster.endpoints
       const copy = { endpoints, namespace, seed: 'backup', log }

@@ -4,8 +4,8 @@ import { checkSnapshot } from './snapshot-file'
 import { type ThrowAwayOptions, withThrowAway } from './throw-away'
 
 /**
- * Restores a snapshot into a cluster of one node that is thrown away afterwards, and lets `work` look at it: only what
- * was restored is known to be a backup.
+ * Restores a snapshot into a temporary one-node cluster and runs `work` on it. Only a restore proves that a snapshot is
+ * a usable backup.
  * @throws BackupFailure, LocalClusterFailure, and whatever `work` throws
  */
 export async function withRestored<T>(

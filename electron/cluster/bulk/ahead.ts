@@ -1,6 +1,6 @@
 /**
- * Draws items before they are asked for, up to `count`, one at a time whenever the process has nothing else to do. So
- * making the next batch costs the time in which an answer is awaited anyway.
+ * Prefetches up to `count` items, one at a time while the process is idle. So the next batch is built while the process
+ * waits for an answer anyway.
  */
 export function drawnAhead<T>(items: Iterator<T>, count: number): Pick<Iterator<T>, 'next'> {
   const ready: (() => IteratorResult<T>)[] = []
@@ -14,7 +14,7 @@ export function drawnAhead<T>(items: Iterator<T>, count: number): Pick<Iterator<
       return () => item
     } catch (error) {
       done = true
-      // For whoever asks for it.
+      // Throw the error when the caller reaches this item.
       return () => {
         throw error
       }

@@ -12,7 +12,7 @@ export { sendUntilAnswered } from './patient'
 const operationsPerTxn = 128
 const txnsInFlight = 8
 
-/** A key that is compared was there already and is somebody else's, so nothing of its batch was written. */
+/** A compared key already exists and belongs to another writer, so nothing of its batch was written. */
 export class KeyTaken extends Error {
   override readonly name = 'KeyTaken'
   constructor(readonly key: string) {
@@ -22,35 +22,32 @@ export class KeyTaken extends Error {
 
 export interface BulkOptions {
   connection: Connection
-  /** Each key once; the same stream, key by key, when a stopped run goes on. */
+  /** No key may repeat. A resumed run must pass exactly the same stream. */
   entries: Iterable<Entry>
-  /** A key that notes in passing how many batches from the start are surely there. Removing it is the caller's. */
+  /** A key, written with the batches, that counts the leading batches known to be stored. The caller deletes it. */
   marker?: { key: string; encode(batchesDone: number): string } | undefined
-  /** What the marker of an earlier run said: so many batches are passed over without being sent. */
+  /** From the marker of an earlier run: this many batches are skipped. */
   batchesDone?: number
   /** Stops taking new batches; those on their way are waited for. */
   signal?: AbortSignal | undefined
-  /** Called after each batch with all keys that are there by now, those of earlier runs included. */
+  /** Called after each batch with the number of keys stored so far, earlier runs included. */
   onProgress?(keys: number): void
 }
 
 export interface BulkResult {
   outcome: 'complete' | 'stopped'
-  /** Written by this run; the rest was there with the same value, or passed over. */
+  /** Keys written by this run. The others already had the same value, or were skipped. */
   written: number
   /** All keys of the stream that are there now. */
   keys: number
 }
 
 /**
- * Creates many keys: transactions of 128 operations, eight in flight.
- *
- * A batch is written as a whole or not at all, so its first key stands for all of it: every transaction compares that
- * this one does not exist. That is why a lost answer may be met by sending it again, a late copy does nothing, and a
- * stopped run may send what it is not sure of. The first batch goes ahead alone and compares every one of its keys:
- * it shows that the stream is the caller's. Comparing all keys of all batches would cost a fifth of the speed.
- *
- * @param options.entries names keys that nobody else makes once the keys of its first batch are taken
+ * Creates many keys, in transactions of 128 operations with eight in flight. A batch is atomic, so each transaction
+ * only checks that its first key is absent. This makes it safe to resend a batch after a lost answer or a stopped run,
+ * and a late copy does nothing. The first batch is sent alone and checks all its keys, to prove that no other writer
+ * owns the stream. Checking all keys of all batches would cost a fifth of the speed.
+ * @param options.entries keys that no other writer creates once the keys of the first batch exist
  * @throws KeyTaken, or ClusterFailure when the cluster refuses or stays away for about a minute.
  */
 export async function writeAll(options: BulkOptions): Promise<BulkResult> {
@@ -94,7 +91,7 @@ export async function writeAll(options: BulkOptions): Promise<BulkResult> {
   return result
 }
 
-/** @returns whether this call created the batch; false when it was there already, key by key as it is here. */
+/** @returns whether this call created the batch; false if all its keys already had these values. */
 async function create(
   connection: Connection,
   batch: readonly Entry[],
@@ -115,7 +112,7 @@ async function create(
   const isOther = ({ value }: Entry, index: number) => values[index] !== undefined && values[index] !== value
   const taken = batch.find(isOther) ?? batch.find((_, index) => values[index] !== undefined)
   if (taken) throw new KeyTaken(taken.key)
-  // Whoever had one of them removed it in the meantime.
+  // The conflicting key was deleted in the meantime.
   return create(connection, batch, compared, note)
 }
 

@@ -1,13 +1,13 @@
 import { ExponentialBackoff, handleWhen, retry } from 'cockatiel'
 import { ClusterFailure, type Connection, type Txn, type TxnResult } from '../model'
 
-/** With the connection's own patience for every try, this rides out about a minute without a quorum. */
+/** Together with the connection's wait in each try, this rides out about a minute without a quorum. */
 const maxAttempts = 20
 
 /** Bulk transactions are large and eight go side by side: their answers take longer than a sale's. */
 const deadlineMs = 10_000
 
-/** A full or a closed store does not come back by itself. */
+/** Retrying does not help a full store or a closed connection. */
 const passes = (error: Error) =>
   error instanceof ClusterFailure &&
   error.kind !== 'refused' &&

@@ -17,14 +17,14 @@ export interface KeyPair {
   key: string
 }
 
-/** When a certificate holds. */
+/** A certificate's validity period. */
 export interface Validity {
-  /** Now, unless told; before it nobody takes it, so a clock that is behind does not either. */
+  /** Default: now. A computer whose clock is still before this time rejects the certificate. */
   from?: Date | undefined
   until: Date
 }
 
-/** Makes an authority that vouches for nodes and tills. @param name what people see as the issuer */
+/** Makes a certificate authority for nodes and tills. @param name what people see as the issuer */
 export function makeAuthority(name: string, validity: Validity): Promise<KeyPair> {
   return make({ name, validity, usage: [keyCertSign, crlSign], extensions: [isAuthority()] })
 }
@@ -42,7 +42,7 @@ export function makeNodeCertificate(
   return make({ name: hosts[0], validity, authority, usage: [digitalSignature], extensions })
 }
 
-/** Makes the certificate that a till shows. @param username the user it is in etcd, where nobody gives a password */
+/** Makes a till's client certificate. @param username the till's etcd user when no password is given */
 export function makeTillCertificate(
   authority: KeyPair,
   username: string,
@@ -58,7 +58,7 @@ export function makeTillCertificate(
 }
 
 /**
- * The same for a till that keeps its key to itself.
+ * Like `makeTillCertificate`, for a till that keeps its private key to itself.
  * @param publicKey PEM, of the curve P-256
  * @returns the certificate
  */
@@ -94,7 +94,7 @@ const crlSign = 0x02
 interface Wish {
   name: string
   validity: Validity
-  /** Itself, unless told. */
+  /** Default: self-signed. */
   authority?: KeyPair
   usage: readonly number[]
   extensions: readonly Extension[]
@@ -137,7 +137,7 @@ async function certify(
   return new X509Certificate(Buffer.from(certificate.toSchema(true).toBER())).toString()
 }
 
-/** Positive, and with 63 random bits. */
+/** Positive, and with 62 random bits. */
 function serialNumber(): ArrayBuffer {
   const bytes = webcrypto.getRandomValues(new Uint8Array(8))
   bytes[0] = ((bytes[0] ?? 0) & 0x3f) | 0x40
@@ -178,7 +178,7 @@ function reachedBy(hosts: readonly string[]): Extension {
 
 function addressBytes(address: string): ArrayBuffer {
   if (isIPv4(address)) return new Uint8Array(address.split('.').map(Number)).buffer
-  // A URL has every address of the sixth version in one form, with at most one `::`.
+  // `URL` normalises an IPv6 address, with at most one `::`.
   const [before = [], after = []] = new URL(`http://[${address}]`).hostname
     .slice(1, -1)
     .split('::')

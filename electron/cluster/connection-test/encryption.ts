@@ -6,7 +6,7 @@ import type { Credentials } from '../access/model'
 import { type Deadline, Found } from './problem'
 import type { Address } from './route'
 
-/** What a client of HTTP/2 begins with: the preface, and settings without any (RFC 9113, 3.4). */
+/** The opening of an HTTP/2 client: the preface and an empty SETTINGS frame (RFC 9113, 3.4). */
 const greeting = Buffer.concat([
   Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'),
   Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]),
@@ -26,11 +26,11 @@ export async function checkCertificates(
       throw wasAlerted(error) ? ownCertificateProblem(credentials) : new Found('speaks-plain')
     })
     if (!socket.authorized) throw certificateProblem(socket)
-    // A node looks at our certificate after we take the connection for made: only its first word says that it is.
+    // The node checks our certificate after our side of the handshake ends. Only its first bytes prove acceptance.
     socket.write(greeting)
     const ended = once(socket, 'end').then(() => Promise.reject(new Error('ended')))
     await deadline.within(Promise.race([once(socket, 'data'), ended]), silent).catch(error => {
-      // Where a certificate is on a list of revoked ones, the connection is ended without a reason.
+      // A node that finds our certificate revoked closes the connection without an alert.
       const isTurnedAway = wasAlerted(error) || (credentials.certificate !== undefined && error !== silent)
       throw isTurnedAway ? ownCertificateProblem(credentials) : new Found('not-etcd')
     })
@@ -39,7 +39,7 @@ export async function checkCertificates(
   }
 }
 
-/** Whether a port that was taken for a plain one encrypts. */
+/** Whether a port that was given as plain HTTP speaks TLS. */
 export async function speaksTls(address: Address, deadline: Deadline): Promise<boolean> {
   const socket = open(address, {})
   try {
@@ -60,16 +60,16 @@ function open({ host, port }: Address, { authority, certificate, key }: Credenti
     ca: authority,
     cert: certificate,
     key,
-    // An address in figures is no server name (RFC 6066, 3).
+    // An IP address is not allowed as a server name (RFC 6066, 3).
     ...(!isIP(host) && { servername: host }),
-    // What is wrong is found by us, and then nothing is sent.
+    // We check the result ourselves, and send nothing if the certificate is bad.
     rejectUnauthorized: false,
   })
-  // What comes after the test has ended is of no interest.
+  // Ignore errors after the test has ended.
   return socket.on('error', () => {})
 }
 
-/** The other side ended the handshake with a reason, so it does encrypt. */
+/** The peer ended the handshake with a TLS alert, so it does speak TLS. */
 const wasAlerted = (error: unknown) => /ALERT/i.test((error as NodeJS.ErrnoException).code ?? '')
 
 const dayOf = (text: string) => new Date(text).toISOString().slice(0, 10)

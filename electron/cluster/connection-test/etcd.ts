@@ -8,18 +8,21 @@ import { needsMending } from '../model'
 import { type Deadline, Found } from './problem'
 import { addressOf } from './route'
 
-/** What a node said of itself on the way. */
+/** What the test learned about a node. */
 export interface Introduction {
   clusterId: string
-  /** Undefined where it is said to `root` only, and the node has no web side. */
+  /** Undefined if only `root` may ask for it and the node has no HTTP endpoint. */
   version: string | undefined
-  /** It has users, and looks at what each may do. */
+  /** Authentication is enabled. */
   hasUsers: boolean
 }
 
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error))
 
-/** Signs in and looks whether everything under the namespace may be read and written. Nothing is changed. @throws Found */
+/**
+ * Signs in and looks whether everything under the namespace may be read and written. Nothing is changed.
+ * @throws Found
+ */
 export async function introduce(
   endpoint: string,
   credentials: Credentials,
@@ -55,7 +58,7 @@ export async function introduce(
 
 type Call = { deadline: number }
 
-/** Answered by the node itself, so also where there is no leader. */
+/** The node answers this itself, so it works without a leader. */
 async function versionOf(nobody: Etcd3, host: string, call: Call): Promise<string | undefined> {
   const status = await nobody.maintenance.status({ ...call, interceptors: [] }).catch((error: unknown) => {
     if (/etcdserver: |auth: /.test(messageOf(error))) return undefined
@@ -65,7 +68,7 @@ async function versionOf(nobody: Etcd3, host: string, call: Call): Promise<strin
   return status?.version
 }
 
-/** Whoever signs in as nobody is told whether anybody has to. */
+/** Signs in with an empty name: the error reveals whether authentication is enabled. */
 async function asksForUsers(nobody: Etcd3, call: Call): Promise<boolean> {
   const answer = await nobody.auth.authenticate({ name: '', password: '' }, call).then(() => '', messageOf)
   if (/authentication is not enabled/.test(answer)) return false
@@ -82,9 +85,9 @@ async function tryRights(somebody: Etcd3, namespace: string, call: () => Call): 
   }
   const all = { key: wire.from(''), range_end: wire.prefixEnd(''), limit: 1, keys_only: true }
   const { header } = await somebody.kv.range(all, call()).catch(because('may-not-read'))
-  // etcd asks whether both branches are allowed before it looks at the condition, which never holds.
+  // etcd checks the permissions for both branches before the condition, which never holds.
   await somebody.kv.txn(wire.nothing, call()).catch((error: unknown) => {
-    // It refuses everybody's changes, and is mended from a till that it lets in.
+    // A full or damaged cluster refuses all writes. The till must still get in, because repairs are made from a till.
     if (!needsMending(classify(error, 'write').failure)) because('may-not-write')(error)
   })
   return header.cluster_id

@@ -7,10 +7,10 @@ import { type Deadline, deadlineIn, Found } from './problem'
 import { addressOf, findRoute } from './route'
 import { judge } from './version'
 
-/** So long the whole test takes at most, also where nobody answers. */
+/** The time limit of the whole test, even if no node answers. */
 const patienceMs = 2_800
 
-/** Tries the way to each node, all side by side, one step after another. The cluster is left as it is. */
+/** Tests the connection to all nodes in parallel, each step by step. Changes nothing in the cluster. */
 export async function testConnection(access: ClusterAccess & { namespace: string }): Promise<NodeTest[]> {
   const deadline = deadlineIn(patienceMs)
   const tests = await Promise.all(
@@ -49,7 +49,7 @@ async function tryNode(
   }
 }
 
-/** What was pasted may be anything. @throws Found */
+/** Validates certificates and keys: the user may have pasted anything. @throws Found */
 function checkFiles({ authority, certificate, key }: Credentials): void {
   if (authority !== undefined && certificateProblem(authority)) throw new Found('authority-unreadable')
   if (certificate === undefined && key === undefined) return
@@ -66,7 +66,7 @@ async function reach(
 ): Promise<Introduction> {
   const address = addressOf(endpoint)
   await findRoute(address, deadline)
-  // etcd's client takes 0.3 s to load, and a till that starts knows of this test from the beginning.
+  // Loaded on demand: etcd's client takes 0.3 s to load, and a till imports this module at startup.
   const { introduce } = await import('./etcd')
   const isEncrypted = endpoint.startsWith('https:')
   if (isEncrypted) await checkCertificates(address, credentials, deadline)

@@ -1,6 +1,6 @@
 import type { ConnectionProblem } from '#shared/domain/connection-test'
 
-/** Ends the test of a node: this is what is wrong. */
+/** Thrown to end a node's test with the problem found. */
 export class Found extends Error {
   override readonly name = 'Found'
   readonly problem: ConnectionProblem

@@ -11,7 +11,7 @@ export interface Address {
 
 export function addressOf(endpoint: string): Address {
   const { hostname, port, protocol } = new URL(endpoint)
-  // A URL keeps an address of the sixth version in brackets, and leaves out the port that belongs to its scheme.
+  // `URL` keeps an IPv6 address in brackets, and drops the default port of a scheme.
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) || (protocol === 'https:' ? 443 : 80) }
 }
 

@@ -1,7 +1,7 @@
 import type { NodeTest } from '#shared/domain/connection-test'
 import { meetsFloor } from '../local/obtain/binary'
 
-/** Below the floor a user can do what only another may (CVE-2026-33343), so there users are worse than none. */
+/** Below the minimum version a user can bypass permissions (CVE-2026-33343), so having users is worse than none. */
 export function judge(
   version: string,
   hasUsers: boolean,

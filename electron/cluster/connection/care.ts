@@ -9,10 +9,10 @@ import { readWebSide } from './web-side'
 
 const { bulk, defragment } = limits.deadlineMs
 
-/** As etcd takes an id: decimal. */
+/** etcd's API takes ids in decimal. */
 const decimal = (memberId: string): string => BigInt(`0x${memberId}`).toString()
 
-/** @param onMembers is shown each list of them */
+/** @param onMembers called with each member list that is read */
 export function careOf(hosts: Hosts, onMembers: (members: readonly Member[]) => void): ClusterCare {
   const hostAt = (endpoint: string): Host => {
     const host = hosts.all.find(each => each.endpoint === endpoint)
@@ -32,7 +32,7 @@ export function careOf(hosts: Hosts, onMembers: (members: readonly Member[]) => 
     return (await hosts.read(send, limits.deadlineMs.read)).alarms
   }
   const members = async ({ agreed = false } = {}) => {
-    // Without the demand for a leader: what a member knows of the others is most wanted when there is none.
+    // Does not require a leader: the member list is needed most when there is none.
     const send = (host: Host, call: object) =>
       host.calls.cluster.memberList({ linearizable: agreed }, { ...call, interceptors: [] })
     const answer = agreed
@@ -79,7 +79,7 @@ export function careOf(hosts: Hosts, onMembers: (members: readonly Member[]) => 
       const statuses = await statusesOf(hosts.all)
       const leader = statuses.find(status => status.answers && status.leader)
       if (!leader) throw new ClusterFailure('unavailable', 'No member says that it leads')
-      // Only the leader takes it.
+      // Only the leader accepts this request.
       await at(hostAt(leader.endpoint), host =>
         host.calls.maintenance.moveLeader({ targetID: decimal(toMemberId) }, { deadline: Date.now() + bulk }),
       )

@@ -1,6 +1,6 @@
 import { ClusterFailure, type FailureKind } from '../model'
 
-/** What a failed call says of the host it was sent to, besides what it says of the call. */
+/** What an error means for the call, and for the host it was sent to. */
 export interface Verdict {
   failure: ClusterFailure
   /** The host does not answer; it gets no further call until a probe came back. */
@@ -21,8 +21,8 @@ const DEADLINE_EXCEEDED = 4
 const UNAVAILABLE = 14
 
 /**
- * The first rule that fits decides. What no rule knows was perhaps taken.
- * Sources: grpc-js 1.14 `build/src`, etcd 3.5 `api/v3rpc/rpctypes/error.go`, `server/etcdserver`, `raft`.
+ * The first matching rule decides; an unknown error counts as `perhaps`. Sources: grpc-js 1.14 `build/src`, etcd 3.5
+ * `api/v3rpc/rpctypes/error.go`, `server/etcdserver`, `raft`.
  */
 const rules: readonly Rule[] = [
   // The request never left this process.
@@ -109,7 +109,7 @@ const statusText = /(?:^|\s)(\d{1,2}) [A-Z_]+: ([\s\S]*)$/
 
 /**
  * Decides what a failed call means to its caller.
- * @param call whether a second message could change anything: a read that was perhaps answered is just unavailable.
+ * @param call a read is safe to repeat, so an unknown outcome only makes it `unavailable`.
  */
 export function classify(error: unknown, call: 'read' | 'write'): Verdict {
   if (error instanceof ClusterFailure) return { failure: error, hostIsDown: false }

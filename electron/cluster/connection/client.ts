@@ -3,13 +3,11 @@ import type { Etcd3, IOptions } from 'etcd3'
 import type { Credentials } from '../access/model'
 import { limits } from './limits'
 
-/** What etcd3's calls take: grpc-js's call options, which is not a package of ours. */
+/** The call options of grpc-js, derived from etcd3's types because grpc-js is not a direct dependency. */
 export type CallOptions = NonNullable<Parameters<Etcd3['kv']['txn']>[1]>
 type Interceptor = NonNullable<NonNullable<CallOptions['interceptors']>[number]>
 
-/**
- * A member that knows no leader then refuses at once, provably before anything was proposed (v3rpc/interceptor.go).
- */
+/** Makes a member without a leader refuse at once, provably before any proposal (v3rpc/interceptor.go). */
 const requireLeader: Interceptor = (options, nextCall) => {
   const call = nextCall(options)
   const start = call.start.bind(call)
@@ -22,8 +20,8 @@ const requireLeader: Interceptor = (options, nextCall) => {
 }
 
 /**
- * A token that is signed (`--auth-token jwt`) is refused after every change of a role or a user. etcd3 only gets another
- * one when it is told in these words.
+ * etcd refuses a signed token (`--auth-token jwt`) after any change to a role or a user. This rewrites that error into
+ * the only wording that makes etcd3 fetch a new token.
  */
 const signInAgain: Interceptor = (options, nextCall) => {
   const call = nextCall(options)
@@ -40,7 +38,7 @@ const signInAgain: Interceptor = (options, nextCall) => {
   return call as ReturnType<Interceptor>
 }
 
-/** What etcd3 is told: nothing that repeats, hides or outlives a call. */
+/** Options that keep etcd3 from retrying a call, hiding its error, or working on after it. */
 export function clientOptions(endpoint: string, credentials: Credentials = {}): IOptions {
   const { username, password } = credentials
   return {
@@ -58,11 +56,11 @@ export function clientOptions(endpoint: string, credentials: Credentials = {}): 
       'grpc.keepalive_timeout_ms': limits.keepaliveTimeoutMs,
       'grpc.max_receive_message_length': limits.maxReceiveBytes,
       'grpc-node.flow_control_window': limits.receiveWindowBytes,
-      // grpc-js would ask the web proxy of `http_proxy` for a cluster that stands in the same house.
+      // Otherwise grpc-js would reach a cluster on the local network through the web proxy in `http_proxy`.
       'grpc.enable_http_proxy': 0,
       'grpc.initial_reconnect_backoff_ms': limits.reconnectBackoffMs.initial,
       'grpc.max_reconnect_backoff_ms': limits.reconnectBackoffMs.max,
-      // grpc-js sends a refused call again by itself; here that is decided in one place.
+      // grpc-js would resend a refused call by itself. `Hosts` alone decides about retries.
       'grpc.enable_retries': 0,
       'grpc.service_config_disable_resolution': 1,
       'grpc.client_idle_timeout_ms': limits.idleConnectionMs,

@@ -1,7 +1,7 @@
 import type { IResponseHeader } from 'etcd3'
 import type { Log } from '../../logging/log'
 
-/** Remembers which cluster answers, and tells when it becomes another one. */
+/** Remembers which cluster answers, and notifies listeners when its id changes. */
 export function clusterIdentity(log: Log) {
   const listeners = new Set<(clusterId: string) => void>()
   let known: string | undefined

@@ -210,7 +210,7 @@ describe('a connection to two endpoints of which one fails', () => {
   it('takes a write to the other one when the first cannot be reached, once', async () => {
     first.refuse()
     first.cut()
-    // The first write may still meet the connection that was cut; what it says of it is true either way.
+    // The first write may still use the cut connection. It may succeed or report an unknown outcome.
     await write(connection, 'probe').catch(failure =>
       expect(failure).toMatchObject({ kind: 'outcome-unknown' }),
     )

@@ -46,7 +46,7 @@ function keepWriting(connections: Connection[]) {
   }
 }
 
-/** What was told of each write must be what the cluster says, whenever it says it. */
+/** The outcome reported for each write must match the cluster's state, whenever that is read. */
 async function expectToldTruly(connection: Connection, outcomes: Map<string, Outcome>) {
   const versions = new Map<string, number>()
   for await (const page of connection.pages('order:'))

@@ -1,8 +1,8 @@
 import type { Member } from '../model'
 
 /**
- * Which endpoints to use as nodes come and go. A connection that was given exactly what the members advertise follows
- * them; one that was given anything else (a tunnel, a balancer, one node alone) keeps to it.
+ * Chooses the endpoints as nodes come and go. A connection that was given exactly the members' advertised URLs follows
+ * the membership. Any other connection (a tunnel, a balancer, a single node) keeps its endpoints.
  */
 export function followMembers(
   given: readonly string[],

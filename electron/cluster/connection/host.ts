@@ -17,12 +17,12 @@ export interface HostOptions {
 }
 
 /**
- * One member: its clients and its breaker. A host that does not answer is left alone until a probe of ours came
- * back, so that a frozen member costs one call its deadline, and no customer pays for finding out that it woke up.
+ * One member, with its clients and its circuit breaker. A silent host gets no calls until it answers a probe. So a
+ * frozen member makes only one call time out, and no customer's call is used to find out whether it is back.
  */
 export class Host {
   readonly endpoint: string
-  /** For everything that has a deadline: a deadline that passes resets the channels of its client. */
+  /** The client for calls with a deadline. A missed deadline resets this client's channels. */
   readonly calls: Etcd3
   #closing = new AbortController()
   #options: HostOptions
@@ -36,7 +36,7 @@ export class Host {
   }
 
   /**
-   * A client for one long stream, which a reset of a shared one would end. Whoever asks for it closes it.
+   * A separate client for one long stream, because a reset of the shared client would end it. The caller closes it.
    * @throws ClusterFailure `closed`
    */
   clientForStream(): StreamClient {
@@ -48,7 +48,9 @@ export class Host {
     return this.#options.credentials
   }
 
-  /** Aborted with a ClusterFailure: `closed` where the connection is, else this host alone is used no more. */
+  /**
+   * Aborts with a ClusterFailure: reason `closed` if the whole connection closed, otherwise only this host is retired.
+   */
   get closing(): AbortSignal {
     return this.#closing.signal
   }
@@ -69,7 +71,10 @@ export class Host {
     if (wasUsable) void this.#probe()
   }
 
-  /** Another member was silent: before this one costs a call its deadline, too, it answers a probe. That takes milliseconds. */
+  /**
+   * Called when another member was silent. This host must answer a probe before its next call, so that the call does
+   * not time out here too. A probe takes milliseconds.
+   */
   doubt(): void {
     if (this.#state !== 'usable') return
     this.#state = 'doubted'
@@ -87,7 +92,7 @@ export class Host {
     } catch (error) {
       const { failure, hostIsDown } = classify(error, 'read')
       if (this.#state === 'doubted' && hostIsDown) this.#break(failure.message)
-      // One that answers and has no leader yet is not down.
+      // A member that answers but has no leader yet is not down.
       const againMs = this.#state === 'doubted' ? limits.pauseBetweenRoundsMs : limits.probeEveryMs
       if (this.#state !== 'closed') this.#timer = setTimeout(() => void this.#probe(), againMs).unref()
       return
@@ -103,7 +108,7 @@ export class Host {
     this.#options.onUsable()
   }
 
-  /** @param why is told to the streams that are still open */
+  /** @param why the failure passed to the streams that are still open */
   close(why = new ClusterFailure('unavailable', 'The connection is closed', 'closed')): void {
     this.#state = 'closed'
     this.#closing.abort(why)

@@ -13,7 +13,7 @@ interface Answer {
 /** One message to one member. */
 export type Send<T extends Answer> = (host: Host, options: CallOptions) => Promise<T>
 
-/** Not `closed`: a watch goes on at another one. */
+/** The reason is not `closed`, so that a watch continues on another member. */
 const retired = () => new ClusterFailure('unavailable', 'The member is not asked any more')
 
 /** Chooses the member for each call, and another one when the first did not take it. */
@@ -25,7 +25,7 @@ export class Hosts {
   #waiting = new Set<() => void>()
   #closed = false
 
-  /** @param onAnswer is shown the header of every answer. */
+  /** @param onAnswer called with the header of every answer. */
   constructor(
     make: (endpoint: string, onUsable: () => void) => Host,
     onAnswer: (header: IResponseHeader) => void,
@@ -35,8 +35,8 @@ export class Hosts {
   }
 
   /**
-   * From now on these are asked, in this order. What is under way at another one has the time to end.
-   * @param anew those that stay, too, are reached another way now
+   * Uses these endpoints from now on, in this order. Calls in flight on a removed host get time to finish.
+   * @param anew also reconnect the hosts that stay, because the way to reach them has changed
    */
   use(endpoints: readonly string[], anew = false): void {
     if (this.#closed) return
@@ -59,24 +59,24 @@ export class Hosts {
 
   /** Asks again until some member answers or refuses; at most `patienceMs` and one round over the members. */
   read<T extends Answer>(send: Send<T>, deadlineMs: number): Promise<T> {
-    // A silent member may cost all of a long deadline: the others then still have the time to answer a probe.
+    // A silent member may use up a long deadline. Leave the others time to answer a probe after that.
     const patienceMs = Math.max(limits.patienceMs.read, deadlineMs + limits.deadlineMs.probe)
     return this.#call('read', send, deadlineMs, patienceMs)
   }
 
   /**
-   * From whichever member answers first, also one that has lost touch with the others: what it says may be old.
+   * Reads from the first member to answer, even one cut off from the others, so the result may be stale.
    * @throws ClusterFailure when none does within `deadlineMs`
    */
   async readOld<T extends Answer>(send: Send<T>, deadlineMs: number): Promise<T> {
-    // One without a quorum is only asked where nobody has one.
+    // Members marked as down are asked only if no other member answers.
     const ask = (host: Host) => send(host, { deadline: Date.now() + deadlineMs })
     const up = this.#hosts.filter(host => !host.isDown)
     return this.#firstOf(up.map(ask)).catch(() => this.#firstOf(this.#hosts.map(ask)))
   }
 
   /**
-   * Asks all members at once, so that silent ones cost no time, and again whoever has no leader yet.
+   * Asks all members at once, so that silent ones cost no time. Retries members that have no leader yet.
    * @throws ClusterFailure when none answers within `deadlineMs`
    */
   readAtOnce<T extends Answer>(send: Send<T>, deadlineMs: number): Promise<T> {
@@ -134,7 +134,7 @@ export class Hosts {
         const verdict = classify(error, kind)
         failure = verdict.failure
         if (verdict.hostIsDown) host.markDown(failure.message)
-        // Several may be frozen, and in turn each would cost somebody who waits its deadline.
+        // Probe all members: several may be frozen, and trying them in turn would cost a deadline each.
         if (verdict.hostIsDown && Date.now() >= deadline) for (const each of this.#hosts) each.doubt()
         if (failure.kind !== 'unavailable') throw failure
         continue
@@ -145,7 +145,7 @@ export class Hosts {
     throw new ClusterFailure('unavailable', 'The connection is closed', 'closed', { cause: failure })
   }
 
-  /** Members that said no get a moment; when all are down, the first that comes back ends the wait. */
+  /** Pauses briefly after members refused. If all are down, waits for the first to come back. */
   async #nextRound(giveUpAt: number): Promise<void> {
     if (this.#hosts.some(host => host.usable)) return pause(limits.pauseBetweenRoundsMs)
     await new Promise<void>(resolve => {

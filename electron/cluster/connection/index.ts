@@ -21,7 +21,7 @@ import { wireFor } from './wire'
 export interface ConnectOptions extends ClusterAccess {
   /** At least one. */
   endpoints: readonly string[]
-  /** Put before every key, `/` or the like at its end included. */
+  /** The prefix of every key, including its final `/` or other separator. */
   namespace: string
   /** The terminal's id: it decides in which order the members are asked. */
   seed: string
@@ -83,7 +83,7 @@ export function connect(options: ConnectOptions): Connection {
 
     async getOld(key) {
       const request = { key: wire.key(key), serializable: true }
-      // Without the demand for a leader.
+      // Does not require a leader.
       const send = (host: Host, call: object) => host.calls.kv.range(request, { ...call, interceptors: [] })
       return wire.range(await hosts.readOld(send, deadlines.read)).kvs[0]
     },
@@ -106,7 +106,7 @@ export function connect(options: ConnectOptions): Connection {
           deadlines.bulk,
         )
         at ??= page.revision
-        // Even of nothing there is one page: it says at which revision there was nothing.
+        // An empty range still yields one page, which carries the revision.
         if (from === prefix || page.kvs.length > 0) yield { ...page, revision: at }
         window = next(page)
       }
@@ -117,7 +117,7 @@ export function connect(options: ConnectOptions): Connection {
         try {
           return await host.calls.kv.txn(wire.nothing, call)
         } catch (error) {
-          // A full cluster refuses even that. What it takes is told by whoever sells; that it agrees, by a read.
+          // A full cluster refuses even this write. Selling reports that; a read is enough to confirm the quorum.
           if (!needsMending(classify(error, 'write').failure)) throw error
           return host.calls.kv.range({ key: wire.from('\0'), count_only: true }, call)
         }

@@ -34,7 +34,7 @@ export function leasesOver(hosts: Hosts): Connection['leases'] {
   }
 }
 
-/** etcd renews over a stream only; this one lives for a single question and its answer. */
+/** etcd renews leases only over a stream. This stream carries a single request and its answer. */
 async function renewOnce(host: Host, leaseId: string, call: CallOptions): Promise<ILeaseKeepAliveResponse> {
   const stream = await host.calls.leaseClient.leaseKeepAlive(call)
   return new Promise((resolve, reject) => {

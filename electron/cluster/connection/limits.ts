@@ -1,15 +1,15 @@
 /** Every threshold of the connection, in one place. */
 export const limits = {
   /**
-   * How long one message may wait for its answer. A write that was under way when the leader died is answered by
-   * nobody, so this is how long selling stands still then; a member elects another in 1.2 s or so.
+   * How long one message waits for its answer. A write in flight when the leader dies is never answered, so selling
+   * pauses for this long. Electing a new leader takes about 1.2 s.
    */
   deadlineMs: {
     read: 1_500,
     write: 1_500,
     /** A page of a snapshot: more work for etcd than one key. */
     bulk: 5_000,
-    /** Until what is forgotten is deleted, too. */
+    /** Includes the physical deletion of the compacted revisions. */
     compact: 60_000,
     probe: 1_000,
     status: 1_000,
@@ -19,11 +19,11 @@ export const limits = {
   },
 
   /**
-   * How long a call goes on looking for a member that takes it. A read asks again after a lost answer; a write only
-   * after a member that certainly did not take it, so these bound the search, not the number of messages that count.
+   * How long a call keeps looking for a member that accepts it. A read is retried after a lost answer; a write only if
+   * the member certainly did not accept it. So these limit the search, and a write still applies at most once.
    */
   patienceMs: { read: 4_000, write: 1_500 },
-  /** Between two rounds over the members that all said no: they are electing a leader. */
+  /** The pause after all members refused, as they do during a leader election. */
   pauseBetweenRoundsMs: 75,
 
   /** A host that let a deadline pass or dropped its connection gets no call until a probe of ours came back. */
@@ -41,10 +41,10 @@ export const limits = {
   idleConnectionMs: 60_000,
   /** The default of 4 MiB ends a watch that catches up on a large import, for ever. */
   maxReceiveBytes: 64 * 1024 * 1024,
-  /** So much may be on its way to us unread. With the default of 64 KiB a page of orders takes a fifth longer. */
+  /** The flow-control window for received data. With the default of 64 KiB a page of orders takes a fifth longer. */
   receiveWindowBytes: 1024 * 1024,
 
-  /** How often it is looked whether members came or went, and how long one that went may still answer. */
+  /** How often the member list is checked, and how long a removed member may still finish its calls. */
   membersEveryMs: 10_000,
   retiredAfterMs: 5_000,
 

@@ -6,11 +6,11 @@ import { limits } from './limits'
 /** A member's id as etcd's own tools write it. */
 export const hexadecimal = (id: string): string => BigInt(id).toString(16)
 
-/** Members that do not tell this user how they are, and when one is asked again: rights change. */
+/** Members that refuse their status to this user, and when to ask each again: permissions may change. */
 const closedUntil = new WeakMap<Host, number>()
 const askAgainMs = 60_000
 
-/** What the member says of itself; one that does not answer has a `problem`, it never rejects. */
+/** A member's status. Never rejects: a member that does not answer gets a `problem`. */
 export async function statusOf(
   host: Host,
   deadlineMs: number = limits.deadlineMs.status,
@@ -19,7 +19,7 @@ export async function statusOf(
   const { cluster, maintenance } = host.calls
   const asked = performance.now()
   const mayMaintain = asked > (closedUntil.get(host) ?? 0)
-  // Without the demand for a leader: a member that lost it still answers, and says so.
+  // Does not require a leader, so a member without one still answers and reports that.
   const call = { interceptors: [], deadline: Date.now() + deadlineMs }
   const answered = () =>
     ({ endpoint, answers: true, mayMaintain, roundTripMs: performance.now() - asked }) as const
@@ -45,18 +45,18 @@ export async function statusOf(
   } catch (error) {
     const { failure } = classify(error, 'read')
     if (failure.kind !== 'refused') return { endpoint, answers: false, problem: causeOf(failure.message) }
-    // Who is turned away altogether still knows that somebody is there.
+    // Even a refusal proves that the member is running.
     if (!mayMaintain) return answered()
     closedUntil.set(host, asked + askAgainMs)
     return statusOf(host, deadlineMs)
   }
 }
 
-/** What each of them says of itself. */
+/** The status of each host. */
 export const statusesOf = async (hosts: readonly Host[], deadlineMs?: number): Promise<MemberStatus[]> =>
   withOneLeader(await Promise.all(hosts.map(host => statusOf(host, deadlineMs))))
 
-/** A leader whose disk hangs is never told that the others chose another one: only the newest term's is right. */
+/** A leader whose disk hangs never learns that it was replaced. Only the leader of the newest term counts. */
 export function withOneLeader(statuses: readonly MemberStatus[]): MemberStatus[] {
   const termOf = (status: MemberStatus) => (status.answers && status.raftTerm) || 0
   const newest = Math.max(...statuses.map(termOf))
@@ -69,7 +69,9 @@ export function withOneLeader(statuses: readonly MemberStatus[]): MemberStatus[]
 const causeOf = (message: string) =>
   /Last error: (?:Error: )?(.+?)\.? Resolution note/.exec(message)?.[1] ?? message
 
-/** Each member tells the alarms of all, such as `memberID:123 alarm:NOSPACE`; without an id it is everybody's. */
+/**
+ * Each member lists all members' alarms, such as `memberID:123 alarm:NOSPACE`. An alarm without an id applies to all.
+ */
 function ownAlarms(errors: readonly string[], memberId: string): string[] {
   return errors.flatMap(text => {
     const [, of = memberId, alarm] = /^(?:memberID:(\d+) )?alarm:(\w+)/.exec(text) ?? []

@@ -3,7 +3,7 @@ import { v4, v7 } from 'uuid'
 import { describe, expect, it } from 'vitest'
 import { pageWindows, type Window } from './page-windows'
 
-/** Reads all keys in pages, as etcd would give them. `counted` is how many it counts for that. */
+/** Reads all keys in pages, as etcd would return them. `counted` is how many keys etcd would count meanwhile. */
 function readAll(keys: readonly string[], prefix: string, pageSize: number) {
   const sorted = keys.filter(key => key.startsWith(prefix)).sort()
   const next = pageWindows(prefix, pageSize)

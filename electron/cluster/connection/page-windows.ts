@@ -1,10 +1,10 @@
-/** Keys from `from` up to, not including, `to`; without `to` all that the prefix has from there. */
+/** Keys from `from` up to, not including, `to`. Without `to`: up to the end of the prefix. */
 export interface Window {
   from: string
   to?: string
 }
 
-/** What was read in a window, as far as it says where to read next. */
+/** The parts of a read's result that decide where to read next. */
 interface Page {
   kvs: readonly { key: string }[]
   /** Whether the window has keys after these. */
@@ -17,10 +17,11 @@ interface Page {
 const mostPages = 4
 
 /**
- * Says where each page of a long range is read. For every page etcd counts all the keys its range has: a million keys in
- * pages of 5,000 would be counted a hundred times over, which takes minutes. So a page is asked for in a window that ends
- * soon after it, where keys begin to look different. An empty window costs next to nothing, and is followed by a wider one.
- * @returns takes what was read in the last window, and says the next one; undefined after the end
+ * Chooses the key window for each page of a long range. For every page etcd counts all keys in the requested range: a
+ * million keys in pages of 5,000 would be counted a hundred times over, which takes minutes. So each window ends soon
+ * after its page, where the keys' common prefix changes. An empty window costs next to nothing, and is followed by a
+ * wider one.
+ * @returns a function from the last page to the next window; it returns undefined at the end
  */
 export function pageWindows(prefix: string, pageSize: number): (page: Page) => Window | undefined {
   let first: string | undefined
@@ -48,7 +49,7 @@ export function pageWindows(prefix: string, pageSize: number): (page: Page) => W
     }
     if (to === undefined) return undefined
     const from = to
-    // What all keys so far have in common, the next ones have too, as a rule.
+    // The next keys usually share the common prefix of all keys so far.
     const always = commonLength(first ?? last, last)
     const least = always < inCommon ? always : prefix.length
     inCommon = emptyInARow < 2 ? inCommon - 1 : least + Math.floor((inCommon - least) / 2)

@@ -81,7 +81,7 @@ it.concurrent.each(['kept', 'signed'] as const)(
     const leaseId = await connection.leases.grant(30)
     await write(connection, 'event:1')
     await saw('event:1')
-    // Time itself is the subject: a token that nobody uses is gone after its seconds.
+    // Real time must pass here: an unused token expires after a few seconds.
     await pause(3_000)
     await write(connection, 'event:2')
     await saw('event:2')

@@ -1,7 +1,7 @@
 import { Etcd3, type ISnapshotResponse, type IWatchRequest } from 'etcd3'
 import { type WatchMessage, watchMessageReader } from './watch-message'
 
-/** A watch's stream, as grpc-js gives it, with messages of ours. */
+/** A grpc-js watch stream that emits our own message type. */
 export interface RawWatch {
   on(event: 'data', listener: (message: WatchMessage) => void): this
   on(event: 'error', listener: (error: Error) => void): this
@@ -10,12 +10,12 @@ export interface RawWatch {
   cancel(): void
 }
 
-/** What etcd3 gives, whose own type says less: one of Node's streams. */
+/** etcd3 returns a Node stream, although its type does not say so. */
 export type RawSnapshot = AsyncIterable<ISnapshotResponse> & { cancel(): void }
 
 /** etcd3's client, with its long streams opened by us. */
 export class StreamClient extends Etcd3 {
-  /** etcd3's own `maintenance.snapshot()` does not say who asks, which a cluster with users refuses. */
+  /** etcd3's own `maintenance.snapshot()` sends no credentials, so a cluster with users refuses it. */
   snapshot(): Promise<RawSnapshot> {
     return this.pool.withConnection('Maintenance', ({ client, metadata }) => {
       const { snapshot } = client as unknown as {
@@ -25,7 +25,7 @@ export class StreamClient extends Etcd3 {
     })
   }
 
-  /** As etcd3's own `watchClient.watch()`, where a broken stream marks nothing: whoever opened it decides. */
+  /** Like etcd3's `watchClient.watch()`, but a broken stream does not mark the host as failed: the caller decides. */
   open(namespace: string): Promise<RawWatch> {
     return this.pool.withConnection('Watch', ({ client, metadata }) => {
       const { watch } = client as unknown as { watch: { requestSerialize(request: IWatchRequest): Buffer } }

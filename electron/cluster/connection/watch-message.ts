@@ -1,13 +1,13 @@
 import protobuf from 'protobufjs/minimal.js'
 import type { Change, KeyValue } from '../model'
 
-/** etcd's WatchResponse in the model's words. */
+/** etcd's WatchResponse in the types of model.ts. */
 export interface WatchMessage {
   clusterId: string
   revision: number
   created: boolean
   canceled: boolean
-  /** What a cancelled watch would have had to begin after; 0 when it was not compacted. */
+  /** The compaction revision that cancelled the watch; 0 if no compaction did. */
   compactRevision: number
   cancelReason: string
   /** More of the last revision follows. */
@@ -16,15 +16,15 @@ export interface WatchMessage {
 }
 
 /**
- * Reads WatchResponses off the wire, and takes `namespace` off their keys. etcd3's own reader fills in every field of
- * every message and writes each number as decimal text. A till reads what all the others sell, so it is spared that.
- * Field numbers: etcd 3.5 `api/etcdserverpb/rpc.proto`, `api/mvccpb/kv.proto`.
+ * Decodes WatchResponses and strips `namespace` from their keys. etcd3's decoder fills in every field and formats each
+ * number as decimal text, which is too costly for a till that reads every sale of all other tills. Field numbers: etcd
+ * 3.5 `api/etcdserverpb/rpc.proto`, `api/mvccpb/kv.proto`.
  */
 export function watchMessageReader(namespace: string): (bytes: Uint8Array) => WatchMessage {
   let lastClusterId: protobuf.Long | undefined
   let lastClusterText = ''
 
-  /** The same in every answer, and dear to write as text. */
+  /** Cached: the id is the same in every answer, and expensive to format. */
   function clusterId(reader: protobuf.Reader): string {
     const id = reader.uint64() as protobuf.Long
     if (id.low !== lastClusterId?.low || id.high !== lastClusterId.high) {

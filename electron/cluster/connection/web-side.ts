@@ -5,8 +5,7 @@ import type { Credentials } from '../access/model'
 import { ClusterFailure } from '../model'
 
 /**
- * What a member says on the web, which stands beside its gRPC on the same port unless the cluster was told otherwise, and
- * is open to whoever reaches it: its measurements, or its version.
+ * Reads a member's metrics or version over HTTP. By default etcd serves them on its gRPC port, without sign-in.
  * @throws ClusterFailure `unavailable`
  */
 export async function readWebSide(

@@ -31,9 +31,7 @@ function endOfPrefix(prefix: Buffer): Buffer {
 
 export type Wire = ReturnType<typeof wireFor>
 
-/**
- * Between the model's words and etcd's messages. The namespace is put on and taken off here and nowhere else.
- */
+/** Converts between the types of model.ts and etcd's messages. Adds and strips the namespace. */
 export function wireFor(namespace: string) {
   const key = (text: string) => Buffer.from(namespace + text)
   /** etcd refuses an empty key, so "all keys" begins at the smallest one. */
@@ -138,7 +136,7 @@ export function wireFor(namespace: string) {
     }
   }
 
-  /** Its condition never holds: it goes through the log of a quorum, as every change does, and changes nothing. */
+  /** A no-op whose condition never holds. It still goes through a quorum's log, like every write. */
   const nothing = txn({
     compare: [{ key: '\0', target: 'version', is: '<', revision: 0 }],
     success: [{ op: 'put', key: '\0', value: '' }],

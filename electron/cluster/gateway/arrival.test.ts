@@ -10,7 +10,7 @@ const host = '127.0.0.1'
 const secret = '12345678'
 
 let port: number
-/** What happens while the first till is let in. */
+/** Runs while the first till is being admitted. */
 let meanwhile: (() => Promise<void>) | undefined
 let close: () => Promise<void>
 beforeEach(async () => {

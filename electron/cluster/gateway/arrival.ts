@@ -9,19 +9,19 @@ import { bodyOf } from './body'
 import { handshakeTimeout, keepConnections } from './connections'
 import { whereabouts } from './inviter'
 
-/** What a till that was invited says. */
+/** The request of an invited till. */
 const request = z.strictObject({
   secret: z.string().max(100),
-  /** PEM; the private one stays where it was made. */
+  /** PEM. The private key never leaves the till. */
   publicKey: z.string().max(2_000),
-  /** Its computer and its data folder, as it names them in the cluster. */
+  /** The till's computer and data folder, as it names them in the cluster. */
   folder: z.string().max(1_000),
-  /** What tells that folder from every other one: computers may share a name. */
+  /** The unique id of that folder: computers may share a name. */
   folderId: id,
 })
 export type ArrivalRequest = z.infer<typeof request>
 
-/** What lets it into the cluster, beside its own key. */
+/** What the till needs to connect to the cluster, besides its private key. */
 export const arrivalAnswer = whereabouts.extend({
   authority: z.string(),
   certificate: z.string(),
@@ -30,19 +30,19 @@ export const arrivalAnswer = whereabouts.extend({
 export type ArrivalAnswer = z.infer<typeof arrivalAnswer>
 
 export interface ArrivalOptions {
-  /** Of this computer, in figures. */
+  /** An IP address of this computer. */
   address: string
   port: number
-  /** What this computer shows, its authority behind it. */
+  /** This computer's certificate, followed by its authority's. */
   certificate: KeyPair
   secret: string
-  /** Undefined: too late. */
+  /** Returns undefined if the invitation is already over. */
   admit(till: Omit<ArrivalRequest, 'secret'>): Promise<ArrivalAnswer | undefined>
-  /** Nobody is let in any more. */
+  /** Called when the invitation ends. */
   onEnd(how: ArrivalEnd): void
 }
 
-/** `guessed`: too many came with a wrong secret. */
+/** `guessed`: too many requests had a wrong secret. */
 export type ArrivalEnd = 'joined' | 'over' | 'guessed'
 
 const wrongSecrets = 5
@@ -72,7 +72,7 @@ export async function openArrival(options: ArrivalOptions): Promise<() => Promis
       const admitted = await admit(till)
       return { admitted, end: admitted ? 'joined' : 'over' }
     } catch (error) {
-      // Such as a key that is none: whoever knows the secret may come again.
+      // An invalid key, for example. A till that knows the secret may try again.
       isUsed = false
       throw error
     }
@@ -82,7 +82,7 @@ export async function openArrival(options: ArrivalOptions): Promise<() => Promis
   const server = createServer({ cert, key, minVersion: 'TLSv1.3', handshakeTimeout }, (message, response) => {
     answer(message).then(
       ({ admitted, end }) => {
-        // Not before the answer is out: the end of the invitation is the end of its connections.
+        // Wait until the answer is sent: ending the invitation closes its connections.
         if (end) response.once('close', () => onEnd(end))
         response.writeHead(admitted ? 200 : 403, { 'content-type': 'application/json', connection: 'close' })
         response.end(JSON.stringify(admitted ?? {}))

@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http'
 
 const longestBytes = 10_000
 
-/** @returns what somebody says as JSON; undefined where it is none, or too long */
+/** @returns the parsed JSON body; undefined if it is not JSON, or too long */
 export async function bodyOf(message: IncomingMessage): Promise<unknown> {
   let text = ''
   for await (const part of message.setEncoding('utf8')) {

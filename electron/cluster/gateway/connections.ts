@@ -2,10 +2,12 @@ import type { Server, Socket } from 'node:net'
 
 /** How long a caller may take for the TLS handshake: each open connection costs this till memory. */
 export const handshakeTimeout = 10_000
-/** So many may be open at once from one address before it is known who comes. */
+/** The most unauthenticated connections that one address may have open. */
 export const strangersOfOneAddress = 50
 
-/** Keeps one stranger from taking all connections that this computer can have. To be called before the server listens. */
+/**
+ * Keeps one stranger from taking all connections that this computer can have. To be called before the server listens.
+ */
 export function keepConnections(server: Server) {
   const sockets = new Set<Socket>()
   const strangers = new Set<Socket>()
@@ -21,13 +23,13 @@ export function keepConnections(server: Server) {
     })
   })
   return {
-    /** It is known who this is. @param socket the connection, or what is encrypted on it */
+    /** Marks a connection as authenticated. @param socket the TCP socket, or the TLS socket on top of it */
     welcome({ remoteAddress, remotePort }: Socket): void {
       for (const stranger of strangers)
         if (stranger.remoteAddress === remoteAddress && stranger.remotePort === remotePort)
           strangers.delete(stranger)
     },
-    /** Closes the server at once, also while somebody is connected who says nothing; what was said to him still goes out. */
+    /** Closes the server at once, even with silent clients connected. Data already written is still sent. */
     async close(): Promise<void> {
       const closed = new Promise(resolve => server.close(resolve))
       for (const socket of sockets) socket.destroySoon()

@@ -8,37 +8,37 @@ import { handshakeTimeout, keepConnections } from './connections'
 import { type InviterAnswer, type InviterQuestion, inviterPath, inviterQuestion, keptBackMs } from './inviter'
 
 export interface GatewayOptions {
-  /** Of this computer, in figures. */
+  /** An IP address of this computer. */
   address: string
-  /** One for each node that there may ever be, so that a till goes on with another one when a node dies. */
+  /** One port for each possible node, so that a till can switch to another node when one dies. */
   ports: readonly number[]
-  /** What this computer shows, its authority behind it. */
+  /** This computer's certificate, followed by its authority's. */
   certificate: KeyPair
-  /** Who vouches for those that come. */
+  /** The authority that signs the tills' certificates. */
   authority: string
   /** Where the nodes listen now. */
   nodes(): readonly string[]
-  /** @param fingerprint the SHA-256 of the certificate that somebody shows */
+  /** @param fingerprint the SHA-256 of the client's certificate */
   mayEnter(fingerprint: string): boolean
-  /** Told of each certificate that somebody was let in with. */
+  /** Called with the fingerprint of each admitted client. */
   onEnter(fingerprint: string): void
-  /** Tells a till how it stands; undefined where it is not let in any more. */
+  /** Answers a till's poll; undefined if the till is no longer admitted. */
   inviterAnswer(fingerprint: string, question: InviterQuestion): Promise<InviterAnswer | undefined>
 }
 
-/** Longer than an answer is kept back. */
+/** Longer than a poll is held open. */
 const webIdleMs = 2 * keptBackMs
 
 /**
- * The way from the local network to nodes that listen to their own computer alone. It ends the encryption and looks at who
- * comes; what is said it passes on as it is.
+ * Connects the local network to nodes that listen on loopback only. It terminates TLS, checks the client's certificate,
+ * and forwards the traffic unchanged.
  */
 export interface Gateway {
-  /** Those that lead to a node now. */
+  /** The ports that lead to a node now. */
   readonly ports: readonly number[]
-  /** Listens for as many nodes as there are by now. @throws when a port is taken */
+  /** Listens on one port for each current node. @throws when a port is taken */
   followNodes(): Promise<void>
-  /** Ends every connection of whoever may not enter any more. */
+  /** Closes all connections of tills that are no longer admitted. */
   cutOffUninvited(): void
   close(): Promise<void>
 }
@@ -56,7 +56,7 @@ export async function openGateway(options: GatewayOptions): Promise<Gateway> {
     if (fingerprint === undefined || node === undefined) return void socket.destroy()
     const { hostname: host, port } = new URL(node)
     if (socket.alpnProtocol !== 'h2') {
-      // Whoever was shut out is told so here, and nothing else.
+      // A till that was shut out learns that here, and gets nothing else.
       const fromNode = webSideOf({ host, port })
       const answer: RequestListener = (message, response) => {
         if (message.url === inviterPath) void answerTill(options, fingerprint, message, response)
@@ -105,7 +105,7 @@ export async function openGateway(options: GatewayOptions): Promise<Gateway> {
   let nodesBefore = 0
   const followNodes = async () => {
     const count = Math.min(nodes().length, ports.length)
-    // Where a node was the last time, tills have yet to be told that there is none.
+    // Keep a removed node's port open until the next call: the tills do not know of the removal yet.
     await closeFrom(Math.max(count, nodesBefore))
     nodesBefore = count
     while (doors.length < count) await openDoor(doors.length)
@@ -140,12 +140,12 @@ async function answerTill(
     response.writeHead(answer ? 200 : 403, { 'content-type': 'application/json', connection: 'close' })
     response.end(JSON.stringify(answer ?? {}))
   } catch {
-    // Such as a key that is none: a till sends a whole one.
+    // An invalid key, for example. A real till never sends one.
     response.writeHead(400, { connection: 'close' }).end()
   }
 }
 
-/** A node's measurements and its version. On the web it answers only to whoever calls it by the name of its own computer. */
+/** Forwards requests for a node's metrics and version. The node only accepts its own address as the HTTP host. */
 const webSideOf =
   (node: { host: string; port: string }): RequestListener =>
   ({ url: path }, response) => {

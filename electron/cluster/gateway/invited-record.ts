@@ -4,27 +4,27 @@ const keyPair = z.object({ certificate: z.string(), key: z.string() })
 
 /** A till on another computer that was let in. */
 const invitedTill = z.object({
-  /** What its data folder is called for good. */
+  /** The permanent id of the till's data folder. */
   id: z.string(),
   /** Computer and data folder, as the till names them. */
   folder: z.string(),
-  /** Where it found this computer last. */
+  /** The address at which the till last reached this computer. */
   address: z.string(),
-  /** SHA-256 of its certificates, the newest last. Those before that are good until it was seen. */
+  /** SHA-256 of the till's certificates, newest last. Older ones are accepted until the till uses the newest. */
   fingerprints: z.array(z.string()),
-  /** When the newest one ends. */
+  /** When the newest certificate expires. */
   until: z.iso.datetime(),
-  /** Somebody wants it to have a new one now. */
+  /** An admin has asked to renew the certificate now. */
   isToRenew: z.boolean().optional(),
   since: z.iso.datetime(),
 })
 export type InvitedTill = z.infer<typeof invitedTill>
 
-/** What the computer with the nodes remembers of those it let in. */
+/** What the computer that runs the nodes stores about its invited tills. */
 export const invitedRecord = z.object({
-  /** Vouches for this computer and for those it invited. */
+  /** Signs the certificates of this computer and of the invited tills. */
   authority: keyPair,
-  /** Where they are listened for; the first one is for those that only come to be let in. */
+  /** The ports to listen on. The first is only for accepting an invitation. */
   ports: z.array(z.number().int()).min(2),
   tills: z.array(invitedTill),
 })

@@ -4,18 +4,18 @@ import { json } from 'node:stream/consumers'
 import { z } from 'zod'
 import type { ClusterAccess } from '../access/model'
 
-/** What a till that was let in asks now and then of the computer that invited it. */
+/** The poll that an admitted till sends to the computer that invited it. */
 export const inviterQuestion = z.strictObject({
-  /** Its next key, PEM, to be vouched for; the private one stays where it was made. */
+  /** The till's next public key, PEM, to be certified. The private key never leaves the till. */
   publicKey: z.string().max(2_000).optional(),
-  /** Answer when there is something to do, or after a while. */
+  /** Long poll: answer when the till has something to do, or after `keptBackMs`. */
   wait: z.boolean().optional(),
 })
 export type InviterQuestion = z.infer<typeof inviterQuestion>
 
-/** Where that computer is found. */
+/** Where the inviting computer can be reached. */
 export const whereabouts = z.looseObject({
-  /** Its nodes, at the address by which the till came. */
+  /** Its nodes, at the address that the till connected to. */
   endpoints: z.array(z.string()).min(1),
   /** Its other addresses, and its names. */
   hosts: z.array(z.string()),
@@ -23,20 +23,21 @@ export const whereabouts = z.looseObject({
 export type Whereabouts = z.infer<typeof whereabouts>
 
 const inviterAnswer = whereabouts.extend({
-  /** The till is to come with a new key. */
+  /** The till must send a new key. */
   isDue: z.boolean(),
-  /** For the key that came. */
+  /** The certificate for the key in the question. */
   certificate: z.string().optional(),
 })
 export type InviterAnswer = z.infer<typeof inviterAnswer>
 
 export const inviterPath = '/till'
-/** So long an answer may be kept back: a till that hears nothing for longer looks for the computer elsewhere. */
+/** How long a poll may be held open. A till that gets no answer in time tries the computer's other addresses. */
 export const keptBackMs = 3_000
 const answersWithinMs = 2_000
 
 /**
- * Asks at the address in use and, where nobody answers, at every other one at once. Who answers is known by its authority.
+ * Asks at the current address and, if that fails, at all other addresses at once. The computer is recognised by its
+ * certificate authority.
  * @returns undefined where this till is not let in any more
  * @throws when that computer is not found
  */
@@ -51,7 +52,7 @@ export async function askInviter(
   } catch {
     signal.throwIfAborted()
     const others = (access.hosts ?? []).filter(host => host !== hostname)
-    // Where it is now, is news enough.
+    // Do not wait: the till needs the new address at once.
     return Promise.any(others.map(host => ask({ host, port }, access, { ...question, wait: false }, signal)))
   }
 }
@@ -72,7 +73,7 @@ async function ask(
     cert: certificate,
     key,
     minVersion: 'TLSv1.3',
-    // The authority vouches for one computer only, whatever that is called now.
+    // No name check: the authority certifies only one server, whose name may change.
     checkServerIdentity: () => undefined,
     timeout: answersWithinMs + (question.wait ? keptBackMs : 0),
   })

@@ -3,8 +3,8 @@ import { meetsFloor } from '../local/obtain/binary'
 import type { Node } from './nodes'
 
 /**
- * Where a member is in trouble, as etcd's own alerts say (etcd `contrib/mixin/mixin.libsonnet`): milliseconds that 99 in
- * 100 stay below, counts in fifteen minutes, shares of the whole.
+ * The thresholds of etcd's own alerts (etcd `contrib/mixin/mixin.libsonnet`): 99th percentiles in milliseconds, counts
+ * per fifteen minutes, and fractions.
  */
 export const troubleAt = {
   fsyncMs: 500,
@@ -15,16 +15,16 @@ export const troubleAt = {
   proposalsFailed: 5 * 15 * 60,
   quotaShare: 0.95,
   inUseShare: 0.5,
-  /** With less in use it is not worth the pause. */
+  /** With less data in use, defragmenting is not worth the pause. */
   inUseFromBytes: 100 * 1024 ** 2,
 }
 
-/** Its own one, that is: an alert is what a node says of ours. */
+/** Whether the problem is the node's certificate. A TLS alert means that the node rejected ours. */
 const isAboutCertificate = (problem: string) => /certificate/i.test(problem) && !/alert/i.test(problem)
 
 /** @returns what is wrong with a node now */
 function findingsOf({ status, pace }: Pick<Node, 'status' | 'pace'>): Finding[] {
-  // A member that this terminal cannot ask says nothing, which says nothing of it.
+  // This terminal cannot ask the member, which does not mean that it is unhealthy.
   if (!status) return []
   if (!status.answers) return [{ is: isAboutCertificate(status.problem) ? 'certificate' : 'silent' }]
   const { dbSizeBytes = 0, dbInUseBytes = 0, alarms = [], version } = status
@@ -49,7 +49,7 @@ function findingsOf({ status, pace }: Pick<Node, 'status' | 'pace'>): Finding[] 
   ]
 }
 
-/** What is measured: one slow write is no slow disk. Etcd's alerts, too, wait until it has been so for ten minutes. */
+/** Findings that must last ten minutes, as in etcd's alerts: one slow write does not make a slow disk. */
 const measured: readonly Finding['is'][] = [
   'little-space',
   'slow-disk',
@@ -60,9 +60,9 @@ const measured: readonly Finding['is'][] = [
 ]
 const lastsMs = 10 * 60_000
 
-/** Leaves out what has only just begun to be so. An answer that is missing changes nothing: what was so stays so. */
+/** Hides measured findings until they have lasted. A missing answer neither starts nor ends one. */
 export class LastingFindings {
-  /** What is measured wrong, and since when, by node and kind. */
+  /** The current measured findings and when each began, by node and kind. */
   #begun = new Map<string, { finding: Finding; at: number }>()
 
   /** @param now milliseconds on a clock that never jumps */

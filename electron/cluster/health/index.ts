@@ -5,21 +5,21 @@ import { type Quorum, watchQuorum } from './quorum'
 export type { Pace } from './pace'
 export type { Node, Quorum }
 
-/** How the cluster is, seen from this terminal, for as long as it runs. */
+/** The cluster's health as this terminal sees it, kept current while the terminal runs. */
 export interface HealthWatch {
   readonly quorum: Quorum
   readonly nodes: readonly Node[]
   /** @returns the way to stop listening */
   onChange(listener: () => void): () => void
-  /** Somebody looks: the nodes are asked each second until the returned function is called. */
+  /** For an open health page: polls the nodes every second until the returned function is called. */
   lookClosely(): () => void
   close(): void
 }
 
 const looksEveryMs = { seldom: 5_000, closely: 1_000 }
-/** However many pages are opened and closed. */
+/** The minimum time between polls, however often pages open and close. */
 const looksApartMs = 500
-/** The list of members and their measurements, of 160 KB each. */
+/** How often to read the member list and the members' metrics (160 KB each). */
 const moreEveryMs = { seldom: 30_000, closely: 10_000 }
 
 /** @param options.nameOf what to call a node that never said its name */

@@ -3,13 +3,13 @@ import { majorityOf } from '#shared/domain/quorum'
 /** A member with a vote. */
 interface Voter {
   answers: boolean
-  /** Where it is not known, it is taken for one of its own. */
+  /** If unknown, the member is assumed to have a computer to itself. */
   computer?: string | undefined
 }
 
 /**
- * How many more of the computers, or of the nodes, may fail while a quorum stays, whichever they are: the ones that
- * carry most go first. Three nodes on one computer are one computer.
+ * How many more computers, or nodes, may fail without losing the quorum. Assumes the worst case: the computers with the
+ * most nodes fail first. Three nodes on one computer count as one computer.
  * @returns -1 when there is no quorum now
  */
 export function mayFail(voters: readonly Voter[]): { computers: number; nodes: number } {

@@ -7,14 +7,14 @@ export type Histogram = ReadonlyMap<number, number>
 export interface Measurements {
   /** Seconds since the epoch: after a restart everything is counted from zero. */
   startedAt: number
-  /** What a status says, too, where one may ask for it. */
+  /** The same details as in a status, which not every user may request. */
   details: Omit<MemberDetails, 'alarms'>
   quotaBytes: number
   leaderChanges: number
   proposalsPending: number
   proposalsFailed: number
   slowApplies: number
-  /** How long the disk took to make a write safe, and to take a batch of them into the database. */
+  /** How long the disk took to sync a write, and to commit a batch of writes to the database. */
   fsync: Histogram
   commit: Histogram
   /** To the other members. */
@@ -45,8 +45,9 @@ const figures = {
 const sample = /^(\w+)(?:\{(.*)\})? (\S+)/
 
 /**
- * Takes these two dozen figures out of a member's `/metrics`, which has some 1,600 lines of them.
- * Names: etcd 3.5 `server/etcdserver/metrics.go`, `server/storage/{wal,backend}/metrics.go`, `server/etcdserver/api/rafthttp/metrics.go`.
+ * Takes these two dozen figures out of a member's `/metrics`, which has some 1,600 lines of them. Names: etcd 3.5
+ * `server/etcdserver/metrics.go`, `server/storage/{wal,backend}/metrics.go`,
+ * `server/etcdserver/api/rafthttp/metrics.go`.
  */
 export function readMeasurements(text: string): Measurements {
   const found = new Map<string, number>()
@@ -63,7 +64,7 @@ export function readMeasurements(text: string): Measurements {
     if (!counts) continue
     const bound = /\ble="([^"]+)"/.exec(labels)?.[1]
     const upTo = bound === '+Inf' ? Number.POSITIVE_INFINITY : Number(bound)
-    // One histogram a peer: together they say how long a message takes.
+    // etcd has one histogram per peer; add them up.
     counts.set(upTo, (counts.get(upTo) ?? 0) + Number(value))
   }
   const figure = (key: keyof typeof figures) => found.get(figures[key]) ?? 0
@@ -91,8 +92,8 @@ export function readMeasurements(text: string): Measurements {
 }
 
 /**
- * The duration that a `share` of what was counted between two readings stayed below, in milliseconds; undefined when
- * nothing was counted. Between two bounds it is taken to be spread evenly, as Prometheus' `histogram_quantile` does.
+ * The `share` quantile of the durations counted between two readings, in milliseconds; undefined if none were counted.
+ * Interpolates linearly within a bucket, like Prometheus' `histogram_quantile`.
  */
 export function quantileMs(
   before: Histogram | undefined,
@@ -108,7 +109,7 @@ export function quantileMs(
   let low = { bound: 0, count: 0 }
   for (const high of counts) {
     if (high.count >= rank) {
-      // Above the highest bound nothing more is known than that.
+      // The last bucket has no upper bound, so return its lower bound.
       if (high.bound === Number.POSITIVE_INFINITY) return low.bound * 1_000
       const within = (rank - low.count) / (high.count - low.count || 1)
       return (low.bound + (high.bound - low.bound) * within) * 1_000

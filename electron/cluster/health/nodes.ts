@@ -8,18 +8,18 @@ import { type Pace, PaceKeeper } from './pace'
 export interface Node {
   /** What people call it: its own name, or its address where it has none. */
   name: string
-  /** Where this terminal asks it; undefined for a member it was not told an address of. */
+  /** Undefined if this terminal has no address for the member. */
   endpoint: string | undefined
   /** The computer it runs on, as its peers reach it; undefined until the cluster said so. */
   computer: string | undefined
   memberId: string | undefined
   /** Undefined for a member that cannot be asked from here. */
   status: MemberStatus | undefined
-  /** Since when it answers, or does not: milliseconds since the epoch. */
+  /** When the node began to answer, or stopped: milliseconds since the epoch. */
   since: number
   /** Undefined where its measurements cannot be reached. */
   pace: Pace | undefined
-  /** A learner has none: it neither helps nor harms. */
+  /** False for a learner, which does not affect the quorum. */
   votes: boolean
   /** What is wrong with it. */
   findings: readonly Finding[]
@@ -32,18 +32,18 @@ interface Measured {
 
 type Asked = Pick<Connection, 'members' | 'care' | 'endpoints'>
 
-/** What is known of the nodes, put together from what each says and from what the cluster says of all. */
+/** Combines each node's own reports with the cluster's member list. */
 export class NodeBook {
   #connection: Asked
   #nameOf: (endpoint: string) => string
   #members: readonly Member[] = []
   #statuses: readonly MemberStatus[] = []
-  /** Undefined while nobody could say: those that a status does not tell to this user. */
+  /** The alarms, for a user who may not read them from a status. Undefined until a node has listed them. */
   #alarms: Awaited<ReturnType<Asked['care']['alarms']>> | undefined
   #measured = new Map<string, Measured>()
   #measuredTerm = 0
   #findings = new LastingFindings()
-  /** By endpoint: who was found there, so that a node that is gone keeps its name. */
+  /** The member id last seen at each endpoint, so that a dead node keeps its name. */
   #ids = new Map<string, string>()
   #since = new Map<string, { answers: boolean; at: number }>()
 
@@ -63,7 +63,7 @@ export class NodeBook {
     }
   }
 
-  /** Somebody else leads than when it was last measured, and only that says who. */
+  /** There was an election since the metrics were read, and only the metrics show this user who leads. */
   get isOutdated(): boolean {
     return this.#isToldLittle && this.#term > this.#measuredTerm
   }
@@ -114,7 +114,7 @@ export class NodeBook {
     })
     const known = new Set(asked.map(({ memberId }) => memberId))
     const others = this.#members
-      // One without a name was only announced, and has never run.
+      // A member without a name was added but has never run.
       .filter(({ memberId, name }) => !known.has(memberId) && name !== '')
       .map(member => ({
         endpoint: undefined,
@@ -131,7 +131,7 @@ export class NodeBook {
       .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   }
 
-  /** What a node does not tell this user by its status, its measurements tell everybody. */
+  /** Completes a status that this user may not read in full from the node's public metrics. */
   #completed(status: MemberStatus): MemberStatus {
     if (!status.answers || status.mayMaintain) return status
     const own = ({ memberId }: { memberId: string }) => memberId === status.memberId || memberId === '0'

@@ -1,6 +1,6 @@
 import { type Histogram, type Measurements, quantileMs } from './measurements'
 
-/** How fast a member worked lately: the times that 99 in 100 stayed below in five minutes, the counts of fifteen. */
+/** A member's recent performance: 99th percentiles over five minutes, and counts over fifteen. */
 export interface Pace {
   quotaBytes: number
   /** Undefined when there was nothing to time. */
@@ -26,7 +26,7 @@ export class PaceKeeper {
     // A member that was started again counts from zero, and so do we.
     if (this.#readings.at(-1)?.measured.startedAt !== measured.startedAt) this.#readings = []
     this.#readings.push({ at, measured })
-    // One older than the window stays: the window is counted from it.
+    // Keep one reading older than the window, as its baseline.
     while ((this.#readings[1]?.at ?? at) <= at - countsOverMs) this.#readings.shift()
     const since = (ms: number) =>
       this.#readings.findLast(reading => reading.at <= at - ms) ?? this.#readings[0]

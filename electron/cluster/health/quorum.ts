@@ -2,18 +2,18 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { ClusterFailure, type Connection } from '../model'
 
 /**
- * Whether the cluster can say what is true now: `electing` while one answer is missing, as when a leader died and the
- * others choose the next; `lost` when the one after it is missing, too.
+ * Whether the cluster has a quorum: `electing` after one missed answer, as during a leader election; `lost` after two
+ * in a row.
  */
 export type Quorum = 'there' | 'electing' | 'lost'
 
 const askEveryMs = 1_000
-/** With it a quorum that is lost right after an answer is called so 2.8 s later. */
+/** With this deadline, a quorum lost right after an answer is reported as lost 2.8 s later. */
 const deadlineMs = 900
 
 /**
- * Asks for something that only a quorum can do, each with its disk, whenever nothing else was confirmed for a second.
- * @param onChange told of each other state; it begins as `there`
+ * Sends a no-op write, which needs a quorum with working disks, whenever no other write was confirmed for a second.
+ * @param onChange called when the state changes; the initial state is `there`
  */
 export function watchQuorum(
   connection: Pick<Connection, 'confirm' | 'confirmedAt'>,
@@ -32,7 +32,7 @@ export function watchQuorum(
         continue
       }
       const before: Quorum = quorum
-      // The one that was silent may be one of several: now it is enough that any of them answers.
+      // After a missed answer, ask all members at once: several may be silent, and any one answer is enough.
       const answered = await isAnswered(connection, before !== 'there')
       quorum = answered ? 'there' : before === 'there' ? 'electing' : 'lost'
       if (signal.aborted) return
@@ -41,12 +41,12 @@ export function watchQuorum(
       await pause(nextAt - performance.now(), undefined, { signal, ref: false })
     }
   }
-  // Only the end of the watch ends its pause early.
+  // The loop only rejects when `close` aborts its pause.
   watch().catch(() => {})
   return { close: () => closing.abort() }
 }
 
-/** A refusal is an answer: of what is refused, selling tells. */
+/** A refusal counts as an answer here. Selling reports refused writes. */
 async function isAnswered(connection: Pick<Connection, 'confirm'>, atOnce: boolean): Promise<boolean> {
   const late = new AbortController()
   const answer = connection.confirm({ deadlineMs, atOnce }).then(

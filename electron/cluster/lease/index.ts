@@ -22,7 +22,7 @@ export interface KeptLease {
 export async function keepLease(connection: Connection, options: KeepLeaseOptions): Promise<KeptLease> {
   const { ttlSeconds, log, onLost } = options
   const ttlMs = ttlSeconds * 1_000
-  // Counted from before the message leaves: etcd begins to count later, so we never believe in it too long.
+  // Count from before the request is sent. etcd starts later, so we never overestimate the time left.
   let endsAt = performance.now() + ttlMs
   const leaseId = await connection.leases.grant(ttlSeconds)
   let timer: NodeJS.Timeout | undefined

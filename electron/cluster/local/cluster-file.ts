@@ -11,9 +11,9 @@ import { recallCluster } from './recall-cluster'
 const port = z.number().int().min(1).max(65_535)
 
 /**
- * What a data folder's cluster is made of, drawn once and kept in `cluster.json`: the members' data holds the peer
- * addresses, so that new ports would cost the quorum, and a random token keeps two clusters that meet on the same
- * ports from taking each other for one.
+ * The description of a data folder's cluster, generated once and kept in `cluster.json`. The members' data holds the
+ * peer addresses, so new ports would cost the quorum. The random token keeps two clusters apart if they meet on the
+ * same ports.
  */
 const clusterFile = z.object({
   v: z.literal(1),
@@ -24,9 +24,9 @@ const clusterFile = z.object({
         name: z.string().regex(/^[\w-]+$/),
         clientPort: port,
         peerPort: port,
-        /** What etcd calls it, in hexadecimal: noted once it votes. */
+        /** etcd's member id, in hexadecimal. Recorded once the node votes. */
         memberId: z.string().optional(),
-        /** The last entry of its log, when that was last noted. */
+        /** The last recorded end of the node's log. */
         reached: z.object({ term: z.number().int(), index: z.number().int() }).optional(),
       }),
     )
@@ -37,8 +37,8 @@ export type ClusterFile = z.infer<typeof clusterFile>
 export type ClusterNode = ClusterFile['nodes'][number]
 
 /**
- * Reads the folder's `cluster.json`, or draws one for `nodes` nodes. A cluster keeps the size it was made with, and what it is
- * made of, also where that file is lost.
+ * Reads the folder's `cluster.json`, or generates one for `nodes` nodes. An existing cluster keeps its size and its
+ * members, even if that file is lost.
  * @throws LocalClusterFailure `data-folder`
  */
 export async function readOrDrawCluster(dataDir: string, nodes: number): Promise<ClusterFile> {
@@ -55,7 +55,7 @@ export async function readOrDrawCluster(dataDir: string, nodes: number): Promise
   }
 }
 
-/** Writes down what the cluster is made of from now on. @throws LocalClusterFailure `data-folder` */
+/** Writes `cluster.json`. @throws LocalClusterFailure `data-folder` */
 export async function writeCluster(dataDir: string, cluster: ClusterFile): Promise<void> {
   const path = join(dataDir, 'cluster.json')
   try {
@@ -65,7 +65,7 @@ export async function writeCluster(dataDir: string, cluster: ClusterFile): Promi
   }
 }
 
-/** @returns the cluster with one more node, whose ports are free, under the lowest number that none has. */
+/** @returns the cluster with one more node, which gets free ports and the lowest unused number. */
 export async function withOneMore(cluster: ClusterFile): Promise<ClusterFile> {
   const [clientPort = 0, peerPort = 0] = await drawPorts(2)
   return {
@@ -74,7 +74,7 @@ export async function withOneMore(cluster: ClusterFile): Promise<ClusterFile> {
   }
 }
 
-/** @returns the cluster whose nodes get other data now: what was noted of theirs is true no more. */
+/** @returns the cluster without member ids and log positions, for nodes whose data is being replaced. */
 export function withoutNotes(cluster: ClusterFile): ClusterFile {
   return {
     ...cluster,

@@ -13,8 +13,8 @@ beforeEach(() => {
 afterEach(() => rmSync(dataDir, { recursive: true, force: true, maxRetries: 20 }))
 
 /**
- * Starts the cluster, sells, and gives it so many nodes. All of it is killed as soon as `step` is done, if one is named.
- * @returns what it found at its start, and what ended it
+ * Starts the cluster in a child process, sells, and resizes it. If `step` is given, everything is killed after it.
+ * @returns what the process found at its start, and how it ended
  */
 async function resize(size: number, step = '') {
   const script = join(import.meta.dirname, '../../testing/resizing-process.ts')
@@ -33,7 +33,7 @@ describe('a cluster that is killed while it changes its size', () => {
   it('starts again wherever its growth was cut short, has what was sold, and grows when asked again', {
     timeout: 120_000,
   }, async () => {
-    // What a node leaves whose removal was cut short at the very end.
+    // The leftovers of a node whose removal was interrupted at the very end.
     const data = join(dataDir, 'etcd', 'node-2', 'data', 'member', 'snap')
     mkdirSync(data, { recursive: true })
     writeFileSync(join(data, 'db'), 'of another time')

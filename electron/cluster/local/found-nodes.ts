@@ -6,7 +6,7 @@ import { missingAtEnd } from './log-search'
 import { nodeDataPath } from './node-arguments'
 import { dataOf, type FoundNode, furthestFirst, type NodeData } from './who-starts'
 
-/** Looks what each node has on its disk. @throws LocalClusterFailure `data-folder` */
+/** Reads where each node's log ends on disk. @throws LocalClusterFailure `data-folder` */
 export function findNodes(cluster: ClusterFile, folder: string): FoundNode[] {
   return cluster.nodes.map(node => {
     const path = nodeDataPath(join(folder, node.name))
@@ -18,18 +18,18 @@ export function findNodes(cluster: ClusterFile, folder: string): FoundNode[] {
   })
 }
 
-/** What a node that does not run has. */
+/** The state of a stopped node's data. */
 export interface NodeCopy {
   name: string
   data: NodeData
   /** Where its log ends; absent where it has none. */
   end: LogEnd | undefined
-  /** How many of those texts it never got; absent where its log does not tell. */
+  /** How many of the `written` texts the node lacks; undefined if its log does not show that. */
   lacks: number | undefined
 }
 
 /**
- * What the nodes of a data folder have, whoever knows most first.
+ * Describes the data of each node in a data folder, the most advanced node first.
  * @param written texts that were written to the cluster, in their order
  * @throws LocalClusterFailure `data-folder`
  */

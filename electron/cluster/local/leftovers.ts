@@ -6,7 +6,8 @@ import type { ProcessRecord } from './supervisor-protocol'
 
 /**
  * Ends what a killed supervisor left running on this data folder.
- * @throws LocalClusterFailure `in-use` when the application that started them still runs, or one of them cannot be ended.
+ * @throws LocalClusterFailure `in-use` when the application that started them still runs, or one of them cannot be
+ *   ended.
  */
 export async function endLeftovers(recordPath: string, log: Log): Promise<void> {
   const record = await readRecord(recordPath, log)
@@ -40,7 +41,7 @@ async function readRecord(path: string, log: Log): Promise<ProcessRecord | undef
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
     if (!(error instanceof SyntaxError)) throw dataFolderFailure(path, error)
-    // It is written whole, so that only the loss of power leaves half of it, and then nothing was left running.
+    // The record is written atomically, so only a power cut can break it, and no process survives that.
     log.warn({ 'error.message': error.message, 'file.path': path }, 'the record of running nodes is broken')
     return undefined
   }

@@ -1,20 +1,20 @@
 import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** An entry of a log: who led when it was written, and how many were before it. */
+/** The position of a log entry: its leader's term, and its index. */
 export interface LogPosition {
   term: number
   index: number
 }
 
 /**
- * Above zero where `one` is further than `other`, as elections decide it. A later leader may have cut what an earlier one wrote, so
- * the term goes before the index.
+ * Positive if `one` is ahead of `other`, by the rule of elections. A later leader may have cut off an earlier leader's
+ * entries, so the term counts before the index.
  */
 export const compareLogs = (one: LogPosition, other: LogPosition): number =>
   one.term - other.term || one.index - other.index
 
-/** Where the log of a node ends on its disk. The node need not run; where it does, what is just being written is left out. */
+/** Where a node's log ends on disk. The node need not run; if it does, a partly written record is ignored. */
 export interface LogEnd {
   /** Hexadecimal, as etcd's own tools write it. */
   memberId: string
@@ -23,16 +23,16 @@ export interface LogEnd {
   writtenAt: Date
 }
 
-/** A segment of the log is called by its number and by the index of its first entry (etcd, server/storage/wal/util.go). */
+/** A log segment's name is its number and the index of its first entry (etcd, server/storage/wal/util.go). */
 const segmentName = /^[\da-f]{16}-([\da-f]{16})\.wal$/
 
 export const logFolder = (dataPath: string): string => join(dataPath, 'member', 'wal')
 
 /**
- * Reads the end of a node's log without starting the node. The last segment says everything: each begins with the node's id
- * and with what the node knew by then.
+ * Reads the end of a node's log without starting the node. The last segment is enough, because each segment begins with
+ * the node's id and its state at that time.
  * @param dataPath the node's `data-dir`
- * @returns undefined where there is no log, or none that begins like one
+ * @returns undefined if there is no log, or its beginning is invalid
  */
 export function readLogEnd(dataPath: string): LogEnd | undefined {
   const folder = logFolder(dataPath)
@@ -52,7 +52,7 @@ export function readLogEnd(dataPath: string): LogEnd | undefined {
     const end = entry
       ? { term: Number(entry.numbers[2]), index: Number(entry.numbers[3]) }
       : { term: 0, index: Math.max(0, firstIndex - 1) }
-    // One that came from another node stands for all entries up to it.
+    // A snapshot received from another node replaces all entries up to its index.
     const isFurther = snapshot && snapshot.at > (entry?.at ?? 0) && Number(snapshot.numbers[1]) > end.index
     return {
       memberId: (member.numbers[1] ?? 0n).toString(16),
@@ -64,7 +64,7 @@ export function readLogEnd(dataPath: string): LogEnd | undefined {
   }
 }
 
-/** What records are, by their type (etcd, server/storage/wal/wal.go). */
+/** Record types (etcd, server/storage/wal/wal.go). */
 const metadata = 1
 const entries = 2
 const snapshots = 5
@@ -72,18 +72,18 @@ const snapshots = 5
 interface LogRecord {
   /** Where in the segment it begins. */
   at: number
-  /** The numbers its content begins with, by their fields in the format of protocol buffers. */
+  /** The leading numeric fields of the content, by protobuf field number. */
   numbers: (bigint | undefined)[]
 }
 
 const chunkBytes = 1024 * 1024
-/** What is looked at of a record: its length, its type, a checksum, and the numbers its content begins with. */
+/** Only the head of a record is read: length, type, checksum, and the leading numbers of its content. */
 const headBytes = 96
 
 /**
- * The last record of each type in a segment. A record is its length in eight bytes, whose highest one says how many zeros fill it
- * up, and its content. Where the length is zero, or the record is not there whole, the log ends. There may be a million of them,
- * so each is only passed by.
+ * The last record of each type in a segment. A record is an eight-byte length, whose top byte gives the padding,
+ * followed by the content. The log ends at a zero length or an incomplete record. There may be a million records, so
+ * the others are skipped without decoding.
  */
 function lastRecords(file: number): Map<number, LogRecord> {
   const { size } = fstatSync(file)
@@ -92,7 +92,7 @@ function lastRecords(file: number): Map<number, LogRecord> {
   let chunkAt = 0
   let filled = 0
   let last: (number | undefined)[] = []
-  /** The next chunk takes the place of this one. */
+  /** Copy the heads out before the next read overwrites the chunk. */
   const keep = () => {
     for (const [type, at] of last.entries())
       if (at !== undefined)
@@ -123,7 +123,7 @@ function contentNumbers(head: Buffer): (bigint | undefined)[] {
   return numbersIn(numbersIn(head.subarray(8)).text).numbers
 }
 
-/** The numbers a message begins with, by their fields, and what the first field holds that is none. */
+/** The leading numeric fields of a message, by field number, and the content of its first other field. */
 function numbersIn(bytes: Buffer): { numbers: (bigint | undefined)[]; text: Buffer } {
   const numbers: (bigint | undefined)[] = []
   let at = 0

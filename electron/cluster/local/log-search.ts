@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { logFolder } from './log-end'
 
 /**
- * Tells how many of these texts a node that does not run has never written, by its log: a log loses its end and never a middle,
- * so those are the last ones.
+ * Counts how many of these texts are missing from a stopped node's log. A log only ever loses its end, so the missing
+ * texts are the last ones.
  * @param texts in the order in which they were written to the cluster
  * @returns undefined where the log has none of them: it may begin after them
  */
@@ -16,7 +16,7 @@ export async function missingAtEnd(dataPath: string, texts: readonly string[]): 
     for (const name of names) if ((await readFile(join(folder, name))).includes(text)) return true
     return false
   }
-  /** What is before `known` is there, as far as it was looked at; what is from `missing` on is not. */
+  /** Binary search: texts before `known` count as present, texts from `missing` on are absent. */
   let [known, missing] = [0, texts.length]
   for (let at = texts.length - 1; known < missing; at = Math.floor((known + missing) / 2)) {
     const text = texts[at]

@@ -61,7 +61,7 @@ async function using<T>(cluster: LocalCluster, use: (connection: Connection) => 
 const nameOf = (sale: number) => `sale-${String(sale).padStart(3, '0')}`
 const patience = () => ({ signal: AbortSignal.timeout(20_000), againMs: 50 })
 
-/** The same sale may be made again where a node that hangs was asked. */
+/** A sale is retried if it went to a hanging node. */
 const sell = (cluster: LocalCluster, from: number, to: number) =>
   using(cluster, async connection => {
     for (let n = from; n < to; n++)
@@ -73,7 +73,7 @@ const sell = (cluster: LocalCluster, from: number, to: number) =>
 const sales = async (connection: Connection) =>
   (await untilAnswered(() => connection.range('sale-', 'sale.', { countOnly: true }), patience())).count
 
-/** As when the power goes: nobody ends anything in order. */
+/** Simulates a power cut: no node shuts down cleanly. */
 async function cutPower(cluster: LocalCluster): Promise<void> {
   for (const node of cluster.nodes) if (node.pid !== undefined) node.signal('SIGKILL')
   await cluster.stop()

@@ -40,7 +40,10 @@ async function start(
   return { cluster, connection }
 }
 
-/** Writes one key after another until it is told to stop. @returns what was confirmed, and the longest time without. */
+/**
+ * Writes one key after another until stopped.
+ * @returns the confirmed keys, and the longest gap between confirmations.
+ */
 function keepWriting(connection: Connection) {
   const confirmed: string[] = []
   let longestMs = 0

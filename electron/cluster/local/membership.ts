@@ -2,17 +2,17 @@ import { admitMember, dismissMember, removeLearners } from '../members'
 import type { ClusterCare, Member } from '../model'
 import type { LocalCluster } from './start-cluster'
 
-/** What is being done, for whoever watches. */
+/** The current step, for progress reports. */
 export type MembershipStep = { is: 'joining' | 'catching-up' | 'leaving'; node: string }
 
 type OnStep = (step: MembershipStep) => void
 
-/** For so long a node may take in what is there before it votes: some gigabytes. */
+/** How long a new node may take to catch up before it votes: enough for some gigabytes. */
 const catchUpMs = 5 * 60_000
 
 /**
- * Gives the cluster so many nodes while it serves; silent ones leave first, then the newest. What an earlier change left behind that was cut short is cleared away first,
- * so that asking once more completes it.
+ * Resizes the running cluster to `size` nodes. Silent nodes are removed first, then the newest. It first clears the
+ * leftovers of an interrupted change, so calling it again completes that change.
  * @throws ClusterFailure, LocalClusterFailure
  */
 export async function resizeCluster(
@@ -32,7 +32,7 @@ export async function resizeCluster(
 /**
  * Adds a node while the others serve.
  * @returns its name
- * @throws ClusterFailure, LocalClusterFailure; the cluster is then what it was
+ * @throws ClusterFailure, LocalClusterFailure; the cluster is then unchanged
  */
 export async function joinNode(local: LocalCluster, care: ClusterCare, onStep: OnStep): Promise<string> {
   await removeStrays(local, care)
@@ -71,9 +71,9 @@ export async function dismissNode(
 }
 
 /**
- * Has another node take the place of each that was left out, since it has lost its data: away first, then a new one, which copies
- * what the others have before it votes.
- * @throws ClusterFailure, LocalClusterFailure; asked once more it goes on
+ * Replaces each node that was left out because it lost its data. The old node is removed first; the new node copies the
+ * others' data before it votes.
+ * @throws ClusterFailure, LocalClusterFailure; calling it again continues the work
  */
 export async function replaceLeftOut(
   local: LocalCluster,
@@ -94,7 +94,7 @@ export async function hasStrays(local: LocalCluster, care: ClusterCare): Promise
 }
 
 /**
- * Takes away what a change left behind that was cut short: members without a vote, and nodes here that are not counted.
+ * Removes the leftovers of an interrupted change: learners, and local nodes that are not members.
  * @throws ClusterFailure, LocalClusterFailure
  */
 export async function removeStrays(local: LocalCluster, care: ClusterCare): Promise<void> {

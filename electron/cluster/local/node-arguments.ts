@@ -8,9 +8,9 @@ import type { StartsAs } from './who-starts'
 const quotaBytes = 4 * 1024 ** 3
 
 /**
- * Half of etcd's defaults, which are made for networks: here a message takes 0.1 ms, and a disk that stalls stalls all
- * nodes alike. A start takes about half the time, and so does replacing a dead leader, and two processors under
- * four times their load and 48 writers at once saw no change of leader.
+ * The election timeout is half of etcd's default, which is made for networks: here a message takes 0.1 ms, and a
+ * stalled disk stalls all nodes alike. This about halves the time to start, and to replace a dead leader. Two
+ * processors, overloaded fourfold and with 48 concurrent writers, saw no change of leader.
  */
 const heartbeatMs = 100
 const electionMs = 500
@@ -36,14 +36,14 @@ export function nodeArguments(
     ['initial-advertise-peer-urls', peerUrl(node)],
     ['initial-cluster', cluster.nodes.map(member => `${member.name}=${peerUrl(member)}`).join(',')],
     ['initial-cluster-token', cluster.token],
-    // Only founders may begin a cluster: a node without data would take part in one that has forgotten everything.
+    // Only founders may create a cluster. Otherwise nodes that lost their data could form a new, empty one.
     ['initial-cluster-state', as === 'founder' ? 'new' : 'existing'],
     ['heartbeat-interval', String(heartbeatMs)],
     ['election-timeout', String(electionMs)],
     ['auto-compaction-mode', 'periodic'],
     ['auto-compaction-retention', '1h'],
     ['quota-backend-bytes', String(quotaBytes)],
-    // etcd's JSON gateway takes requests from any web page that guesses the port; gRPC a page cannot speak.
+    // etcd's JSON gateway accepts requests from any web page that guesses the port. A page cannot speak gRPC.
     ['enable-grpc-gateway', 'false'],
     ['host-whitelist', loopback],
     ['logger', 'zap'],
@@ -66,7 +66,7 @@ function logRotation(version: string): [string, string][] {
   ]
 }
 
-/** Without them every new leader gives every hold its full time again. */
+/** Without lease checkpoints, every new leader resets every hold to its full time. */
 function leaseCheckpoints(version: string): [string, string][] {
   if (compareVersions(version, '3.6.0') >= 0) {
     return [['feature-gates', 'LeaseCheckpoint=true,LeaseCheckpointPersist=true']]

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 
 const tailBytes = 64 * 1024
 
-/** When a log is put aside, and how many of those are kept. */
+/** The size at which a log is rotated, and how many old logs are kept. */
 export const logLimits = { megabytes: 8, filesKept: 3 }
 
 export const nodeLogPath = (folder: string): string => join(folder, 'etcd.log')
@@ -16,7 +16,7 @@ export async function putAsideFullLog(folder: string): Promise<void> {
   if (log && log.size > logLimits.megabytes * 1024 * 1024) await rename(path, `${path}.old`)
 }
 
-/** @returns what a node last complained of, in its own words; undefined when it said nothing. */
+/** @returns the last error that a node printed; undefined if there is none. */
 export async function lastComplaint(folder: string): Promise<string | undefined> {
   const logged = (await readTail(nodeLogPath(folder)))
     .split('\n')
@@ -26,7 +26,7 @@ export async function lastComplaint(folder: string): Promise<string | undefined>
   return logged ?? (said.split('\n')[0] || undefined)
 }
 
-/** @returns the message of a line of etcd's log, if it tells of a failure. */
+/** @returns the message of a line of etcd's log, if the line reports a failure. */
 function readLine(text: string): string | undefined {
   try {
     const line: { level?: string; msg?: string; error?: string } = JSON.parse(text)

@@ -37,8 +37,8 @@ export async function planNode(
     arguments: nodeArguments(cluster, node, { folder: home, version: binary.version, as }),
     dataPath: nodeDataPath(home),
     ...(as === 'member' && { note: { memberId: node.memberId, reached: node.reached } }),
-    // Nodes without data ask the others, and wait one second for each that listens but does not answer yet. Begun one
-    // by one they are there in a fraction of that.
+    // A node without data asks its peers, and waits one second for each that listens but does not answer yet. Starting
+    // the nodes one by one takes a fraction of that.
     ...(isAwaited && { answersAt: `${peerUrl(node)}/version` }),
     stderrPath: nodeStderrPath(home),
   }

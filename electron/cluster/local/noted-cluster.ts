@@ -6,24 +6,27 @@ import { compareLogs, readLogEnd } from './log-end'
 import { nodeDataPath } from './node-arguments'
 import type { NodeNote } from './who-starts'
 
-/** A killed application leaves notes that are this old at most: an older copy of a node's data is told by them. */
+/** After a kill, the noted log positions are at most this old. They reveal an older copy of a node's data. */
 const noteEveryMs = 60_000
 
-/** What a running cluster is made of, and how far the data of its nodes has come. Each change is on disk before it counts. */
+/** The members of a running cluster and their log positions. Each change is on disk before it takes effect. */
 export interface NotedCluster {
   readonly now: ClusterFile
   /** @throws LocalClusterFailure `data-folder` */
   change(edit: (cluster: ClusterFile) => ClusterFile | Promise<ClusterFile>): Promise<void>
-  /** The node votes: what it confirms, others count on. @throws LocalClusterFailure `data-folder` */
+  /**
+   * Records that the node votes, so the others rely on the entries it confirms.
+   * @throws LocalClusterFailure `data-folder`
+   */
   counts(name: string): Promise<void>
   /** Notes the end of each log for the last time. */
   close(): Promise<void>
 }
 
 /**
- * Begins to note how far the nodes come.
- * @param voting those whose data is noted
- * @param onNote told of each node whenever it has come further
+ * Starts recording the nodes' log positions.
+ * @param voting the names of the nodes to record
+ * @param onNote called whenever a node's log has advanced
  * @throws LocalClusterFailure `data-folder`
  */
 export async function noteCluster(

@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { LocalClusterFailure } from './failure'
 import { findPortHolder } from './port-holder'
 
-/** Where the nodes listen: to their own computer alone. */
+/** The nodes listen on loopback only. */
 export const loopback = '127.0.0.1'
 
 /** Below the ranges from which Linux, macOS and Windows take ports for outgoing connections. */
@@ -26,7 +26,7 @@ export async function drawPorts(count: number): Promise<number[]> {
 /** The kernel may need a moment to take back the ports of a node that was just killed; nobody holds them then. */
 const portsFreeWithinMs = 3_000
 
-/** @throws LocalClusterFailure `port-taken`, with who has one of them */
+/** @throws LocalClusterFailure `port-taken`, naming the process that holds a port */
 export async function refuseTakenPorts(ports: readonly number[]): Promise<void> {
   const giveUpAt = performance.now() + portsFreeWithinMs
   for (;;) {

@@ -8,7 +8,7 @@ afterEach(() => {
   for (const child of spawned.splice(0)) child.kill('SIGKILL')
 })
 
-/** A process that runs until it is ended, whatever it is asked. */
+/** A process that ignores SIGTERM. */
 async function startStubborn() {
   const script = "process.on('SIGTERM', () => {}); process.stdout.write('up'); setInterval(() => {}, 1000)"
   const child = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'pipe', 'ignore'] })

@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 
 const run = promisify(execFile)
 
-/** One process for good: pids are used again, a pid together with its start time is not. */
+/** Identifies a process uniquely: pids are reused, but a pid with its start time is not. */
 export interface ProcessIdentity {
   pid: number
   /** Opaque text that only this machine's `identify` understands. */
@@ -38,14 +38,14 @@ async function endProcess(identity: ProcessIdentity): Promise<void> {
   if (!(await isRunning(identity))) return
   kill(identity.pid, 'SIGKILL')
   const deadline = performance.now() + goneWithinMs
-  // The end of a process that is not our child can only be looked for.
+  // The process is not our child, so we have to poll for its end.
   while (await isRunning(identity)) {
     if (performance.now() > deadline) throw new Error(`Process ${identity.pid} does not end.`)
     await delay(10)
   }
 }
 
-/** Sends a signal. @returns false when there was nobody to take it. */
+/** Sends a signal. @returns false if there is no such process. */
 export function kill(pid: number, signal: NodeJS.Signals): boolean {
   try {
     return process.kill(pid, signal)
@@ -72,7 +72,7 @@ async function linuxStartTime(pid: number): Promise<string | undefined> {
   // The second field is the command in brackets and may hold spaces; state is the third field, start time the 22nd.
   const fields = stat?.slice(stat.lastIndexOf(')') + 2).split(' ')
   const [state, ticks] = [fields?.[0], fields?.[19]]
-  // A zombie has ended; only its parent has not looked yet.
+  // A zombie has ended; its parent just has not reaped it yet.
   if (ticks === undefined || state === 'Z' || state === 'X') return undefined
   // Ticks count from the boot, so they alone could match after a restart of the machine.
   const boot = await readFile('/proc/sys/kernel/random/boot_id', 'utf8')

@@ -7,8 +7,8 @@ const askAgainMs = 20
 const answerMs = 2_000
 
 /**
- * Resolves as soon as one of the nodes answers for the cluster, which it can only with a quorum; rejects when `signal` aborts
- * first. How many there are proves nothing: a change that was cut short may have left nodes that the cluster does not count.
+ * Resolves as soon as one node is healthy, which requires a quorum; rejects if `signal` aborts first. Counting the
+ * nodes would prove nothing: an interrupted change may have left nodes that are not members.
  */
 export async function waitForQuorum(endpoints: readonly string[], signal: AbortSignal): Promise<void> {
   const done = new AbortController()
@@ -21,8 +21,8 @@ async function waitUntilHealthy(endpoint: string, signal: AbortSignal): Promise<
 }
 
 /**
- * etcd's /health makes a linearizable read, so that "true" means: there is a leader, and a quorum follows it. A cluster that is
- * full or has damaged data also has to start: only then it can be mended.
+ * etcd's /health makes a linearizable read, so that "true" means: there is a leader, and a quorum follows it. A cluster
+ * that is full or has damaged data also has to start: only then it can be mended.
  */
 function isHealthy(endpoint: string, signal: AbortSignal): Promise<boolean> {
   return new Promise(resolve => {

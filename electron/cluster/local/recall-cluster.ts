@@ -7,15 +7,15 @@ import { logFolder, readLogEnd } from './log-end'
 import { nodeDataPath } from './node-arguments'
 import { drawPorts } from './ports'
 
-/** How etcd writes down who belongs to a cluster, in its log and in its database; all addresses are of this computer. */
+/** How etcd stores a member in its log and its database. All addresses are loopback. */
 const memberText =
   /\{"id":(\d+),"peerURLs":\["http:\/\/127\.0\.0\.1:(\d+)"\],(?:"isLearner":true,)?"name":"([\w-]+)"/g
-/** What a node says of itself at each start. */
+/** The name and client URL that a node publishes at each start. */
 const clientText = /"name":"([\w-]+)","clientURLs":\["http:\/\/127\.0\.0\.1:(\d+)"\]/g
 
 /**
- * Finds out what a cluster is made of whose `cluster.json` is lost, by the data of its nodes: with new addresses they would not
- * find each other. One that has no data is found in that of the others.
+ * Rebuilds a lost `cluster.json` from the nodes' data, because the nodes would not find each other at new addresses. A
+ * node without data is found in the data of the others.
  * @param folder where each node has a folder of its own
  * @returns undefined where no node has data
  */
@@ -31,7 +31,7 @@ export async function recallCluster(folder: string): Promise<ClusterFile | undef
     for (const text of await textsOf(path)) {
       for (const [, id = '', peerPort, name = ''] of text.matchAll(memberText)) {
         const memberId = BigInt(id).toString(16)
-        // A name may have been given again: whoever has data says which of them is meant.
+        // A name may have been reused. Prefer the member that has data.
         if (!nodes.has(name) || withData.has(memberId))
           nodes.set(name, { name, peerPort: Number(peerPort), memberId })
       }
@@ -39,11 +39,11 @@ export async function recallCluster(folder: string): Promise<ClusterFile | undef
     }
 
   const found = [...nodes.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
-  // Where it never said its own, any will do.
+  // A node that never published its client port gets any free port.
   const free = await drawPorts(found.length)
   return {
     v: 1,
-    // It only matters where a cluster begins.
+    // The token only matters when a cluster is founded.
     token: randomUUID(),
     nodes: found.map((node, n) => ({ ...node, clientPort: clientPorts.get(node.name) ?? free[n] ?? 0 })),
   }

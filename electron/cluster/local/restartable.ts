@@ -1,6 +1,6 @@
 import type { LocalCluster } from './start-cluster'
 
-/** One that can be ended and started again, and stays the same to whoever holds it. */
+/** A cluster that can be restarted while callers keep the same object. */
 export interface RestartableCluster extends LocalCluster {
   /** Also after a start that failed. @throws LocalClusterFailure */
   restart(): Promise<void>

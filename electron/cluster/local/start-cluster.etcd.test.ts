@@ -52,7 +52,7 @@ const read = (cluster: LocalCluster, key: string) =>
 
 const clusterFile = () => JSON.parse(readFileSync(join(dataDir, 'cluster.json'), 'utf8'))
 
-/** A port that this very process holds, and is said to. */
+/** Holds a port in this process, which the failure should then name. */
 async function holdPort(port: number): Promise<Server> {
   const server = createServer()
   await new Promise<void>(resolve => server.listen(port, '127.0.0.1', resolve))

@@ -25,18 +25,18 @@ export interface LocalClusterOptions {
   nodes: 1 | 3 | 5
   binary: EtcdBinary
   log: Log
-  /** There was a house in this data folder: nodes without data have lost it. */
+  /** This data folder has had a house, so a node without data has lost its data. */
   usedBefore?: boolean
-  /** A person has decided that the data of this node is what is there: the others copy it. */
+  /** The node whose data a person has chosen to continue with. The other nodes copy it. */
   goOnWith?: string
-  /** Told of every start and end of a node. */
+  /** Called whenever a node starts or ends. */
   onNode?(event: NodeEvent): void
 }
 
 export interface LocalNode {
   readonly name: string
   readonly endpoint: string
-  /** Where the other nodes reach it: by this the cluster knows it, from before its first start. */
+  /** Where the other nodes reach it. The cluster identifies the node by this URL, even before its first start. */
   readonly peerUrl: string
   /** Undefined while the node is not running. */
   readonly pid: number | undefined
@@ -46,27 +46,26 @@ export interface LocalNode {
 
 /** The embedded cluster: real etcd processes on this computer's loopback, as children of a supervisor. */
 export interface LocalCluster {
-  /** Why a backup did not take its place, where one was to: it is the cluster of before. */
+  /** Why a planned restore was undone, if it was. The previous cluster is running then. */
   readonly undone?: string | undefined
-  /** Of the nodes it has now. */
+  /** The endpoints of the current nodes. */
   readonly endpoints: string[]
   readonly nodes: LocalNode[]
-  /** Nodes that do not run, since their data is gone or is less than what they had. Others have to take their places. */
+  /** Nodes that do not run because they lost some or all of their data. They must be replaced. */
   readonly leftOut: readonly string[]
   /** Kills a node and leaves it down, until `startNode` or the cluster's next start. */
   stopNode(name: string): void
   /** @throws LocalClusterFailure `data-folder` */
   startNode(name: string): Promise<void>
   /**
-   * Draws one more node, which is only started once the cluster knows it.
+   * Allocates one more node. It is started only after the cluster has added it as a member.
    * @throws LocalClusterFailure `data-folder`
    */
   addNode(): Promise<LocalNode>
   /** The cluster counts on the node's vote from now on. @throws LocalClusterFailure `data-folder` */
   counts(name: string): Promise<void>
   /**
-   * Takes a node away from here, which the cluster does not count on any more. Its data is deleted, or put aside where the
-   * node was left out.
+   * Removes a local node that is no longer a member. Its data is deleted, or put aside if the node was left out.
    * @throws LocalClusterFailure `data-folder`
    */
   dropNode(name: string): Promise<void>
@@ -160,7 +159,7 @@ async function startNodes(options: LocalClusterOptions, undone: string | undefin
         await cluster.change(withOneMore)
         const node = cluster.now.nodes.find(each => !before.some(({ name }) => name === each.name))
         if (!node) throw new Error('One more than some are none.')
-        // One that had this name may have been dropped without its data, where that was cut short.
+        // An interrupted removal may have left the data of an earlier node with this name.
         await removeFolder(join(folder, node.name))
         return localNode(node, pids)
       },
@@ -183,8 +182,8 @@ async function startNodes(options: LocalClusterOptions, undone: string | undefin
 }
 
 /**
- * Everything that must be so before the first node starts: none of an earlier run is left, and nobody has its ports.
- * @returns who starts
+ * Runs before the first node starts: ends the nodes of an earlier run, and checks that the ports are free.
+ * @returns the nodes to start
  */
 async function prepare(
   cluster: ClusterFile,
@@ -199,7 +198,7 @@ async function prepare(
     : goingOnWith(goOnWith, cluster.nodes)
 }
 
-/** Whoever wants to know what was in it finds it there, until the next one is put aside. */
+/** Keeps a node's folder for inspection, until another folder of that name is put aside. */
 async function putAside(home: string): Promise<void> {
   const aside = `${home}.aside`
   await removeFolder(aside)

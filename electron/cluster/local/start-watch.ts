@@ -5,9 +5,9 @@ import { waitForQuorum } from './quorum'
 import type { NodeEvent } from './supervisor-protocol'
 
 const patienceMs = 60_000
-/** So long the nodes that know most have the time to agree on a leader without the others. */
+/** How long the most advanced nodes get to elect a leader before the others start. */
 const aloneMs = 10_000
-/** A node killed once by chance starts again; one that dies three times on end has a reason. */
+/** One death may be chance; a node that dies three times in a row has a real problem. */
 const deathsTooMany = 3
 
 /** Watches a start: it succeeds with a quorum, and fails when so many nodes keep dying that there will be none. */
@@ -42,7 +42,7 @@ export function startWatch(folder: string): StartWatch {
       lastDeath = event
       deaths.set(event.name, (deaths.get(event.name) ?? 0) + 1)
       const dying = [...deaths.values()].filter(count => count >= deathsTooMany).length
-      // Half of them may be dying where one is left of a change that was cut short, and is not counted.
+      // Tolerate half of the nodes dying: one may be a non-member left by an interrupted change.
       if (dying > size / 2) hopeless.abort()
       else if (dying > 0) delayed()
     },

@@ -11,9 +11,9 @@ const lastBackoffMs = 15_000
 /** The nodes of one cluster, kept running by a supervisor that is itself replaced when it dies. */
 export interface Supervision {
   begin(plan: SupervisorPlan): void
-  /** Starts a node of the plan that was stopped, or another one, which then belongs to the plan. */
+  /** Restarts a stopped node, or adds a new node to the plan and starts it. */
   start(node: NodePlan): void
-  /** A node's data has come so far: it is never started again with less. */
+  /** Records a node's log position. The node is never restarted with less data. */
   note(name: string, note: NodeNote): void
   /** Kills a node and leaves it down until it is started, or the cluster is. */
   stop(name: string): void
@@ -23,8 +23,7 @@ export interface Supervision {
 
 /**
  * Starts a supervisor at once, so that it comes up while its plan is being made.
- *
- * @param onEvent told of every start and end of a node, also of those that lost their supervisor.
+ * @param onEvent called whenever a node starts or ends, including nodes that lost their supervisor.
  */
 export function supervise(log: Log, onEvent: (event: NodeEvent) => void): Supervision {
   const running = new Set<string>()
@@ -36,7 +35,7 @@ export function supervise(log: Log, onEvent: (event: NodeEvent) => void): Superv
   let supervisor: Supervisor = spawnSupervisor(log, observe)
   const ending = new AbortController()
 
-  /** What is to run now: whoever replaces a supervisor begins with it. */
+  /** The current plan. A replacement supervisor starts with it. */
   let wanted: SupervisorPlan | undefined
 
   const keep = async (plan: SupervisorPlan) => {

@@ -4,9 +4,9 @@ import type { Log } from '../../logging/log'
 import { childCommand } from '../../own-process/child-command'
 import type { NodeEvent, SupervisorOrder } from './supervisor-protocol'
 
-/** The supervisor as the application holds it. */
+/** The application's handle on the supervisor process. */
 export interface Supervisor {
-  /** It sends events from the first one on. */
+  /** The supervisor sends events from the first order on. */
   order(order: SupervisorOrder): void
   /** Ends the nodes and then the supervisor. */
   end(): Promise<void>
@@ -19,7 +19,7 @@ export function spawnSupervisor(log: Log, onEvent: (event: NodeEvent) => void): 
   const child = spawn(process.execPath, childCommand('supervisor', import.meta.dirname), {
     stdio: ['pipe', 'pipe', 'pipe'],
     env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
-    // In a session of its own a terminal's Ctrl-C does not end the nodes before the application has closed.
+    // A separate session, so that Ctrl-C in a console does not end the nodes before the application has closed.
     detached: process.platform !== 'win32',
     windowsHide: true,
   })

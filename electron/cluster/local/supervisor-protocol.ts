@@ -2,15 +2,15 @@ import type { ProcessIdentity } from './processes'
 import type { NodeNote } from './who-starts'
 
 /**
- * What the application and its supervisor say to each other, one JSON value a line. The application writes orders to
- * the supervisor's stdin, the plan first; that stdin closes is the order to end everything, whether the application
- * meant it or was killed.
+ * The messages between the application and its supervisor, one JSON value per line. The application writes orders to
+ * the supervisor's stdin, the plan first. When stdin closes, the supervisor ends everything, whether the application
+ * closed it or was killed.
  */
 export type SupervisorOrder =
   | { order: 'begin'; plan: SupervisorPlan }
   /** Starts a node, and again whenever it dies. */
   | { order: 'start'; node: NodePlan }
-  /** The node's data has come so far: from now on it is not started with less. */
+  /** Records a node's log position. The node is never restarted with less data. */
   | { order: 'note'; name: string; note: NodeNote }
   /** Kills a node and leaves it down. */
   | { order: 'stop'; name: string }
@@ -27,25 +27,25 @@ export interface NodePlan {
   command: string
   arguments: string[]
   dataPath: string
-  /** What its data must hold; absent as long as it may be without any. */
+  /** The least that the node's data must contain; absent while it may start without data. */
   note?: NodeNote
   /** Where the node must answer over HTTP before the next one is started; without it they start side by side. */
   answersAt?: string
-  /** Gets what the process says outside its log, such as a panic; begun anew at every start. */
+  /** Receives output outside etcd's log, such as a panic. Truncated at every start. */
   stderrPath: string
 }
 
 /** What happened to a node, as the supervisor saw it. */
 export type NodeEvent =
   | { type: 'started'; name: string; pid: number }
-  /** It was not started: its data is gone, or is less than what it had. */
+  /** The node was not started because it lost some or all of its data. */
   | { type: 'data-lost'; name: string }
   | {
       type: 'exited'
       name: string
       exitCode: number | null
       signal: string | null
-      /** Why it could not even be started, where that is so. */
+      /** Why the process could not be spawned, if it could not. */
       problem?: string
       /** Absent: it was told to stop, and stays down. */
       restartInMs?: number

@@ -23,11 +23,11 @@ import { dataOf, type NodeNote } from './who-starts'
 
 const firstBackoffMs = 250
 const lastBackoffMs = 15_000
-/** A node that ran this long was well; its next death is a new story. */
+/** A node that ran this long was healthy, so its backoff is reset. */
 const healthyAfterMs = 30_000
 /**
- * How long nodes may take to end by themselves. etcd is safe to kill at any moment, and asked to end it has closed its
- * files within milliseconds; the seconds it then waits for its peers, who are ending too, are for nothing.
+ * How long nodes get to exit before they are killed. etcd is safe to kill at any moment, and closes its files within
+ * milliseconds of being asked to end. It would then waste seconds waiting for peers that are ending too.
  */
 const politeMs = 500
 
@@ -42,7 +42,7 @@ interface RunningNode {
 
 let ending = false
 const running = new Map<string, RunningNode>()
-/** By node: its next start, where it died. */
+/** The restart timer of each dead node. */
 const restarts = new Map<string, NodeJS.Timeout>()
 /** Those that were told to stop. */
 const stopped = new Set<string>()
@@ -62,7 +62,7 @@ async function startAll(plan: SupervisorPlan): Promise<void> {
   }
 }
 
-/** Resolves when somebody answers there, or nobody did in time: then the next node's start has to do without. */
+/** Resolves when the URL answers, or after a timeout: the next node then starts anyway. */
 async function untilAnswers(url: string): Promise<void> {
   const deadline = performance.now() + answerMs
   while (!ending && performance.now() < deadline && !(await answers(url))) await delay(askAgainMs)
@@ -80,8 +80,8 @@ function answers(url: string): Promise<boolean> {
 }
 
 /**
- * Starts a node, and again `backoffMs` after its death, each time waiting twice as long. One whose data is gone stays down: it
- * would vote, and has forgotten what it confirmed.
+ * Starts a node, and restarts it `backoffMs` after it dies, doubling the wait each time. A node that lost data stays
+ * down: it would vote although it has forgotten entries that it confirmed.
  */
 function start(plan: SupervisorPlan, node: NodePlan, backoffMs: number): void {
   const startedAt = performance.now()
@@ -118,14 +118,14 @@ function start(plan: SupervisorPlan, node: NodePlan, backoffMs: number): void {
   }
 }
 
-/** As told by the application; a node that runs already stays as it is. */
+/** Handles the `start` order. A node that is already running is left alone. */
 function startAgain(plan: SupervisorPlan, node: NodePlan): void {
   stopped.delete(node.name)
   notes.delete(node.name)
   if (!running.has(node.name) && !restarts.has(node.name)) start(plan, node, firstBackoffMs)
 }
 
-/** Kills it at once: a node that is asked to end hands its leadership over first, and nothing would be learnt. */
+/** Kills the node at once. A graceful stop would hand over leadership first, and so not show a real failure. */
 function stop(name: string): void {
   stopped.add(name)
   clearTimeout(restarts.get(name))
@@ -180,7 +180,7 @@ async function end(plan: SupervisorPlan): Promise<void> {
   for (const { pid } of children) {
     if (pid === undefined) continue
     kill(pid, 'SIGTERM')
-    // A frozen process would not hear it.
+    // A frozen process must be resumed to handle the signal.
     if (process.platform !== 'win32') kill(pid, 'SIGCONT')
   }
   const patience = setTimeout(() => {
@@ -192,7 +192,7 @@ async function end(plan: SupervisorPlan): Promise<void> {
 }
 
 async function main(): Promise<void> {
-  // The application may be gone before us; what we have to tell is then for nobody.
+  // The application may have exited already, so ignore write errors.
   process.stdout.on('error', () => undefined)
   const orders = createInterface({ input: process.stdin })
   for (const signal of ['SIGTERM', 'SIGHUP'] as const) process.on(signal, () => orders.close())

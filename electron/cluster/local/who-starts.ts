@@ -2,10 +2,10 @@ import type { ClusterNode } from './cluster-file'
 import { LocalClusterFailure } from './failure'
 import { compareLogs, type LogEnd } from './log-end'
 
-/** What was noted of the data of a node that votes: it may hold more, and never less. */
+/** The recorded state of a voting node's data. The data may be ahead of it, but never behind. */
 export type NodeNote = Pick<ClusterNode, 'memberId' | 'reached'>
 
-/** A node, and where the log ends that it has now. */
+/** A node, and the current end of its log. */
 export interface FoundNode {
   node: ClusterNode
   end: LogEnd | undefined
@@ -26,7 +26,7 @@ export function dataOf(end: LogEnd | undefined, note: NodeNote): NodeData {
   return note.reached && compareLogs(end.last, note.reached) < 0 ? 'older' : 'whole'
 }
 
-/** Sorts nodes by how much their logs know, the most first. */
+/** Sorts nodes by log position, the most advanced first. */
 export const furthestFirst = (
   { end }: { end: LogEnd | undefined },
   { end: other }: { end: LogEnd | undefined },
@@ -44,26 +44,27 @@ export type StartsAs = 'member' | 'founder' | 'newcomer'
 export interface Starting {
   node: ClusterNode
   as: StartsAs
-  /** It waits until the others serve, or do not agree on a leader. */
+  /** The node starts only once the others serve, or fail to elect a leader. */
   isSpare?: boolean
 }
 
-/** etcd is there with some twenty entries in its log; whoever sells has more within a minute. */
+/** A new etcd has some twenty log entries. A cluster in use exceeds this limit within a minute. */
 const foundingEntries = 100
 
 /**
- * Says which nodes start, and how. A node that has lost its data, or a part of it, has forgotten what it confirmed. It would
- * vote all the same, and together with a node that is behind it would be a majority that never saw the last sales. So it does
- * not start; whoever has everything does, where that is a majority. Of these, as many as are needed begin, those that know
- * most: what was noted is up to a minute old, so that one which was put back as it was since then seems whole.
+ * Decides which nodes start, and how.
  *
- * @param usedBefore there was a house in this data folder: whoever has no data has lost it
+ * A node that lost some or all of its data has forgotten entries that it confirmed. It would still vote, and with a
+ * lagging node it could form a majority that never saw the last sales. So only whole nodes start, and only if they are
+ * a majority. The most advanced start first, just enough for a quorum: the notes are up to a minute old, so a node
+ * rolled back by less than that looks whole.
+ * @param usedBefore this data folder has had a house, so a node without data has lost its data
  * @throws LocalClusterFailure `data-lost` when a person has to decide
  */
 export function whoStarts(found: readonly FoundNode[], usedBefore: boolean): Starting[] {
   const isNoted = found.some(({ node }) => node.memberId !== undefined)
   const isBegun = isNoted || found.some(({ end }) => end && end.last.index > foundingEntries)
-  // Also where the very first start was cut short, and some of them have begun.
+  // This includes an interrupted first start, after which some nodes already have data.
   if (!isBegun && !usedBefore) return found.map(({ node, end }) => ({ node, as: end ? 'member' : 'founder' }))
 
   const whole = found.filter(({ node, end }) => dataOf(end, node) === 'whole')
@@ -76,8 +77,8 @@ export function whoStarts(found: readonly FoundNode[], usedBefore: boolean): Sta
 }
 
 /**
- * Where a person has decided to go on with what one node has, it starts with as many others as it needs for a majority, and
- * they are empty. So they vote for nobody else, and everything in its log stays, also what it did not know to be confirmed.
+ * Used when a person has chosen to continue with one node's data. That node starts with just enough empty nodes for a
+ * majority. They can elect no other node, so its whole log survives, even entries it did not know to be confirmed.
  */
 export function goingOnWith(name: string, nodes: readonly ClusterNode[]): Starting[] {
   const [own, others] = [nodes.filter(node => node.name === name), nodes.filter(node => node.name !== name)]

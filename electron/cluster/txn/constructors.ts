@@ -1,9 +1,9 @@
 import type { Compare, Op, Txn } from '../model'
 
-/** Nobody has this key. */
+/** The key does not exist. */
 export const absent = (key: string): Compare => ({ key, target: 'create', is: '=', revision: 0 })
 
-/** Somebody has this key. */
+/** The key exists. */
 export const present = (key: string): Compare => ({ key, target: 'create', is: '>', revision: 0 })
 
 /** Nobody wrote this key since it was read at `modRevision`; 0 stands for a key that was absent. */
@@ -40,5 +40,5 @@ export const getPrefix = (prefix: string, options: { limit?: number; countOnly?:
   ...options,
 })
 
-/** A transaction in a transaction: it sees what is written before it, but its compares see the state before all. */
+/** A nested transaction. Its operations see earlier writes, but its compares see the state before the outer one. */
 export const nested = (txn: Txn): Op => ({ op: 'txn', txn })

@@ -4,8 +4,8 @@ import type { Txn } from '../model'
 export const maxOps = 128
 
 /**
- * Whether etcd takes a transaction of this size (v3rpc/key.go checkTxnRequest): a nested one may carry the limit less the longest
- * list of each transaction that it stands in.
+ * Whether etcd accepts a transaction of this size (v3rpc/key.go checkTxnRequest). A nested transaction's limit is
+ * reduced by the longest list of each enclosing transaction.
  */
 export function fits({ compare, success, failure = [] }: Txn, room = maxOps): boolean {
   const left = room - Math.max(compare.length, success.length, failure.length)

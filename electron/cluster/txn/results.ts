@@ -6,7 +6,7 @@ export function flattened(results: readonly OpResult[]): OpResult[] {
 }
 
 /**
- * What the `get` at this place of the list that ran found: its key's value, or undefined when there is none.
+ * The value found by the `get` at `index` of the list that ran; undefined if the key does not exist.
  * @throws when there is no `get` at that place.
  */
 export const valueAt = (results: readonly OpResult[], index: number): KeyValue | undefined =>

@@ -1,8 +1,8 @@
 import type { Op, Txn } from '../model'
 
 /**
- * How a transaction is built, for the log of one that etcd calls malformed: how many compares and operations each level has, and
- * no key or value of anybody.
+ * Describes a transaction for the log when etcd rejects it as malformed: the number of compares and operations at each
+ * level, without any keys or values.
  */
 export function shapeOf({ compare, success, failure = [] }: Txn): string {
   return `${compare.length} compares, then ${listShape(success)}, else ${listShape(failure)}`

@@ -24,7 +24,7 @@ async function startForgetfulCluster() {
       await cluster.stop()
       await rm(join(dataDir, 'etcd'), { recursive: true })
       const file = join(dataDir, 'cluster.json')
-      // Nobody would found a cluster over nodes that are known to have had data.
+      // Drop the notes: no cluster is founded on nodes that are known to have had data.
       const drawn = withoutNotes(JSON.parse(await readFile(file, 'utf8')))
       await writeFile(file, JSON.stringify({ ...drawn, ...(token === 'new' && { token: randomUUID() }) }))
       cluster = await start()

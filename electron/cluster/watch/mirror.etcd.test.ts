@@ -11,7 +11,7 @@ beforeAll(async () => {
   cluster = await workerCluster()
 })
 
-/** Writes at as many revisions, eight in flight. @returns the revisions, in order. */
+/** Writes `count` revisions, eight in flight. @returns the revisions, in order. */
 async function writeRevisions(connection: Connection, count: number, value: string): Promise<number[]> {
   const revisions: number[] = []
   let written = 0

@@ -10,12 +10,12 @@ export interface MirrorOptions {
   prefix: string
   /** What a snapshot reads, where that is less than what is watched. */
   snapshotPrefixes?: readonly string[]
-  /** Everything up to there is known already: no snapshot is taken for as long as the watch can go on from it. */
+  /** The caller already has everything up to here. No snapshot is taken if the watch can continue from it. */
   after?: Snapshot | undefined
   log: Log
   /**
-   * Begins a picture of everything at one revision, at the start and after every loss of continuity. One that is not
-   * `done` was given up: the next begins from nothing.
+   * Begins a picture of all keys at one revision, at the start and whenever the watch cannot continue. A picture that
+   * never gets `done` was abandoned; the next one starts empty.
    */
   onSnapshot(): Picture
   /** All changes of one revision, each revision exactly once, in order. */
@@ -25,16 +25,16 @@ export interface MirrorOptions {
 
 /** A picture that is being taken. */
 export interface Picture {
-  /** Some of the keys, in no particular order. The next ones are read when it has settled. */
+  /** Receives some of the keys, in no particular order. Reading continues when the call has settled. */
   take(kvs: readonly KeyValue[]): void | Promise<void>
-  /** When all those were taken: prefixes to read besides, at the same revision. */
+  /** Called after the snapshot's prefixes are read. Returns further prefixes to read at the same revision. */
   others?(snapshot: Snapshot): Promise<readonly string[]>
-  /** That was all of them; what was delivered before is void now. */
+  /** The picture is complete, and replaces everything delivered before it. */
   done(snapshot: Snapshot): void
 }
 
 export interface MirrorState {
-  /** `snapshot`: reading everything; `live`: the watch stands; `reconnecting`: what is shown may be old. */
+  /** `snapshot`: reading everything; `live`: the watch is open; `reconnecting`: the data may be stale. */
   phase: 'snapshot' | 'live' | 'reconnecting'
   /** When the phase began. */
   since: Date
@@ -78,14 +78,14 @@ export function mirror(options: MirrorOptions): Mirror {
 
   const deliver = (changes: readonly Change[]) => {
     for (const [revision, group] of byRevision(changes)) {
-      // A watch may begin a little earlier than it was asked to; what is known is not told twice.
+      // A watch may begin a little earlier than requested. Skip revisions that were already delivered.
       if (revision < cursor) continue
       cursor = revision + 1
       onChanges(revision, group)
     }
   }
 
-  /** Tries until it has one; the cluster may be electing a leader, or compacting under a long snapshot. */
+  /** Retries until a snapshot succeeds: the cluster may be electing a leader, or compact during a long snapshot. */
   const nextSnapshot = async (): Promise<{ picture: Picture; snapshot: Snapshot }> => {
     for (let tries = 1; ; tries++) {
       const picture = onSnapshot()

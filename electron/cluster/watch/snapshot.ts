@@ -7,10 +7,9 @@ export interface Snapshot {
 }
 
 /**
- * Reads every key under the prefixes, page by page and side by side, all at one revision: that of the first page, which
- * the others wait for. Nothing is kept: each page is given to `take`, in no particular order. The next one of its prefix
- * is read meanwhile, and the one after it when `take` has settled.
- * @param others says which prefixes are to be read besides, when all of those were taken
+ * Reads all keys under the prefixes, in pages and in parallel, at the revision of the first page, which the others wait
+ * for. Each page goes to `take`, in no particular order, and is not kept. Each prefix reads one page ahead of `take`.
+ * @param others called after `prefixes` are read; returns further prefixes to read
  * @throws ClusterFailure `compacted` when a page's revision was compacted before it was read; begin again.
  */
 export async function takeSnapshot(
@@ -36,7 +35,7 @@ export async function takeSnapshot(
   return snapshot
 }
 
-/** The same, each asked for while the one before is dealt with. */
+/** Yields the same items, fetching the next while the caller handles the current one. */
 async function* aheadOf<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
   const source = items[Symbol.asyncIterator]()
   let coming = source.next()
@@ -44,7 +43,7 @@ async function* aheadOf<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
     const item = await coming
     if (item.done) return
     coming = source.next()
-    // Whoever gives up in between does not wait for it any more.
+    // A caller that stops early never awaits this promise.
     coming.catch(() => {})
     yield item.value
   }

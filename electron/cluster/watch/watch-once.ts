@@ -1,6 +1,6 @@
 import type { ClusterFailure, Connection, WatchResponse } from '../model'
 
-/** A stream that stood for this long was not refused at the door: the next try need not wait. */
+/** A stream that stayed open this long was not refused outright, so the next try need not wait. */
 const stoodMs = 1_000
 
 /** How a stream ended: the next one can go on from the cursor, or a snapshot is needed first, or all is over. */
@@ -8,7 +8,7 @@ export interface Ended {
   next: 'watch' | 'snapshot' | 'nothing'
   why: string
   endpoint: string
-  /** It was of use: the pauses between tries begin anew. */
+  /** The stream delivered changes or stayed open for a while, so the backoff is reset. */
   stood: boolean
 }
 
@@ -49,7 +49,7 @@ export function watchOnce(options: WatchOnceOptions): Promise<Ended> {
       reject(signal.reason)
     }
 
-    /** A member may lag behind the one before; that the cluster went back is only true if its leader says so. */
+    /** This member may just lag behind the previous one. Only a linearizable read proves that the cluster went back. */
     const verifyRevision = async () => {
       const newest = await connection.range(prefix, `${prefix}\0`, { countOnly: true })
       if (newest.clusterId !== clusterId || newest.revision < cursor() - 1)

@@ -38,7 +38,7 @@ interface Sold {
   lines: readonly TicketLine[]
   discountMinor?: number
   feeMinor?: number
-  /** Of the money, what was paid by card; the rest in cash. */
+  /** The share paid by card; the rest is paid in cash. */
   cardShare?: number
 }
 
@@ -77,7 +77,7 @@ function soldOrder({ lines, discountMinor = 0, feeMinor = 0, cardShare = 0 }: So
   }
 }
 
-/** What the engine makes of the order, at the day `day` of December. */
+/** The order after the engine applies a step on day `day` of December. */
 async function afterStep(order: Order, day: number, plan: PlanStep): Promise<Order> {
   const at = `2026-12-${String(day).padStart(2, '0')}T12:00:00Z`
   const mark = () => ({
@@ -118,7 +118,7 @@ const exchange = async (
       basket: basket as unknown as OpenBasket,
       payments: [{ method: 'cash', amountMinor: paidMinor, tenderedMinor: paidMinor }],
     })
-  // What it costs more is only known to whoever tries.
+  // Try without paying first: the refusal gives the extra amount due.
   const dueMinor = await afterStep(order, day, plan(0)).then(
     () => 0,
     (refusal: { data: { dueMinor?: number } }) => refusal.data.dueMinor ?? Number.NaN,
@@ -131,7 +131,7 @@ const cancel = (order: Order, day: number) =>
 
 interface Sale {
   prices: number[]
-  /** Parts of one: what is off the prices, what is paid by card. */
+  /** Fractions: the discount on the prices, and the share paid by card. */
   off: number
   cardShare: number
   feeMinor: number
@@ -139,12 +139,12 @@ interface Sale {
 
 interface Step {
   what: 'refund' | 'exchange' | 'cancel' | 'void'
-  /** Of the tickets that are left, and of what they are worth. */
+  /** A fraction of the remaining tickets, and of their worth. */
   share: number
   to: number[]
 }
 
-/** All of it is off; the first exchange then spreads that over both tickets, and the second one gives money back. */
+/** A full discount. The first exchange spreads it over both tickets, and the second gives money back. */
 const discountSpreadAnew: [Sale, Step[]] = [
   { prices: [0, 2], off: 1, feeMinor: 0, cardShare: 0 },
   [

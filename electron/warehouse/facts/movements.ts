@@ -10,7 +10,7 @@ export interface Movement {
   line: TicketLine
   quantity: 1 | -1 | 0
   worth: Worth
-  /** What of its worth is owed and not yet handed back, below zero; above zero where that debt is paid. */
+  /** Negative: the part of the worth that is owed and not yet paid back. Positive: the payment of that debt. */
   dueMinor?: number
   at: string
   /** The step that did it; undefined for the sale itself. */
@@ -24,9 +24,9 @@ interface Had {
 }
 
 /**
- * Everything that came into an order that was sold, and went out of it, in the order it happened. An order says how it
- * stands now: what stood there before an exchange is found by undoing them, the last one first. The amounts of all
- * movements add up to what was taken less what was given back or is due back.
+ * All movements into and out of a sold order, oldest first. An order stores its current state, so earlier states are
+ * found by undoing its exchanges, the last first. The amounts of all movements add up to the money taken, less the
+ * money given back or due back.
  */
 export function movementsOf(order: Order): Movement[] {
   if (!countsAsRevenue(order)) return []
@@ -55,7 +55,7 @@ export function movementsOf(order: Order): Movement[] {
   return tax?.isOfTotal ? withTaxOfTotal(movements, tax.basisPoints ?? 0) : movements
 }
 
-/** Each movement bears what it changes of the tax in the order's sum, so together they are the tax on its receipt. */
+/** Each movement carries the change it makes to the tax on the order's total, so they add up to the receipt's tax. */
 function withTaxOfTotal(movements: readonly Movement[], basisPoints: number): Movement[] {
   let keptMinor = 0
   return movements.map(movement => {
@@ -68,7 +68,7 @@ function withTaxOfTotal(movements: readonly Movement[], basisPoints: number): Mo
   })
 }
 
-/** What an exchange gave back stands in its difference. */
+/** Leaves out the refunds of exchanges, which are part of each exchange's difference. */
 function refundsByStep({ refunds, exchanges = [] }: Order): [string, Refund[]][] {
   const bySteps = new Map<string, Refund[]>()
   for (const refund of refunds)
@@ -81,7 +81,7 @@ function refundsByStep({ refunds, exchanges = [] }: Order): [string, Refund[]][]
 function beforeExchanges({ lines, exchanges = [] }: Order): { first: TicketLine[]; taken: TicketLine[][] } {
   let first = [...lines]
   const taken = exchanges.toReversed().map(({ from, to }) => {
-    // New tickets stand last. One that changed its seat with another order since is found by that alone.
+    // New tickets come last. A ticket whose seat was since swapped with another order is found by position alone.
     const brought = to.map(place => {
       const at = first.findLastIndex(line => isSamePlace(line, place))
       return first.splice(at >= 0 ? at : first.length - 1, 1)
@@ -111,8 +111,8 @@ function exchanged(
 }
 
 /**
- * What one step gave back, perhaps in several ways. Money that is due stops being the house's with the step, and leaves the
- * drawer with the later step that pays it.
+ * The movements of one step's refunds, which may use several methods. Money due back stops being the house's at this
+ * step, and leaves the drawer at the later step that pays it.
  */
 function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Movement[] {
   const back = parts.flatMap(part => part.lines).flatMap(place => takeOut(had, place))
@@ -136,11 +136,11 @@ function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Movem
   })
 }
 
-/** The id of the step that paid at this instant what was due. */
+/** The id of the step that paid back due money at this instant. */
 export const payingStep = (steps: Order['steps'], at: string): string | undefined =>
   steps?.find(step => step.at === at && isAction(step.action, 'paid-back'))?.operationId
 
-/** Takes the ticket on a place out of `had`; of two that were there one after the other, the later one. */
+/** Removes the ticket for a place from `had`; the later ticket if there are two. */
 function takeOut(had: Had[], place: Pick<TicketLine, 'eventId' | 'areaId' | 'slot'>): Had[] {
   const at = had.findLastIndex(({ line }) => isSamePlace(line, place))
   return at < 0 ? [] : had.splice(at, 1)

@@ -6,7 +6,7 @@ import { countsAsRevenue, stateOf } from '#shared/domain/order-states'
 import type { OrderRow, PaymentRow, ReservationRow, TicketRow } from '../schema/tables'
 import { type Movement, movementsOf, payingStep } from './movements'
 
-/** What an order says in the warehouse. */
+/** An order's rows in the warehouse. */
 export interface OrderFacts {
   order: OrderRow
   tickets: TicketRow[]
@@ -17,8 +17,9 @@ export interface OrderFacts {
 type MomentOf = (at: number) => HouseMoment
 
 /**
- * Everything the warehouse keeps of an order as it stands. Made anew whenever the order changes. A rebuild makes millions
- * of these rows: they are written out field by field, since putting them together from parts takes ten times as long.
+ * Everything the warehouse keeps of an order as it stands. Made anew whenever the order changes. A rebuild makes
+ * millions of these rows: they are written out field by field, since putting them together from parts takes ten times
+ * as long.
  */
 export function factsOf(order: Order, momentOf: MomentOf): OrderFacts {
   const isRevenue = countsAsRevenue(order)

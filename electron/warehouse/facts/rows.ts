@@ -17,19 +17,19 @@ import * as tables from '../schema/tables'
 import { holdRows } from './hold-rows'
 import { factsOf } from './order-facts'
 
-/** What one key says in the warehouse: rows of one table or of several. */
+/** One key's rows in the warehouse, in one table or several. */
 type Rows = readonly (readonly [table: AnyTable, rows: readonly object[]])[]
 
-/** How a kind of key is told in the warehouse. */
+/** How a kind of key becomes rows. */
 export interface Telling {
   kind: Aggregate
-  /** The tables it stands in; it may have no rows there. */
+  /** The tables in which the kind can have rows. */
   tables: readonly AnyTable[]
-  /** Whether a stored text surely has no rows: most claims are sales, of which the orders tell. */
+  /** Whether a stored text certainly has no rows. Most claims are sales, which the orders already cover. */
   isSilent?(text: string): boolean
   /**
-   * Reads what this build wrote without looking at each field: it was checked then, and checking a million orders again
-   * would take most of a rebuild. Undefined where the text is another one.
+   * Parses a value in this build's format without validation: it was validated when written, and validating a million
+   * orders again would take most of a rebuild. Returns undefined for any other text.
    */
   readWhole?(text: string): unknown
   /** @param key the parts of the etcd key, which its rows have in the key column of these tables */
@@ -41,7 +41,7 @@ const all: readonly Telling[] = [
     kind: keyspace.order,
     tables: [tables.orders, tables.tickets, tables.payments, tables.reservations],
     readWhole(text) {
-      // The tickets of a group are stored in short, which its schema undoes.
+      // A group's tickets are stored packed, and need the schema to unpack them.
       const isShort = text.includes('"kinds":[') || text.includes('"slots":[')
       const order = keyspace.order.isWhole(text) && !isShort ? JSON.parse(text) : undefined
       return Object.hasOwn(orderStates, order?.status) ? order : undefined

@@ -1,7 +1,7 @@
 import type { Order, TicketLine } from '#shared/domain/order'
 import { feesOf, paidPricesMinor, spreadMinor, taxesOf } from '#shared/domain/order-rules'
 
-/** What became of a ticket's price. `paidMinor` is always `priceMinor - discountMinor + feeMinor`; the tax is in it. */
+/** The breakdown of a ticket's price. `paidMinor` is always `priceMinor - discountMinor + feeMinor`, tax included. */
 export interface Worth {
   priceMinor: number
   discountMinor: number
@@ -12,7 +12,8 @@ export interface Worth {
 
 /**
  * What each of `lines` cost when all of them together cost `totalMinor`, to the cent.
- * @param discounts those that were taken off them, where it is known; else the lines say what is missing, or it is spread over all
+ * @param discounts the discounts on these lines, if known; otherwise the lines' own amounts are used, or the discount
+ *   is spread over all lines
  */
 export function worthOf(
   { fees, taxes }: Pick<Order, 'fees' | 'taxes'>,
@@ -33,7 +34,7 @@ export function worthOf(
   const paid = prices.map((price, n) => price + (feeParts[n] ?? 0))
   const included = taxesOf({ lines, discounts: off, fees: ownFees, taxes })
   const taxParts = spreadMinor(sum(included.map(tax => tax.amountMinor)), paid)
-  // An exchange of an earlier release spread what is off an order over all its tickets anew: the rest is told of the first that came.
+  // In earlier releases an exchange spread the discount over all tickets again. The rest goes to the first line.
   const restMinor = totalMinor - sum(paid)
   return lines.map(({ priceMinor }, n) => {
     const ownRestMinor = n === 0 ? restMinor : 0
@@ -47,10 +48,7 @@ export function worthOf(
   })
 }
 
-/**
- * Gives money back for tickets of this worth, in proportion, in as many parts as it takes: their prices first, then
- * their fees.
- */
+/** Returns a function that splits each part of a refund over these tickets in proportion: prices first, then fees. */
 export function givingBack(worths: readonly Worth[]): (amountMinor: number) => Worth[] {
   const weights = worths.map(({ paidMinor, feeMinor }) => Math.max(0, paidMinor - feeMinor))
   const fees = worths.map(({ feeMinor }) => feeMinor)
@@ -67,7 +65,7 @@ export function givingBack(worths: readonly Worth[]): (amountMinor: number) => W
   }
 }
 
-/** What is given back of one ticket when it is `backMinor` in all. */
+/** The breakdown of a refund of `backMinor` in total for one ticket. */
 function backOf({ paidMinor, feeMinor, taxMinor }: Worth, backMinor: number): Worth {
   const feeBackMinor = Math.max(0, backMinor - (paidMinor - feeMinor))
   const taxBackMinor = paidMinor > 0 ? Math.round((taxMinor * backMinor) / paidMinor) : 0
@@ -82,7 +80,7 @@ function backOf({ paidMinor, feeMinor, taxMinor }: Worth, backMinor: number): Wo
 
 export const nothing: Worth = { priceMinor: 0, discountMinor: 0, feeMinor: 0, taxMinor: 0, paidMinor: 0 }
 
-/** The same with every amount turned round. */
+/** Negates every amount. */
 export const negative = (worth: Worth) => less(nothing, worth)
 
 function less(from: Worth, off: Worth): Worth {

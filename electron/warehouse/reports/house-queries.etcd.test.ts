@@ -5,8 +5,8 @@ import { openReportingHouse, type ReportingHouse } from '../../testing/reporting
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 
 /*
- * The small house a week before its evening: seat 0 is given back, seat 1 sold, seat 2 exchanged for seat 3, seat 4 given
- * back and sold again, seat 5 reserved; 6 and 7 are kept for the press, 8 by the house; three stand on the floor.
+ * The small house a week before its evening: seat 0 is given back, seat 1 sold, seat 2 exchanged for seat 3, seat 4
+ * given back and sold again, seat 5 reserved; 6 and 7 are kept for the press, 8 by the house; three stand on the floor.
  */
 
 const { eventId, hall, floor } = smallHouse

@@ -1,7 +1,7 @@
 import type { BlockWhy } from '#shared/domain/block'
 import { saleRanges } from '#shared/domain/sale-ranges'
 
-/** What is kept from sale, in the words of the reports. */
+/** The label of each kind of block in the reports. */
 const heldFor: Record<BlockWhy['kind'], string> = {
   house: 'house',
   kill: 'not for sale',
@@ -20,8 +20,8 @@ const rangeOfDays = `CASE ${saleRanges
   .join(' ')} END`
 
 /**
- * The places of `$eventId` that are sold now, each as it was sold last: what was given back is unsold again. `range` counts
- * the ranges of shared/domain/sale-ranges.
+ * The places of `$eventId` that are sold now, each with its latest sale. A returned place counts as unsold. `range`
+ * numbers the ranges of shared/domain/sale-ranges.
  */
 const soldPlaces = `
   last_sales AS (
@@ -34,7 +34,7 @@ const soldPlaces = `
 const byRange = saleRanges.map((_, range) => `count(*) FILTER (range = ${range}) AS range_${range}`)
 const ofRange = saleRanges.map((_, range) => `coalesce(range_${range}, 0)`)
 
-/** The queries of the reports that tell of single places and of parts of a house; see queries.ts. */
+/** The queries of the reports about single places and parts of a house; see queries.ts. */
 export const houseQueries = {
   seats: `
     , ${soldPlaces},

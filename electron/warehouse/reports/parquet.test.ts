@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { parquetOf } from '#shared/domain/report-parquet'
 import type { ToldReport } from '#shared/domain/report-sheet'
 
-/* A report that leaves as Parquet, as another program finds it. */
+/* A report exported as Parquet, as another program reads it. */
 
 const told: ToldReport = {
   name: 'by-event',

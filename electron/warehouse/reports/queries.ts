@@ -6,7 +6,7 @@ import { houseQueries } from './house-queries'
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
 const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(', ')})`
 
-/** What each part of a filter asks of tickets and of payments. */
+/** The SQL condition on tickets and payments for each part of a filter. */
 const conditions = {
   eventId: 'event_id = $eventId',
   eventType: 'event_id IN (SELECT event_id FROM events WHERE type = $eventType)',
@@ -20,11 +20,10 @@ const conditions = {
 type Part = keyof typeof conditions
 
 /**
- * What every query begins with: the tickets, orders, payments and events that its page is about. Names are joined to what
- * was added up, not to every ticket: that takes a third of the time.
- *
- * Parameters, in whatever follows too: those of the filter, by their names; `$now`.
- * @param isOneOfMany whether anything was sold in another currency: asking that of every ticket takes as long as the rest
+ * The start of every query: selects the tickets, orders, payments and events of its page. Names are joined after
+ * aggregation instead of to every ticket, which takes a third of the time. The whole query may use the filter's fields,
+ * by name, and `$now` as parameters.
+ * @param isOneOfMany whether anything was sold in another currency; filtering by currency doubles the time
  */
 export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
   const period = [
@@ -57,7 +56,7 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     counted AS NOT MATERIALIZED (${filter.method === undefined ? countedTickets : countedPayments})`
 }
 
-/** The figures that every report of sales tells, of `chosen`. */
+/** The sums over `chosen` that every sales report shows. */
 const summed = `coalesce(sum(quantity), 0) AS tickets, coalesce(sum(paid_minor) - sum(refunded_minor), 0) AS gross,
     coalesce(sum(refunded_minor), 0) AS refunds, coalesce(sum(due_minor), 0) AS due,
     coalesce(sum(paid_minor) + sum(due_minor), 0) AS net`
@@ -71,17 +70,17 @@ const countedPayments = `
         least(amount_minor, 0) AS refunds, 0 AS due, amount_minor AS net
       FROM chosen_payments`
 
-/** The orders of so many movements are listed one by one; of the earlier ones the list has the sum. */
+/** The orders of this many latest movements are listed individually; earlier ones are summed. */
 const mostListed = 5_000
 
-/** Sales told apart by some columns, which then have their names, the highest first. */
+/** Sales grouped by `columns` and joined with their names, the highest first. */
 const by = (columns: string, names: string, joins: string, more = '') => `
     SELECT ${names}, tickets, gross, refunds, due, net${more} FROM (SELECT ${columns}, ${summed} FROM chosen GROUP BY ALL) ${joins}
     ORDER BY net DESC, 1, 2`
 
 /**
- * What the chosen events earned, by price. The fees stay with the house, and their tax with them. The tax in the rest is rounded
- * once for each event and rate: a row bears what it adds to the tax of the rows before it.
+ * What the chosen events earned, by price. The house keeps the fees and their tax. The tax on the rest is rounded once
+ * per event and rate: each row carries the amount it adds to the running total of tax.
  */
 const settled = `
     , priced AS (
@@ -94,7 +93,7 @@ const settled = `
           - round((so_far - gross + fees) * tax_rate / (10000 + tax_rate)))::BIGINT AS tax
         FROM (SELECT *, sum(gross - fees) OVER (PARTITION BY event_id, tax_rate ORDER BY price_key) AS so_far FROM priced))`
 
-/** The query of each report, after `chosen`. Its columns stand in the order of shared/domain/reports.ts. */
+/** The query of each report, after `chosen`. Its columns are in the order of shared/domain/reports.ts. */
 export const queries: Record<ReportName, string> = {
   ...houseQueries,
   overview: `

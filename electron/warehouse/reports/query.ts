@@ -9,8 +9,8 @@ const mostRows = 1_000
 const longestMs = 10_000
 
 /**
- * Answers a question of SQL. It only ever reads, and only what is in the copy: no files, no other database.
- * @throws Refusal `QUERY_FAILED` with what DuckDB says of it
+ * Runs an SQL query. It can only read, and only from the copy: no files, no other database.
+ * @throws Refusal `QUERY_FAILED` with DuckDB's message
  */
 export function queryCopy(store: Store, sql: string, withinMs = longestMs): Promise<QueryAnswer> {
   return store.read(async reader => {
@@ -34,7 +34,7 @@ export function queryCopy(store: Store, sql: string, withinMs = longestMs): Prom
   })
 }
 
-/** The one statement of `sql`: a second one could end the transaction that keeps the first from writing. */
+/** Allows only one statement: a second one could end the read-only transaction. */
 async function oneSelect(reader: DuckDBConnection, sql: string): Promise<DuckDBPreparedStatement> {
   const statements = await reader.extractStatements(sql)
   const statement = statements.count === 1 ? await statements.prepare(0) : undefined

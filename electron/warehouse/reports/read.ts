@@ -4,10 +4,10 @@ import { type ReportColumnKind, type ReportName, reports } from '#shared/domain/
 import type { Store } from '../store'
 import { chosen, queries } from './queries'
 
-/** What a house without a sale tells its nothing in. */
+/** The currency of the reports while a house has no sales. */
 const noCurrency = 'EUR'
 
-/** Reads what one page shows, all of it at the revision the store stands at: an answer for each question. */
+/** Answers each question of one page, all at the store's current revision. */
 export function readReports(
   store: Store,
   questions: readonly ReportQuestion[],

@@ -9,8 +9,8 @@ import { openReportingHouse, type ReportingHouse } from '../../testing/reporting
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 
 /*
- * One evening at the small house: two seats and three standing tickets are sold, one seat is given back, one is kept for
- * somebody.
+ * One evening at the small house: two seats and three standing tickets are sold, one seat is given back, one is kept
+ * for somebody.
  */
 
 const { eventId, hall, floor } = smallHouse

@@ -1,4 +1,4 @@
-/** The kinds of values that stand in the warehouse. `minor` is money in the currency's smallest unit. */
+/** The kinds of values in the warehouse. `minor` is money in the currency's smallest unit. */
 interface ValueOf {
   text: string
   count: number
@@ -34,8 +34,8 @@ export interface Table<C extends Columns = Columns> {
   key: keyof C & string
   columns: C
   /**
-   * Says when a record ended, where its rows stay then: the cluster forgets it, so a rebuild cannot bring them back, and
-   * leaves them. Without it they go with their record.
+   * The column for when a record ended, in a table whose rows outlive their record. The cluster forgets such records,
+   * so a rebuild keeps these rows. Without `endsIn`, rows are deleted with their record.
    */
   endsIn?: keyof C & string
 }
@@ -51,7 +51,7 @@ export const flag = column('flag')
 export const day = column('day')
 export const instant = column('instant')
 
-/** A column that may say nothing. */
+/** A nullable column. */
 export function optional<K extends ColumnKind>(own: Column<K, false>): Column<K, true> {
   return { ...own, isOptional: true }
 }

@@ -10,7 +10,7 @@ const when = {
   hour: count('The hour on the house’s clock, 0 to 23.'),
 }
 
-/** Who stood behind it. */
+/** Who did it, and at which till. */
 const who = {
   terminal_id: text('The till it was done at, such as T03.'),
   seller: text('The username of who did it.'),
@@ -218,7 +218,7 @@ export const tables: readonly AnyTable[] = [
   ],
 ]
 
-/** What is easier to ask than the tables themselves. */
+/** A view that is easier to query than the tables. */
 export const sales = {
   name: 'sales',
   about: 'The same as tickets, with the names of everything as it is called now. Most questions begin here.',
@@ -239,5 +239,5 @@ export const sales = {
       LEFT JOIN people ON people.username = tickets.seller LEFT JOIN terminals USING (terminal_id)`,
 }
 
-/** Of the tables and of how their rows are worked out: a file of another one is made anew. */
+/** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
 export const schemaVersion = 5

@@ -4,7 +4,7 @@ import { readDay, workbookOf } from './workbook'
 import { problemOf, writeNew } from './write-new'
 
 /**
- * Writes what one day sold as a workbook, unless it is there.
+ * Writes one day's sales as a workbook, unless the file exists.
  * @returns what is wrong with the folder, if it was not written
  */
 export async function writeSummary(

@@ -13,7 +13,7 @@ export const summarySheets: ReportName[] = [
   'corrections',
 ]
 
-/** Reads what a summary tells of one day: a page for each currency, and only the first where nothing moved in the others. */
+/** Reads one day's summary: a page per currency. Currencies after the first are left out if nothing moved in them. */
 export async function readDay(read: WarehouseCalls['read'], day: string): Promise<ReportPage[]> {
   const filter = { from: day, until: day }
   const [house] = await read([{ names: ['overview'], filter }])

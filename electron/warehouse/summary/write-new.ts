@@ -3,8 +3,8 @@ import { isAbsolute, join } from 'node:path'
 import type { SummaryProblem } from '#shared/contract/summaries'
 
 /**
- * Puts a file into a folder that is there, whole or not at all. One of this name that is there already stays as it is:
- * another till of the house writes the same days into the same folder.
+ * Writes a file atomically into an existing folder. An existing file of that name is kept, because another till of the
+ * house may write the same days into the same folder.
  * @param by tells the partial files of several tills apart
  */
 export async function writeNew(folder: string, name: string, content: Uint8Array, by: string): Promise<void> {
@@ -20,7 +20,7 @@ export async function writeNew(folder: string, name: string, content: Uint8Array
     } finally {
       await file.close()
     }
-    // It may have come meanwhile. A folder on the network knows no rename that refuses by itself.
+    // Check again: the file may have appeared meanwhile, and network folders have no rename that refuses to overwrite.
     if (!(await isThere(path))) return await rename(partial, path)
   } catch (error) {
     await rm(partial, { force: true }).catch(() => {})
@@ -49,6 +49,6 @@ const problems: Record<string, SummaryProblem | undefined> = {
   EDQUOT: 'full',
 }
 
-/** What is wrong with a folder that could not be written in, for whoever can mend it. */
+/** Turns a write error into a problem that the user can fix. */
 export const problemOf = (error: unknown): SummaryProblem =>
   problems[String((error as NodeJS.ErrnoException).code)] ?? 'failed'

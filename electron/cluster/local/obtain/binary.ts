@@ -3,7 +3,7 @@ import { runTool } from './run-tool'
 /** An etcd that was seen to run on this machine. */
 export interface EtcdBinary {
   path: string
-  /** As it says itself, such as `3.5.30`. */
+  /** As `etcd --version` prints it, such as `3.5.30`. */
   version: string
   /** True when real sales must not rely on it; auth is refused then, and the cluster panel warns. */
   belowFloor: boolean
@@ -12,8 +12,8 @@ export interface EtcdBinary {
 type Version = readonly [major: number, minor: number, patch: number]
 
 /**
- * The lowest patch of each minor version that real use may rely on. Below lie watch events lost after a compaction,
- * leases revoked wrongly, and authorization passed by through nested transactions (CVE-2026-33343).
+ * The lowest patch of each minor version that is fit for real use. Older patches lose watch events after a compaction,
+ * revoke leases wrongly, and let nested transactions bypass authorization (CVE-2026-33343).
  */
 const floors: readonly Version[] = [
   [3, 5, 30],

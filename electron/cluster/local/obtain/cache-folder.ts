@@ -48,7 +48,7 @@ export class CacheFolder {
       try {
         await rename(filled, home)
       } catch (error) {
-        // A folder with files in it is never replaced: another process was faster, or an etcd here was damaged.
+        // The rename fails if the folder has files: another process was faster, or the cached etcd is damaged.
         const kept = await inspectEtcd(etcd).catch(() => undefined)
         if (kept) return kept
         await rm(home, { recursive: true, force: true })

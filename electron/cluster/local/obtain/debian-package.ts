@@ -4,7 +4,7 @@ import { runTool } from './run-tool'
 
 const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg'
 
-/** Fetches etcd's package with the tools of Debian and its children, found on `environment`'s PATH. */
+/** Fetches etcd's package on Debian and its derivatives, with the tools on `environment`'s PATH. */
 export class DebianPackages {
   constructor(
     private readonly environment: NodeJS.ProcessEnv,
@@ -59,7 +59,7 @@ export class DebianPackages {
     return join(root, 'usr', 'bin')
   }
 
-  /** The addresses this machine has Debian from; read from apt, so that no address stands here. */
+  /** This machine's Debian mirrors. They are read from apt, so that none is hard-coded. */
   private async findDebianMirrors(): Promise<string[]> {
     const release = await readFile('/etc/os-release', 'utf8')
     const codename = /^VERSION_CODENAME=(\S+)$/m.exec(release)?.[1]
@@ -105,7 +105,7 @@ async function privateApt(draft: string, sources: string): Promise<string[]> {
 
 /** The settings every call gets. */
 function commonOptions(): string[] {
-  // A mirror that does not answer would else be waited for by the minute.
+  // Otherwise apt waits minutes for a silent mirror.
   const patience = ['Acquire::Retries=0', 'Acquire::http::Timeout=10', 'Acquire::https::Timeout=10']
   // As root apt drops to a user that may not write into our folder, and warns of it each time.
   const sandbox = process.getuid?.() === 0 ? ['APT::Sandbox::User=root'] : []

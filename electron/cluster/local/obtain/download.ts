@@ -8,8 +8,7 @@ const reportEveryBytes = 4 * 1024 * 1024
 
 /**
  * Fetches a file.
- *
- * @param onProgress told the bytes there are and, where the server says it, the bytes there will be.
+ * @param onProgress called with the bytes received and, if the server announces it, the total.
  * @returns the SHA-256 of what was written, in hex.
  * @throws when the server cannot be reached, refuses, falls silent, or ends before the announced length.
  */

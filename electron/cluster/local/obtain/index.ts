@@ -10,7 +10,7 @@ export interface ObtainOptions {
   /** The application's cache folder; obtained etcds are kept in a folder of it. */
   cacheDir: string
   log: Log
-  /** Told in sentences what takes time. */
+  /** Called with a sentence about each slow step. */
   onProgress?(sentence: string): void
   /** Where ETCD_BIN, PATH and TICKETCD_ETCD_MIRROR are read. Default: this process's own. */
   environment?: NodeJS.ProcessEnv
@@ -48,9 +48,9 @@ export async function obtainEtcd(options: ObtainOptions): Promise<EtcdBinary> {
   return search.tooOld
 }
 
-/** Goes through sources until one has an etcd that is good enough, and keeps in mind what the others had. */
+/** Tries sources until one has a recent enough etcd, and remembers the results of the others. */
 class Search {
-  /** A sentence for each source that did not do. */
+  /** A sentence for each source that failed. */
   readonly tried: string[] = []
   tooOld: EtcdBinary | undefined
 
@@ -68,7 +68,7 @@ class Search {
     try {
       return await source.find()
     } catch (error) {
-      // Nobody is to run something else in place of an archive that somebody altered.
+      // An altered archive stops the search: do not silently fall back to another source.
       if (error instanceof LocalClusterFailure && error.reason === 'checksum') throw error
       this.tried.push(`${source.name}: ${messageOf(error).replace(/\.$/, '')}.`)
       return undefined

@@ -22,7 +22,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const kept = () => (existsSync(join(cacheDir, 'etcd')) ? readdirSync(join(cacheDir, 'etcd')) : [])
 
-/** Nothing on the PATH, no apt, and a server that nobody listens at, unless told. */
+/** Defaults: an empty PATH, no apt, and an unreachable server. */
 const obtain = (
   environment: NodeJS.ProcessEnv,
   options: Partial<Parameters<typeof obtainEtcd>[0]> = {},
@@ -200,7 +200,7 @@ describe.skipIf(process.platform !== 'linux')("taking the distribution's package
       `  *--print-uris*) echo "'printed:/debian/dists/$VERSION_CODENAME/InRelease' name 0" ;;`,
       `  *sourcelist*download*) tar -cf etcd-server_1_all.deb -C '${folder}/sid' usr ;;`,
       `  *download*) tar -cf etcd-server_1_all.deb -C '${folder}/own' usr ;;`,
-      // What the sources were is read before the draft folder goes.
+      // Record the source list before the draft folder is deleted.
       `  *update*) for word in $*; do case $word in Dir::Etc::sourcelist=*) cat "\${word#*=}" >> '${folder}/calls' ;; esac; done ;;`,
       'esac',
     )

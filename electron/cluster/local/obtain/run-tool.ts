@@ -16,7 +16,7 @@ export async function runTool(
 ): Promise<string> {
   const { cwd, timeoutMs = 300_000, environment = process.env } = options
   try {
-    // Its complaints are shown to people and read for nothing else, so its language does not matter.
+    // The tool's errors are only shown to people, never parsed, so the locale does not matter.
     const { stdout } = await run(command, args, {
       cwd,
       timeout: timeoutMs,

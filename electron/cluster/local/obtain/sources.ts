@@ -4,14 +4,14 @@ import { DebianPackages } from './debian-package'
 import { findOnPath } from './path-search'
 import { type ReleaseArchive, releaseBaseUrl, unpackRelease } from './release-archive'
 
-/** One place to have an etcd from. */
+/** One place to get an etcd from. */
 export interface Source {
   name: string
-  /** @returns undefined where there is no such place; throws when it gave nothing. */
+  /** @returns undefined if the source does not apply; throws if it applies but fails. */
   find(): Promise<EtcdBinary | undefined>
 }
 
-/** What is on this computer already, the person's own word first. */
+/** The sources on this computer, the user's explicit choice first. */
 export function sourcesHere(environment: NodeJS.ProcessEnv, cache: CacheFolder): Source[] {
   const named = environment.ETCD_BIN
   return [

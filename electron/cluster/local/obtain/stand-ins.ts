@@ -34,7 +34,7 @@ export interface ReleaseServer extends AsyncDisposable {
   requests: string[]
 }
 
-/** @param answer told the path that was asked for. */
+/** @param answer called with the requested path. */
 export async function serveReleases(
   answer: (path: string, response: ServerResponse) => void,
 ): Promise<ReleaseServer> {

@@ -14,11 +14,11 @@ export interface Size {
 
 /** Room for row letters at the sides, and for half a seat all round; CSS pixels. */
 const margin = { side: 30, top: 6, bottom: 10 }
-/** Larger seats than this (CSS pixels from middle to middle) help nobody. */
+/** The largest useful pitch (CSS pixels between seat centres) when fitting a house or section. */
 const largestPitch = 44
-/** A house that fits as a whole can still be brought this near: large enough for a finger. */
+/** The pitch at maximum zoom, large enough for a finger. It applies even to a house that fits on the screen. */
 const nearestPitch = 60
-/** A section that was asked for has this much room around it, CSS pixels. */
+/** The margin around a section that is zoomed to, in CSS pixels. */
 const frameMargin = 36
 
 /** The whole house in the middle of `size`, with `bottomRoom` (CSS pixels) kept free below it. */
@@ -50,12 +50,12 @@ export function toPlan({ scale, left, top }: Camera, x: number, y: number): { x:
   return { x: x / scale + left, y: y / scale + top }
 }
 
-/** The plan moved by so many pixels with the hand that drags it. */
+/** The camera after dragging the plan by `dx` and `dy` pixels. */
 export function panned({ scale, left, top }: Camera, dx: number, dy: number): Camera {
   return { scale, left: left - dx / scale, top: top - dy / scale }
 }
 
-/** `factor` times as large, around a point of the screen that stays where it is. */
+/** The camera zoomed by `factor` around a fixed point of the screen. */
 export function zoomed(camera: Camera, factor: number, x: number, y: number): Camera {
   const { x: planX, y: planY } = toPlan(camera, x, y)
   const scale = camera.scale * factor
@@ -78,28 +78,28 @@ export function centred(scale: number, x: number, y: number, size: Size): Camera
   return { scale, left: x - size.width / 2 / scale, top: y - size.height / 2 / scale }
 }
 
-/** `camera` kept between the whole house (`home`) and the nearest that helps, with the house never out of sight. */
+/** Clamps `camera` between the whole house (`home`) and the maximum zoom, and keeps the house in sight. */
 export function kept(plan: Pick<Plan, 'bounds' | 'pitch'>, camera: Camera, home: Camera, size: Size): Camera {
   const nearest = Math.max(home.scale, nearestPitch / plan.pitch)
   const scale = Math.min(nearest, Math.max(home.scale, camera.scale))
   const middle = toPlan(camera, size.width / 2, size.height / 2)
   const homeMiddle = toPlan(home, size.width / 2, size.height / 2)
-  // What the whole house leaves free around itself, in pixels, may be left free at every scale.
+  // At every scale, the view may include the margin around the whole house.
   const x = keptOn(middle.x, homeMiddle.x, size.width / home.scale, size.width / scale)
   const y = keptOn(middle.y, homeMiddle.y, size.height / home.scale, size.height / scale)
   return centred(scale, x, y, size)
 }
 
-/** The middle of the screen on one axis: what the whole house shows is the farthest that can be looked at. */
+/** Clamps the view's centre on one axis, so that the view stays inside the whole-house view. */
 function keptOn(middle: number, home: number, whole: number, seen: number): number {
   const play = Math.max(0, (whole - seen) / 2)
   return Math.min(home + play, Math.max(home - play, middle))
 }
 
-/** A camera on the way from one to another; `part` from 0 to 1. */
+/** Interpolates between two cameras; `part` goes from 0 to 1. */
 export function between(from: Camera, to: Camera, part: number, size: Size): Camera {
   const scale = from.scale * (to.scale / from.scale) ** part
-  // The middle moves as fast as the picture grows, so that the goal comes straight nearer.
+  // The centre moves in step with the zoom, so that the target approaches in a straight line.
   const near = from.scale === to.scale ? part : (1 / from.scale - 1 / scale) / (1 / from.scale - 1 / to.scale)
   const a = toPlan(from, size.width / 2, size.height / 2)
   const b = toPlan(to, size.width / 2, size.height / 2)
@@ -110,7 +110,7 @@ export function sameCamera(a: Camera, b: Camera): boolean {
   return a.scale === b.scale && a.left === b.left && a.top === b.top
 }
 
-/** A box of the plan that lies within `box`, grown by `by`, in units of the plan. */
+/** `box` enlarged by `by` on every side, in units of the plan. */
 export function grown(box: Box, by: number): Box {
   return { left: box.left - by, top: box.top - by, right: box.right + by, bottom: box.bottom + by }
 }

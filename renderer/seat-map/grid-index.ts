@@ -8,13 +8,13 @@ export interface GridIndex {
   within(box: Box, visit: (index: number) => void): void
 }
 
-/** Seats a cell holds on average where they stand densely. */
+/** The smallest side length of a cell. */
 const cellSizeInPitches = 4
 
 /** Sorts the seats of `plan` into square cells: `starts[cell]` is where its seats begin in `seats`. */
 export function gridIndexOf(plan: Plan): GridIndex {
   const { bounds, count } = plan
-  // At most a cell a seat, however far apart two sections stand.
+  // At most about one cell per seat, however far apart the sections are.
   const size = Math.max(
     plan.pitch * cellSizeInPitches,
     Math.sqrt(((bounds.right - bounds.left) * (bounds.bottom - bounds.top)) / Math.max(1, count)),

@@ -1,7 +1,7 @@
 import { angleOf, type Box, type Plan, type PlanRow } from '../seat-plan/plan'
 import type { GridIndex } from './grid-index'
 
-/** A word on the plan, around its middle. */
+/** A label on the plan, centred on `x` and `y`. */
 export interface PlanLabel {
   kind: 'row' | 'section'
   text: string
@@ -69,7 +69,7 @@ function sectionLabels(plan: Plan, grid: GridIndex, rows: readonly PlanLabel[]):
   return labels
 }
 
-/** The letters of rows that a name near the ends of `row` could run into: of a large house's thousands a few. */
+/** The few row letters, of thousands in a large house, that a name near the ends of `row` could overlap. */
 function lettersBeside(plan: Plan, row: PlanRow, letters: readonly PlanLabel[]): Box[] {
   const heights = ends(row).map(index => plan.y[index] ?? 0)
   const reach = 5 * plan.pitch
@@ -91,7 +91,7 @@ function ends(row: PlanRow): [first: number, last: number] {
   return [row.first, row.first + row.count - 1]
 }
 
-/** Where a section's name may stand: above the middle of its front row, or outside either end of it. */
+/** Candidate positions for a section's name: above the middle of its front row, or outside either end of that row. */
 function spots(plan: Plan, row: PlanRow, text: string): PlanLabel[] {
   const [first, last] = ends(row)
   const middle = (first + last) / 2

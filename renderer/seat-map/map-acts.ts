@@ -9,12 +9,12 @@ import type { ZoomActs } from './zoom-buttons'
 export interface MapActs {
   zoomIn(): void
   zoomOut(): void
-  /** The section under the cursor, the seat under it, and the whole house again. */
+  /** Cycles the zoom: the cursor's section, the cursor's seat, the whole house. */
   nearer(): void
 }
 
 export interface MapMoves extends MapActs, ZoomActs {
-  /** Brings what is at a point of the plan so near that its seats can be clicked. */
+  /** Zooms in on a point of the plan until the seats there can be clicked. */
   nearerTo(x: number, y: number, isTouch: boolean): void
   toSection(section: SectionOutline): void
   /** Brings a seat into sight, large enough to be seen. */
@@ -30,18 +30,18 @@ export interface MapActsOptions {
   cursor: number
 }
 
-/** One press of a zoom key or button. */
+/** The zoom factor for one press of a key or button. */
 const step = 1.5
-/** Seats this large, in pixels from middle to middle, show their numbers; and large enough for a finger. */
+/** Target pitches in pixels: large enough to show seat numbers (mouse), or for a finger (touch). */
 const seatPitch = { mouse: 32, touch: 44 }
-/** A seat nearer to an edge than this, in pixels, is brought in. */
+/** A seat closer to an edge than this, in pixels, is panned into view. */
 const edge = 24
 
-/** Where buttons, keys and clicks bring the camera. */
+/** The camera moves for buttons, keys and clicks. */
 export function mapActs({ plan, outlines, view, size, cursor }: MapActsOptions): MapMoves {
   const placeOf = (seat: number) => ({ x: plan.x[seat] ?? 0, y: plan.y[seat] ?? 0 })
 
-  /** A key zooms around the seat it is on, if that can be seen; a button around the middle. */
+  /** Zooms around the cursor's seat if it is visible, else around the centre. */
   function zoom(factor: number) {
     const { x, y } = toScreen(view.camera, placeOf(cursor).x, placeOf(cursor).y)
     const isSeen = x >= 0 && y >= 0 && x <= size.width && y <= size.height

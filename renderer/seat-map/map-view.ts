@@ -1,7 +1,7 @@
 import type { Plan } from '../seat-plan/plan'
 import { between, type Camera, kept, panned, type Size, sameCamera, toPlan, zoomed } from './camera'
 
-/** What the map looks at its house within. */
+/** The limits of the map's camera. */
 export interface MapFrame {
   plan: Pick<Plan, 'bounds' | 'pitch'>
   size: Size
@@ -10,8 +10,8 @@ export interface MapFrame {
 }
 
 /**
- * Where a map is looked at from. It moves sixty times a second, so it is no state of React's: who draws is told at
- * once, and `settled` follows when it has come to rest.
+ * The map's camera. It moves sixty times a second, so it is not React state: the painter is notified at once, and
+ * `settled` is updated when the camera stops.
  */
 export interface MapView {
   readonly camera: Camera
@@ -19,7 +19,7 @@ export interface MapView {
   /** The whole house. */
   readonly home: Camera
   readonly isHome: boolean
-  /** Another house or window; the middle of what is looked at stays. */
+  /** Sets a new house or window size, and keeps the view's centre. */
   frame(frame: MapFrame): void
   pan(dx: number, dy: number): void
   /** @param x in pixels from the map's corner: the point that stays where it is */
@@ -30,7 +30,7 @@ export interface MapView {
   onSettle(listener: () => void): () => void
 }
 
-/** At rest when nothing moved for so long, in milliseconds. */
+/** The camera has settled after this long without movement. */
 const restMs = 120
 const flightMs = 140
 

@@ -1,20 +1,20 @@
 import type { Box, Plan, PlanRow } from '../seat-plan/plan'
 
-/** A section as a shape, for when its seats are too small to be seen. */
+/** A section's outline, drawn when its seats are too small to see. */
 export interface SectionOutline {
   /** Index into `Plan.areas`. */
   area: number
   /** Along the middles of its outermost seats, so a curved or tilted section is a curved or tilted shape. */
   points: readonly (readonly [x: number, y: number])[]
   box: Box
-  /** Where its name stands: on the middle seat of its middle row. */
+  /** The position of its name: the middle seat of its middle row. */
   x: number
   y: number
   /** The zone that most of its seats are in; index into `Plan.zones`. */
   zone: number
 }
 
-/** A side of a section is drawn through at most so many of its seats. */
+/** The most seats that one side of an outline passes through. */
 const pointsOnSide = 9
 
 /** The sections of a plan that have seats, in the order of its areas. */

@@ -11,10 +11,10 @@ const longestWord = 8
 const rowLettersFromPitch = 9
 /** From this pitch on (CSS pixels), there is room for the names of sections between them. */
 const sectionNamesFromPitch = 4
-/** So many are drawn before the clock is looked at: of seats that are plain squares, of others, and of words. */
+/** How many plain squares, detailed seats or labels to draw between checks of the frame's time budget. */
 const atOnce = { plain: 512, other: 96, words: 64 }
 
-/** Draws the whole picture, a little at each step, so that whoever calls can stop between two frames. */
+/** Draws the whole picture in small steps, so that the caller can spread the work over frames. */
 export function* paintPicture(ctx: Context, scene: Scene, size: Size): Generator<void, void> {
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'
@@ -54,7 +54,7 @@ function* paintLabels(ctx: Context, scene: Scene, box: Box): Generator<void, voi
   if (pitchOf(scene) >= sectionNamesFromPitch) yield* paintLabelsOf('section', ctx, scene, box)
 }
 
-/** Draws the words of one kind that are in `box`. They have one font: setting it takes longer than drawing a word. */
+/** Draws the labels of one kind in `box`. Sets the font once, since that takes longer than drawing a label. */
 function* paintLabelsOf(
   kind: PlanLabel['kind'],
   ctx: Context,
@@ -77,7 +77,7 @@ function* paintLabelsOf(
   yield
 }
 
-/** How large a word is that is `leastPx` among small seats: among large ones it grows with them, half as fast. */
+/** A label's font size: half the pitch, but between `leastPx` and 1.6 times that. */
 function wordPx(scene: Scene, leastPx: number): number {
   return Math.round(Math.min(leastPx * 1.6, Math.max(leastPx, pitchOf(scene) * 0.5)))
 }
@@ -89,7 +89,7 @@ function* paintSeats(ctx: Context, scene: Scene, box: Box): Generator<void, void
   yield* drawSeats(ctx, scene, seats)
 }
 
-/** Draws `changed` anew, with the neighbours and the words they overlap, and touches nothing else. */
+/** Redraws only the `changed` seats and the neighbours and labels that they overlap. */
 export function repaintSeats(ctx: Context, scene: Scene, changed: readonly number[]) {
   const { plan, grid, camera } = scene
   const half = reach * plan.pitch
@@ -103,7 +103,7 @@ export function repaintSeats(ctx: Context, scene: Scene, changed: readonly numbe
     const y = plan.y[index] ?? 0
     const from = toScreen(camera, x - half, y - half)
     const to = toScreen(camera, x + half, y + half)
-    // Whole pixels of the canvas: the edge of a clip through one would leave a line across the neighbours.
+    // Clip at whole canvas pixels: an edge inside a pixel would leave a line across the neighbours.
     const [left, top] = [from.x, from.y].map(at => Math.floor(at * ratio) / ratio)
     const [right, bottom] = [to.x, to.y].map(at => Math.ceil(at * ratio) / ratio)
     ctx.rect(left ?? 0, top ?? 0, (right ?? 0) - (left ?? 0), (bottom ?? 0) - (top ?? 0))

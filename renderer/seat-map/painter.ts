@@ -3,24 +3,24 @@ import { paintPicture, repaintSeats } from './paint'
 import { type Picture, type Scene, sectionsInstead } from './scene'
 
 /**
- * Keeps the picture of a house on the screen, whatever it holds: what was drawn last is moved and stretched with the
- * camera at once, and drawn anew behind it, a few milliseconds a frame.
+ * Draws a house of any size. When the camera moves, the last picture is moved and scaled at once, while a new one is
+ * drawn on a back canvas, a few milliseconds per frame.
  */
 export interface MapPainter {
-  /** Another house, theme, filter or size. */
+  /** Sets a new house, theme, filter or size. */
   show(picture: Picture, size: Size): void
-  /** Another place to look from. */
+  /** Sets a new camera. */
   move(camera: Camera): void
-  /** Some seats look different. Where there are few they are drawn at once. */
+  /** Redraws the changed seats, at once if there are few. */
   refresh(): void
   close(): void
 }
 
-/** So long, in milliseconds, is drawn within one frame. */
+/** The time budget for drawing in one frame. */
 const drawingMs = 1.5
-/** Drawn beyond every side of the window, so that it can be moved a little before something is missing; CSS pixels. */
+/** The extra margin drawn around the window, in CSS pixels, so that a small pan shows no gap. */
 const beyond = 96
-/** More changes than these at once are drawn faster with everything. */
+/** With more changed seats than this, a full redraw is faster. */
 const wholeFromChanges = 300
 
 interface Layer {
@@ -98,7 +98,7 @@ export function createMapPainter(box: HTMLElement): MapPainter {
     return { picture: now.picture, layer: back, scene, steps: paintPicture(ctx, scene, back.size), late: [] }
   }
 
-  /** @returns whether it is done */
+  /** @returns whether the job is finished */
   function carryOn({ layer, scene, steps, late }: Job, until: number): boolean {
     while (!steps.next().done) if (performance.now() >= until) return false
     layer.scene = scene
@@ -144,7 +144,7 @@ function layerIn(box: HTMLElement): Layer {
   return { canvas, size: { width: 0, height: 0 } }
 }
 
-/** Makes the canvas of `layer` empty, as sharp as the screen, and as large as is drawn. Its units are CSS pixels. */
+/** Clears the layer's canvas and sizes it to the drawn area at the screen's resolution. Its units are CSS pixels. */
 function cleared(layer: Layer, { width, height }: Size): CanvasRenderingContext2D {
   const { canvas } = layer
   const ratio = window.devicePixelRatio
@@ -167,7 +167,7 @@ function repaint({ canvas }: Layer, scene: Scene, changed: readonly number[]) {
   if (ctx) repaintSeats(ctx, scene, changed)
 }
 
-/** Puts what is on `layer` where `camera` sees it. */
+/** Moves and scales the layer's canvas to match `camera`. */
 function place({ canvas, scene }: Layer, camera: Camera) {
   if (!scene) return
   const own = scene.camera

@@ -21,7 +21,7 @@ export interface Palette {
   sold: string
 }
 
-/** The zones that have a colour of their own; further ones begin anew. */
+/** The zone colours. Further zones reuse them. */
 const zoneNames = ['a', 'b', 'c', 'd'] as const
 export const zoneColourCount = zoneNames.length
 
@@ -55,7 +55,7 @@ export function readPalette(element: Element): Palette {
   }
 }
 
-/** Which of the zones' colours the seats of the offer at `order` on the screen have; those nobody sells need none. */
+/** The colour index for the offer at position `order` on the screen. Seats without an offer need no colour. */
 export function zoneColour(order: number): number {
   return Math.max(0, order) % zoneNames.length
 }

@@ -8,13 +8,13 @@ import { paintPicture } from './paint'
 import { readPalette } from './palette'
 import type { SeatDrawing } from './scene'
 
-/** In CSS pixels; three times as fine, for paper. */
+/** In CSS pixels; drawn at three times the resolution for paper. */
 const size = { width: 960, height: 560 }
 const fineness = 3
 
 /**
- * A whole house for paper, as wide as the sheet. The browser waits for no frame before it prints, so all of it is drawn at
- * once.
+ * The whole house for printing, as wide as the sheet. Drawn synchronously: the browser prints without waiting for a
+ * frame.
  */
 export function PaperMap({ plan, grid, drawing }: { plan: Plan; grid: GridIndex; drawing: SeatDrawing }) {
   const ref = useRef<HTMLCanvasElement>(null)

@@ -2,7 +2,7 @@ import { type Plan, rowOf } from '../seat-plan/plan'
 
 export type Direction = 'left' | 'right' | 'up' | 'down'
 
-/** How much a step aside costs against a step ahead when the nearest seat in a direction is looked for. */
+/** The weight of sideways distance, relative to forward distance, when finding the nearest seat in a direction. */
 const sidewaysCost = 2.5
 
 const directions: Record<string, Direction | undefined> = {
@@ -32,7 +32,7 @@ export function neighbour(plan: Plan, from: number, direction: Direction): numbe
   return nearestTowards(plan, from, direction)
 }
 
-/** Looks at every seat: 50,000 take a third of a millisecond, once a key. */
+/** Scans every seat, once per key press: 50,000 take a third of a millisecond. */
 function nearestTowards(plan: Plan, from: number, direction: Direction): number {
   const ahead = { left: [-1, 0], right: [1, 0], up: [0, -1], down: [0, 1] } as const
   const [dx, dy] = ahead[direction]
@@ -45,7 +45,7 @@ function nearestTowards(plan: Plan, from: number, direction: Direction): number 
     const y = (plan.y[index] ?? 0) - (plan.y[from] ?? 0)
     const forward = x * dx + y * dy
     const aside = Math.abs(x * dy) + Math.abs(y * dx)
-    // Half a seat is the least that counts as another row or section; a step more aside than ahead leads elsewhere.
+    // Skip seats less than half a pitch ahead, and seats more than twice as far sideways as ahead.
     if (forward < plan.pitch / 2 || aside > forward * 2) continue
     const cost = forward + aside * sidewaysCost
     if (cost < bestCost) {

@@ -7,28 +7,28 @@ import type { Palette } from './palette'
 
 export type Context = CanvasRenderingContext2D
 
-/** Tells which seats look different than before. */
+/** Reports which seats have changed their look. */
 export interface SeatChanges {
   /** Those that changed since this was last called. */
   takeChanged(): number[]
-  /** Calls `listener` after every change. @returns what ends that */
+  /** Calls `listener` after every change. @returns a function that unsubscribes */
   onChange(listener: () => void): () => void
 }
 
-/** What the seats of a picture look like: at the counter it says who has them, in a report when they were sold. */
+/** How seats are drawn. The counter shows who has them; a report shows when they were sold. */
 export interface SeatDrawing {
-  /** Seats of one group look alike and are drawn together; the groups one after another, the last above the others. */
+  /** Seats of one group look alike and are drawn together. Later groups are drawn on top. */
   groupCount: number
-  /** @returns what says the group of a seat, as all of them are now */
+  /** @returns a function that gives a seat's current group */
   grouping(): (index: number) => number
   draw(ctx: Context, scene: Scene, group: number, seats: readonly number[]): void
-  /** Draws the sections where single seats could not be told apart. Without it seats are drawn however small they are. */
+  /** Draws sections when seats are too small to tell apart. If absent, seats are drawn at any size. */
   drawSections?(ctx: Context, scene: Scene, size: Size): Generator<void, void>
-  /** Without it the seats stay as they are. */
+  /** Absent if the seats never change. */
   changes?: SeatChanges
 }
 
-/** Everything a picture of the house is made of, but for where it is looked at from. */
+/** Everything needed to draw the house, except the camera. */
 export interface Picture {
   plan: Plan
   grid: GridIndex
@@ -38,7 +38,7 @@ export interface Picture {
   drawing: SeatDrawing
 }
 
-/** A picture from one place. */
+/** A picture with its camera. */
 export interface Scene extends Picture {
   camera: Camera
 }
@@ -48,14 +48,14 @@ export function pitchOf({ plan, camera }: Pick<Scene, 'plan' | 'camera'>): numbe
   return plan.pitch * camera.scale
 }
 
-/** Below these pitches, in CSS pixels: sections instead of seats; seats as plain squares; seats too small to be clicked. */
+/** Pitch thresholds in CSS pixels. Below them, sections replace seats, seats are plain, and clicks hit no seat. */
 const sectionsBelowPx = 4
 const plainBelowPx = 6
 const clickableFromPx = 7
-/** A finger needs more: what is smaller is brought nearer by a tap, until it is as large as a finger. */
+/** A finger needs larger seats. Below this pitch, a tap zooms in until seats are finger-sized. */
 const touchableFromPx = 32
 
-/** What draws sections instead of seats, where single ones could not be told apart. */
+/** The function that draws sections, if seats are too small to tell apart. */
 export function sectionsInstead(scene: Scene): SeatDrawing['drawSections'] {
   return pitchOf(scene) < sectionsBelowPx ? scene.drawing.drawSections : undefined
 }
@@ -65,7 +65,7 @@ export function isPlain(scene: Pick<Scene, 'plan' | 'camera'>): boolean {
   return pitchOf(scene) < plainBelowPx
 }
 
-/** Whether a click can mean one seat; where it cannot, it brings what is under it nearer. */
+/** Whether seats are large enough to click. If not, a click zooms in. */
 export function meansSeats(scene: Pick<Scene, 'plan' | 'camera'>, isTouch: boolean): boolean {
   return pitchOf(scene) >= (isTouch ? touchableFromPx : clickableFromPx)
 }

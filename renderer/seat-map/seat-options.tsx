@@ -11,14 +11,14 @@ export interface SeatOptionsProps {
   plan: Plan
   camera: Camera
   row: PlanRow
-  /** The seat with the keyboard on it; undefined while it is elsewhere. */
+  /** The seat with the keyboard cursor; undefined while the focus is elsewhere. */
   cursor: number | undefined
   describe: (index: number) => SeatWords
-  /** Where seats can be taken: those that are, and those that cannot be. */
+  /** For maps that take seats: whether a seat is selected, and whether it is disabled. */
   standing?: (index: number) => { isTaken: boolean; isOff: boolean }
 }
 
-/** The seats of one row as options, each over its picture; the canvas below shows what they say. */
+/** The seats of one row as accessible options, each positioned over its seat on the canvas. */
 export function SeatOptions({ plan, camera, row, cursor, describe, standing }: SeatOptionsProps) {
   const width = plan.pitch * camera.scale
   return Array.from({ length: row.count }, (_, place) => {
@@ -48,7 +48,7 @@ interface SeatOptionProps {
   transform: string
 }
 
-/** A house changes many times a second, one seat of the row hardly ever. */
+/** Memoized: a house changes many times a second, but a single seat rarely does. */
 const SeatOption = memo(function SeatOption(props: SeatOptionProps) {
   const { index, name, isTaken, isOff, isCursor, width, transform } = props
   return (

@@ -8,7 +8,7 @@ const sideRoom = 120
 /** Below this distance from the top there is no room above a seat. */
 const topRoom = 80
 
-/** What the pointer is on, beside the seat. Screen readers get the same from the seat's option. */
+/** The tooltip of the hovered seat. Screen readers get the same text from the seat's option. */
 export function SeatTip({
   plan,
   camera,

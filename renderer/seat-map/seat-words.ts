@@ -2,12 +2,12 @@
 export interface SeatWords {
   title: string
   state: string
-  /** The till in `state`, which stands out in it. */
+  /** The till's name within `state`, to be emphasized. */
   till?: string
   note?: string
 }
 
-/** `words` in one breath, for a screen reader. */
+/** Joins the words into one string for a screen reader. */
 export function spoken({ title, state, note }: SeatWords): string {
   return [title, note, state].filter(Boolean).join(', ')
 }

@@ -2,7 +2,7 @@ import { angleOf, labelOf } from '../seat-plan/plan'
 import { toScreen } from './camera'
 import { type Context, isPlain, pitchOf, type Scene } from './scene'
 
-/** How much wider than its seat a number may be to be squeezed into it. */
+/** A number up to this many times too wide for its seat is squeezed to fit. */
 const widestSqueeze = 1.4
 /** Corners are rounded by this part of the seat's width. */
 const roundness = 0.28
@@ -20,7 +20,7 @@ export interface Ink {
 function shape(ctx: Context, scene: Scene, seats: readonly number[], trace: (pitch: number) => void) {
   const { plan, camera } = scene
   const pitch = pitchOf(scene)
-  // The canvas is scaled to the screen's pixels and nothing else; points keep the transform they were added with.
+  // The canvas's only transform is the pixel ratio. Points keep the transform that they were added with.
   const ratio = ctx.getTransform().a
   ctx.beginPath()
   for (const index of seats) {
@@ -34,7 +34,7 @@ function shape(ctx: Context, scene: Scene, seats: readonly number[], trace: (pit
   ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
 }
 
-/** Far out a seat is a few pixels: no turn, no round corner, no line that would be all there is of it. */
+/** Zoomed out, a seat is a few pixels: no rotation, no round corners, and no outline, which would hide the fill. */
 function plainSquare(ctx: Context, scene: Scene, seats: readonly number[], half: number, fill: string) {
   const { plan, camera } = scene
   const own = half * pitchOf(scene)
@@ -62,7 +62,7 @@ function ink(ctx: Context, { fill, line, width = 1, dash = [] }: Ink) {
 export function square(ctx: Context, scene: Scene, seats: readonly number[], half: number, how: Ink) {
   if (isPlain(scene)) return plainSquare(ctx, scene, seats, half, how.farOut ?? how.fill ?? '')
   shape(ctx, scene, seats, pitch => {
-    // A line is drawn half outside: without that, seats with thick rings would be larger.
+    // Half of a stroke lies outside the shape. Subtract it, or seats with thick rings would be larger.
     const own = half * pitch - (how.line ? (how.width ?? 1) / 2 : 0)
     ctx.roundRect(-own, -own, 2 * own, 2 * own, own * 2 * roundness)
   })
@@ -143,7 +143,7 @@ export function words(
 ) {
   const { plan, camera, palette } = scene
   const pitch = pitchOf(scene)
-  // Ten pixels can still be read. A long number is squeezed a little; where that is not enough, the basket says it.
+  // Ten pixels is still legible. A long number is squeezed a little or left out; the basket still shows it.
   const height = Math.min(15, Math.max(10, pitch * 0.5))
   const room = pitch * 0.82
   const isSmall = pitch < 20
@@ -153,7 +153,7 @@ export function words(
   ctx.textBaseline = 'middle'
   for (const index of seats) {
     const text = textOf(index)
-    // Three digits fit into a large seat; measuring is what takes long.
+    // Measuring is slow, so skip it for up to three digits in a large seat, which always fit.
     if ((text.length > 3 || isSmall) && ctx.measureText(text).width > room * widestSqueeze) continue
     const { x, y } = toScreen(camera, plan.x[index] ?? 0, plan.y[index] ?? 0)
     ctx.fillText(text, x, y + height * 0.06, room)

@@ -4,7 +4,7 @@ export const placeText = {
   seat: (section: string, row: string, label: string) => `${section}, row ${row}, seat ${label}`,
 }
 
-/** What every map of seats says, whatever it shows of them. */
+/** The strings that all seat maps share. */
 export const zoomText = {
   in: 'Zoom in',
   out: 'Zoom out',

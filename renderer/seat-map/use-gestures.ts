@@ -10,11 +10,11 @@ export interface Frame {
 }
 
 export interface GestureHandlers {
-  /** A rectangle with Shift, as it grows; undefined when it is given up. */
+  /** Called as a Shift-drag rectangle changes, and with undefined when it is cancelled. */
   onFrame(frame: Frame | undefined): void
-  /** The rectangle was let go. */
+  /** The pointer was released, completing the rectangle. */
   onFramed(frame: Frame): void
-  /** A finger rests on the map, in pixels of the window: it asks what is there. Lifting it is no click. */
+  /** A long press asks for the details at this point, in window pixels. Lifting the finger is not a click. */
   onRest(point: { clientX: number; clientY: number }): void
 }
 
@@ -23,16 +23,16 @@ interface Point {
   y: number
 }
 
-/** Less than this, in pixels, is a hand that trembles; a finger is rolled when it is put down. */
+/** Smaller movements, in pixels, are not a drag: a hand trembles, and a finger rolls as it lands. */
 const slack = { mouse: 4, touch: 12 }
-/** A finger that stays so long, in milliseconds, rests. */
+/** A touch that lasts this long is a long press. */
 const restMs = 450
 /** One notch of a wheel makes the house a fifth larger; a pinch on a touch pad sends many small ones. */
 const zoomPerPixel = { wheel: 0.0018, pinch: 0.012 }
 
 /**
- * Drag pans, without going on by itself; wheel and two fingers zoom, and two fingers pan as well; Shift and drag draws
- * a rectangle; a finger that rests asks.
+ * Dragging pans, without inertia. The wheel zooms; two fingers zoom and pan. Shift-drag draws a rectangle. A long press
+ * shows a seat's details.
  */
 export function useGestures(
   boxRef: RefObject<HTMLElement | null>,
@@ -143,11 +143,11 @@ function listen(box: HTMLElement, view: MapView, handlers: () => GestureHandlers
   box.addEventListener('pointerup', onUp, { signal })
   box.addEventListener('pointercancel', onUp, { signal })
   box.addEventListener('wheel', onWheel, { signal, passive: false })
-  // What a finger that rests asks for is on the map already.
+  // A long press shows the seat's tip, so suppress the context menu.
   box.addEventListener('contextmenu', event => resting !== undefined && event.preventDefault(), { signal })
   // The end of a drag is no click.
   box.addEventListener('click', event => wasMoved && event.stopPropagation(), { signal, capture: true })
-  // Escape gives the rectangle up, and nothing else.
+  // Escape cancels the rectangle and does nothing else.
   window.addEventListener(
     'keydown',
     event => {

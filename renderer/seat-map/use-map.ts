@@ -21,18 +21,18 @@ export interface MapOptions<Layout extends MapLayout> {
   plan: Plan
   grid: GridIndex
   drawing: SeatDrawing
-  /** Lays the whole house out in the room there is. Another function lays it out anew. */
+  /** Fits the whole house into the available size. Passing a different function recomputes the layout. */
   layOut: (size: Size) => Layout
 }
 
-/** Where the whole house is looked at from, and whatever else depends on the room there is. */
+/** The camera for the whole house, and anything else that depends on the available size. */
 export interface MapLayout {
   camera: Camera
 }
 
 export interface SeatMapCanvas<Layout extends MapLayout> {
   boxRef: RefObject<HTMLDivElement | null>
-  /** What stands over the picture at places of the plan; it is moved with the camera until it is drawn anew. */
+  /** The overlay for elements positioned on the plan. It moves with the camera until it is rendered again. */
   overRef: RefObject<HTMLDivElement | null>
   /** Undefined until the room for the map is known. */
   view: MapView | undefined
@@ -86,7 +86,7 @@ export function useMap<Layout extends MapLayout>(options: MapOptions<Layout>): S
 
 const never = () => () => {}
 
-/** The view of a house, from the moment on that there is room for it. */
+/** The view of a house; undefined until the map's size is known. */
 function useView(plan: Plan, home: Camera | undefined, size: Size): MapView | undefined {
   const [view, setView] = useState<MapView>()
   useLayoutEffect(() => {

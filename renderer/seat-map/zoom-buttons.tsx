@@ -19,7 +19,7 @@ const places: Record<ZoomPlace, string> = {
   row: 'flex',
 }
 
-/** For hands without a wheel. The keys are + − and Z. */
+/** Zoom buttons, for users without a mouse wheel. The keys are + − and Z. */
 export function ZoomButtons({
   acts,
   isHome,

@@ -8,7 +8,7 @@ export interface SeatedArea {
   section: Section
 }
 
-/** A row of seats that stand one after another in the plan's arrays, from left to right. */
+/** A row of seats, stored consecutively in the plan's arrays from left to right. */
 export interface PlanRow {
   label: string
   /** Index into `Plan.areas`. */
@@ -22,7 +22,7 @@ export interface PlanArea {
   areaId: string
   name: string
   indexOfSlot: Int32Array
-  /** What else its section says of itself. */
+  /** The section's other fields. */
   about: Omit<Section, 'rows'>
 }
 
@@ -34,14 +34,14 @@ export interface Box {
 }
 
 /**
- * Where every seat of a house stands, in typed arrays by seat index: 50,000 seats are 1.4 MB, and a loop over them
- * stays under a millisecond. Lengths are in the units of the venue's plan, `angle` in radians.
+ * The position of every seat in a house, in typed arrays by seat index: 50,000 seats are 1.4 MB, and a loop over them
+ * takes under a millisecond. Lengths are in the units of the venue's plan.
  */
 export interface Plan {
   count: number
   x: Float32Array
   y: Float32Array
-  /** How far the seat is turned with its row, in ten thousandths; see `angleOf`. */
+  /** The seat's rotation with its row, in ten-thousandths of a radian; see `angleOf`. */
   turn: Int16Array
   /** Index into `zones`. */
   zone: Uint8Array
@@ -50,7 +50,7 @@ export interface Plan {
   /** Index into `rows`. */
   row: Uint16Array
   slot: Uint32Array
-  /** Index into `labelNames`: seats of many rows have the same few. */
+  /** Index into `labelNames`: many rows share the same few labels. */
   label: Uint16Array | Uint32Array
   labelNames: string[]
   /** The slot of the wheelchair place that a seat is beside, by seat index: few have one. */
@@ -59,18 +59,18 @@ export interface Plan {
   rows: PlanRow[]
   areas: PlanArea[]
   stages: readonly Stage[]
-  /** Around the middles of all seats and the stages. */
+  /** The bounding box of all seat centres and stages. */
   bounds: Box
   /** From one seat's middle to the next one's in its row: how large a seat can be drawn. */
   pitch: number
 }
 
-/** Half a turn either way fits into 16 bits so, and a tenth of a thousandth is not to be seen. */
+/** At this scale ±π fits into 16 bits, and the rounding error is invisible. */
 const turnsPerRadian = 10_000
 
 export const seatKinds: readonly SeatKind[] = seatKind.options
 
-/** The plan of a house that the terminal told of; areas without numbered seats are not on it. */
+/** Builds the plan of a house from the terminal's feed. Leaves out areas without numbered seats. */
 export function planOfHouse({ areas, stages }: Pick<House, 'areas' | 'stages'>): Plan {
   const seated = areas.flatMap(({ area: { areaId }, sectionJson }) =>
     sectionJson === undefined ? [] : [{ areaId, section: JSON.parse(sectionJson) as Section }],
@@ -78,7 +78,7 @@ export function planOfHouse({ areas, stages }: Pick<House, 'areas' | 'stages'>):
   return planOf(seated, stages)
 }
 
-/** Lays out the seats of `areas`. Seats of a row stand from left to right, whatever way they are numbered. */
+/** Lays out the seats of `areas`. Each row is stored from left to right, however it is numbered. */
 export function planOf(areas: readonly SeatedArea[], stages: readonly Stage[]): Plan {
   const count = areas.reduce((sum, { section }) => sum + seatCount(section), 0)
   const plan: Plan = {
@@ -90,7 +90,7 @@ export function planOf(areas: readonly SeatedArea[], stages: readonly Stage[]): 
     kind: new Uint8Array(count),
     row: new Uint16Array(count),
     slot: new Uint32Array(count),
-    // At most a label a seat.
+    // There are at most as many labels as seats.
     label: count > 0xffff ? new Uint32Array(count) : new Uint16Array(count),
     labelNames: [],
     companions: new Map(),
@@ -144,7 +144,7 @@ function addRow(plan: Plan, area: PlanArea, row: Section['rows'][number], labelA
   plan.rows.push({ label: row.label, area: plan.areas.length - 1, first, count: seats.length })
 }
 
-/** The seats of a row from the left on: a row at the side of a round house goes down the plan. */
+/** Sorts a row's seats from left to right; a vertical row, as at the side of a round house, from top to bottom. */
 function fromLeft(seats: readonly Seat[]): readonly Seat[] {
   const angle = directionOf(seats)
   const [across, down] = [Math.cos(angle), Math.sin(angle)]
@@ -156,7 +156,9 @@ function fromLeft(seats: readonly Seat[]): readonly Seat[] {
   return isSorted ? seats : [...seats].sort((a, b) => along(a) - along(b))
 }
 
-/** Which way a row goes, in radians: the axis its seats are spread along most (principal component of two coordinates). */
+/**
+ * Which way a row goes, in radians: the axis its seats are spread along most (principal component of two coordinates).
+ */
 function directionOf(seats: readonly Seat[]): number {
   let [x, y] = [0, 0]
   for (const seat of seats) {
@@ -170,7 +172,7 @@ function directionOf(seats: readonly Seat[]): number {
     xy += (seat.x - x) * (seat.y - y)
   }
   const axis = Math.atan2(2 * xy, xx - yy) / 2
-  // Straight down and straight up are one axis: down it is.
+  // Straight down and straight up are the same axis: choose down.
   return axis < 1e-6 - Math.PI / 2 ? axis + Math.PI : axis
 }
 
@@ -246,7 +248,7 @@ export function labelOf(plan: Plan, index: number): string {
   return plan.labelNames[plan.label[index] ?? -1] ?? ''
 }
 
-/** The row a seat stands in. */
+/** The row of a seat. */
 export function rowOf(plan: Plan, index: number): PlanRow {
   const row = plan.rows[plan.row[index] ?? -1]
   if (!row) throw new RangeError(`No seat ${index} on this plan`)

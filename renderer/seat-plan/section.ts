@@ -1,14 +1,14 @@
 import type { Seat, Section } from '#shared/domain/venue'
 import { labelOf, type Plan, type PlanArea, seatKinds } from './plan'
 
-/** Coordinates come back to a thousandth of a seat: what a 32-bit number keeps of them at the edge of a plan. */
+/** Coordinates are rounded to a thousandth of a seat: the precision of a 32-bit float at the edge of a plan. */
 const perSeat = 1_000
 
 const unpacked = new WeakMap<PlanArea, WeakRef<Section>>()
 
 /**
- * The section of an area of `plan`, its seats as objects, for rules that look at each: made anew where nobody has looked
- * at them for a while. The same object as long as somebody does.
+ * Unpacks an area of `plan` into a section with seat objects, for rules that examine each seat. Weakly cached: returns
+ * the same object while it is in use, and rebuilds it after garbage collection.
  */
 export function sectionOf(plan: Plan, area: PlanArea): Section {
   const known = unpacked.get(area)?.deref()

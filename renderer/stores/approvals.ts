@@ -13,10 +13,10 @@ interface Approver {
   name: string
 }
 
-/** Kept, so that the next form that needs them has them at once, with whoever said yes last on top. */
+/** Caches the approvers, so that the next form has them at once. `last` approved last and is the default. */
 const useApprovers = create<{ approvers: readonly Approver[]; last?: string }>(() => ({ approvers: [] }))
 
-/** Whether whoever is signed in needs a supervisor's yes to `step`. */
+/** Whether the signed-in user needs a supervisor's approval for `step`. */
 export function needsYes(step: StepName, given?: Given): boolean {
   const session = useSession.getState()
   const role = session.status === 'signed-in' ? session.user.role : undefined
@@ -24,12 +24,11 @@ export function needsYes(step: StepName, given?: Given): boolean {
 }
 
 /**
- * A supervisor's yes within a form, where the user's own role is not enough.
- *
- * @param step what the form asks for
- * @param given what it gives away, where the yes depends on that
- * @returns `fields` for `ApprovalFields`, and `approve`, which answers with the approval that the step is sent with:
- * none where none is needed. It rejects with a `CallFailure`: `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`.
+ * Gets a supervisor's approval within a form, when the user's own role is not enough.
+ * @param step the step that the form requests
+ * @param given what the step gives away, if the need for approval depends on that
+ * @returns `fields` for `ApprovalFields`, and `approve`, which resolves to the approval to send with the step
+ *   (undefined if none is needed) or rejects with a `CallFailure`: `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`.
  */
 export function useSupervisor(step: StepName, given?: Given) {
   const user = useUser()
@@ -50,7 +49,7 @@ export function useSupervisor(step: StepName, given?: Given) {
     isNeeded,
     isPinMissing: isNeeded && !pin.safeParse(by.pin).success,
     fields: { approvers, value: by, onValue: setTyped },
-    /** @param about the order or the basket it is for */
+    /** @param about the order or basket that the approval is for */
     approve: async (about: string): Promise<string | undefined> => {
       if (!isNeeded) return undefined
       const { approval } = await terminal.approvals
@@ -65,7 +64,7 @@ export function useSupervisor(step: StepName, given?: Given) {
   }
 }
 
-/** Reads anew who may be asked, for as long as the form that wants to know is open. */
+/** Reloads the approvers, and retries while the form is open. */
 async function readApprovers(isClosed: AbortSignal): Promise<void> {
   await untilAnswered(
     async () => {

@@ -3,7 +3,7 @@ import type { StandingBasket } from '#shared/contract/baskets'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 
-/** Baskets that were put aside at any till, the oldest first; their time is by `openUntil`. */
+/** Baskets that were put aside at any till, oldest first. `openUntil` is their deadline. */
 export const useAside = create<{ baskets: readonly StandingBasket[] }>(() => ({ baskets: [] }))
 
 export const followAside = () =>

@@ -14,11 +14,11 @@ export interface OpenBasket extends Basket {
 export interface BasketsState {
   known: boolean
   byId: ReadonlyMap<string, OpenBasket>
-  /** Sales that were found done when the terminal started again, until the next one is made. */
+  /** Completed sales that the terminal recovered at its restart. Listed until the next sale. */
   recovered: readonly SaleReceipt[]
-  /** What else it had stopped in the middle of, until a cashier has read it. */
+  /** Other sales and steps that the terminal's stop interrupted. Listed until a cashier has read them. */
   cutShort: readonly CutShort[]
-  /** Orders that wait for a device's last word, whichever window began them. */
+  /** Orders that wait for a card device's result, whichever window began them. */
   paying: readonly Order[]
 }
 
@@ -38,8 +38,8 @@ export const followBaskets = () =>
   )
 
 /**
- * `baskets` as they came at `now`, by id. A ticket that is as it was `before` stays the same object: a long basket is told
- * whole at every click, and only what is new in it is drawn.
+ * Indexes the `baskets` received at `now` by id. Unchanged tickets keep their object from `before`: the feed sends the
+ * whole basket at every click, and only changed lines should render.
  */
 export function basketsById(
   baskets: readonly Basket[],

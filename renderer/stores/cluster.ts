@@ -12,7 +12,7 @@ export interface ClusterStore {
 
 export const useCluster = create<ClusterStore>(() => ({ health: undefined, history: new Map() }))
 
-/** As the terminal keeps them. */
+/** The same interval and count as in the terminal's own history. */
 const pointEveryMs = 10_000
 const pointsKept = 360
 
@@ -30,12 +30,12 @@ export function followCluster(): () => void {
   }
 }
 
-/** Begins a task with the cluster; how far it is comes with its health. @throws a `CallFailure` */
+/** Starts a cluster task. The health feed reports its progress. @throws a `CallFailure` */
 export async function beginClusterTask(task: ClusterTask): Promise<void> {
   await terminal.cluster.begin(task)
 }
 
-/** Waits no more for a node that somebody was to start. @throws a `CallFailure` */
+/** Stops waiting for a node that was to be started manually. @throws a `CallFailure` */
 export async function callOffClusterTask(): Promise<void> {
   await terminal.cluster.callOff({})
 }
@@ -45,12 +45,12 @@ async function refreshHistory(signal: AbortSignal): Promise<void> {
     const { nodes } = await terminal.cluster.history(undefined, { signal })
     useCluster.setState({ history: new Map(nodes.map(({ name, points }) => [name, points])) })
   } catch (error) {
-    // The curves then begin now; the feed that was opened with them says what is wrong.
+    // Without the history, the curves start now. The health feed reports the problem.
     if (!isCallFailure(error) && !signal.aborted) throw error
   }
 }
 
-/** The points with one more for each node, once it is time for it. */
+/** Adds a point to each node's history when one is due. */
 export function withPoints(
   history: ClusterStore['history'],
   { at, nodes }: Pick<ClusterHealth, 'at' | 'nodes'>,

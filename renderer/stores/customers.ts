@@ -3,7 +3,7 @@ import type { BuyerName } from '#shared/contract/find-orders'
 import { terminal } from '../transport'
 import { pause } from '../transport/waiting'
 
-/** Customers that fit what was typed. `text`: for which the answer is. */
+/** The customers that match the search `text`. */
 export interface CustomersFound {
   text: string
   customers: readonly BuyerName[]
@@ -13,8 +13,8 @@ const pauseMs = 100
 const mostShown = 6
 
 /**
- * Looks customers up as somebody types; an answer to an earlier text is dropped.
- * @returns what was found last, or undefined before the first answer, and the failure of the last question
+ * Searches customers as the user types, and drops answers to earlier texts.
+ * @returns the latest result (undefined before the first), and the latest search's failure
  */
 export function useCustomers(text: string): { found: CustomersFound | undefined; failure: unknown } {
   const [found, setFound] = useState<CustomersFound>()

@@ -3,9 +3,9 @@ import type { EventSummary } from '#shared/contract/events'
 import { terminal } from '../transport'
 import { followFeed } from './follow-feed'
 
-/** Every event that has not ended. `ids` are in the order of their start, then of their names. */
+/** Every event that has not ended. `ids` are sorted by start, then by name. */
 export interface EventsState {
-  /** False until the first snapshot came: then an empty list means that there is nothing on sale. */
+  /** False until the first snapshot. Only after that does an empty list mean that nothing is on sale. */
   known: boolean
   byId: ReadonlyMap<string, EventSummary>
   ids: readonly string[]
@@ -19,12 +19,12 @@ export const useEvents = create<EventsState>(() => noEvents)
 export const useEvent = (eventId: string | undefined): EventSummary | undefined =>
   useEvents(state => (eventId === undefined ? undefined : state.byId.get(eventId)))
 
-/** What came so soon after the last picture of the list, in milliseconds, comes with the next: nobody reads faster. */
+/** The shortest time between two updates of the list: nobody reads faster. */
 const pictureMs = 200
 
 type Change = { changed: readonly EventSummary[]; removed: readonly string[] }
 
-/** Follows the list. A row is told anew at every sale of its event; those of a moment are drawn together. */
+/** Follows the list of events. The feed resends an event at each of its sales, so updates are batched. */
 export function followEvents(): () => void {
   let waiting: Change[] = []
   let shownAt = 0
@@ -60,7 +60,7 @@ export function eventsOf(events: readonly EventSummary[]): EventsState {
   return withEvents({ ...noEvents, known: true }, events, [])
 }
 
-/** `state` with `changed` put in and `removed` taken out; the order is made anew only where it may have changed. */
+/** Applies `changed` and `removed` to `state`. Sorts again only if the order may have changed. */
 export function withEvents(
   state: EventsState,
   changed: readonly EventSummary[],

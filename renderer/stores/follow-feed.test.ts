@@ -19,12 +19,12 @@ async function followed(script: Script) {
     selling: {
       baskets: os.selling.baskets.handler(({ input, signal }) => {
         asked.push(input.resume)
-        // What is sent is the script's to say; the contract checks it.
+        // The script decides what is sent; the contract validates it.
         return script(asked.length, signal) as AsyncGenerator<never>
       }),
     },
   })
-  // The page's modules anew, around a connection of this test's own.
+  // Reload the page's modules with this test's own connection.
   vi.resetModules()
   const { createConnection } = await import('../transport/connection')
   const connection = createConnection(memory.open)
@@ -46,7 +46,7 @@ async function followed(script: Script) {
   return { asked, memory, events, until, stop }
 }
 
-/** What happened, in order, and a wait for the n-th of it. */
+/** Records events in order, and can wait for the n-th. */
 function journal() {
   const events: string[] = []
   let wake = () => {}
@@ -73,7 +73,7 @@ const snapshot = (revision: number, epoch = 'a') => ({
 })
 const change = (revision: number) => ({ kind: 'change', revision, value: { baskets: [] } })
 
-/** As long as the page listens. */
+/** Resolves when the page stops listening. */
 const whileListening = (signal: AbortSignal | undefined) =>
   new Promise<void>(resolve => signal?.addEventListener('abort', () => resolve()))
 

@@ -6,7 +6,7 @@ export type FeedMessage<S, C> =
   | { kind: 'snapshot'; epoch: string; revision: number; value: S }
   | { kind: 'change'; revision: number; value: C }
 
-/** Where a feed stands, so that it can go on from there. */
+/** The position from which a feed can resume. */
 export interface FeedPosition {
   epoch: string
   revision: number
@@ -17,11 +17,11 @@ export interface FeedOptions<S, C> {
   open(resume: FeedPosition | undefined, signal: AbortSignal): Promise<AsyncIterable<FeedMessage<S, C>>>
   onSnapshot(value: S, revision: number): void
   onChange(value: C, revision: number): void
-  /** The terminal does not have this feed, or not for this user; nothing follows. */
+  /** The feed does not exist, or this user may not read it. No further callback follows. */
   onRefused?(refusal: Refusal): void
 }
 
-/** Refusals that asking again cannot change. The others (starting, no quorum) pass by themselves. */
+/** Refusals that a retry cannot change. The others (starting, no quorum) are temporary. */
 const finalRefusals: readonly RefusalCode[] = ['NOT_SIGNED_IN', 'FORBIDDEN', 'NOT_FOUND', 'BAD_REQUEST']
 const retryMs = 250
 
@@ -52,7 +52,7 @@ async function follow<S, C>(options: FeedOptions<S, C>, signal: AbortSignal) {
       if (signal.aborted) return
       if (error instanceof Disconnected) continue
       if (isRefusal(error) && finalRefusals.includes(error.code)) return options.onRefused?.(error)
-      // What a store threw is a bug of this page, not something another try makes good.
+      // An error thrown by a store is a bug in this page; a retry would not help.
       if (!isCallFailure(error)) throw error
       if (error instanceof TerminalFault) reportError(error)
     }
@@ -84,7 +84,7 @@ function connected(signal: AbortSignal): Promise<void> {
   })
 }
 
-/** One way to stop several things that are followed. */
+/** Combines several stop functions into one. */
 export const allOf = (stops: readonly (() => void)[]) => (): void => {
   for (const stop of stops) stop()
 }

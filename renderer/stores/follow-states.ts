@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand'
 import { allOf, type FeedMessage, followFeed } from './follow-feed'
 import { feedRefused } from './session'
 
-/** Follows what is told whole each time: there is nothing to go on from. @returns a function that stops it. */
+/** Follows a feed that always sends the whole state, and so needs no resuming. @returns a function that stops it. */
 export function followStates<T>(
   open: (signal: AbortSignal) => Promise<AsyncIterable<T>>,
   onState: (state: T) => void,
@@ -19,7 +19,7 @@ async function* snapshots<T>(states: AsyncIterable<T>): AsyncGenerator<FeedMessa
   for await (const value of states) yield { kind: 'snapshot', epoch: '', revision: 0, value }
 }
 
-/** Keeps `store` fed by a feed that tells everything each time. Stopping it empties the store. */
+/** Writes a feed of whole states into `store`. Stopping it empties the store. */
 export function followInto<Told, State>(
   store: StoreApi<State>,
   open: (signal: AbortSignal) => Promise<AsyncIterable<FeedMessage<Told, Told>>>,

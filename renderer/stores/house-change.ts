@@ -1,7 +1,7 @@
 import type { House, HouseArea, HouseChange } from '#shared/contract/events'
 import { slotState, withSlots } from '#shared/domain/occupancy'
 
-/** Several changes as one, in their order. */
+/** Merges several changes into one, in order. */
 export function changesTogether(changes: readonly HouseChange[]): HouseChange {
   const [first, ...more] = changes
   if (first && more.length === 0) return first
@@ -19,7 +19,7 @@ export function changesTogether(changes: readonly HouseChange[]): HouseChange {
   return all
 }
 
-/** `house` after what changed at one revision. Areas that did not change stay the same objects. */
+/** Applies a change to `house`. Unchanged areas stay the same objects. */
 export function withHouseChange<H extends House>(house: H, change: HouseChange): H {
   const { slots } = change
   const areas = slots

@@ -14,15 +14,15 @@ export type HouseState =
   | { status: 'shown'; eventId: string; house: PlannedHouse; revision: number }
   | { status: 'not-found'; eventId: string }
 
-/** A house with where its seats stand: `plan` has what the sections of its areas said. */
+/** A house with its seat positions: `plan` is built from the sections of its areas. */
 export type PlannedHouse = House & { plan: Plan }
 
 export const useHouse = create<HouseState>(() => ({ status: 'none' }))
 
-/** What of a house stays as it is while its places come and go. */
+/** The parts of a house that do not change when places are taken or freed. */
 export type HouseFacts = Pick<House, 'event' | 'stages' | 'ticketTypes'>
 
-/** The house on the screen but for its places, as a hook; undefined while there is none. */
+/** The house on the screen without its places, as a hook; undefined while there is none. */
 export function useHouseFacts(): HouseFacts | undefined {
   return useHouse(
     useShallow(state => {
@@ -35,7 +35,7 @@ export function useHouseFacts(): HouseFacts | undefined {
 
 const noAreas: House['areas'] = []
 
-/** Who has the places of the house on the screen now; none while there is no house. */
+/** The current areas of the house on the screen, with their slot states; empty while there is no house. */
 export function areasNow(): House['areas'] {
   const state = useHouse.getState()
   return state.status === 'shown' ? state.house.areas : noAreas
@@ -43,17 +43,17 @@ export function areasNow(): House['areas'] {
 
 const noPlan = planOf([], [])
 
-/** Where the seats of the house on the screen stand, as a hook; the same object whatever is sold of them. */
+/** The seat plan of the house on the screen, as a hook. Sales do not change the object. */
 export function useSeatPlan(): Plan {
   return useHouse(state => (state.status === 'shown' ? state.house.plan : noPlan))
 }
 
 let stop: (() => void) | undefined
 
-/** What came since the house was last put on the screen. */
+/** Changes that have not been applied to the store yet. */
 let waiting: { change: HouseChange; revision: number }[] = []
 let takenInAt = 0
-/** A change that comes so long after the one before, in milliseconds, comes by itself: two frames. */
+/** A change that arrives this long (two frames) after the previous update is applied at once. */
 const alongMs = 33
 
 /** Puts the house of `eventId` on the screen and follows it, instead of the one before; undefined: none. */
@@ -74,14 +74,14 @@ export function showHouse(eventId: string | undefined): void {
     onSnapshot: (house, revision) => {
       waiting = []
       const plan = planOfHouse(house)
-      // Whoever waits for the next message still has this one, and the plan says where the seats stand.
+      // Free the sections' JSON, which the plan replaces: the feed's reader keeps this message until the next one.
       for (const area of house.areas) area.sectionJson = undefined
       useHouse.setState({ status: 'shown', eventId, house: { ...house, plan }, revision }, true)
     },
     onChange: (change, revision) => {
       waiting.push({ change, revision })
       if (waiting.length > 1) return
-      // What comes by itself is on the screen at once; what comes in numbers is taken in together, once a frame.
+      // Apply an isolated change at once, and batch a burst once per frame.
       if (performance.now() - takenInAt > alongMs) takeIn()
       else nextFrame(takeIn)
     },
@@ -92,7 +92,7 @@ export function showHouse(eventId: string | undefined): void {
   })
 }
 
-/** Puts on the screen what came since the last frame, at once: a thousand changes a second are sixty pictures. */
+/** Applies all waiting changes in one update, so a thousand changes a second cause only sixty redraws. */
 function takeIn() {
   takenInAt = performance.now()
   const taken = waiting
@@ -106,7 +106,7 @@ function takeIn() {
   }, true)
 }
 
-/** Runs `work` before the next picture, or soon when the window shows none. */
+/** Runs `work` before the next frame, or after `hiddenMs` if the window gets no frames. */
 function nextFrame(work: () => void) {
   const run = () => {
     cancelAnimationFrame(frame)
@@ -117,5 +117,5 @@ function nextFrame(work: () => void) {
   const late = setTimeout(run, hiddenMs)
 }
 
-/** A window in the background is given no frames; it is brought up to date this often, in milliseconds. */
+/** A background window gets no frames, so it is updated at this interval. */
 const hiddenMs = 100

@@ -5,7 +5,7 @@ import { followStates } from './follow-states'
 
 const nothing: MissingSales = { sales: [], tills: [] }
 
-/** What the cluster has forgotten, and whose sales may be missing, too. */
+/** The sales that the cluster has forgotten, and the tills whose sales may also be missing. */
 export const useMissing = create<MissingSales>(() => nothing)
 
 export function followMissing(): () => void {

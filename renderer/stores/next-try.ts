@@ -5,8 +5,8 @@ import { useTerminal } from './terminal'
 let wake = new AbortController()
 
 /**
- * Waits `ms` before the next try; less when the page is connected again, somebody signs in, or the terminal finds its
- * cluster or loses it.
+ * Waits `ms` before a retry. Ends early when the page reconnects, a user signs in, or the terminal finds or loses its
+ * cluster.
  */
 export function untilNextTry(ms: number): Promise<void> {
   return pause(ms, wake.signal)

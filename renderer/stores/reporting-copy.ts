@@ -3,7 +3,7 @@ import type { WarehouseState } from '#shared/contract/reports'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
-/** How far this terminal's copy for reports is. Followed while reports are shown: the first question opens it. */
+/** The state of this terminal's reporting copy. Followed while reports are shown; the first request opens the copy. */
 export const useReportingCopy = create<WarehouseState>(() => ({ phase: 'opening' }))
 
 export function followReportingCopy(): () => void {
@@ -11,9 +11,9 @@ export function followReportingCopy(): () => void {
   return followStates(signal => terminal.reports.state(undefined, { signal }), set)
 }
 
-/** Has the copy made anew from the cluster. @throws a `CallFailure` */
+/** Rebuilds the reporting copy from the cluster. @throws a `CallFailure` */
 export async function rebuildReportingCopy(): Promise<void> {
   await terminal.reports.rebuild({})
-  // It has begun; how far it is comes with the feed.
+  // The rebuild has started; the feed reports its progress.
   useReportingCopy.setState(state => (state.phase === 'failed' ? { phase: 'opening' } : state), true)
 }

@@ -25,7 +25,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-/** Connects to a terminal that answers `session.resume` so, and says who is at the till once it is connected. */
+/** Connects to a terminal that handles `session.resume` with `resume`, and reports who is signed in afterwards. */
 async function reconnect(
   resume: (token: string, times: number) => Promise<{ token: string; user: typeof user }>,
 ) {

@@ -6,8 +6,8 @@ import { Disconnected, terminal } from '../transport'
 import { createTryIds } from './try-ids'
 
 /**
- * Who is at this till. `unknown` until the terminal has been asked whether an earlier session still lives. `why`: the terminal
- * ended it.
+ * Who is signed in. `unknown` until the terminal has said whether an earlier session is still valid. `why` is set when
+ * the terminal ended the session.
  */
 export type SessionState =
   | { status: 'unknown' }
@@ -23,7 +23,7 @@ export const useUser = (): SessionUser | undefined =>
 // For this tab only, so that a reload does not sign anybody out.
 const storageName = 'ticketcd.session'
 
-/** @throws what `session.signIn` of the contract refuses with. */
+/** @throws the refusals of the contract's `session.signIn`. */
 export async function signIn(username: string, password: string): Promise<void> {
   begin(await terminal.session.signIn({ username, password }))
 }
@@ -41,14 +41,14 @@ export async function setUpDemo(): Promise<void> {
   await terminal.session.setUpDemo()
 }
 
-/** Leaves this till. The page forgets the session even when the terminal cannot be told. */
+/** Signs out. The page forgets the session even if the terminal is unreachable. */
 export async function signOut(): Promise<void> {
   const told = terminal.session.signOut()
   forgetSession()
   await told
 }
 
-/** What a page says first on a new connection: it goes on with its session, if that still lives. */
+/** The first call on a new connection: resumes the page's session if it is still valid. */
 export async function resumeSession(client: TerminalClient): Promise<void> {
   const token = sessionStorage.getItem(storageName)
   if (!token) return forgetSession()
@@ -65,13 +65,13 @@ function forgetSession(why?: SessionEnd): void {
   useSession.setState({ status: 'signed-out', ...(why && { why }) }, true)
 }
 
-/** What the terminal says of the session: its user as they are now, or why it is over. */
+/** Applies the terminal's update on the session: the user's current data, or why the session ended. */
 export function sessionStands(standing: Standing): void {
   if (standing.is === 'over') forgetSession(standing.why)
   else useSession.setState({ status: 'signed-in', user: standing.user }, true)
 }
 
-/** A feed that only a signed-in user gets was refused: then nobody is, whatever this page thought. */
+/** Handles a refused feed. `NOT_SIGNED_IN` means that the session has ended, even if this page did not know. */
 export function feedRefused(refusal: Refusal): void {
   if (refusal.code === 'NOT_SIGNED_IN') forgetSession()
   else reportError(refusal)

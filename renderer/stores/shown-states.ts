@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
-/** A hook for a state that is followed while a page shows it. It answers `undefined` until the terminal has told it once. */
+/** Creates a hook that follows a state while its component is mounted. It returns `undefined` until the first value. */
 function whileShown<State>(open: (signal: AbortSignal) => Promise<AsyncIterable<State>>) {
   const useStore = create<{ now?: State }>(() => ({}))
   return function useShown(): State | undefined {

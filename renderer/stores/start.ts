@@ -20,7 +20,7 @@ export function startStores(): void {
   startConnection(resumeSession)
 }
 
-/** Follows what a signed-in user may see, while one is here. */
+/** Follows the feeds for the user's role while a user is signed in. */
 function followForUser() {
   let role: Role | undefined
   let stops: (() => void)[] = []
@@ -42,7 +42,7 @@ function feedsFor(role: Role | undefined): (() => void)[] {
   return stops
 }
 
-/** `welcome` has no feed of its own: the status says when it has become another. */
+/** `welcome` has no feed, so it is fetched again when the status indicates a change. */
 function followWelcome() {
   let attempt = new AbortController()
   const refresh = () => {
@@ -59,6 +59,6 @@ function followWelcome() {
   })
 }
 
-/** Follows whether whoever signed in here still may, and with which role: an admin may change that at any till. */
+/** Follows the session's validity and role, which an admin can change from any till. */
 const followStanding = (): (() => void) =>
   followStates(signal => terminal.session.standing(undefined, { signal }), sessionStands)

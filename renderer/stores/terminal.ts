@@ -5,7 +5,7 @@ import { isRefusal } from '#shared/errors/refusals'
 import { Disconnected, isCallFailure, pause, terminal } from '../transport'
 import { followFeed } from './follow-feed'
 
-/** This terminal, by its own words: how it is (`status`, live) and who it is (`welcome`). */
+/** This terminal's live state (`status`) and identity (`welcome`), as it reports them. */
 export interface TerminalState {
   status: TerminalStatus | undefined
   welcome: Welcome | undefined
@@ -16,7 +16,7 @@ export const useTerminal = create<TerminalState>(() => ({ status: undefined, wel
 /** The IANA zone of the venue, in which every date and time is shown; the computer's own until it is known. */
 export const useTimeZone = (): string => useTerminal(state => state.welcome?.timeZone ?? ownTimeZone)
 
-/** The same at this moment. */
+/** The venue's time zone, outside React. */
 export const timeZoneNow = (): string => useTerminal.getState().welcome?.timeZone ?? ownTimeZone
 
 const ownTimeZone = Intl.DateTimeFormat().resolvedOptions().timeZone
@@ -30,14 +30,14 @@ export function followStatus(): () => void {
   })
 }
 
-/** Asks anew who this terminal is. @throws a `CallFailure` */
+/** Fetches the terminal's identity again. @throws a `CallFailure` */
 export async function refreshWelcome(): Promise<void> {
   useTerminal.setState({ welcome: await terminal.system.welcome() })
 }
 
 const retryMs = 250
 
-/** Asks again while the terminal cannot say (it is starting); gives up without a connection: the next one asks. */
+/** Retries while the terminal is starting. Gives up when disconnected: the next connection fetches it again. */
 export async function refreshWelcomeUntilKnown(signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     try {
@@ -45,13 +45,13 @@ export async function refreshWelcomeUntilKnown(signal: AbortSignal): Promise<voi
     } catch (error) {
       if (!isCallFailure(error)) throw error
       if (error instanceof Disconnected) return
-      // It was started anew: who it was before says nothing about now.
+      // The terminal has restarted, so its old identity may be out of date.
       if (isRefusal(error, 'STARTING')) useTerminal.setState({ welcome: undefined })
       await pause(retryMs, signal)
     }
   }
 }
 
-/** A sum as this house takes it in cash, or gives it back. */
+/** Rounds an amount by this house's rule for cash payments and refunds. */
 export const inCash = (minor: number, currency = ''): number =>
   inCoins(minor, coinOf(currency, useTerminal.getState().welcome?.charges ?? {}))

@@ -1,19 +1,19 @@
 import { newId } from '#shared/domain/ids'
 
 /**
- * Ids of what somebody asks for. A further try at the same thing has the id of the first, so that the two are never
- * both carried out; another thing has another id.
+ * Generates request ids. A retry of the same request reuses its id, so it is never carried out twice. A different
+ * request gets a new id.
  */
 export function createTryIds() {
   let last: { asked: string; id: string } | undefined
   const ids = {
-    /** @param asked what decides whether it is the same thing, as JSON */
+    /** @param asked identifies the request; compared as JSON */
     idFor(asked: unknown): string {
       const text = JSON.stringify(asked)
       if (last?.asked !== text) last = { asked: text, id: newId() }
       return last.id
     },
-    /** It was done: asked for once more it is another. */
+    /** Marks the request as done, so that an identical request gets a new id. */
     done(): void {
       last = undefined
     },

@@ -5,7 +5,7 @@ interface HallSection {
   sectionId: string
   /** Seats of each row, nearest to the stage first. */
   rows: readonly number[]
-  /** Where the first seat of the first row stands. */
+  /** The position of the first seat in the first row. */
   at: readonly [x: number, y: number]
   zone?: string
 }

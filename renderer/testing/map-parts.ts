@@ -4,7 +4,7 @@ import { gridIndexOf } from '../seat-map/grid-index'
 import { planOfHouse } from '../seat-plan/plan'
 import { withHouseChange } from '../stores/house-change'
 
-/** The map's own parts, run by themselves in the page's engine: what is too short for a trace. Milliseconds each. */
+/** Timings, in milliseconds, of map operations too short for a trace. Each runs in isolation in the page. */
 export interface MapParts {
   hitMs: number
   updateMs: number
@@ -33,7 +33,7 @@ export function measureParts(house: House): MapParts {
     board.update({ ...view, areas: now.areas })
     found += board.takeChanged().length
   }
-  // Less than a microsecond each: the quickest of some rounds is the one that nothing came between.
+  // Each call takes under a microsecond. Use the fastest round, which nothing interrupted.
   const each = (times: number, work: (n: number) => void) => {
     const rounds = Array.from({ length: 7 }, () => {
       const from = performance.now()

@@ -9,7 +9,7 @@ type Step =
   | ('commit' | 'sellAtOnce' | 'settle' | 'beginPayment' | 'reserve' | 'invoice')
 type Answer<S extends Step> = Awaited<ReturnType<Selling[S]>>
 
-/** A call the terminal got and has not answered; the test says when, and what. */
+/** A pending call to the terminal. The test decides when and how it is answered. */
 export interface Call<S extends Step = Step> {
   step: S
   input: unknown
@@ -18,8 +18,8 @@ export interface Call<S extends Step = Step> {
 }
 
 /**
- * The terminal as the page sees it, answering by hand: which calls came in what order, and what the page does while
- * one is unanswered, is what is tested. Everything behind the contract has its tests on real etcd.
+ * A fake terminal whose calls the test answers. It tests the order of the page's calls, and what the page does while a
+ * call is pending. The code behind the contract is tested on real etcd.
  */
 export function scriptedSelling() {
   const calls: Call[] = []
@@ -75,7 +75,7 @@ export function settled(): Promise<void> {
   return new Promise(resolve => setTimeout(resolve, 0))
 }
 
-/** A basket of these lines as the terminal tells it. */
+/** A basket with these lines, as the terminal reports it. */
 export function basketWith(basketId: string, lines: TicketLine[]): Basket {
   return {
     basketId,
@@ -89,7 +89,7 @@ export function basketWith(basketId: string, lines: TicketLine[]): Basket {
   }
 }
 
-/** A sale as the terminal answers it. */
+/** The receipt that the terminal returns for a sale. */
 export function receiptOf(orderId: string, totalMinor: number, tenderedMinor: number): SaleReceipt {
   const at = '2026-11-20T18:30:00Z'
   return {
@@ -124,7 +124,7 @@ export function receiptOf(orderId: string, totalMinor: number, tenderedMinor: nu
   }
 }
 
-/** The options of a till's part with their `outcomes`, which ask the same `orders` and wait as the options say. */
+/** Adds `outcomes` to the options of a till's part. They use the options' `orders` and the given `wait`. */
 export function withOutcomes<Options extends object>(
   options: Omit<Options, 'outcomes'>,
   wait = async (_ms: number) => {},

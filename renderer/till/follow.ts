@@ -17,7 +17,7 @@ import { isTillInUse, type TillState } from './till-store'
 
 type Orders = Pick<TerminalClient['orders'], 'view'>
 
-/** Keeps a till in step with what the terminal tells of baskets, houses and orders. @returns how to stop it */
+/** Keeps a till in sync with the terminal's baskets, houses and orders. @returns a function that stops it */
 export const followTerminal = (till: Till, { orders, selling }: TerminalClient): (() => void) =>
   allOf([
     ...followLastSale(till, orders),
@@ -28,7 +28,7 @@ export const followTerminal = (till: Till, { orders, selling }: TerminalClient):
 
 const isFree = (state: TillState) => state.sale.step === 'open' && !isTillInUse(state)
 
-/** Tells the terminal the id of a sale as soon as its first ticket is chosen. Where that fails, paying takes a moment longer. */
+/** Sends a sale's id to the terminal with its first ticket. If that fails, paying just takes a moment longer. */
 function prepareSales({ useTill }: Till, selling: TerminalClient['selling']) {
   return useTill.subscribe(({ orderId, picks }, before) => {
     if (orderId === undefined && picks.length > before.picks.length) useTill.setState({ orderId: newId() })
@@ -40,11 +40,11 @@ function followBasket({ useTill, places, quoting, devicePayments, notify }: Till
   const isCancelled = ({ eventId }: { eventId: string }) =>
     useEvents.getState().byId.get(eventId)?.status === 'cancelled'
   return [
-    // The last places are promised to one customer: what was only picked is held as soon as they are near.
+    // Hold the picks as soon as few places are left, so that the last places are promised to only one customer.
     useHouse.subscribe(() => void places.holdLast()),
     useEvents.subscribe(() => void places.holdLast()),
     useBaskets.subscribe((now, before) => {
-      // A card that was open before this window is asked about before anything is sold.
+      // If a card payment was pending before this window opened, ask the cashier about it before selling.
       const waiting = !before.known && now.paying.find(({ status }) => status === 'paying')
       if (waiting && isFree(useTill.getState())) devicePayments.takeUp(waiting)
       const { till, ended } = afterFeed(useTill.getState(), now, before)
@@ -54,7 +54,7 @@ function followBasket({ useTill, places, quoting, devicePayments, notify }: Till
     }),
     useTill.subscribe((now, before) => {
       if (now.vouchers !== before.vouchers || now.basketId !== before.basketId) void quoting.renew()
-      // Vouchers and name are one customer's.
+      // Vouchers and the buyer must not carry over to the next customer.
       const hasLeft = isTillInUse(before) && !isTillInUse(now)
       if (hasLeft && (now.vouchers.length > 0 || now.buyer))
         useTill.setState({ vouchers: [], buyer: undefined })
@@ -65,7 +65,7 @@ function followBasket({ useTill, places, quoting, devicePayments, notify }: Till
 function followLastSale({ useTill, undoing }: Till, orders: Orders) {
   const show = (order: Order) => {
     const { lastSale, undo } = useTill.getState()
-    // What this till itself is undoing says so in its own words.
+    // Skip this till's own undo, which reports its result itself.
     if (lastSale?.orderId !== order.orderId || undo?.is === 'sending') return
     const now = lastSaleNow(lastSale, order)
     if (JSON.stringify(now) !== JSON.stringify(lastSale)) useTill.setState({ lastSale: now })
@@ -77,7 +77,7 @@ function followLastSale({ useTill, undoing }: Till, orders: Orders) {
       useTill.setState({ lastSale: undefined })
       undoing.goOn()
     }),
-    // The next Enter of a cashier who goes on is for the customer in front, not for the sale before.
+    // Cancel an unconfirmed undo when selling continues: the next Enter is meant for the new sale.
     useTill.subscribe((now, before) => {
       if (now.underWay > before.underWay || (now.picks !== before.picks && now.picks.length > 0))
         undoing.goOn()
@@ -98,12 +98,12 @@ function followExchange({ useTill, useExchange, places, notify }: Till, orders: 
     followOrder(orders, useExchange, ({ exchange }) => exchange?.orderId, show),
     useTill.subscribe((now, before) => {
       takeUp()
-      // What is told of the exchange before goes with the next sale.
+      // The next sale clears the last exchange's result.
       if (now.lastSale && now.lastSale !== before.lastSale && useExchange.getState().done)
         useExchange.setState({ done: undefined })
     }),
     useExchange.subscribe(({ exchange: now, overtaken }, { exchange: before }) => {
-      // What was held for an exchange that is left is let go.
+      // Release the places held for a cancelled exchange.
       if (before?.stands.is === 'choosing' && now?.operationId !== before.operationId)
         void places
           .releaseAll()
@@ -113,7 +113,7 @@ function followExchange({ useTill, useExchange, places, notify }: Till, orders: 
   ]
 }
 
-/** Shows the order that a store names, now and at each change, while somebody is signed in. */
+/** Calls `show` with the order whose id is in `store`, now and at each change, while a user is signed in. */
 function followOrder<State>(
   orders: Orders,
   store: StoreApi<State>,

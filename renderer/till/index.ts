@@ -25,9 +25,9 @@ import type { TillMemory } from './till-store'
 import { createTillStore } from './till-store'
 
 /**
- * Makes a till: one customer's basket, and every way to pay for it, exchange it or take it back. It draws nothing, and follows
- * nothing until `followTerminal` is called with it.
- * @param memory keeps it through a reload of the page; each till needs its own
+ * Creates a till: one customer's basket, with payment, exchange and undo. It renders nothing, and follows no feed until
+ * it is passed to `followTerminal`.
+ * @param memory preserves the till across a page reload; each till needs its own
  */
 export function createTill(
   { selling, baskets, orders }: Pick<TerminalClient, 'selling' | 'baskets' | 'orders'>,
@@ -73,7 +73,7 @@ export function createTill(
     places: createPlaces({ ...parts, shown: basketShown }),
     quoting: createQuoting({ ...parts, quotes, onUnusable: tell }),
     repricing: createRepricing(parts),
-    /** The basket that this till opened, as the terminal tells it. */
+    /** The basket that this till opened, from the terminal's feed. */
     currentBasket: basket,
     /** What this customer takes, and what it costs. */
     currentAccount: () =>
@@ -81,7 +81,7 @@ export function createTill(
         accountOf(basket(), till.getState().picks, pricing()),
         exchangeInForce(exchanges.getState()),
       ),
-    /** Takes up what a reload of the page interrupted. */
+    /** Resumes the operations that a page reload interrupted. */
     resumeTill() {
       for (const part of Object.values(resumable)) void part.resume()
     },
@@ -89,7 +89,7 @@ export function createTill(
 }
 export type Till = ReturnType<typeof createTill>
 
-/** The account by the order whose tickets it is exchanged for, while there is one. */
+/** During an exchange, offsets the account against the order's returned tickets. */
 export function inExchange(account: Account, exchange: Exchange | undefined): Account {
   return exchange?.order ? exchangeAccount(account, exchange.order, givenLines(exchange)) : account
 }

@@ -5,21 +5,21 @@ import { isCertain } from '../transport/failures'
 import { untilAnswered, type Waiting } from '../transport/until-answered'
 import { whyUnanswered } from '../ui/text/failures'
 
-/** The questions about a call whose answer was lost. */
+/** The progress of the queries about a call whose answer was lost. */
 export interface Asking {
   tries: number
-  /** Epoch milliseconds; absent while a question is under way. */
+  /** Epoch milliseconds; absent while a query is under way. */
   nextTryAt?: number | undefined
-  /** Why the last question had no answer, where waiting alone brings none. */
+  /** Why the last query failed, if waiting alone will not help. */
   why?: string | undefined
 }
 
-/** Something that changes the cluster, under the id that the page drew for it. */
+/** A call that changes the cluster, with the id that the page generated for it. */
 export interface Call<Answer> {
   id: string
-  /** Absent where the page sent it before a reload. */
+  /** Absent if the page sent the call before a reload. */
   send?: (() => Promise<Answer>) | undefined
-  /** Asks the terminal what became of it. It answers only with a certainty. */
+  /** Asks the terminal for the call's outcome. Resolves only when the outcome is certain. */
   ask(): Promise<Answer>
   onLost?(): void
 }
@@ -83,7 +83,7 @@ export function createOutcomes({ orders, now, wait }: OutcomesOptions) {
     return end.answer ? { how: 'done', order: end.answer, wasLost: end.wasLost } : { how: 'not-done' }
   }
 
-  /** After a reload no call is followed, until its owner takes it up again. */
+  /** False after a reload, until the call's owner resumes it. */
   const isFollowed = (id: string) => id in calls.getState()
 
   return { calls, of, ofStep, isFollowed }

@@ -9,7 +9,9 @@ import type { Asking } from './outcomes'
 import { type LastSale, lastSaleOf } from './payment/sale'
 import { type Account, accountOf, type Pricing } from './rules/account'
 
-/** The till of this window. The counter and the orders' page share it, because one cashier serves one customer on both. */
+/**
+ * The till of this window. The counter and the orders' page share it, because one cashier serves one customer on both.
+ */
 export const pageTill = createTill(terminal, sessionStorage)
 
 export const { useTill, useExchange, useNotice, useAskedYes, currentAccount, currentBasket } = pageTill
@@ -39,8 +41,8 @@ export function useCurrentBasket(): OpenBasket | undefined {
 }
 
 /**
- * The sale before this one: this page's, else one that was found done when the terminal started again. Its money was
- * taken and nobody saw its number.
+ * This page's last sale, else a sale that the terminal recovered at its restart. A recovered sale was paid, but nobody
+ * saw its number.
  */
 export function useLastSale(): LastSale | undefined {
   const own = useTill(state => state.lastSale)
@@ -48,7 +50,7 @@ export function useLastSale(): LastSale | undefined {
   return useMemo(() => own ?? (recovered && lastSaleOf(recovered, true)), [own, recovered])
 }
 
-/** The questions about the sale or step with this id, while its answer is lost. */
+/** The progress of the queries about this sale or step, while its answer is lost. */
 export function useAsking(id = ''): Asking | undefined {
   const call = outcomes.calls(calls => calls[id])
   return call === 'sent' ? undefined : call

@@ -2,16 +2,16 @@ import { create } from 'zustand'
 import type { StepName } from '#shared/domain/yes'
 import type { Notice } from './rules/notices'
 
-/** What waits until a supervisor has said yes to it: a sale that gives tickets away, money that goes back. */
+/** A request that waits for a supervisor's approval, such as a sale with free tickets, or a refund. */
 export interface AskedYes {
   step: StepName
-  /** The order it is done with, or makes. */
+  /** The order that the step changes or creates. */
   about: string
-  /** Asks for it again, with the yes; without one where a manager is at the till by now. */
+  /** Sends the request again with the approval, or without one if a manager is now signed in. */
   go(approval: string | undefined): void
 }
 
-/** What a till puts before its user: a notice, or the question for a supervisor's yes. */
+/** A till's prompts: a notice, or the request for a supervisor's approval. */
 export function createPrompts() {
   const useNotice = create<{ notice: Notice | undefined }>(() => ({ notice: undefined }))
   const useAskedYes = create<{ asked: AskedYes | undefined }>(() => ({ asked: undefined }))

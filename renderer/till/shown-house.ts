@@ -14,7 +14,7 @@ function houseNow() {
   return state.status === 'shown' ? state.house : undefined
 }
 
-/** What a till asks of the house on the screen. */
+/** The till's queries about the house on the screen. */
 export const shownHouse: Pick<
   PlacesOptions & PaymentsOptions,
   'nearest' | 'areFewLeft' | 'elsewhere' | 'ticketTypes' | 'timeZone'
@@ -35,7 +35,7 @@ export const shownHouse: Pick<
   },
 }
 
-/** The places that a pick is of: of its area, or of its event where another one is on the screen. */
+/** The availability in a pick's area, or in its whole event if that event is not on the screen. */
 function placesFor({ eventId, ticketType }: Picked): { capacity: number; left: number } {
   const state = useHouse.getState()
   const house = state.status === 'shown' && state.eventId === eventId ? state.house : undefined

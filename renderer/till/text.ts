@@ -5,7 +5,7 @@ const tickets = (n: number) => counted(n, 'ticket')
 const seats = (n: number) => counted(n, 'seat')
 const handBack = (cash: string | undefined) => (cash ? `Give the ${cash} cash back. ` : '')
 
-/** What a till says in its notices. */
+/** The strings of a till's notices. */
 export const tillText = {
   tickets,
   isPutAside: (customerName: string) => ({

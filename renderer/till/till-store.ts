@@ -9,17 +9,17 @@ import { attempt, type LastSale, lastSale, openSale, type Sale } from './payment
 import { type Picked, picked } from './rules/picks'
 import type { PlaceId } from './rules/places'
 
-/** A place that is being held or dropped. It stays so until the terminal's own picture of the basket agrees. */
+/** A place that is being held or dropped. It stays pending until the basket's feed shows the change. */
 export interface Asked extends PlaceId {
   doing: 'hold' | 'drop'
   answered: boolean
 }
 
-/** What this page is selling. The page draws the ids; a basket's contents come from the terminal's feed. */
+/** This page's current sale. The page generates the ids; a basket's contents come from the terminal's feed. */
 export interface TillState {
   /** The basket this page opened; undefined while nothing is held. */
   basketId: string | undefined
-  /** The order this sale will be; kept for every try at it. */
+  /** The id of this sale's order, reused for every retry. */
   orderId: string | undefined
   picks: readonly Picked[]
   asked: readonly Asked[]
@@ -27,11 +27,11 @@ export interface TillState {
   underWay: number
   sale: Sale
   lastSale: LastSale | undefined
-  /** Voucher codes of this customer, in the order in which they take off. */
+  /** This customer's voucher codes, in the order in which they apply. */
   vouchers: readonly string[]
-  /** Under whose name the order will stand; a walk-up needs none. */
+  /** The order's buyer; a walk-up sale needs none. */
   buyer: { username: string; name: string } | undefined
-  /** The sale before is being taken back, or was. */
+  /** The undo of the last sale, pending or done. */
   undo: Undo | undefined
 }
 
@@ -68,8 +68,8 @@ export type TillMemory = Pick<Storage, 'getItem' | 'setItem'>
 const storageName = 'ticketcd.till'
 
 /**
- * A till that `memory` keeps: it is written in the same step as the state changes, so a sale is on record before its
- * message leaves. A sale that was being paid when the page went away is one whose answer was lost.
+ * Creates a till store that writes every change to `memory` synchronously, so a sale is stored before its message is
+ * sent. After a reload, a sale that was being paid is treated as a lost answer.
  */
 export function createTillStore(memory: TillMemory) {
   const store = create<TillState>(() => recall(memory))
@@ -89,14 +89,14 @@ function toRemember(state: TillState): z.input<typeof remembered> {
     buyer,
     ...moneyOf(state),
   }
-  // A question nobody has answered is asked anew.
+  // An unconfirmed undo is not stored: after a reload the cashier starts it again.
   return undo && undo.is !== 'asking' ? { ...kept, undo } : kept
 }
 
 function moneyOf({ sale }: TillState): Partial<z.input<typeof remembered>> {
   switch (sale.step) {
     case 'open':
-    // Its own store remembers it.
+    // The exchange has its own store.
     case 'exchanging':
       return {}
     case 'not-sold':
@@ -131,14 +131,14 @@ function saleOf({
   return notSold ? { step: 'not-sold', attempt: notSold } : openSale
 }
 
-/** The ids of the sale on this page, drawn now if it has none yet. */
+/** The ids of this page's sale, generated if it has none yet. */
 export function saleIds(till: TillStore): { basketId: string; orderId: string } {
   const { basketId = newId(), orderId = newId() } = till.getState()
   till.setState({ basketId, orderId })
   return { basketId, orderId }
 }
 
-/** What of `asked` is not yet to be seen in the basket as the terminal tells it. */
+/** The requests in `asked` that are unanswered, or that the basket's feed does not show yet. */
 export function stillAsked(asked: readonly Asked[], lines: readonly TicketLine[]): Asked[] {
   return asked.filter(own => {
     const held = lines.some(line => isSamePlace(line, own))
@@ -151,7 +151,7 @@ export function isTillInUse({ basketId, picks }: TillState): boolean {
   return basketId !== undefined || picks.length > 0
 }
 
-/** What a till forgets when its customer is served. */
+/** The state that a till resets after each customer. */
 export const nextCustomer = {
   basketId: undefined,
   orderId: undefined,
@@ -161,7 +161,7 @@ export const nextCustomer = {
   buyer: undefined,
 }
 
-/** What `memory` has under `name`. What this version does not understand is dropped: the terminal settles its orders by itself. */
+/** Reads `name` from `memory`. Drops a value that this version cannot parse: the terminal settles its own orders. */
 export function recalled<S extends z.ZodType>(
   memory: TillMemory,
   name: string,

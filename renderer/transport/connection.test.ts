@@ -18,7 +18,7 @@ const welcome = {
 const welcoming = { system: { welcome: os.system.welcome.handler(() => welcome) } }
 const user = { username: 'mira', name: 'Mira', role: 'cashier' as const }
 
-/** A promise and what settles it. */
+/** A promise and its resolve function. */
 function gate() {
   let open = () => {}
   const opened = new Promise<void>(resolve => {
@@ -157,7 +157,7 @@ describe('a connection to the terminal', () => {
       },
       async greeted => {
         await greeted.session.resume({ token: 'mine' })
-        // Others still have no connection.
+        // Other callers still have no connection.
         await expect(client.system.welcome()).rejects.toMatchObject({ sent: false })
       },
     )

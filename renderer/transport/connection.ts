@@ -6,8 +6,8 @@ import { ForeignTerminal, type Line, type NoContext, type OpenLine } from './lin
 import { aborted, pause } from './waiting'
 
 /**
- * `since` is in epoch milliseconds; `before` tells a connection that broke from one that was never there. `isForeign`: who
- * answers is not the terminal this page belongs to.
+ * `since` is in epoch milliseconds. `before`: the page was connected earlier. `isForeign`: the server that answers is
+ * not this page's terminal.
  */
 export type ConnectionState =
   | { status: 'connected' }
@@ -17,8 +17,8 @@ const firstRetryMs = 200
 const longestRetryMs = 2_000
 
 /**
- * What is said on a new line before anybody else may use it, such as taking up the session again. When it rejects,
- * the line is given up and another one is opened.
+ * Runs on a new line before other callers may use it, for example to resume the session. If it rejects, the connection
+ * drops the line and opens another.
  */
 export type Greet = (client: TerminalClient) => Promise<void>
 
@@ -31,8 +31,8 @@ export interface TerminalConnection {
 }
 
 /**
- * A connection to the terminal that, once started, is made anew whenever it breaks: `client` stays the same, and its
- * calls reject with a `CallFailure` only.
+ * A connection to the terminal that, once started, reconnects whenever it breaks. `client` stays the same object, and
+ * its calls reject only with a `CallFailure`.
  */
 export function createConnection(open: OpenLine): TerminalConnection {
   const connecting = (before: boolean): ConnectionState => ({
@@ -65,7 +65,7 @@ export function createConnection(open: OpenLine): TerminalConnection {
         line = undefined
         state.setState(connecting(true), true)
       } catch (error) {
-        // Any other reason changes nothing: the state says that there is no line, and since when.
+        // Other errors need no handling: the state already says that there is no line, and since when.
         sayWhoAnswers(error instanceof ForeignTerminal)
         await pause(retryMs, closed.signal)
         retryMs = Math.min(retryMs * 2, longestRetryMs)
@@ -110,7 +110,7 @@ function isFeed(answer: unknown): answer is AsyncIterable<unknown> {
   return typeof answer === 'object' && answer !== null && Symbol.asyncIterator in answer
 }
 
-/** `feed`, with what it throws on the way as a `CallFailure` too. */
+/** Wraps `feed`, so that errors during iteration also become a `CallFailure`. */
 async function* guarded(feed: AsyncIterable<unknown>, line: Line) {
   try {
     yield* feed

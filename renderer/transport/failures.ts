@@ -2,8 +2,8 @@ import { ORPCError } from '@orpc/client'
 import { Refusal, type RefusalCode, refusals } from '#shared/errors/refusals'
 
 /**
- * There is no connection to the terminal. `sent` says whether the call had left: then it may have been carried out,
- * or may still be, and its outcome is unknown.
+ * There is no connection to the terminal. If the call was already `sent`, its outcome is unknown: it may have been
+ * carried out, or may still be.
  */
 export class Disconnected extends Error {
   override readonly name = 'Disconnected'
@@ -15,7 +15,7 @@ export class Disconnected extends Error {
   }
 }
 
-/** The terminal answered with something that is no refusal of the contract: a bug, which its log describes. */
+/** The terminal returned an error that is not a refusal of the contract: a bug, described in the terminal's log. */
 export class TerminalFault extends Error {
   override readonly name = 'TerminalFault'
 }
@@ -27,21 +27,21 @@ export function isCallFailure(error: unknown): error is CallFailure {
   return error instanceof Refusal || error instanceof Disconnected || error instanceof TerminalFault
 }
 
-/** Whether `failure` says that nothing was done; everything else may have been carried out, or may still be. */
+/** Whether `failure` proves that nothing was done. Otherwise the call may have been carried out, or may still be. */
 export function isCertain(failure: unknown): boolean {
   if (failure instanceof Refusal) return failure.code !== 'OUTCOME_UNKNOWN'
   return failure instanceof Disconnected && !failure.sent
 }
 
 /**
- * Whether a basket whose opening failed may still open under its id. Where the terminal itself had no answer it never
- * uses that id again: what may still come dies with its lease.
+ * Whether a basket may still open under its id after this failure. If the terminal itself got no answer from the
+ * cluster, it never uses that id again, and a late write expires with its lease.
  */
 export function mayStillOpen(failure: unknown): boolean {
   return failure instanceof Disconnected && failure.sent
 }
 
-/** `error`, caught from a call on a line, as one of the three failures a screen knows. */
+/** Converts an error from a call into one of the three kinds of `CallFailure`. */
 export function callFailure(error: unknown, lineBroken: boolean): CallFailure {
   if (isCallFailure(error)) return error
   if (error instanceof ORPCError)

@@ -11,7 +11,7 @@ export { pause } from './waiting'
 
 let way: OpenLine | undefined
 
-/** The way from this page to its terminal: through the desktop's bridge, or to the browser host it has a key for. */
+/** How this page reaches its terminal: through the desktop's bridge, or through the browser host with a key. */
 function wayToTerminal(): OpenLine | undefined {
   if (way) return way
   const key = takePageKey()

@@ -11,10 +11,10 @@ export interface Line {
   close(): void
 }
 
-/** Opens a line. Rejects when there is none to be had right now, and with `ForeignTerminal`. */
+/** Opens a line. Rejects if the terminal is unreachable, or with `ForeignTerminal` if another server answers. */
 export type OpenLine = () => Promise<Line>
 
-/** Somebody answers where this page's terminal was, and it is another one. */
+/** A different server answers at the address of this page's terminal. */
 export class ForeignTerminal extends Error {
   override readonly name = 'ForeignTerminal'
 }

@@ -5,7 +5,7 @@ import type { Line, OpenLine } from './line'
 export interface DesktopBridge {
   /** Answered by a `ticketcd:port` message to the window, with one MessagePort. */
   requestPort(): void
-  /** The page as it would be printed; undefined when it cannot be had, which the person was told. */
+  /** The page as a PDF; undefined on failure, which the host has already reported to the user. */
   pageAsPdf(): Promise<Uint8Array<ArrayBuffer> | undefined>
 }
 
@@ -40,7 +40,7 @@ export function overMessagePort(bridge: DesktopBridge): OpenLine {
 /** A line over a port that is there already. */
 export function lineOver(port: MessagePort): Line {
   const broken = new AbortController()
-  // Before the link's own listener, so that a call it rejects can be told from one the terminal rejected.
+  // Registered before the link's listener, to distinguish calls that the link rejects from the terminal's errors.
   port.addEventListener('close', () => broken.abort())
   const link = new RPCLink({ port })
   port.start()

@@ -4,8 +4,9 @@ import { rpcAddress } from './page-key'
 import { overWebSocket } from './web-socket'
 
 /**
- * Lines to the browser host that has the same key as this page. It is asked for a proof each time, before it is shown the
- * key: after a restart another program may have its port, or another till, or a newer build whose page this is not.
+ * Opens lines to the browser host that shares this page's key. Each time, the host must prove that it has the key
+ * before the page sends it. After a restart, the port may belong to another program, another till, or a newer build
+ * with a different page.
  */
 export function toOwnHost(key: string): OpenLine {
   const openLine = overWebSocket(rpcAddress(key))
@@ -13,7 +14,7 @@ export function toOwnHost(key: string): OpenLine {
     const challenge = crypto.randomUUID()
     const headers = { [hostProof.challengeHeader]: challenge }
     const answer = await fetch('/', { headers, cache: 'no-store' })
-    // Such as a page that is being replaced by a new build.
+    // For example, while a new build is replacing the page's files.
     if (!answer.ok) throw new Error(`The terminal answered with ${answer.status}`)
     if (answer.headers.get(hostProof.proofHeader) !== (await proofOf(key, challenge)))
       throw new ForeignTerminal()
@@ -32,7 +33,7 @@ async function proofOf(key: string, challenge: string): Promise<string> {
   return Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('')
 }
 
-/** Whether `html` begins with the same script as this page: the build names it by its content. */
+/** Whether `html` has the same entry script as this page. The build names the script by its content. */
 function isThisPage(html: string): boolean {
   const script = document.querySelector('script[type=module]')?.getAttribute('src')
   return !script || html.includes(script)

@@ -1,25 +1,25 @@
 const firstDelayMs = 500
 const longestDelayMs = 8_000
 
-/** How long to wait after `tries` questions without an answer: 0.5 s, doubling up to 8 s. */
+/** The delay after `tries` failed queries: 0.5 s, doubling up to 8 s. */
 export function nextTryInMs(tries: number): number {
   return Math.min(longestDelayMs, firstDelayMs * 2 ** Math.max(0, tries - 1))
 }
 
-/** How somebody waits for an answer, and what they tell meanwhile. */
+/** The clock, the wait and the progress callbacks for retries. */
 export interface Waiting {
   /** Epoch milliseconds. */
   now: () => number
-  /** Waits, or less when there is reason to ask again at once. */
+  /** Waits `ms`, or less when there is reason to retry at once. */
   wait: (ms: number) => Promise<void>
   onTry?: () => void
-  /** `nextTryAt` in epoch milliseconds; `failure` is what the question rejected with. */
+  /** `nextTryAt` is in epoch milliseconds; `failure` is the query's error. */
   onNoAnswer?: (nextTryAt: number, failure: unknown) => void
 }
 
 /**
- * Asks until there is an answer, for questions that only ever answer with a certainty. What kept the answer away says
- * nothing about what was asked, so the question stays the same.
+ * Retries `ask` until it resolves. For queries whose answer is always certain: a failure says nothing about the
+ * outcome, so the same query is sent again.
  */
 export async function untilAnswered<T>(
   ask: () => Promise<T>,

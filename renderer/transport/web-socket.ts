@@ -6,10 +6,10 @@ export function overWebSocket(url: string): OpenLine {
   return () =>
     new Promise((resolve, reject) => {
       const socket = new WebSocket(url)
-      // Frames are then read without waiting, so that they stay in their order.
+      // Array buffers are read synchronously, so frames stay in order.
       socket.binaryType = 'arraybuffer'
       const broken = new AbortController()
-      // Before the link's own listener, so that a call it rejects can be told from one the terminal rejected.
+      // Registered before the link's listener, to distinguish calls that the link rejects from the terminal's errors.
       socket.addEventListener('close', () => {
         broken.abort()
         reject(new Error('The terminal did not take the connection'))

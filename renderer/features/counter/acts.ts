@@ -39,10 +39,7 @@ import { typedNext, typedTender } from './tender/cash'
 import { counterText } from './text'
 import { sellingNow } from './use-selling'
 
-/*
- * What the cashier does, by key or by pointer. Everything reads the stores as they are at that moment, so that two
- * quick keys never act on an old picture.
- */
+/* The cashier's actions, by key or pointer. Each reads the current stores, so quick keys never act on stale state. */
 
 export const canChange = () => sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
 
@@ -62,11 +59,11 @@ export function pressPrice(index: number, away: boolean): void {
   else addAsTyped({ ticketType: type.type, priceType: key.priceType, priceName: key.name, accessible: 0 })
 }
 
-/** Adds as many tickets as the digits before the key said, once it is sure that they are no cash. */
+/** Adds as many tickets as the typed digits say. Asks first if the digits could be a cash amount. */
 function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
   const { typed } = useDesk.getState()
   const { notice } = useNotice.getState()
-  // How many of the ones before is to be settled first: they would be forgotten.
+  // The cashier must first answer the open question about a count, or those tickets would be lost.
   if (notice?.isCount) return
   const { totalMinor, currency } = currentAccount()
   const meant = typedCount(typed, { totalMinor, currency })
@@ -89,7 +86,7 @@ function add({ ticketType, priceType, count, accessible }: Adding) {
   else addSeats(choice, priceType, count, accessible)
 }
 
-/** Makes another ticket of a seat in the basket. */
+/** Changes the price type of a seat in the basket. */
 export function retypeLine(place: PlaceId, priceType: string): void {
   const line = currentBasket()?.lines.find(own => isSamePlace(own, place))
   useDesk.setState({ line: undefined })
@@ -105,14 +102,14 @@ export function moveLine(by: 1 | -1): void {
   useDesk.setState({ line: next && placeOf(next) })
 }
 
-/** Gives the seat that is chosen in the basket back. */
+/** Releases the seat that is chosen in the basket. */
 export function dropLine(): void {
   const { line } = useDesk.getState()
   useDesk.setState({ line: undefined })
   if (line && canChange()) void places.drop([line])
 }
 
-/** The best seats of the zone that is chosen: as many as were typed, else other ones for the party. */
+/** Holds the typed number of best seats in the chosen zone. Without digits, finds other seats for the party. */
 export function bestSeats(accessible: 0 | 1): void {
   const choice = currentChoice()
   const { chosen } = choice ?? {}
@@ -131,7 +128,7 @@ export function bestSeats(accessible: 0 | 1): void {
   }
 }
 
-/** As many of the best seats as tickets of the order are still to be exchanged, as the tickets that they were. */
+/** Holds one of the best seats for each ticket still to be exchanged, with the old ticket's price type. */
 function bestInstead(choice: Choice, otherwise: string) {
   const [wanted = otherwise, ...others] = stillWantedNow()
   for (const priceType of [wanted, ...others]) addSeats(choice, priceType, 1)
@@ -169,7 +166,7 @@ export function toggleSeat(place: PlaceId, zone: string): void {
   void places.toggleSeat({ ...place, ticketType: offer.type.type, priceType })
 }
 
-/** The chosen ticket has no such price: others may. */
+/** Reports that the chosen ticket type lacks this price, and offers the types that have it. */
 async function refusePrice(
   choice: Choice,
   type: TicketType,
@@ -207,7 +204,7 @@ export function erase(): void {
   useDesk.setState(({ typed }) => ({ typed: typed.slice(0, -1) }))
 }
 
-/** Enter: gives the money back, follows the notice, or sells for what was typed; nothing when there is nothing to sell. */
+/** Enter: confirms returned money, takes the notice's offer, or sells the basket, if any, for the typed cash. */
 export function confirm(): void {
   answersQuestion()
   const { typed } = useDesk.getState()
@@ -233,13 +230,13 @@ export function payCash(tenderedMinor: number): void {
     return
   }
   const { totalMinor, currency = '' } = currentAccount()
-  // More came into the basket since it was pressed: what is still missing stands beside the sum.
+  // The total may have grown since the press. Then the amount stays typed, and the screen shows what is missing.
   const isEnough = tenderedMinor >= inCash(totalMinor, currency)
   useDesk.setState({ typed: isEnough ? '' : amountText(tenderedMinor, currency) })
   if (isEnough) void payments.pay(tenderedMinor)
 }
 
-/** After a sale that was not made: the customer's money is still here, and so is the basket. */
+/** Retries a sale that was not made, with the same basket and the cash that the customer already handed over. */
 export function sellAgain(tenderedMinor: number): void {
   payments.moneyReturned()
   payCash(tenderedMinor)
@@ -251,7 +248,7 @@ export function remedy(offered: Remedy): void {
   notify(undefined)
   if (offered.does === 'add') {
     const { typed = '' } = offered
-    // What was typed since the question came counts.
+    // Digits typed since the question appeared take precedence.
     useDesk.setState(now => ({ typed: now.typed || typed }))
     add(offered)
     return
@@ -276,7 +273,7 @@ export function remedy(offered: Remedy): void {
   const { totalMinor, tenderedMinor } = offered
   const { typed } = useDesk.getState()
   const tender = typedTender(typed, totalMinor, offered.currency)
-  // What was typed since the notice came counts; else what had been handed over.
+  // Use the amount typed since the notice appeared, else the cash handed over before.
   const given =
     typed !== '' && tender.says === 'enough' ? tender.tenderedMinor : inCash(tenderedMinor, offered.currency)
   useDesk.setState({ typed: '' })
@@ -289,7 +286,7 @@ export function takeOther(at: number): void {
   if (other) remedy(other)
 }
 
-/** The price keys go along: whoever comes with them sits there, too. */
+/** Also switches the price keys to that ticket type, so that further tickets are for the same zone. */
 function takeElsewhere(wish: Elsewhere) {
   useDesk.setState({ ticketType: wish.ticketType })
   const choice = currentChoice()
@@ -306,10 +303,10 @@ function takeElsewhere(wish: Elsewhere) {
   }
 }
 
-/** What is typed there is what is typed anywhere at the counter. */
+/** The cash field, which shares its text with the digits typed anywhere at the counter. */
 const cashField = '[inputmode="decimal"]'
 
-/** Escape: takes back the last thing first: a field's focus, what was typed, the notice, the exchange or the basket. */
+/** Escape clears one thing, in this order: a field's focus, typed digits, the notice, the exchange or the basket. */
 export function back(): void {
   const { typed, line } = useDesk.getState()
   const { notice } = useNotice.getState()

@@ -6,18 +6,18 @@ import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
 
 /**
- * What can be sold of the event on the screen, and what of it the price keys are for. Acts get the whole house; what
- * is drawn of tickets and keys does without its places, which change many times a second.
+ * The offers of the event on the screen, and the one that the price keys sell. Actions get the whole house. Components
+ * that draw tickets and keys get it without its places, which change many times a second.
  */
 export interface Choice<H extends HouseFacts = PlannedHouse> {
   house: H
   offers: readonly Offer[]
   chosen: Offer | undefined
-  /** F1, F2 and so on; behind F8 those of a list. */
+  /** The price types for F1 to F8, then those shown in a list. */
   keys: readonly Pick<Price, 'priceType' | 'name'>[]
 }
 
-/** Sales begin and end by the clock; this often (milliseconds) the screen looks at it. */
+/** Sales open and close at set times; the screen checks the clock at this interval. */
 const lookEveryMs = 10_000
 
 function choiceOf(house: PlannedHouse, ticketType: string | undefined, nowMs: number): Choice {
@@ -34,14 +34,14 @@ export function currentChoice(): Choice | undefined {
     : undefined
 }
 
-/** The next customer begins with what the house sells first, and not with the zone of the one before. */
+/** Resets the choice to the house's first offer, so that the next customer does not get the previous one's zone. */
 export function chooseUsual(): void {
   useDesk.setState({ ticketType: undefined })
-  // From now on it stays, whatever is closed meanwhile.
+  // Pin the choice, so that it stays even if a ticket type closes.
   useDesk.setState({ ticketType: currentChoice()?.chosen?.type.type })
 }
 
-/** The same as a hook. `offers` stays the same object while nothing about the tickets changes. */
+/** `currentChoice` as a hook. `offers` stays the same object while nothing about the tickets changes. */
 export function useChoice(house: HouseFacts): Choice<HouseFacts> {
   const ticketType = useDesk(state => state.ticketType)
   const now = useNow(lookEveryMs)

@@ -17,7 +17,7 @@ import { leaveEvent } from './seating/seat-keys'
 
 const MissingStrip = loadedLater(async () => (await import('./missing/missing-strip')).MissingStrip)
 
-/** The screen a cashier lives in. The event on it stands in the address, so that a reload finds it again. */
+/** The cashier's main screen. The event's id is in the URL, so that it survives a reload. */
 export function CounterScreen() {
   const [, params] = useRoute<{ eventId: string }>('/counter/:eventId')
   const [, navigate] = useLocation()
@@ -58,8 +58,8 @@ export function CounterScreen() {
 }
 
 /**
- * A button that was clicked would keep the keyboard: the next Enter would press it again instead of selling. What is
- * reached with Tab keeps it, as everywhere.
+ * Keeps a clicked button from taking the focus: the next Enter would press it again instead of selling. Tab focuses
+ * controls as usual.
  */
 function leaveFocus(event: MouseEvent) {
   if (!(event.target instanceof Element) || !event.target.closest('button, [role="listbox"]')) return

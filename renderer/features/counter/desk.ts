@@ -6,40 +6,40 @@ import { notify, undoing, useExchange, useTill } from '../../till/page-till'
 import type { PlaceId } from '../../till/rules/places'
 import { isTillInUse } from '../../till/till-store'
 
-/** Seats that the price keys chose: the next key moves them to where one more is best. */
+/** Seats that the price keys chose. The next key moves the group to the best seats for its new size. */
 export interface Group {
   eventId: string
   ticketType: string
   places: readonly PlaceId[]
-  /** Of them, wheelchair places that were asked for. */
+  /** How many of the places were requested as wheelchair places. */
   accessible: number
   /** Other seats that the same party was shown before, and gave back. */
   passed: readonly (readonly PlaceId[])[]
-  /** How they sat when they were held, and why there. */
+  /** The seats' arrangement when they were held, and why they were chosen. */
   seating: Seating
 }
 
-/** Price keys that were pressed and are not asked for yet: quick ones go together. */
+/** Price key presses not yet sent to the terminal. Quick presses are sent as one hold. */
 export interface Gathering {
   eventId: string
   ticketType: string
   priceTypes: readonly string[]
   accessible: number
-  /** Wheelchair places that were asked for before and could not be had. */
+  /** How many wheelchair places were requested earlier but were not available. */
   lacking?: number | undefined
 }
 
-/** What the cashier has chosen and typed; nothing of it is known to the terminal. */
+/** The cashier's choices and typed input. The terminal knows none of it. */
 export interface DeskState {
   /** The ticket type the price keys belong to, by its id; undefined: the first one on sale. */
   ticketType: string | undefined
-  /** Digits towards the cash handed over. */
+  /** The digits typed so far: a ticket count or the cash received. */
   typed: string
   group: Group | undefined
   gathering: Gathering | undefined
-  /** The same once the terminal is to be asked, until the basket shows the answer. */
+  /** Gatherings that are queued or sent, until the basket shows the answer. */
   asking: readonly Gathering[]
-  /** The seat of the basket that the next price key makes another ticket of. */
+  /** The seat in the basket whose price type the next price key changes. */
   line: PlaceId | undefined
   /** The list of the price types that have no key of their own is open. */
   isMorePrices: boolean
@@ -60,7 +60,7 @@ const clearDesk: DeskState = {
 
 export const useDesk = create<DeskState>(() => clearDesk)
 
-/** Another event is in front of the cashier: what was chosen of the one before does not carry over. */
+/** Clears the choices made for the previous event. */
 export function clearChoice(): void {
   const { typed, asking, isWalking } = useDesk.getState()
   useDesk.setState({ ...clearDesk, typed, asking, isWalking })
@@ -76,7 +76,7 @@ export function followTill(onNextCustomer: () => void): () => void {
     useExchange.subscribe((now, before) => {
       if (exchangeInForce(now) && !exchangeInForce(before)) clearChoice()
     }),
-    // A price key is for the customer in front: the question about the sale before goes.
+    // A price key starts the next sale, so it cancels the question whether to undo the last one.
     useDesk.subscribe((now, before) => {
       if (now.gathering !== before.gathering && now.gathering) undoing.goOn()
     }),

@@ -12,7 +12,7 @@ export function letGo(): void {
   const { picks, vouchers, buyer } = useTill.getState()
   const released = places.releaseAll()
   if (lines.length + picks.length === 0) return
-  // Pressed twice, it must not take the offer away.
+  // A double press must not dismiss the offer.
   answersQuestion()
   useDesk.setState({ group: undefined })
   isLetGo = released.then(() => {
@@ -24,5 +24,5 @@ export function letGo(): void {
   })
 }
 
-/** While a basket is being let go: settles to whether it was. What is pressed next is for another one. */
+/** While a basket is being released: resolves to whether that succeeded. Later keys are for the next basket. */
 export const lettingGo = (): Promise<boolean> | undefined => isLetGo

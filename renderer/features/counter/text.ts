@@ -5,7 +5,7 @@ import { commonText, count, counted, isOne } from '../../ui/text/common'
 const tickets = (n: number) => counted(n, 'ticket')
 const seats = (n: number) => counted(n, 'seat')
 
-/** The strings of the counter. Names of keys stand here too: they are printed on keyboards in a language. */
+/** The strings of the counter. They include key names, since key caps differ by language. */
 export const counterText = {
   tickets,
   seats,
@@ -75,7 +75,7 @@ export const counterText = {
     unknown: 'Not known yet: its sale is being checked',
     notOnSale: 'Not on sale',
   },
-  /** Why the house keeps a place from sale; its own words follow. */
+  /** The kinds of block. The house's own reason is appended. */
   blockKind: {
     house: 'Blocked by the house',
     kill: 'Blocked permanently',
@@ -163,7 +163,7 @@ export const counterText = {
   addsOne: (priceName: string, ticketName: string) => `adds one ${priceName}, ${ticketName}`,
   holdsBest: (priceName: string, zoneName: string) => `holds the best seat in ${zoneName}, ${priceName}`,
   orClickSeats: 'or click seats',
-  /** A performance that is on already. */
+  /** A performance that has begun. */
   begun: {
     since: (time: string, minutes: number) =>
       minutes < 90 ? `Began at ${time}, ${minutes} min ago.` : `Began at ${time}.`,
@@ -191,7 +191,7 @@ export const counterText = {
   ofThemWheelchairs: 'Including wheelchair places',
   notAsMany: (zoneName: string) =>
     `${zoneName} does not have that many free. Take fewer, or choose another zone.`,
-  /** Of the rule for the best seats; the row and the distance are said besides. */
+  /** The reasons given by the best-seats rule. The row and the distance are shown separately. */
   reasons: {
     'side-by-side': 'All side by side',
     split: 'Not enough free side by side',
@@ -259,7 +259,7 @@ export const counterText = {
   noChangeDue: 'Last sale, exact cash',
   foundSold: 'It was sold: change due',
   foundSoldExact: 'It was sold, exact cash',
-  /** Not all of it in cash. */
+  /** For a sale not paid entirely in cash. */
   foundPaid: 'It was sold and paid',
   noChangeToGive: 'No change',
   paid: (tenderedMinor: number, currency: string) => `paid ${formatMoney(tenderedMinor, currency, 'short')}`,
@@ -290,7 +290,7 @@ export const counterText = {
   keysForgotten: {
     what: 'The last keys did nothing: they came before the answer.',
     next: 'Look at the basket, then press them again.',
-    /** Behind another message. */
+    /** Appended to another message. */
     besides: 'Keys pressed since then did nothing.',
   },
   atMost: (n: number) => ({

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-/** True once `isOn` has been true for `ms`: what is over sooner shows no sign of waiting. */
+/** True once `isOn` has been true for `ms`, so that short waits show no indicator. */
 export function useLasting(isOn: boolean, ms: number): boolean {
   const [lasts, setLasts] = useState(false)
   useEffect(() => {

@@ -2,7 +2,7 @@ import type { TerminalStatus } from '#shared/contract/system'
 import { useTerminal } from '../../stores/terminal'
 import { type ConnectionState, useConnection } from '../../transport'
 
-/** Whether this till can sell now; why not and since when (instant or epoch milliseconds) where it cannot. */
+/** Whether this till can sell now. If not: why, and since when (an instant or epoch milliseconds). */
 export type Selling =
   | { is: 'possible' }
   | { is: 'stopped' | 'starting' | 'not-connected'; since: string | number }
@@ -14,14 +14,12 @@ export function useSelling(): Selling {
   return sellingOf(connection, status)
 }
 
-/** The same at this moment. */
+/** Whether selling is possible now, outside React. */
 export function sellingNow(): Selling {
   return sellingOf(useConnection.getState(), useTerminal.getState().status)
 }
 
-/**
- * Stale pictures do not stop it: every sale is checked when it is made. While a leader is chosen a sale waits for it.
- */
+/** A stale replica does not stop selling: the transaction checks every sale. During an election, a sale waits. */
 function sellingOf(connection: ConnectionState, status: TerminalStatus | undefined): Selling {
   if (connection.status === 'connecting') return { is: 'not-connected', since: connection.since }
   switch (status?.phase) {
@@ -38,7 +36,7 @@ function sellingOf(connection: ConnectionState, status: TerminalStatus | undefin
   }
 }
 
-/** When this page last knew what the cluster knew, while it may not know now; undefined while all is live. */
+/** When this page was last in sync with the cluster; undefined while it is live. */
 export function useStaleSince(): string | number | undefined {
   const connection = useConnection()
   const status = useTerminal(state => state.status)

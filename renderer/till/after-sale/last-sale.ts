@@ -3,11 +3,11 @@ import { hasValidTickets, stateOf } from '#shared/domain/order-states'
 import { changeMinorOf, type LastSale, lastSaleOf } from '../payment/sale'
 
 /**
- * The sale before as its order stands now, wherever it was changed since; undefined when it is void, let go, or has given
- * tickets back: there is nothing left to be told or undone of it here.
+ * Updates the last sale from its current order, wherever that was changed. Returns undefined after a void, release,
+ * refund or exchange: the counter then has nothing to show or undo.
  */
 export function lastSaleNow(last: LastSale, order: Order): LastSale | undefined {
-  // A card is being asked for it: what comes of that is told then.
+  // A card payment is in progress; update when it has a result.
   if (order.status === 'paying') return last
   const isWhole = hasValidTickets(order) || stateOf(order).owes
   if (!isWhole || order.refunds.length > 0 || order.exchanges?.length) return undefined

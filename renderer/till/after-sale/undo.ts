@@ -11,8 +11,8 @@ import type { AskedYes } from '../prompts'
 import type { TillStore } from '../till-store'
 
 /**
- * The sale before, taken back: whether the cashier means it is asked once (`asking`); under one id, so that it is never
- * done twice; and what goes back to the customer stays on the screen until it has.
+ * The undo of the last sale. The cashier confirms it once (`asking`). It has one id, so it is never done twice. The
+ * money to return stays on the screen until the cashier has returned it.
  */
 export const undone = z.object({
   orderId: id,
@@ -22,7 +22,7 @@ export const undone = z.object({
   about: z.string().default(''),
   currency,
   is: z.enum(['asking', 'sending', 'done']),
-  /** What goes back to the customer, told before it is done. */
+  /** The money to return to the customer, shown before the cashier confirms. */
   back: z.array(moneyBack),
 })
 export type Undo = z.infer<typeof undone>
@@ -31,18 +31,18 @@ export interface UndoingOptions {
   till: TillStore
   orders: Pick<TerminalClient['orders'], 'void' | 'releaseReservation'>
   outcomes: Outcomes
-  /** It is after its time, and a supervisor has to say yes to it. */
+  /** Asks for a supervisor's approval when the time limit for an undo has passed. */
   askYes: (asked: AskedYes) => void
-  /** Why it was not taken back. */
+  /** Reports why the undo was refused. */
   onRefused(failure: unknown): void
 }
 
-/** What of a voided order goes back to the customer. */
+/** The money to return for a voided order. */
 export function backOf({ refunds }: Pick<Order, 'refunds'>): MoneyBack[] {
   return refunds.map(refund => ({ method: refund.method, amountMinor: movedMinor(refund) }))
 }
 
-/** Taking the last sale of this page back. */
+/** Undoes this page's last sale. */
 export function createUndoing({ till, orders, outcomes, askYes, onRefused }: UndoingOptions) {
   function ended(undo: Undo, end: StepEnd) {
     if (end.how === 'done') {
@@ -55,12 +55,12 @@ export function createUndoing({ till, orders, outcomes, askYes, onRefused }: Und
       return
     }
     till.setState({ undo: undefined })
-    // It is void already, by another window's hand: nothing is left of it to take back.
+    // Another window has already voided the order, so there is nothing to undo.
     if (isRefusal(end.refused, 'ORDER_IS')) till.setState({ lastSale: undefined })
     if (end.refused !== undefined) onRefused(end.refused)
   }
 
-  /** The cashier means it. @param approval a supervisor's yes, after its time */
+  /** Sends the confirmed undo. @param approval a supervisor's approval, needed after the time limit */
   async function confirm(approval?: string) {
     const { undo, lastSale } = till.getState()
     if (undo?.is !== 'asking') return
@@ -84,15 +84,15 @@ export function createUndoing({ till, orders, outcomes, askYes, onRefused }: Und
       })
     },
     confirm: () => confirm(),
-    /** The cashier goes on selling, so nothing is taken back; what has gone back stays told. */
+    /** Cancels an unconfirmed undo when the cashier continues selling. A completed undo stays on the screen. */
     goOn() {
       if (till.getState().undo?.is === 'asking') till.setState({ undo: undefined })
     },
-    /** It stays sold; or what went back has gone back. */
+    /** Closes the undo: the cashier keeps the sale, or has returned the money. */
     dismiss() {
       if (till.getState().undo?.is !== 'sending') till.setState({ undo: undefined })
     },
-    /** Takes up what a reload of the page interrupted. */
+    /** Resumes an undo that a page reload interrupted. */
     async resume() {
       const { undo } = till.getState()
       if (undo?.is === 'sending' && !outcomes.isFollowed(undo.operationId))

@@ -23,16 +23,16 @@ export interface BasketActsOptions {
 }
 
 /**
- * Giving a basket more time, and putting it aside for a customer who comes back. Each draws the id of the basket that it
- * makes, so that a second try is the same move: one whose answer is lost is asked about until its end is certain. What
- * fails rejects with a `CallFailure`, for the caller to tell.
+ * Extends a basket, puts it aside, or recalls it. Each move generates the new basket's id, so a retry is the same move.
+ * After a lost answer the till retries until the outcome is certain. Failures reject with a `CallFailure`, which the
+ * caller reports.
  */
 export function createBasketActs(options: BasketActsOptions) {
   const { till, selling, baskets, basket, whenHeld, notify, outcomes } = options
   const alone = createAlone(till)
   const tries = createTryIds()
 
-  /** Moves the basket of this page. Where it is gone instead, the notice says so: its own panel is gone, too. */
+  /** Moves this page's basket. If that fails and the basket is gone, shows a notice, since its panel is gone too. */
   const move = async <T>(ask: () => Promise<T>) => {
     const lines = basket()?.lines ?? []
     try {
@@ -48,7 +48,7 @@ export function createBasketActs(options: BasketActsOptions) {
     }
   }
 
-  /** The basket, opened for what was only picked. */
+  /** Returns the basket's id, after holding any picked places. */
   const held = async (): Promise<string | undefined> => {
     const { picks } = till.getState()
     if (picks.length === 0) return basket()?.basketId
@@ -58,7 +58,7 @@ export function createBasketActs(options: BasketActsOptions) {
   }
 
   return {
-    /** Holds what was only picked, for whatever needs a basket. @returns its id */
+    /** Holds the picked places, for actions that need a basket. @returns the basket's id */
     hold: () => alone(held),
     extend: () =>
       alone(async () => {
@@ -94,8 +94,8 @@ export function createBasketActs(options: BasketActsOptions) {
 }
 
 /**
- * What became of a move is asked by sending it again: the terminal does it once, and then says what it did.
- * @throws the `CallFailure` that says that it was not done
+ * Sends a move, and resends it after a lost answer: the terminal carries it out once and repeats the result.
+ * @throws a `CallFailure` if the move was not made
  */
 async function moved<T>(
   outcomes: Outcomes,
@@ -110,7 +110,7 @@ async function moved<T>(
   return { answer: end.answer.done, wasLost: end.wasLost }
 }
 
-/** Whether the failure of a further try leaves open what became of the first. */
+/** Whether a retry's failure leaves the outcome of the first try unknown. */
 const saysNothing = (failure: unknown) =>
   failure instanceof Disconnected ||
   (isRefusal(failure) && ['OUTCOME_UNKNOWN', 'STARTING', 'NO_QUORUM'].includes(failure.code))

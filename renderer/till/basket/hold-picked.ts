@@ -4,12 +4,12 @@ import { mayStillOpen } from '../../transport/failures'
 import type { TillStore } from '../till-store'
 import type { AwaitedPicture } from './when-shown'
 
-/** Does `act` in the moment in which the terminal's picture of a basket is here. */
+/** Calls `act` as soon as the terminal's feed shows the basket. */
 export type WhenHeld = (basketId: string, act: () => void) => AwaitedPicture
 
 /**
- * Holds what was only picked, for whatever needs a basket.
- * @throws a `CallFailure`; what was picked stays picked
+ * Holds the picked places, for actions that need a basket.
+ * @throws a `CallFailure`; the picks are kept, unless the basket may still open
  */
 export async function holdPicked(
   {
@@ -25,7 +25,7 @@ export async function holdPicked(
     await selling.hold({ ...ids, wanted })
   } catch (failure) {
     picture.stop()
-    // An id whose basket never opened is not used again, unless it may still open.
+    // Discard the id of a basket that did not open, unless the basket may still open.
     till.setState(mayStillOpen(failure) ? { picks: [] } : { basketId: undefined })
     throw failure
   }

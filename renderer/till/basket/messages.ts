@@ -14,18 +14,18 @@ import { type Asked, saleIds, stillAsked, type TillStore } from '../till-store'
 export interface PlacesOptions {
   till: TillStore
   selling: Pick<TerminalClient['selling'], 'hold' | 'retype' | 'drop' | 'release'>
-  /** The basket of this page as the terminal tells it. */
+  /** This page's basket, from the terminal's feed. */
   basket: () => Basket | undefined
-  /** Resolves when the screen shows a basket as it was answered. */
+  /** Resolves when the screen shows the basket that the terminal returned. */
   shown: (basket: Basket) => Promise<void>
   notify: (notice: Notice | undefined) => void
-  /** Free seats in place of one that is gone, the nearest first. */
+  /** Free seats to offer instead of a taken seat, the nearest first. */
   nearest: (gone: PlaceId) => NearSeat[]
-  /** The house's. */
+  /** The house's time zone. */
   timeZone: () => string
-  /** Whether so few places are left for what is picked that it is held at once. */
+  /** Whether so few places are left that the picks must be held at once. */
   areFewLeft: (picks: readonly Picked[]) => boolean
-  /** What can be had where there is not enough of what was wanted. `own`: what the basket has of it already. */
+  /** Alternatives when too few of the wanted places are left. `own`: the part that the basket already has. */
   elsewhere: (wanted: readonly Wanted[], own: readonly PlaceId[]) => Promise<Elsewhere[]>
 }
 
@@ -36,7 +36,7 @@ export function createMessages(options: PlacesOptions) {
 
   const lines = () => basket()?.lines ?? []
 
-  /** Runs `work` after what was asked before it; a refusal becomes a notice about `about`. */
+  /** Queues `work` after earlier requests. A refusal becomes a notice about the tickets in `about`. */
   function inTurn(
     about: readonly TicketLine[],
     asked: Omit<Asked, 'answered'>[],
@@ -70,8 +70,8 @@ export function createMessages(options: PlacesOptions) {
   }
 
   /**
-   * Holds `wanted`, and with it what was only picked so far: a basket is held as a whole.
-   * @param instead places that are given back in the same step, or taken again
+   * Holds `wanted` together with all picked places: a basket is held as a whole.
+   * @param instead places that the same step releases, or takes again
    */
   function hold(
     wanted: readonly Wanted[],
@@ -79,7 +79,7 @@ export function createMessages(options: PlacesOptions) {
     instead?: readonly PlaceId[],
     onHeld: (basket: Basket) => unknown = shown,
     ask = selling.hold,
-    /** What is looked for elsewhere when there is not enough of it. */
+    /** The tickets to find alternatives for, if too few places are left. */
     wish = wanted,
   ) {
     const asked = wanted.flatMap(want =>
@@ -90,7 +90,7 @@ export function createMessages(options: PlacesOptions) {
       asked,
       async () => {
         const { picks } = till.getState()
-        // What was to be held is not wanted any more.
+        // The picks were removed while this hold was queued.
         if (picks.length + wanted.length === 0) return
         const ids = saleIds(till)
         try {
@@ -103,7 +103,7 @@ export function createMessages(options: PlacesOptions) {
           await onHeld(held)
           for (const own of held.released ?? []) notify(releasedNotice(own, timeZone()))
         } catch (failure) {
-          // An id whose basket never opened is not used again, unless it may still open.
+          // Discard the id of a basket that did not open, unless the basket may still open.
           if (mayStillOpen(failure)) till.setState({ picks: [] })
           else if (!basket()) till.setState({ basketId: undefined })
           throw failure
@@ -119,7 +119,7 @@ export function createMessages(options: PlacesOptions) {
     )
   }
 
-  /** Holds what was only picked. What the house has no room for any more is out of the basket: its sum cannot be sold. */
+  /** Holds the picked places. If they are sold out, removes them, so that the total shows nothing unsellable. */
   function holdPicks() {
     const { picks } = till.getState()
     const ask: typeof selling.hold = async input => {
@@ -133,7 +133,7 @@ export function createMessages(options: PlacesOptions) {
     return hold([], [], undefined, undefined, ask, wantedOf(picks))
   }
 
-  /** What is offered in place of a seat that is gone: the same ticket, beside it. */
+  /** The offers for a taken seat: the same ticket on the nearest free seats. */
   function insteadOf(seat: SeatChoice) {
     const { ticketType, priceType } = seat
     return nearest(seat).map(near => ({ ...near, ticketType, priceType }))
@@ -157,7 +157,7 @@ export function createMessages(options: PlacesOptions) {
   return { inTurn, hold, holdPicks, drop, lines, settled: () => queue }
 }
 
-/** The seat that was asked for, where it is one and nothing else. */
+/** The requested seat, if the request is for exactly one specific seat. */
 function soleSeat([first, ...others]: readonly Wanted[]): SeatChoice | undefined {
   if (first?.pick !== 'slot' || others.length > 0) return undefined
   return { ...placeOf(first), ticketType: first.ticketType, priceType: first.priceType }

@@ -26,10 +26,7 @@ export function createPlaces(options: PlacesOptions) {
       return hold([{ pick: 'slot', eventId, areaId, slot, ticketType, priceType }])
     },
 
-    /**
-     * Holds those of `seats` that are free, in one step. `onHeld` gets the places that somebody took since they were
-     * seen free.
-     */
+    /** Holds the free ones of `seats` in one step. `onHeld` gets the places that others took meanwhile. */
     holdFree(seats: readonly SeatChoice[], onHeld: (taken: readonly PlaceId[]) => void) {
       if (!isOpen()) return settled()
       const taken: PlaceId[] = []
@@ -44,15 +41,12 @@ export function createPlaces(options: PlacesOptions) {
       return hold(wanted, [], undefined, () => onHeld(taken), holdingTheFree(options, taken))
     },
 
-    /**
-     * Holds `wanted` and gives `instead` back, in one step. `onHeld` gets the basket then, and what it waits for is
-     * under way so long.
-     */
+    /** Holds `wanted` and releases `instead` in one step. The till stays busy until `onHeld` has finished. */
     exchange(wanted: readonly Wanted[], instead: readonly PlaceId[], onHeld: (basket: Basket) => unknown) {
       return isOpen() ? hold(wanted, [], instead, onHeld) : settled()
     },
 
-    /** Makes tickets of held places tickets of another kind. */
+    /** Changes the ticket type and price type of held places. */
     retype(held: readonly PlaceId[], ticketType: string, priceType: string) {
       const { basketId } = till.getState()
       if (!isOpen() || basketId === undefined || held.length === 0) return settled()
@@ -71,12 +65,12 @@ export function createPlaces(options: PlacesOptions) {
         till.setState({ picks: both })
         return settled()
       }
-      // Held by themselves: they are kept whether or not there is one more.
+      // Hold the earlier picks separately, so that they are kept even if the new places are sold out.
       if (picks.length > 0) void holdPicks()
       return hold(wantedOf([more]))
     },
 
-    /** Holds what is picked when the last places are near: others may have taken them since. */
+    /** Holds the picks once few places are left: other tills may have sold some since they were picked. */
     holdLast() {
       const { picks, underWay } = till.getState()
       return isOpen() && underWay === 0 && picks.length > 0 && areFewLeft(picks) ? holdPicks() : settled()
@@ -103,7 +97,7 @@ export function createPlaces(options: PlacesOptions) {
 
     drop: (places: readonly PlaceId[]) => (isOpen() ? drop(places) : settled()),
 
-    /** Empties the basket and what was picked. */
+    /** Releases the basket and clears the picks. */
     releaseAll() {
       if (!isOpen()) return settled()
       const { basketId } = till.getState()
@@ -123,7 +117,7 @@ export function createPlaces(options: PlacesOptions) {
       )
     },
 
-    /** Holds tickets of a basket that is over once more: the same seats, and as many places of general admission. */
+    /** Holds an ended basket's tickets again: the same seats, and as many places of general admission. */
     holdAgain(again: readonly TicketLine[]) {
       return isOpen() ? hold(wantedAgain(again), again) : settled()
     },
@@ -146,7 +140,7 @@ function wantedAgain(again: readonly TicketLine[]): Wanted[] {
   return [...seats, ...counts.values()]
 }
 
-/** A hold that is tried again without the seats that somebody else took meanwhile; it adds those to `taken`. */
+/** Returns a hold that retries without the seats that others took meanwhile, and adds those seats to `taken`. */
 function holdingTheFree({ till, selling }: PlacesOptions, taken: PlaceId[]): typeof selling.hold {
   return async input => {
     for (;;) {
@@ -162,7 +156,7 @@ function holdingTheFree({ till, selling }: PlacesOptions, taken: PlaceId[]): typ
         )
         if (more.length === 0 || !isAnyLeft) throw failure
         taken.push(...more.map(placeOf))
-        // What is not to be had is not waited for.
+        // Stop showing the taken seats as requested.
         till.setState(state => ({
           asked: state.asked.filter(own => !more.some(place => isSamePlace(place, own))),
         }))

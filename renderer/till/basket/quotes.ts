@@ -6,7 +6,7 @@ import type { TillStore } from '../till-store'
 /** What a basket costs with the customer's vouchers. */
 export type Quote = Awaited<ReturnType<TerminalClient['selling']['quote']>>
 
-/** The quote of a basket as it stood; of another basket, or other lines, it says nothing. */
+/** A quote, valid only for the basket, lines and vouchers in `for`. */
 export interface QuoteState {
   for: { basketId: string; lines: Basket['lines']; vouchers: readonly string[] } | undefined
   quote: Quote | undefined
@@ -20,18 +20,18 @@ export interface QuotingOptions {
   quotes: Quotes
   selling: Pick<TerminalClient['selling'], 'quote'>
   basket: () => Basket | undefined
-  /** A voucher does not take anything off any more. */
+  /** Called when a voucher no longer gives a discount. */
   onUnusable(failure: unknown): void
 }
 
 /**
- * Keeps the price of a basket with vouchers in step with what is in it. A quote spends nothing, and decides nothing:
- * the sale looks at the vouchers again.
+ * Keeps the quote of a basket with vouchers up to date. A quote does not redeem a voucher and is not binding: the sale
+ * checks the vouchers again.
  */
 export function createQuoting({ till, quotes, selling, basket, onUnusable }: QuotingOptions) {
   let asked = 0
 
-  /** Asks anew where the basket or its vouchers are others now. */
+  /** Requests a new quote if the basket or its vouchers have changed. */
   async function renew() {
     const held = basket()
     const { vouchers } = till.getState()
@@ -60,8 +60,8 @@ export function createQuoting({ till, quotes, selling, basket, onUnusable }: Quo
   return {
     renew,
     /**
-     * A further code for the basket.
-     * @throws a `CallFailure`: why it takes nothing off; the codes before stay
+     * Adds a voucher code to the basket.
+     * @throws a `CallFailure` if the code gives no discount; earlier codes stay
      */
     async add(basketId: string, code: string) {
       const { vouchers } = till.getState()
@@ -70,7 +70,7 @@ export function createQuoting({ till, quotes, selling, basket, onUnusable }: Quo
       till.setState(({ underWay }) => ({ underWay: underWay + 1 }))
       try {
         const { discounts } = await selling.quote({ basketId, vouchers: [...vouchers, code] })
-        // As the house spells it.
+        // Store the code in the house's own spelling.
         till.setState(now => ({ vouchers: [...new Set([...now.vouchers, discounts.at(-1)?.code ?? code])] }))
         await renew()
       } finally {

@@ -8,13 +8,13 @@ import { createAlone } from './alone'
 export interface Repriced {
   basketId: string
   places: readonly Place[]
-  /** Each; nothing: what it is listed at. */
+  /** The price per ticket; undefined restores the list price. */
   priceMinor: number | undefined
   reason: string
   approval: string | undefined
 }
 
-/** Sells tickets of a basket at another price. A second try of the same is the same step. */
+/** Changes the price of tickets in a basket. A retry reuses the operation's id. */
 export function createRepricing({
   till,
   selling,

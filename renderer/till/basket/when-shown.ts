@@ -5,20 +5,20 @@ import { type BasketsState, useBaskets } from '../../stores/baskets'
 
 type Baskets = BasketsState['byId']
 
-/** A picture of the baskets that is waited for. */
+/** An awaited update from the baskets' feed. */
 export interface AwaitedPicture {
-  /** Resolves when it is here, or when it is late: the wait begins with the first call. */
+  /** Resolves when the update arrives or times out. The timeout starts with the first call. */
   shown(): Promise<void>
-  /** It will not come: nothing is done. */
+  /** Stops waiting, without running the action. */
   stop(): void
 }
 
-/** So long, in milliseconds, the terminal's feed is waited for after its answer. */
+/** How long to wait for the feed after the terminal has answered. */
 const lateMs = 1_000
 
 /**
- * Does `act` once, in the moment in which the baskets the terminal tells of are as `isShown` says, so that the screen
- * goes from one to the other and never shows both or neither; or when that picture is late.
+ * Calls `act` once: as soon as the feed's baskets satisfy `isShown`, or on timeout. The screen thus switches from the
+ * page's own state to the feed's in one step, and never shows both or neither.
  */
 export function whenShown(isShown: (baskets: Baskets) => boolean, act: () => void): AwaitedPicture {
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -51,7 +51,7 @@ export function whenShown(isShown: (baskets: Baskets) => boolean, act: () => voi
   }
 }
 
-/** Resolves when the screen shows the basket as it was answered: what is paid is what the cashier sees. */
+/** Resolves when the screen shows the basket that the terminal returned, so the cashier sees what is being paid. */
 export function basketShown({ basketId, lines }: Basket, then = () => {}): Promise<void> {
   return whenShown(baskets => {
     const now = baskets.get(basketId)?.lines
@@ -63,7 +63,7 @@ function isSameTicket(a: TicketLine, b: TicketLine | undefined): boolean {
   return b !== undefined && isSamePlace(a, b) && a.ticketType === b.ticketType && a.priceType === b.priceType
 }
 
-/** Does `act` once the terminal's picture of the basket is here, or when that is late. */
+/** Calls `act` once the feed shows the basket, or on timeout. */
 export function whenHeld(basketId: string, act: () => void) {
   return whenShown(baskets => baskets.has(basketId), act)
 }

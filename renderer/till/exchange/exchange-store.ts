@@ -11,13 +11,13 @@ import { recalled, type TillMemory } from '../till-store'
 /** Epoch milliseconds. */
 const epochMs = z.number()
 
-/** How the difference of an exchange is settled: what is paid, or where it goes back to. */
+/** How an exchange's difference is settled: the payments, or the refund method. */
 const settlement = z.object({ payments: z.array(tender), to: refundMethod })
 export type Settlement = z.infer<typeof settlement>
 
 /**
- * Where an exchange stands. `waiting`: for the counter to be free of the customer before. `card`: the device is asked
- * for what is due, or has charged it. While it is `sending` nobody knows whether it was done.
+ * The state of an exchange. `waiting`: the counter is still serving the previous customer. `card`: the device is
+ * charging the amount due, or has charged it. `sending`: the outcome is not known yet.
  */
 const stands = z.discriminatedUnion('is', [
   z.object({ is: z.literal('waiting') }),
@@ -30,22 +30,22 @@ export type ExchangeStands = z.infer<typeof stands>
 const kept = z.object({
   orderId: id,
   number: z.string(),
-  /** Drawn when it begins, and kept through every try of it. */
+  /** Generated when the exchange begins. Retries reuse it, unless a check found that it was not made. */
   operationId: id,
   /** The tickets that come back. */
   places: z.array(place),
-  /** The payment in the order under which a card was asked for it. */
+  /** The id of the order's card payment for this exchange. */
   cardPaymentId: id.optional(),
   stands,
 })
 
-/** Tickets of one order that are being exchanged at this page's counter, and the order as it stands, live. */
+/** The exchange at this page's counter, with the live state of its order. */
 export interface Exchange extends z.infer<typeof kept> {
   /** Undefined after a reload, until it is read. */
   order: Order | undefined
 }
 
-/** What an exchange that was made leaves to be done with the money. */
+/** A completed exchange, with the change or refund to hand out. */
 const exchanged = z.object({
   orderId: id,
   number: z.string(),
@@ -53,16 +53,16 @@ const exchanged = z.object({
   currency,
   differenceMinor: z.number(),
   changeMinor: amountMinor,
-  /** How the difference goes back, where it does. */
+  /** The refund method, if money goes back. */
   back: paymentMethod.optional(),
-  /** Its answer had been lost, and it was found out later that it was made. */
+  /** The answer was lost, and a later check found that the exchange was made. */
   checked: z.boolean(),
 })
 export type Exchanged = z.infer<typeof exchanged>
 
 export interface ExchangeState {
   exchange: Exchange | undefined
-  /** The one before, until the next sale. */
+  /** The last exchange, until the next sale. */
   done: Exchanged | undefined
   /** Somebody else changed the order so that nothing was left to exchange. */
   overtaken: { number: string } | undefined
@@ -88,12 +88,12 @@ export function createExchangeStore(memory: TillMemory) {
   return store
 }
 
-/** The exchange that the counter is working on; one that waits for the customer before is not. */
+/** The exchange that the counter is working on; undefined while it waits for the previous customer. */
 export function exchangeInForce({ exchange }: ExchangeState): Exchange | undefined {
   return exchange?.stands.is === 'waiting' ? undefined : exchange
 }
 
-/** Whether another exchange may take its place: no money of it is on its way. */
+/** Whether the exchange can be left or replaced: none of its payments is in progress. */
 export function mayLeave({ stands: { is } }: Exchange): boolean {
   return is === 'waiting' || is === 'choosing'
 }
@@ -103,11 +103,11 @@ export function givenLines({ order, places }: Pick<Exchange, 'order' | 'places'>
   return order ? keptLines(order).filter(line => places.some(own => isSamePlace(own, line))) : []
 }
 
-/** What the order is now. Tickets that it has no more, by somebody else's hand, are not exchanged either. */
+/** Updates the exchange's order. Tickets that somebody else removed from the order leave the exchange too. */
 export function withOrder(state: ExchangeState, order: Order): Partial<ExchangeState> {
   const { exchange } = state
   if (exchange?.orderId !== order.orderId) return {}
-  // While it is sent or checked, they may be gone by its own doing.
+  // While the exchange is being sent or checked, it may have removed the tickets itself.
   if (!mayLeave(exchange)) return { exchange: { ...exchange, order } }
   const left = hasValidTickets(order) ? givenLines({ ...exchange, order }) : []
   if (left.length === 0) return { exchange: undefined, overtaken: { number: order.number } }

@@ -149,7 +149,7 @@ describe('an exchange', () => {
     await not.settle(cash)
     expect(not.now().exchange?.stands).toEqual({ is: 'choosing' })
     expect(not.notices.at(-1)).toMatchObject({ what: 'The exchange did not go through: this is certain.' })
-    // No copy of that one can come any more: a further try is another one.
+    // No delayed copy of the first step can take effect now, so the retry has a new id.
     await not.settle(cash)
     expect(not.ids()[1]).not.toBe('step-1')
   })

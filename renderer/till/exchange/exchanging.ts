@@ -13,16 +13,16 @@ import { tillText } from '../text'
 import { type Exchange, type Exchanged, mayLeave, type Settlement } from './exchange-store'
 import { type ExchangingOptions, exchangeMoves } from './moves'
 
-/** What a card is to pay of it, in minor units; nothing: no card is among the payments. */
+/** The settlement's card amount, in minor units; 0 without a card. */
 const cardMinorOf = ({ payments }: Settlement) =>
   payments.reduce((sum, { method, amountMinor }) => (method === 'card' ? sum + amountMinor : sum), 0)
 
-/** With less time left than this, in milliseconds, a basket is given more before a card is asked. */
+/** A basket with less time left than this is extended before a card is charged. */
 const shortMs = 180_000
 
 /**
- * Exchanging tickets of an order for what is in the basket. One try at a time, each under the id that was drawn when the
- * exchange began; one whose answer was lost is asked about until its end is certain.
+ * Exchanges tickets of an order for those in the basket. Runs one try at a time, under the exchange's operation id.
+ * After a lost answer, queries the terminal until the outcome is certain.
  */
 export function createExchanging(options: ExchangingOptions) {
   const { till, exchanges, orders, basket, extend, notify, askYes, now, outcomes } = options
@@ -34,7 +34,7 @@ export function createExchanging(options: ExchangingOptions) {
     const exchange = current()
     if (!exchange) return
     const { orderId, operationId, places } = exchange
-    // On record before the first message.
+    // Stored before the first message is sent.
     stand({ is: 'sending', settlement, sentAt: now() })
     const { lines } = basket() ?? { lines: [] }
     const end = await outcomes.ofStep(exchange, async () => {
@@ -51,7 +51,7 @@ export function createExchanging(options: ExchangingOptions) {
     const { stands } = exchange
     if (end.how === 'done') {
       const nothing = { basketId: undefined, orderId: undefined, picks: [], asked: [] }
-      // The sale before is not the last thing that was done here any more.
+      // Clear the last sale: the exchange is now the till's latest action.
       till.setState({ ...nothing, sale: openSale, lastSale: undefined })
       exchanges.setState({ exchange: undefined, done: exchangedOf(exchange, end) })
       return
@@ -65,7 +65,7 @@ export function createExchanging(options: ExchangingOptions) {
       askForYes(exchange.orderId, yes => void (isCharged ? charged({}, yes) : settle(settlement, yes)))
       return
     }
-    // A certain end without a reason was found out: no copy of that step can come any more, and a further try is another.
+    // No refusal: a check found the step not done. No delayed copy can take effect now, and a retry needs a new id.
     const fresh = refused === undefined ? { operationId: newId() } : {}
     if (cardMinorOf(stands.settlement) > 0)
       stand({ is: 'card', settlement: stands.settlement, charged: true }, fresh)
@@ -79,7 +79,7 @@ export function createExchanging(options: ExchangingOptions) {
 
   let isAsking = false
 
-  /** A step on the order beside the exchange itself, one at a time; why it was not carried out is told. */
+  /** Runs an order step other than the exchange itself, one at a time. Shows a notice if it fails. */
   async function carryOutBeside(send: (step: StepId) => Promise<Order>): Promise<StepEnd | undefined> {
     const exchange = current()
     if (!exchange || isAsking) return undefined
@@ -106,24 +106,24 @@ export function createExchanging(options: ExchangingOptions) {
     const end = await carryOutBeside(step =>
       orders.settlePayment({ ...step, paymentId, by: 'device', outcome: 'not-charged' }),
     )
-    // Somebody else may have said so before, at the order's page.
+    // Somebody else may already have recorded this on the order's page.
     const isSaid = end?.how === 'done' || (end?.how === 'not-done' && isRefusal(end.refused, 'ORDER_IS'))
     if (isSaid) backToChoosing()
     return isSaid
   }
 
-  /** The yes to an exchange whose card is at the device. */
+  /** The supervisor's approval, kept while the exchange's card is at the device. */
   let approvedBefore: string | undefined
 
   /**
-   * Exchanges for what is paid, or with what goes back to `to`. A card among the payments is asked first.
-   * @param approval a supervisor's yes to what is given away
+   * Makes the exchange with the given payments or refund method. A card is charged first.
+   * @param approval a supervisor's approval, if the exchange gives something away
    */
   async function settle(settlement: Settlement, approval?: string) {
     if (!takeTill()) return
     const amountMinor = cardMinorOf(settlement)
     if (amountMinor === 0) return send(settlement, approval)
-    // The places are certain before a card is charged for them.
+    // Hold the places before charging a card for them.
     try {
       await held()
       const { deadlineAt = 0 } = basket() ?? {}
@@ -134,7 +134,7 @@ export function createExchanging(options: ExchangingOptions) {
       return
     }
     const { orderId = '' } = current() ?? {}
-    // And so is the yes to them.
+    // Get the approval before charging, too.
     if (approval === undefined && givesAway()) {
       backToChoosing()
       askForYes(orderId, yes => void settle(settlement, yes))
@@ -148,7 +148,7 @@ export function createExchanging(options: ExchangingOptions) {
     } else backToChoosing()
   }
 
-  /** The device charged the card, as the cashier reads it; or what it charged is tried again. */
+  /** Sends the exchange once the cashier confirms the card's charge, or retries it with the same charge. */
   async function charged(printed: Slip = {}, approval = approvedBefore) {
     const stands = current()?.stands
     if (stands?.is !== 'card' || isAsking) return
@@ -162,7 +162,7 @@ export function createExchanging(options: ExchangingOptions) {
   let goingBack: Promise<boolean> | undefined
 
   return {
-    /** Begins to exchange these tickets of an order. @returns false while another one is being paid or checked */
+    /** Begins to exchange these tickets. @returns false while another exchange is being paid or checked */
     begin(order: Order, lines: readonly TicketLine[]): boolean {
       const { exchange } = exchanges.getState()
       if (exchange && !mayLeave(exchange)) return false
@@ -181,7 +181,7 @@ export function createExchanging(options: ExchangingOptions) {
     },
     settle: (settlement: Settlement) => settle(settlement),
     charged: (printed?: Slip) => charged(printed),
-    /** The device took nothing, or what it took has gone back. */
+    /** Records that the card was not charged, or that the charge was reversed. */
     async notCharged() {
       if (isAsking) return
       goingBack = sayNotCharged()
@@ -189,9 +189,9 @@ export function createExchanging(options: ExchangingOptions) {
         goingBack = undefined
       })
     },
-    /** While the word that a card was not charged is on its way: settles to whether another way to pay can be chosen. */
+    /** While "not charged" is being recorded: resolves to whether the cashier can choose another way to pay. */
     goingBack: () => goingBack,
-    /** The device says nothing: the order asks what it did, and the till is free for the next customer. */
+    /** The device gave no result. Leaves the payment open on the order, and frees the till for the next customer. */
     unanswered() {
       const { exchange } = exchanges.getState()
       if (exchange?.stands.is !== 'card' || isAsking) return
@@ -199,13 +199,13 @@ export function createExchanging(options: ExchangingOptions) {
       exchanges.setState({ exchange: undefined })
       notify({ tone: 'warn', ...tillText.exchange.leftOpen(exchange.number) })
     },
-    /** Ends it: nothing is changed, and what was held for it is let go. */
+    /** Cancels the exchange. The order is unchanged, and the new places are released. */
     leave() {
       const exchange = current()
       if (exchange && mayLeave(exchange) && till.getState().underWay === 0)
         exchanges.setState({ exchange: undefined })
     },
-    /** Takes up what a reload of the page interrupted. */
+    /** Resumes an exchange that a page reload interrupted. */
     async resume() {
       const exchange = current()
       if (!exchange || mayLeave(exchange)) return
@@ -217,7 +217,7 @@ export function createExchanging(options: ExchangingOptions) {
 }
 export type Exchanging = ReturnType<typeof createExchanging>
 
-/** What an exchange that was made leaves to be done: by what the order says of it. */
+/** Reads a completed exchange's change or refund from its order. */
 function exchangedOf(
   { operationId, orderId, number }: Exchange,
   { order, wasLost }: StepEnd & { how: 'done' },

@@ -21,13 +21,13 @@ export interface ExchangingOptions {
   exchanges: Exchanges
   orders: Pick<TerminalClient['orders'], 'askCard' | 'exchange' | 'settlePayment'>
   selling: Pick<TerminalClient['selling'], 'hold'>
-  /** The basket of this page as the terminal tells it. */
+  /** This page's basket, from the terminal's feed. */
   basket: () => OpenBasket | undefined
   whenHeld: WhenHeld
-  /** Gives the basket its whole time again, where it has little left: a card takes a while. */
+  /** Restarts the basket's hold time. Called when little is left, since a card payment takes a while. */
   extend: () => Promise<unknown>
   notify: (notice: Notice | undefined) => void
-  /** Whether whoever is at the till needs a supervisor's yes to an exchange that gives this away. */
+  /** Whether the user needs a supervisor's approval for an exchange that gives this away. */
   needsYes: (given: Given) => boolean
   askYes: (asked: AskedYes) => void
   /** Epoch milliseconds. */
@@ -35,7 +35,7 @@ export interface ExchangingOptions {
   outcomes: Outcomes
 }
 
-/** How an exchange takes the till, moves from state to state, and gives the till back. */
+/** An exchange's state transitions, including locking and unlocking the till. */
 export function exchangeMoves({
   till,
   exchanges,
@@ -51,7 +51,7 @@ export function exchangeMoves({
     if (exchange) exchanges.setState({ exchange: { ...exchange, ...more, stands } })
   }
 
-  /** Takes the till for the exchange; nothing else happens at it until it is given back. @returns whether it is free */
+  /** Locks the till for the exchange. @returns false if the till is busy */
   function takeTill(): boolean {
     const { sale, underWay } = till.getState()
     if (current()?.stands.is !== 'choosing' || sale.step !== 'open' || underWay > 0) return false
@@ -63,11 +63,11 @@ export function exchangeMoves({
   function backToChoosing(more: Partial<Exchange> = {}) {
     stand({ is: 'choosing' }, more)
     const { basketId } = till.getState()
-    // What ran out meanwhile is nobody's any more.
+    // Forget the basket if it expired meanwhile.
     till.setState({ sale: openSale, basketId: basket() && basketId })
   }
 
-  /** The basket with the new tickets, opened for what was only picked. @throws a `CallFailure` */
+  /** Holds any picked places, and returns the id of the basket with the new tickets. @throws a `CallFailure` */
   async function held(): Promise<string> {
     const { picks } = till.getState()
     const ids = saleIds(till)
@@ -75,7 +75,7 @@ export function exchangeMoves({
     return ids.basketId
   }
 
-  /** Whether the tickets that are held for it give something away, as the order would stand after it. */
+  /** Whether exchanging for the held tickets gives away something that needs approval. */
   function givesAway(): boolean {
     const { order, places = [] } = current() ?? {}
     if (!order) return false

@@ -1,23 +1,24 @@
 import type { CardDeviceKind } from '#shared/domain/card-device'
 
-/** What a device says of a charge: the last is no word at all, and says nothing about the money. */
+/** A device's result for a charge. `nothing`: it did not answer, so the card may or may not be charged. */
 export type DeviceWord =
   | { says: 'charged'; reference?: string; cardLastFour?: string }
   | { says: 'declined' }
   | { says: 'nothing' }
 
 /**
- * A card terminal outside the application. It is asked only when the order waits for it in the cluster, so that a
- * charge whose answer is lost (a cable, a reload, a power cut) finds an order that keeps the places and asks. An
- * adapter that talks to a device over a line belongs into the main process, behind a procedure that this calls; the
- * two here are answered by a person.
+ * A card terminal outside the application. The till calls it only after the waiting order is stored in the cluster. If
+ * the result is lost (a cable, a reload, a power cut), that order keeps the places and the cashier is asked.
+ *
+ * An adapter for a connected device belongs in the main process, behind a procedure that this calls. For the two kinds
+ * here, a person enters the result.
  */
 export interface CardDevice {
-  /** Which one was asked last. */
+  /** The kind of device used for the latest charge. */
   readonly kind: CardDeviceKind
   /**
-   * Asks the device for an amount. The same `paymentId` again is a further try at the same payment.
-   * @param signal the cashier or another window has decided: whatever the device says now is not waited for
+   * Asks the device to charge an amount. Repeating a `paymentId` retries the same payment.
+   * @param signal stops waiting for the device once the cashier or another window has decided
    */
   charge(
     payment: { paymentId: string; amountMinor: number; currency: string },
@@ -25,7 +26,7 @@ export interface CardDevice {
   ): Promise<DeviceWord>
 }
 
-/** A device whose word comes from outside: `answer` is what it said to the charge that waits. */
+/** A device whose result a person enters: `answer` resolves the pending charge. */
 export interface AnsweredDevice extends CardDevice {
   answer(word: DeviceWord): void
 }
@@ -34,9 +35,9 @@ export interface AnsweredDevice extends CardDevice {
 const patienceMs = 60_000
 
 /**
- * `manual`: the cashier reads the amount to the device, and its answer off it. `simulated`: buttons beside the payment
- * stand for the customer's card, to learn with; it gives no answer by itself.
- * @param kindNow as this till's settings say
+ * `manual`: the cashier keys the amount into the device and enters its result here. `simulated`: for training, buttons
+ * beside the payment act as the customer's card; it never answers by itself.
+ * @param kindNow returns the kind from this till's settings
  */
 export function createAnsweredDevice(kindNow: () => CardDeviceKind): AnsweredDevice {
   let answerNow = (_: DeviceWord) => {}

@@ -7,21 +7,21 @@ import { type Order, ticketLine } from '#shared/domain/order'
 import { isCollected, openCard } from '#shared/domain/order-rules'
 import { accountOf, labelOf } from '../rules/account'
 
-/** An order that waits for a device's word, as the cashier has to know it. */
+/** The details that the cashier needs of an order that waits for a card device. */
 export const devicePayment = z.object({
   orderId: id,
-  /** The card that the device is asked for now. */
+  /** The card payment that is at the device now. */
   paymentId: id,
   number: z.string(),
   currency,
   totalMinor: amountMinor,
   cardMinor: amountMinor,
-  /** What each card of it pays, the charged ones first; the next one after them is asked now. */
+  /** Each card's amount, charged cards first. The first uncharged card is the current one. */
   cards: z.array(z.object({ amountMinor, isCharged: z.boolean() })),
-  /** The cash beside them that is in the cashier's hand, and what of it is change. */
+  /** The cash received in addition to the cards, and the change due from it. */
   cashMinor: amountMinor,
   changeMinor: amountMinor,
-  /** It was reserved before: without the money it is so again. */
+  /** The order was a reservation, and becomes one again if the payment fails. */
   isCollected: z.boolean(),
   label: z.string(),
   begunAt: instant,
@@ -59,8 +59,8 @@ export function devicePaymentOf(order: Order): DevicePayment {
 }
 
 /**
- * What is said last of it, under the id of its step: the device charged, did not, charged although nobody takes the
- * tickets, or another way to pay takes its place.
+ * A card payment's final result, with the id of the step that records it: charged, not charged, charged although nobody
+ * takes the tickets, or replaced by another way to pay.
  */
 export const lastWord = z.object({
   operationId: id,

@@ -28,7 +28,7 @@ function start(memory = memoryStorage()) {
   const till = createTillStore(memory)
   const said: Said[] = []
   const notices: (Notice | undefined)[] = []
-  /** What the terminal answers to the next step, and to the question what became of one. */
+  /** The terminal's answers to the next steps, and to queries for a step's outcome. */
   const answers: { step: (() => Order)[]; settle: (() => unknown)[]; get?: Order } = { step: [], settle: [] }
   const step = (says: string) => async (input: object) => {
     said.push({ says, input: input as Record<string, unknown> })
@@ -118,7 +118,7 @@ describe('a card at its device', () => {
 
 describe('two cards of one sale', () => {
   const half = cardMinor / 2
-  /** The order with its first card as it is, and the second one open. */
+  /** An order whose first card has the given status and whose second card is pending. */
   const halves = (first: 'pending' | 'captured'): Order => {
     const order = orderThat('paying', first)
     const [card] = order.payments

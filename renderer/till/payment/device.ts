@@ -31,15 +31,15 @@ export interface DevicePaymentsOptions {
 }
 
 /**
- * Cards on a device outside the drawer, one after another, from the moment their order waits for them to the last word on
- * the last of them. Nothing but a word ends one: whatever breaks meanwhile, the places stay the customer's, and the cashier
- * is asked what the device did with the card that is open.
+ * Charges an order's cards on an external device, one after another, from the waiting order to the last result. Only an
+ * explicit result ends a payment. After any failure the customer keeps the places, and the till asks the cashier what
+ * the device did with the current card.
  */
 export function createDevicePayments({ till, orders, device, notify, outcomes }: DevicePaymentsOptions) {
   const happened = (event: SaleEvent) => till.setState(({ sale }) => ({ sale: advance(sale, event) }))
   let hanging = new AbortController()
 
-  /** Shows the amount to the device and waits for what it says. */
+  /** Sends the amount to the device and waits for its result. */
   async function ask(payment: DevicePayment) {
     hanging.abort()
     const own = new AbortController()
@@ -49,13 +49,13 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
       .charge({ paymentId, amountMinor: cardMinor, currency }, own.signal)
       .catch((): DeviceWord => ({ says: 'nothing' }))
     const { sale } = till.getState()
-    // Somebody has decided meanwhile, or another payment is in front.
+    // Somebody has decided meanwhile, or the till has moved on to another payment.
     if (own.signal.aborted || sale.step !== 'device' || sale.payment.paymentId !== paymentId) return
     if (word.says === 'charged') await say('charged', word)
     else happened({ on: 'device-said', is: word.says === 'declined' ? 'declined' : 'unanswered' })
   }
 
-  /** The device's last word, or what the cashier read off it. */
+  /** Records the final result, which comes from the device or from the cashier. */
   async function say(says: Exclude<LastWord['says'], 'instead'>, slip: Slip = {}) {
     const { reference, cardLastFour } = slip
     const printed = { ...(reference && { reference }), ...(cardLastFour && { cardLastFour }) }
@@ -73,14 +73,14 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     const { paymentId } = payment
     const step = { orderId: payment.orderId, operationId: newId() }
     notify(undefined)
-    // On record before its message: after a reload it is asked what became of it.
+    // Stored before the message is sent, so that the page can query its outcome after a reload.
     happened({ on: 'word', word: { operationId: step.operationId, says } })
     await ended(payment, is, await outcomes.ofStep(step, () => send({ ...step, paymentId })))
   }
 
   async function ended(payment: DevicePayment, was: DeviceStands, end: StepEnd) {
     if (end.how === 'done') return told(payment, end.order)
-    // Somebody else's word was first: what the order says counts.
+    // Somebody else recorded a result first, so follow the order's state.
     if (isRefusal(end.refused, 'ORDER_IS')) {
       const order = await orders.get({ orderId: payment.orderId }).catch(() => undefined)
       if (order && openCard(order)?.paymentId !== payment.paymentId) return told(payment, order, true)
@@ -93,7 +93,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     )
   }
 
-  /** @param elsewhere somebody else's word was first, so nobody here knows whether the next card was asked */
+  /** @param elsewhere somebody else recorded the result first, and may already have tried the next card */
   function told({ cashMinor }: DevicePayment, order: Order, elsewhere = false) {
     if (order.status === 'paying') {
       const next = devicePaymentOf(order)
@@ -123,7 +123,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
       })
   }
 
-  /** The order waits for its device: ask it, or where it was `found` so, ask the cashier what it did. */
+  /** Starts the charge. If the order was `found` already waiting, asks the cashier what the device did instead. */
   function begin(payment: DevicePayment, found: boolean) {
     happened({ on: 'at-device', payment, is: found ? 'unanswered' : 'asking' })
     if (!found) void ask(payment)
@@ -131,7 +131,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
 
   return {
     begin,
-    /** Asks for the card of an order that was collected on its page, as soon as the till has no other payment in hand. */
+    /** Charges the card for an order collected on its own page, as soon as the till has no other payment open. */
     askWhenFree(order: Order) {
       const askNow = () => {
         if (till.getState().sale.step !== 'open') return
@@ -141,12 +141,12 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
       const stop = till.subscribe(askNow)
       askNow()
     },
-    /** Takes up one that another window began, or that was open when the terminal started. */
+    /** Takes over a payment that another window began, or that was open when the terminal started. */
     takeUp(order: Order) {
       if (till.getState().sale.step === 'open')
         happened({ on: 'at-device', payment: devicePaymentOf(order), is: 'unanswered' })
     },
-    /** The same order at the device once more, after it said no. */
+    /** Retries the charge after the device declined or did not answer. */
     askAgain() {
       const { sale } = till.getState()
       if (sale.step !== 'device' || sale.is === 'asking') return
@@ -154,19 +154,19 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
       void ask(sale.payment)
     },
     say,
-    /** The device said no, as the cashier reads it. */
+    /** The cashier reports that the device declined the card. */
     declined: () => happened({ on: 'device-said', is: 'declined' }),
     /** Nobody knows what the device did. */
     unanswered: () => happened({ on: 'device-said', is: 'unanswered' }),
-    /** Another way to pay takes the place of the card: of what that was to pay, and no more. */
+    /** Pays the current card's amount, and only that, in another way. */
     payInstead: (payments: InsteadTenders) =>
       settle('instead', step => orders.payInstead({ ...step, payments })),
-    /** The next customer first: the order waits, and the list of open payments keeps it in sight. */
+    /** Postpones the payment to serve the next customer. The order stays in the list of open payments. */
     later() {
       hanging.abort()
       happened({ on: 'asked-later' })
     },
-    /** Takes up what a reload of the page interrupted. */
+    /** Resumes recording a result that a page reload interrupted. */
     async resume() {
       const { sale } = till.getState()
       if (sale.step !== 'settling' || outcomes.isFollowed(sale.word.operationId)) return

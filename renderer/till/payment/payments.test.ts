@@ -46,7 +46,7 @@ function start(options: { basket?: Basket; memory?: ReturnType<typeof memoryStor
   return { asking, memory, till, terminal, payments, delays, asked, atDevice, notice: () => notices.at(-1) }
 }
 
-/** The ticket type of what is picked, at a new price. */
+/** The picked ticket type, at a new price. */
 function floorAt(priceMinor: number): TicketType {
   return {
     eventId: 'suites',

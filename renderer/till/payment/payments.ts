@@ -21,8 +21,8 @@ type Tender = Parameters<TerminalClient['selling']['commit']>[0]['payments'][num
 type InvoiceTo = Parameters<TerminalClient['selling']['invoice']>[0]['to']
 
 /**
- * What is asked for the basket: money in the drawer or off a gift card, which is a sale at once; a card among the
- * tenders, whose device is asked when the order waits for it; or places without money.
+ * How the basket is to be paid. Cash and gift cards sell at once. With a card, the order is stored first and then waits
+ * for the device. A reservation or an invoice keeps the places without payment.
  */
 export type Ask =
   | { way: 'cash' | 'card' | 'split' | 'gift'; tenders: readonly Tender[] }
@@ -35,32 +35,32 @@ export interface PaymentsOptions {
     TerminalClient['selling'],
     'hold' | 'commit' | 'sellAtOnce' | 'settle' | 'beginPayment' | 'reserve' | 'invoice'
   >
-  /** The basket of this page as the terminal tells it. */
+  /** This page's basket, from the terminal's feed. */
   basket: () => Basket | undefined
-  /** What is taken off the tickets and put on them. */
+  /** The discounts and charges on the tickets. */
   pricing: () => Pricing
   whenHeld: WhenHeld
   notify: (notice: Notice | undefined) => void
-  /** Tickets are given away, and a supervisor has to say yes to it first. */
+  /** Asks for a supervisor's approval before tickets are given away. */
   askYes: (asked: AskedYes) => void
   /** The ticket types on the screen, at the prices they have now. */
   ticketTypes: () => readonly TicketType[]
-  /** The order waits for the device now. `found`: it was found so, and nobody knows what the device did. */
+  /** The order now waits for the device. `found`: a check found it waiting, so the device's result is unknown. */
   onAtDevice: (payment: DevicePayment, found: boolean) => void
   /** Epoch milliseconds. */
   now: () => number
   outcomes: Outcomes
 }
 
-/** Taking money. One sale at a time; a sale whose answer was lost is asked about until its end is certain. */
+/** Takes payments, one sale at a time. After a lost answer, queries the terminal until the outcome is certain. */
 export function createPayments(options: PaymentsOptions) {
   const { till, selling, basket, pricing, whenHeld, notify, askYes, ticketTypes, onAtDevice, now, outcomes } =
     options
   const happened = (event: SaleEvent) => till.setState(({ sale }) => ({ sale: advance(sale, event) }))
 
   /**
-   * Sells what is in the basket for cash.
-   * @param totalMinor what it costs, where that is not what the basket says: a new price the customer agreed to
+   * Sells the basket for cash.
+   * @param totalMinor overrides the basket's total with a new price that the customer accepted
    */
   function pay(tenderedMinor: number, totalMinor?: number) {
     const dueMinor = totalMinor ?? costMinor()
@@ -73,15 +73,15 @@ export function createPayments(options: PaymentsOptions) {
   }
 
   /**
-   * Does with the basket what is asked, and tells what became of it.
-   * @param approval a supervisor's yes to what is given away
+   * Sells, reserves or invoices the basket, and reports the outcome.
+   * @param approval a supervisor's approval, if tickets are given away
    */
   async function take(ask: Ask, agreedMinor?: number, approval?: string) {
     const { sale, underWay } = till.getState()
     const attempt = attemptNow(ask, agreedMinor)
     if (!attempt || underWay > 0 || sale.step !== 'open') return
     notify(undefined)
-    // On record before the first message, and before any other click can see the till open.
+    // Stored before the first message is sent, and before another click can see the till open.
     till.setState({ orderId: attempt.orderId, sale: advance(sale, { on: 'pay', attempt }), undo: undefined })
     const lines = basket()?.lines ?? []
     const outcome = await follow(attempt, async () => ({
@@ -158,14 +158,14 @@ export function createPayments(options: PaymentsOptions) {
     return isCard ? selling.beginPayment({ ...from, payments }) : selling.commit({ ...from, payments })
   }
 
-  /** What was only picked is held first where money or a name keeps the places a while. */
+  /** Holds the picked places first, for the ways to pay that need a basket. */
   async function hold(): Promise<string> {
     const ids = saleIds(till)
     await holdPicked({ till, selling, whenHeld }, ids, wantedOf(till.getState().picks))
     return ids.basketId
   }
 
-  /** The order is there: sold, kept for somebody, or waiting for a device. */
+  /** Handles an order that was created: sold, kept for a customer, or waiting for a device. */
   function made(receipt: SaleReceipt, checked: boolean) {
     const { order } = receipt
     const isOver = stateOf(order).keepsPlacesAs === 'none'
@@ -182,21 +182,21 @@ export function createPayments(options: PaymentsOptions) {
     till.setState(next)
   }
 
-  /** @param wasCutShort the terminal had stopped in the middle: all its windows tell that, or one has been read */
+  /** @param wasCutShort the terminal stopped during the sale; all its windows report that until it is read */
   function notSold(wasCutShort = false) {
     happened({ on: 'surely-not-sold' })
     const { sale } = till.getState()
-    // Nothing was handed over: there is nothing to give back, and the basket stands.
+    // No cash was handed over, so there is nothing to return, and the basket stays.
     const isUnpaid = sale.step === 'not-sold' && sale.attempt.tenderedMinor === 0
     if (isUnpaid || wasCutShort) happened({ on: 'money-returned' })
-    // The order is buried: a further try is another one. What is held is still held.
+    // The order is abandoned, so a retry needs a new id. Held places stay held.
     till.setState(({ basketId }) => ({ orderId: undefined, basketId: basket() && basketId }))
-    // An early Enter must not sell it again before anybody has read that.
+    // An early Enter must not sell the picks again before the cashier has read the message.
     if (wasCutShort) till.setState({ picks: [] })
     if (isUnpaid && !wasCutShort) notify({ tone: 'warn', ...tillText.tender.notMade })
   }
 
-  /** Follows a sale to its end, and shows that unless it is a refusal. */
+  /** Waits for a sale's outcome and shows it. A refusal is left to the caller. */
   async function follow({ orderId }: Attempt, send?: () => ReturnType<typeof selling.settle>) {
     const onLost = () => happened({ on: 'answer-lost' })
     const end = await outcomes.of({ id: orderId, send, ask: () => selling.settle({ orderId }), onLost })
@@ -209,17 +209,17 @@ export function createPayments(options: PaymentsOptions) {
   return {
     pay,
     take,
-    /** Takes up a check that a reload of the page interrupted. */
+    /** Resumes a check that a page reload interrupted. */
     async resume() {
       const { sale } = till.getState()
       if (sale.step === 'checking' && !outcomes.isFollowed(sale.attempt.orderId)) await follow(sale.attempt)
     },
-    /** The cashier has given the money of a sale that was not made back. */
+    /** The cashier has returned the money for a sale that was not made. */
     moneyReturned: () => happened({ on: 'money-returned' }),
   }
 }
 
-/** The cash among tenders, as it was handed over. */
+/** The total cash handed over in `tenders`. */
 function handedMinor(tenders: readonly Tender[]): number {
   return tenders.reduce((sum, tender) => sum + (tender.method === 'cash' ? tender.tenderedMinor : 0), 0)
 }

@@ -9,13 +9,13 @@ import { accountOf, labelOf } from '../rules/account'
 import { placeId } from '../rules/places'
 import type { DevicePayment, LastWord } from './device-payment'
 
-/** How a customer pays, or takes places along unpaid. */
+/** How a customer pays, or keeps places without paying yet. */
 export const way = z.enum(['cash', 'card', 'split', 'gift', 'reserve', 'invoice'])
 export type Way = z.infer<typeof way>
 
 /**
- * One try at taking money for an order: everything that is needed to say what became of it, also after a reload.
- * Without a `basketId` nothing was held for it.
+ * One attempt to pay for an order, with all data needed to report its outcome, even after a reload. It has no
+ * `basketId` if nothing was held.
  */
 export const attempt = z.object({
   orderId: id,
@@ -35,21 +35,21 @@ export const attempt = z.object({
 export type Attempt = z.infer<typeof attempt>
 
 /**
- * Where the till stands with the money. While it is `paying` or `checking` nobody knows whether the sale was made;
- * `not-sold` is certain, and stays until the cashier has given the money back. `device`: the order waits for the word of
- * a device outside the drawer; `settling`: that word is on its way into the order.
+ * The till's payment state. `paying`, `checking`: the outcome is not known yet. `not-sold`: certain, and lasts until
+ * the cashier has returned the money. `device`: the order waits for the card device's result. `settling`: that result
+ * is being written to the order.
  */
 export type Sale =
   | { step: 'open' }
   | { step: 'paying'; attempt: Attempt }
   | { step: 'checking'; attempt: Attempt }
   | { step: 'not-sold'; attempt: Attempt }
-  /** Tickets of an order are being exchanged: paid for, sent or checked, and nothing else is done meanwhile. */
+  /** An exchange is being paid, sent or checked. The till does nothing else meanwhile. */
   | { step: 'exchanging' }
   | { step: 'device'; payment: DevicePayment; is: DeviceStands }
   | { step: 'settling'; payment: DevicePayment; word: LastWord }
 
-/** `unanswered`: nobody knows whether it charged; the cashier looks at it and says. */
+/** `unanswered`: the result is unknown, so the cashier must read it off the device and enter it. */
 export type DeviceStands = 'asking' | 'declined' | 'unanswered'
 
 export type SaleEvent =
@@ -69,7 +69,7 @@ export type SaleEvent =
 
 export const openSale: Sale = { step: 'open' }
 
-/** The next state; the same object where the event means nothing, such as a second click on Pay. */
+/** The next state. Returns the same object if the event does not apply, such as a second click on Pay. */
 export function advance(sale: Sale, event: SaleEvent): Sale {
   switch (event.on) {
     case 'pay':
@@ -109,7 +109,7 @@ export function advance(sale: Sale, event: SaleEvent): Sale {
 export const moneyBack = z.object({ method: paymentMethod, amountMinor })
 export type MoneyBack = z.infer<typeof moneyBack>
 
-/** The sale before this one, as it stays on the screen: what the order in the cluster says. */
+/** The summary of the last sale that stays on the screen, taken from its order in the cluster. */
 export const lastSale = z.object({
   orderId: id,
   number: z.string(),
@@ -117,19 +117,19 @@ export const lastSale = z.object({
   totalMinor: amountMinor,
   tenderedMinor: amountMinor,
   changeMinor: amountMinor,
-  /** Its answer had been lost, and it was found out later that it was made. */
+  /** The answer was lost, and a later check found that the sale was made. */
   checked: z.boolean(),
   as: z.enum(['cash', 'paid', 'reserved', 'invoice']).default('cash'),
-  /** Of a reservation: when it ends; of an invoice: when it is due. */
+  /** A reservation's end, or an invoice's due date. */
   until: instant.optional(),
   invoice: z.string().optional(),
-  /** What was sold, in a few words, and the money that goes back if it is taken back. */
+  /** A short description of the tickets, and the money that an undo would return. */
   about: z.string().default(''),
   back: z.array(moneyBack).default([]),
 })
 export type LastSale = z.infer<typeof lastSale>
 
-/** What of `receipt` stays on the screen. */
+/** Summarizes a receipt for the screen. */
 export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean): LastSale {
   const { orderId, number, currency } = order
   const totalMinor = order.totalMinor + roundingIn(order)
@@ -164,7 +164,7 @@ function aboutOf({ lines, currency: code }: Order): string {
   return [others.length === 0 && event?.eventName, labelOf(account)].filter(Boolean).join(' · ')
 }
 
-/** The change of an order, as its cash payments say. */
+/** The change due from an order's cash payments. */
 export function changeMinorOf({ payments }: Order): number {
   return payments.reduce(
     (sum, { method, status, amountMinor: paidMinor, tenderedMinor = paidMinor }) =>

@@ -6,8 +6,8 @@ import type { ExchangePart } from './exchange-account'
 import { type Picked, sameKind } from './picks'
 
 /**
- * A line of the basket panel: one numbered seat, or so many places of general admission. `held` are the places
- * behind the latter; none when they were only picked.
+ * A line of the basket panel: one numbered seat, or `count` places of general admission. `held` lists those places, and
+ * is empty if they are only picked.
  */
 export type AccountLine =
   | { kind: 'seat'; seat: TicketLine }
@@ -21,7 +21,7 @@ export interface AccountGroup {
   lines: AccountLine[]
 }
 
-/** What one customer takes: what is held for them, and what is picked to be sold at once. */
+/** One customer's tickets, both held and picked, with their totals. */
 export interface Account {
   groups: AccountGroup[]
   ticketCount: number
@@ -32,9 +32,9 @@ export interface Account {
   /** In the total already. */
   taxes: Order['taxes']
   totalMinor: number
-  /** Of what is in it; undefined while there is nothing. */
+  /** The tickets' currency; undefined while there are none. */
   currency: string | undefined
-  /** What it is taken in exchange for: `totalMinor` is the difference then. */
+  /** Set during an exchange. `totalMinor` is then the difference. */
   exchange?: ExchangePart
 }
 
@@ -48,7 +48,7 @@ export function seatNumber(line: TicketLine): string {
   return line.placeLabel.split(' ').at(-1) ?? line.placeLabel
 }
 
-/** What is taken off the tickets and put on them. */
+/** The discounts and charges on the tickets. */
 export interface Pricing {
   charges: Charges
   discounts: Order['discounts']
@@ -143,7 +143,7 @@ interface Counted {
   priceType: string
 }
 
-/** How many tickets of each price type are in the basket, of those that `belongs` says count. */
+/** Counts the basket's tickets that match `belongs`, by price type. */
 export function countByPriceType(
   lines: readonly Counted[],
   picks: readonly (Counted & { count: number })[],

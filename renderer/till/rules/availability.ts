@@ -1,6 +1,6 @@
 import type { EventStatus } from '#shared/domain/event'
 
-/** How an event or a ticket type stands with its places. */
+/** The availability of an event or a ticket type. */
 export type Standing = 'plenty' | 'low' | 'sold-out' | 'closed' | 'cancelled'
 
 interface Places {
@@ -8,7 +8,7 @@ interface Places {
   left: number
 }
 
-/** Few enough to be said in amber: one place in eight, or a dozen. */
+/** The thresholds for showing the places left in amber: one in eight, or a dozen. */
 const lowShare = 1 / 8
 const lowCount = 12
 
@@ -18,8 +18,8 @@ export function placesStanding({ capacity, left }: Places): Exclude<Standing, 'c
 }
 
 /**
- * Whether the last places are near when `count` of those left are taken: then a basket holds them at once, since another
- * till may promise them, too. What the screen shows in amber is held.
+ * Whether few places remain after taking `count`. The till then holds them at once, since another till could promise
+ * them too. The threshold is the one at which the screen turns amber.
  */
 export function areFewLeft({ capacity, left }: Places, count: number): boolean {
   return placesStanding({ capacity, left: left - count }) !== 'plenty'

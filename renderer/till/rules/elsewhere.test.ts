@@ -26,7 +26,7 @@ const offerOf = (type: string, more: Partial<TicketType> = {}): Offer => ({
   },
 })
 
-/** A zone as a section of its own, with one row a text: `w` a free wheelchair place, `.` a free seat, `s` a sold one. */
+/** A zone in its own section, one string per row: `w` a free wheelchair place, `.` a free seat, `s` a sold one. */
 function zone(type: string, at: number, ...rows: string[]) {
   const section = hallSection({
     sectionId: type,

@@ -6,12 +6,12 @@ import type { PlaceId } from './places'
 import { seatedParts } from './seat-parts'
 import type { Wish } from './wishes'
 
-/** What can be had where a wish cannot. */
+/** An alternative to a wish that cannot be met. */
 export interface Elsewhere extends Wish {
   ticketName: string
   /** How many such places there are. */
   left: number
-  /** All that the wish asked for, elsewhere; what of it the basket has not yet; or fewer of it. */
+  /** `all`: the whole wish elsewhere. `rest`: the part that the basket lacks. `fewer`: fewer tickets. */
   is: 'all' | 'rest' | 'fewer'
 }
 
@@ -19,10 +19,10 @@ export interface Elsewhere extends Wish {
 const mostOffered = 3
 
 /**
- * Where else a wish can be met: all of it in another zone, else what is missing; standing; or fewer in the same zone.
- * Only at prices that it names.
- * @param own places that the basket has of it already: the first of its tickets
- * @param together only where all of them sit in one part of the house
+ * Finds alternatives to a wish: all of it, or else the missing part, in another zone; standing places; or fewer seats
+ * in the same zone. Offers only ticket types that have the wish's price types.
+ * @param own places that the basket already has, which count as the wish's first tickets
+ * @param together offer only zones where everybody sits in one part of the house
  */
 export function elsewhere(
   { house, offers }: { house: PlannedHouse; offers: readonly Offer[] },

@@ -2,18 +2,18 @@ import type { Order, TicketLine } from '#shared/domain/order'
 import { withLinesInstead } from '#shared/domain/order-rules'
 import type { Account } from './account'
 
-/** What an exchange makes of an account: its total is what is still to be paid, or goes back where it is below zero. */
+/** The exchange details of an account. The account's total is then the amount due, or the refund if negative. */
 export interface ExchangePart {
   /** The tickets that come back. */
   given: readonly TicketLine[]
   givenMinor: number
-  /** What fees and discounts change by. */
+  /** The change in fees and discounts. */
   besidesMinor: number
 }
 
 /**
- * The account of tickets that are taken in exchange for `given` of `order`, by the order's own discounts and fees. While
- * nothing is chosen yet nothing is due either way.
+ * The account for exchanging the tickets `given` of `order`, using the order's own discounts and fees. The total is
+ * zero until new tickets are chosen.
  */
 export function exchangeAccount(account: Account, order: Order, given: readonly TicketLine[]): Account {
   const taken = account.groups.flatMap(({ lines }) =>
@@ -35,7 +35,7 @@ export function exchangeAccount(account: Account, order: Order, given: readonly 
   }
 }
 
-/** The price types of the old tickets that no new one has yet, in their order: what the next seats are sold as. */
+/** The price types of the old tickets that have no replacement yet, in order. The next seats get these types. */
 export function stillWanted(
   given: readonly Pick<TicketLine, 'priceType'>[],
   taken: readonly { priceType: string; count: number }[],
@@ -50,7 +50,7 @@ export function stillWanted(
   for (const { priceType } of given) {
     const left = have.get(priceType) ?? 0
     if (left > 0) have.set(priceType, left - 1)
-    // A new ticket of a kind that came not back stands for one that did.
+    // A new ticket of a price type that was not returned also replaces an old ticket.
     else if (others > 0) others--
     else wanted.push(priceType)
   }

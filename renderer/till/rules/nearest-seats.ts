@@ -5,18 +5,18 @@ import type { PlaceId } from './places'
 
 type SeatedHouse = Pick<PlannedHouse, 'event' | 'areas' | 'plan'>
 
-/** A free seat in place of one that is gone. */
+/** A free seat to offer instead of a taken seat. */
 export interface NearSeat extends PlaceId {
   /** `F 10`. */
   label: string
 }
 
-/** How much further a row away is than a seat away: people would rather sit beside than behind. */
+/** The weight of distance across rows, relative to along a row: people would rather sit beside than behind. */
 const rowWeight = 1.5
 
 /**
- * The `count` free seats of the same price zone that are nearest to one that is gone, the nearest first. Places for
- * wheelchairs and their companions are offered only in place of such.
+ * The `count` free seats nearest to a taken seat in its price zone, the nearest first. Wheelchair and companion places
+ * are offered only to replace such places.
  */
 export function nearestSeats(house: SeatedHouse, gone: PlaceId, count = 3): NearSeat[] {
   const { event, plan } = house

@@ -10,7 +10,7 @@ import type { Elsewhere } from './elsewhere'
 import { pickedCount } from './picks'
 import type { PlaceId } from './places'
 
-/** A seat to hold, and as what. */
+/** A seat to hold, with its ticket type and price type. */
 export interface SeatChoice extends PlaceId {
   ticketType: string
   priceType: string
@@ -21,13 +21,13 @@ export interface Adding {
   ticketType: string
   priceType: string
   count: number
-  /** Of them, wheelchair places. */
+  /** How many of the tickets are for wheelchair places. */
   accessible: number
 }
 
-/** What Enter, or the notice's button, does about it. */
+/** The action that a notice offers on Enter and on its button. */
 export type Remedy =
-  /** `typed`: the digits that were no count are the customer's cash. */
+  /** `typed`: digits to keep as the customer's cash, since they were not a count. */
   | ({ does: 'add'; typed?: string } & Adding)
   | { does: 'hold-again'; lines: readonly TicketLine[]; besides?: Besides }
   | { does: 'hold-seat'; seat: SeatChoice }
@@ -35,24 +35,24 @@ export type Remedy =
   | { does: 'settle-exchange'; settle: () => void }
   | { does: 'sell-at'; totalMinor: number; tenderedMinor: number; currency: string }
 
-/** What went wrong where the cashier looks, and what can be done next. */
+/** A message to the cashier: what went wrong, and what to do next. */
 export interface Notice {
   tone: 'warn' | 'danger'
   what: string
   next: string
   remedy?: Remedy & { label: string }
-  /** It asks how many tickets were meant: until it is answered none are added. */
+  /** The notice asks how many tickets were meant. The price keys add none until it is answered. */
   isCount?: boolean
-  /** What else would do, beside the remedy. */
+  /** Alternatives to the remedy. */
   others?: readonly (Remedy & { label: string })[]
-  /** So many wheelchair places were asked for, and are still wanted by whoever is served next. */
+  /** How many requested wheelchair places were not available. The next hold warns if it has none. */
   lacking?: number
 }
 
-/** What a customer had beside held places. */
+/** A customer's state apart from the held places. */
 export type Besides = Pick<TillState, 'picks' | 'vouchers' | 'buyer'>
 
-/** Everyday refusals of a sale; whatever else fails is told in red. */
+/** Everyday refusals of a sale. All other failures are shown in red. */
 const everyday: ReadonlySet<RefusalCode> = new Set([
   'SEAT_TAKEN',
   'SOLD_OUT',
@@ -64,15 +64,15 @@ const everyday: ReadonlySet<RefusalCode> = new Set([
   'ONE_CURRENCY',
 ])
 
-/** What was under way when it failed. `lines` are the tickets that were in the basket or were to come into it. */
+/** The context of a failed call. `lines` are the tickets that were in the basket or were being added. */
 export interface Failed {
   failure: unknown
   lines: readonly TicketLine[]
   /** For a payment: what the customer handed over. */
   tenderedMinor?: number
-  /** For one seat that was gone: the nearest ones, and as what they would be held. */
+  /** For a single taken seat: the nearest free seats, with the tickets to hold them as. */
   nearest?: readonly (SeatChoice & { label: string })[]
-  /** For places of which there are not enough: where else there are some. */
+  /** When too few places are left: the alternatives. */
   elsewhere?: readonly Elsewhere[]
 }
 
@@ -95,7 +95,7 @@ export function noticeOf({
         does: 'sell-at',
         totalMinor: actualMinor,
         currency,
-        // Not enough any more: the rest is taken as well, and the sum is exact.
+        // If the cash no longer covers the price, assume that the customer pays the exact new total.
         tenderedMinor: Math.max(actualMinor, tenderedMinor),
         label: tillText.sellFor(actualMinor, currency),
       },
@@ -147,12 +147,12 @@ export function noOtherSeatsNotice(lines: readonly TicketLine[], together: reado
   return { tone: 'warn', what, next: others.length > 0 ? next : nowhere, others }
 }
 
-/** Not all who joined the seats that were chosen by hand sit beside them. */
+/** Some added seats are not beside the manually chosen seats. */
 export function besideNotice(byHand: readonly TicketLine[], beside: number, count: number): Notice {
   return { tone: 'warn', ...tillText.notBeside(byHand.at(-1)?.placeLabel ?? '', beside, count) }
 }
 
-/** Somebody's reservation was let go for this customer. */
+/** Another customer's expired reservation was released for this customer. */
 export function releasedNotice({ name = '', until, number }: Released, timeZone: string): Notice {
   const now = Date.now()
   const isToday = dayKey(until, timeZone) === dayKey(now, timeZone)
@@ -184,7 +184,7 @@ export function holdEndedNotice(lines: readonly TicketLine[], cancelled: boolean
   return withHoldAgain({ tone: 'warn', ...tillText.holdEnded }, lines)
 }
 
-/** The notice for a basket that was let go by hand. */
+/** The notice for a basket that the cashier released. */
 export function letGoNotice(lines: readonly TicketLine[], besides: Besides): Notice {
   const count = lines.length + pickedCount(besides.picks)
   const label = lines.length > 0 ? tillText.holdAgain(count) : tillText.takeAgain(count)

@@ -8,7 +8,7 @@ export interface Offer {
   whyNot: ReturnType<typeof whyNotOnSale>
 }
 
-/** The ticket types of a house, in the order they stand on the screen. */
+/** The ticket types of a house, in display order. */
 export function offersOf(house: Pick<House, 'event' | 'ticketTypes'>, nowMs: number): Offer[] {
   return [...house.ticketTypes]
     .sort((a, b) => a.rank - b.rank || a.name.localeCompare(b.name))
@@ -21,7 +21,7 @@ export function offerForZone(offers: readonly Offer[], zone: string): Offer | un
   return selling.find(offer => !offer.whyNot) ?? selling[0]
 }
 
-/** What is chosen of `offers`: the one named, else the first that is on sale, else the first. */
+/** The chosen offer: the one named, else the first on sale, else the first. */
 export function chosenOffer(offers: readonly Offer[], type: string | undefined): Offer | undefined {
   return offers.find(offer => offer.type.type === type) ?? offers.find(offer => !offer.whyNot) ?? offers[0]
 }
@@ -30,8 +30,8 @@ export function chosenOffer(offers: readonly Offer[], type: string | undefined):
 export const priceKeyCount = 8
 
 /**
- * The price types in the order of their keys: F1 to F8, and those behind them in a list. All ticket types of the house share
- * them, so that a hand finds adult on the same key whatever is chosen.
+ * The price types in key order: F1 to F8, then those shown in a list. All ticket types of the house share this order,
+ * so that "adult" is always on the same key.
  */
 export function priceKeys(offers: readonly Offer[]): Pick<Price, 'priceType' | 'name'>[] {
   const shared = new Map<string, Pick<Price, 'priceType' | 'name'>>()
@@ -41,7 +41,7 @@ export function priceKeys(offers: readonly Offer[]): Pick<Price, 'priceType' | '
   return [...shared.values()]
 }
 
-/** What `type` costs as `priceType`; without one, or where the type has none such, its first price. */
+/** The price of `type` for `priceType`. Falls back to the type's first price. */
 export function priceFor(type: TicketType, priceType?: string): Price {
   const price = type.prices.find(candidate => candidate.priceType === priceType) ?? type.prices[0]
   if (!price) throw new Error(`The ticket type ${type.type} has no price`)

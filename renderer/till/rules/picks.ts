@@ -5,8 +5,8 @@ import { id } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
 
 /**
- * Places of general admission that were chosen and are not held: they are sold at once when the money is there. The
- * price is the one the customer was told; the terminal refuses the sale when it is another by then.
+ * Places of general admission that are chosen but not held; payment sells them in one step. The price is the one quoted
+ * to the customer. The terminal refuses the sale if the price has changed.
  */
 export const picked = z.object({
   eventId: id,
@@ -23,10 +23,10 @@ export const picked = z.object({
 })
 export type Picked = z.infer<typeof picked>
 
-/** What one transaction sells at most without holding first. */
+/** The most tickets that one transaction sells without holding them first. */
 export const mostAtOnce = 100
 
-/** One more kind of place to pick: an event's ticket at one of its prices. */
+/** Builds a pick for an event's ticket type at one of its prices. */
 export function pickedOf(event: Event, areaName: string, type: TicketType, price: Price, count = 1): Picked {
   return {
     eventId: event.eventId,
@@ -54,7 +54,7 @@ export function pickedCount(picks: readonly Picked[]): number {
   return picks.reduce((sum, { count }) => sum + count, 0)
 }
 
-/** `picks` with `more` added; what would be more than one sale takes is left out. */
+/** Adds `more` to `picks`, up to `mostAtOnce` tickets in total. */
 export function withPick(picks: readonly Picked[], more: Picked): Picked[] {
   const count = Math.min(more.count, mostAtOnce - pickedCount(picks))
   if (count <= 0) return [...picks]
@@ -71,7 +71,7 @@ export function withoutPick(picks: readonly Picked[], kind: Kind, count = 1): Pi
   })
 }
 
-/** What a ticket of a kind costs by `types`; undefined where they do not say, as those of another event. */
+/** A ticket's list price in `types`; undefined if they lack it, as for another event. */
 export function listedMinor(kind: Kind, types: readonly TicketType[]): number | undefined {
   const type = types.find(({ eventId, type }) => eventId === kind.eventId && type === kind.ticketType)
   return type?.prices.find(({ priceType }) => priceType === kind.priceType)?.priceMinor
@@ -82,7 +82,7 @@ export function repriced(picks: readonly Picked[], types: readonly TicketType[])
   return picks.map(own => ({ ...own, priceMinor: listedMinor(own, types) ?? own.priceMinor }))
 }
 
-/** `picks` as the terminal is asked for them. */
+/** Converts `picks` to the terminal's request format. */
 export function wantedOf(picks: readonly Picked[]): Wanted[] {
   return picks.map(({ eventId, ticketType, priceType, count }) => ({
     pick: 'any',

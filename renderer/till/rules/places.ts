@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { place } from '#shared/domain/order'
 
-/** One place and nothing else about it: what the terminal takes where it asks for places. */
+/** The fields that identify a place in requests to the terminal. */
 export const placeId = z.object(place.shape)
 export type PlaceId = z.infer<typeof placeId>
 

@@ -5,9 +5,9 @@ import type { PlannedHouse } from '../../stores/house'
 import type { PlaceId } from './places'
 
 /**
- * The seated parts of a house, as the rule for the best seats takes them.
- * @param own are free for who asks
- * @param unwanted are not, whoever has them
+ * The seated parts of a house, as input for the best-seats rule.
+ * @param own places that count as free, because this customer holds them
+ * @param unwanted places that count as taken, whatever their state
  */
 export function seatedParts(
   { event, areas, stages, plan }: PlannedHouse,

@@ -7,7 +7,7 @@ export interface Wish {
   accessible: number
 }
 
-/** The wish behind what the terminal was asked for; undefined where seats were named, or tickets of several types. */
+/** Derives the wish from a hold request; undefined if the request names seats or mixes ticket types. */
 export function wishOf(wanted: readonly Wanted[]): (Wish & { eventId: string }) | undefined {
   const [first] = wanted
   if (!first || first.pick === 'slot') return undefined

@@ -19,7 +19,7 @@ import { foldedLines } from './folded-lines'
 import { FoldedSeats } from './folded-seats'
 import { basketText } from './text'
 
-/** What is in the basket, each event under its name. */
+/** The basket's lines, grouped by event. */
 export function AccountLines({ account }: { account: Account }) {
   return account.groups.map(({ eventId, eventName, eventStart, lines }) => (
     <div key={eventId}>
@@ -50,7 +50,7 @@ export function AccountLines({ account }: { account: Account }) {
   ))
 }
 
-/** A basket may have hundreds of them, and one more with every click. */
+/** Memoized: a basket may have hundreds of seats, and every click adds one. */
 const SeatLine = memo(function SeatLine({ seat, currency }: { seat: TicketLine; currency: string }) {
   const isGoing = useTill(state => state.asked.some(own => own.doing === 'drop' && isSamePlace(own, seat)))
   const isChosen = useDesk(({ line }) => line !== undefined && isSamePlace(line, seat))
@@ -74,7 +74,7 @@ const SeatLine = memo(function SeatLine({ seat, currency }: { seat: TicketLine; 
 function PlacesLine({ line, currency }: { line: AccountLine & { kind: 'places' }; currency: string }) {
   const { of, count, held } = line
   const nowMinor = useListedMinor(of)
-  // What is held keeps its price. What is only picked keeps the one the customer was told until they agree to another.
+  // Held tickets keep their price. Picked tickets keep the quoted price until the customer accepts a new one.
   const isOld = held.length === 0 && nowMinor !== undefined && nowMinor !== of.priceMinor
   const money = (minor: number) => formatMoney(minor, currency)
   return (
@@ -97,14 +97,14 @@ function PlacesLine({ line, currency }: { line: AccountLine & { kind: 'places' }
   )
 }
 
-/** What a ticket is listed at now, where its event is on the screen. */
+/** A ticket's current list price, if its event is on the screen. */
 function useListedMinor(kind: Parameters<typeof listedMinor>[0]): number | undefined {
   return useHouse(state =>
     state.status === 'shown' ? listedMinor(kind, state.house.ticketTypes) : undefined,
   )
 }
 
-/** Why it costs something else than what it is listed at, where it does. */
+/** Why a repriced ticket differs from its list price. */
 function whyRepriced(line: TicketLine | undefined, currency: string): string | undefined {
   if (!line?.repriced) return undefined
   const { listedMinor, reason } = line.repriced
@@ -124,7 +124,7 @@ function Line(props: {
   totalMinor: number
   currency: string
   isGoing: boolean
-  /** The next price key makes another ticket of it. */
+  /** The next price key changes this line's price type. */
   isChosen?: boolean
   onRemove: () => void
 }) {

@@ -3,7 +3,7 @@ import { type AccountLine, accountOf } from '../../../till/rules/account'
 import { counterText } from '../text'
 import { EventHeading } from './event-heading'
 
-/** What is being paid at a device: an order already, so nothing of it can be changed. */
+/** The tickets being paid at a card device. They are already an order, so they are read-only. */
 export function AtDevice({ payment }: { payment: DevicePayment }) {
   const { lines, number, currency } = payment
   return (

@@ -37,7 +37,7 @@ export function BasketHead({ account, basket }: { account: Account; basket: Open
   )
 }
 
-/** A full ring; longer holds start full too. Ten minutes is what a hold has unless the house says otherwise. */
+/** The time that fills the ring: the default hold of ten minutes. Longer holds also start with a full ring. */
 const fullRingMs = 10 * 60_000
 const soonMs = 120_000
 const nowMs = 30_000
@@ -68,7 +68,7 @@ function HoldRing({ basket }: { basket: OpenBasket }) {
   )
 }
 
-/** Gives the basket its whole time again. */
+/** Restarts the basket's hold time. */
 export async function extendBasket(): Promise<void> {
   try {
     await basketActs.extend()

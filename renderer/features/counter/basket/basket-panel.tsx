@@ -45,12 +45,12 @@ export function BasketPanel() {
   const asked = useAskedYes(state => state.asked)
   const corrected = useCorrecting(state => state.orderId)
   const tool = useBasketTool(state => state.tool)
-  // A form of the tender takes the place of the tools: both would leave the lines no room.
+  // A payment form replaces the tools: together they would leave no room for the lines.
   const isForm = useTender(state => state.panel !== 'notes')
   const isLost = sale.step === 'checking' || sale.step === 'not-sold'
-  // While its sale is being checked, what was in the basket stands on the card; at a device it is an order.
+  // The lost-answer card shows the tickets while the sale is checked; the order shows them during a card payment.
   const isElsewhere = sale.step === 'checking' || sale.step === 'device' || sale.step === 'settling'
-  // The next customer's tickets need the room; what went wrong at the printer is told all the same.
+  // The next customer's tickets need the room, but printer problems are still shown.
   const hasNext = isElsewhere || whole.ticketCount > 0
   const printed = done ? { ...done, as: 'paid' as const } : toldSale
   const account = isElsewhere ? { ...whole, ticketCount: 0, discounts: [], fees: [], taxes: [] } : whole

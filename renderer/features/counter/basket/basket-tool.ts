@@ -15,7 +15,7 @@ export function toggleTool(tool: Tool): void {
   const can = sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
   const hasUse = tool === 'recall' ? !hasTickets : hasTickets
   const opens = !isOpen && can && hasUse
-  // One form at a time: a tool that is opened beside a way to pay would not be seen.
+  // One form at a time: an open payment form would hide the tool.
   if (opens) showPanel('notes')
   useBasketTool.setState({ tool: opens ? tool : undefined })
 }
@@ -28,7 +28,7 @@ useTender.subscribe(({ panel }) => {
   if (panel !== 'notes') closeTool()
 })
 
-// With the customer, or their sale, the tool goes.
+// Close the tool when the sale's step or the customer changes.
 useTill.subscribe((now, before) => {
   if (now.sale.step !== before.sale.step || now.lastSale?.orderId !== before.lastSale?.orderId) closeTool()
 })

@@ -17,7 +17,7 @@ import { basketText } from './text'
 const text = basketText.cashCorrection
 const onLeave = () => correctCash(undefined)
 
-/** The customer found change, or another sum was typed than was handed over: the change that is due instead. */
+/** Corrects the cash received and shows the new change: the customer found coins, or the cashier mistyped. */
 export function CashCorrection({ sale }: { sale: LastSale }) {
   const { orderId, currency, totalMinor, tenderedMinor } = sale
   const [operationId] = useState(newId)

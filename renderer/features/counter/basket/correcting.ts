@@ -1,9 +1,9 @@
 import { create } from 'zustand'
 
-/** The last sale whose cash is being corrected, in the place of what is told of it. */
+/** The last sale, while its cash is being corrected. The correction form replaces the sale's strip. */
 export const useCorrecting = create<{ orderId: string | undefined }>(() => ({ orderId: undefined }))
 
-/** Asks what was really handed over for the last sale; without an order nothing is asked any more. */
+/** Opens the cash correction for the last sale; undefined closes it. */
 export function correctCash(orderId: string | undefined): void {
   useCorrecting.setState({ orderId })
 }

@@ -1,7 +1,7 @@
 import type { TicketLine } from '#shared/domain/order'
 import type { AccountLine } from '../../../till/rules/account'
 
-/** Seats of a large party that are tickets of one kind in one part of the house: one line, to be unfolded. */
+/** One expandable line for many seats with the same kind of ticket in the same part of the house. */
 export interface FoldedLine {
   kind: 'folded'
   seats: readonly (AccountLine & { kind: 'seat' })[]
@@ -9,10 +9,10 @@ export interface FoldedLine {
   of: TicketLine
 }
 
-/** So many seats of a kind can still be read one by one. */
+/** Seats of one kind are folded from this count on. */
 const foldedFrom = 8
 
-/** `lines` with many seats of one kind in one line, where the first of them stood. */
+/** Folds many seats of one kind into one line, at the position of the first seat. */
 export function foldedLines(lines: readonly AccountLine[]): (AccountLine | FoldedLine)[] {
   const kinds = new Map<string, (AccountLine & { kind: 'seat' })[]>()
   for (const line of lines) {

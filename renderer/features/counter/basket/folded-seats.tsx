@@ -7,7 +7,7 @@ import { rowOfLine, rowsInWords, whereInWords } from '../seating/seating-words'
 import { counterText } from '../text'
 import type { FoldedLine } from './folded-lines'
 
-/** `40 × Child, rows D–H`: the seats themselves stand below it when it is unfolded, or when a key chooses one. */
+/** `40 × Child, rows D–H`. Lists the single seats when it is expanded, or when a key chooses one of them. */
 export function FoldedSeats({
   line: { seats, of },
   currency,

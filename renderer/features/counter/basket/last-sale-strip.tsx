@@ -16,13 +16,13 @@ import { correctCash } from './correcting'
 import { basketText } from './text'
 
 /**
- * Number and change of the sale before, which stay to be seen while the next one begins; and the ways to correct or undo
- * it. Until the next key its change is the largest thing on the screen: it is said aloud and counted out.
+ * The last sale's number and change, with buttons to correct or undo it. Stays visible while the next sale begins.
+ * Until the next key, the change is the largest text on the screen: the cashier says it aloud and counts it out.
  */
 export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: boolean }) {
   const { orderId, number, tenderedMinor, totalMinor, changeMinor, currency } = sale
   const timeZone = useTimeZone()
-  // What was found done when this terminal started again is taken back on its own page, where it can be looked at.
+  // A sale recovered after a restart can be undone only on its order's page, where the cashier can inspect it.
   const isOwn = useTill(state => state.lastSale?.orderId === sale.orderId && state.sale.step === 'open')
   const canUndo = isOwn && sale.as !== 'invoice'
   const hasChange = changeMinor > 0

@@ -7,8 +7,8 @@ import { closeTool } from './basket-tool'
 import { basketText } from './text'
 
 /**
- * One line to type or scan into, with its button; Esc closes it, and Enter is its own wherever the focus is. What was
- * refused stays to be corrected.
+ * A one-line form to type or scan into. Esc closes it; Enter submits it wherever the focus is. Refused text stays in
+ * the field for correction.
  */
 export function LineForm(props: {
   label: string

@@ -46,7 +46,7 @@ function Checking({ attempt }: { attempt: Attempt }) {
 }
 
 function NotSold({ attempt, canSellAgain }: { attempt: Attempt; canSellAgain: boolean }) {
-  // Parts are put together again: nobody sells for cash what a card was to pay.
+  // Only a cash sale can be retried directly: a part meant for a card must not be booked as cash.
   const isCash = attempt.way === 'cash'
   return (
     <LostCard

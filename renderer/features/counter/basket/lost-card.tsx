@@ -12,7 +12,7 @@ const tones = {
   danger: { line: 'border-danger-line', head: 'bg-danger-soft', icon: 'text-danger' },
 }
 
-/** The frame of what is told about a lost answer. */
+/** The frame around a message about a lost answer. */
 export function LostCard(props: {
   tone: keyof typeof tones
   icon: ReactNode
@@ -40,7 +40,7 @@ export function LostCard(props: {
   )
 }
 
-/** When the call with this id was sent, and how the questions about it stand. */
+/** Shows when the call with this id was sent, and the progress of the queries for its outcome. */
 export function Questions({ id, sentAt }: { id: string; sentAt: number }) {
   const { tries = 1, nextTryAt, why } = useAsking(id) ?? {}
   const timeZone = useTimeZone()

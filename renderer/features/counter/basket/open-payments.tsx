@@ -10,7 +10,7 @@ import { timeOfDay } from '../../../ui/dates'
 import { orderPath } from '../../../ui/paths'
 import { tenderText } from '../tender/text'
 
-/** Card payments of this till that wait for a word and are in nobody's hand here. */
+/** This till's card payments that still lack a result and that this window is not handling. */
 export function OpenPayments() {
   const paying = useBaskets(state => state.paying)
   const timeZone = useTimeZone()
@@ -22,7 +22,7 @@ export function OpenPayments() {
   const [first] = waiting
   if (!first) return null
   const { number, cardMinor, currency, begunAt } = devicePaymentOf(first)
-  // A card of an order that stands is answered where that order is.
+  // A card payment for an already sold order is settled on that order's page.
   const answer = () =>
     first.status === 'paying' ? devicePayments.takeUp(first) : navigate(orderPath(first.orderId))
   return (

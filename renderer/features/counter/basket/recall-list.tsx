@@ -12,7 +12,7 @@ import { counterText } from '../text'
 import { closeTool } from './basket-tool'
 import { basketText } from './text'
 
-/** Baskets that were put aside, at any till: arrows walk, Enter takes one. */
+/** Baskets that were put aside at any till. Arrow keys move through them, Enter recalls one. */
 export function RecallList() {
   const baskets = useAside(state => state.baskets)
   const timeZone = useTimeZone()
@@ -27,7 +27,7 @@ export function RecallList() {
     buttons[Math.min(Math.max(at + by, 0), buttons.length - 1)]?.focus()
   }
   const isEmpty = baskets.length === 0
-  // The first one may come a moment after the list.
+  // The first basket may arrive a moment after the list opens.
   useEffect(() => {
     if (!isEmpty) list.current?.querySelector('button')?.focus()
   }, [isEmpty])

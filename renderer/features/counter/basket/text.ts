@@ -1,6 +1,6 @@
 import { counted } from '../../../ui/text/common'
 
-/** The strings of what is done with a basket before it is paid. */
+/** The strings of the basket's tools. */
 export const basketText = {
   tools: 'Basket tools',
   extend: 'Extend',

@@ -16,7 +16,7 @@ import { basketText } from './text'
 export function BasketTools({ currency }: { currency: string }) {
   const tool = useBasketTool(state => state.tool)
   const vouchers = useTill(state => state.vouchers)
-  // The price of a better seat may be set to that of the old one; the discounts are the order's.
+  // An exchange allows repricing (a better seat at the old price), but keeps the order's discounts.
   const isExchanging = useExchangeNow() !== undefined
   if (tool === 'buyer') return null
   if (tool === 'voucher') return <VoucherForm />
@@ -108,7 +108,7 @@ function VoucherForm() {
   )
 }
 
-/** A code as it fits into a sentence. */
+/** Shortens a code to fit into a sentence. */
 function shortened(code: string): string {
   return code.length > 40 ? `${code.slice(0, 40)}…` : code
 }
@@ -137,7 +137,7 @@ function AsideForm() {
   )
 }
 
-/** How many baskets wait for their customers, at any till, and the way to them. */
+/** Shows how many baskets are put aside at all tills, and opens their list. */
 export function RecallButton() {
   const waiting = useAside(state => state.baskets.length)
   if (waiting === 0) return null

@@ -8,7 +8,7 @@ import { tenderText } from '../tender/text'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { counterText } from '../text'
 
-/** The sale before, being taken back: one question, and then what goes back to the customer. */
+/** Undoing the last sale: asks for confirmation, then shows the money to return. */
 export function UndoStrip({ undo }: { undo: Undo }) {
   const asking = useAsking(undo.operationId)
   if (undo.is === 'asking') return <Ask undo={undo} />
@@ -59,7 +59,7 @@ function Done({ undo }: { undo: Undo }) {
   )
 }
 
-/** What goes back to the customer, before it is done and after. */
+/** The money to return to the customer, shown both before and after the undo. */
 function MoneyBackList({ undo: { back, currency } }: { undo: Undo }) {
   return (
     <ul className="w-full basis-full">

@@ -16,8 +16,8 @@ const text = basketText.yes
 const leave = () => askYes(undefined)
 
 /**
- * A supervisor's PIN for what the cashier has asked for, in the place of the ways to pay: nothing else can be done with the
- * basket meanwhile. With the PIN it is asked for again as it was; a basket that changes ends the question.
+ * Asks for a supervisor's PIN. Replaces the ways to pay, so the cashier can do nothing else with the basket meanwhile.
+ * With the PIN, the till sends the same request again. A change to the basket closes the form.
  */
 export function YesForm({ asked }: { asked: AskedYes }) {
   const supervisor = useSupervisor(asked.step, { comps: 1, backMinor: 1, isLate: true })

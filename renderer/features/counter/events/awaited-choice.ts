@@ -1,4 +1,4 @@
-/** Enter in the search of events that came before its answer: which event it means is not known yet. */
+/** Set when Enter was pressed in the event search before the results arrived: the event is not known yet. */
 let waiting: { choice: Promise<boolean>; settle: (isMade: boolean) => void } | undefined
 
 export function awaitChoice(): void {
@@ -10,11 +10,11 @@ export function awaitChoice(): void {
   waiting = { choice, settle }
 }
 
-/** @param isMade whether an event was opened; else nothing was found, or something else was typed or pointed at */
+/** @param isMade whether an event was opened; false if none was found, or the user typed on or clicked elsewhere */
 export function choiceEnds(isMade: boolean): void {
   waiting?.settle(isMade)
   waiting = undefined
 }
 
-/** Settles to whether the event was opened that the keys pressed meanwhile are for. */
+/** Resolves to whether the search opened an event. Keys pressed meanwhile are meant for that event. */
 export const awaitedChoice = (): Promise<boolean> | undefined => waiting?.choice

@@ -7,13 +7,13 @@ interface Listed {
   left: number
 }
 
-/** Whether it began before `nowMs`: whoever buys a ticket now comes late. Nobody is late for a festival before its end. */
+/** Whether a customer who buys at `nowMs` is late. For an event with an end (a festival), only the end counts. */
 export const hasBegun = ({ start, end = start }: Pick<Listed, 'start' | 'end'>, nowMs: number): boolean =>
   Date.parse(end) <= nowMs
 
 /**
- * What to offer instead of an event that has begun: the next time the same show is on, else the next event; of those that
- * are on sale with places left. `events` are in the order of their start.
+ * The event to offer instead of one that has begun: the same show's next performance, else the next event. It must be
+ * on sale and have places left. `events` are sorted by start.
  */
 export function nextInstead<E extends Listed>(
   events: readonly E[],

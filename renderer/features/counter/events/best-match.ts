@@ -1,9 +1,9 @@
 import type { ListRow } from './days'
 
 /**
- * The event Enter takes while something is searched for: the soonest of those on the list that have the name of the
- * best match. A play that runs for a week matches seven times alike.
- * @param bestFirst ids of what was found
+ * The event that Enter opens during a search: the earliest listed event with the same name as the best match. All
+ * performances of a play match equally well.
+ * @param bestFirst ids of the matching events
  */
 export function bestMatch(
   rows: readonly ListRow[],

@@ -5,7 +5,7 @@ export type ListRow =
   | { kind: 'day'; day: string; start: string }
   | { kind: 'event'; day: string; eventId: string }
 
-/** `events`, which are in the order of their start, with each day of the venue under its heading. */
+/** Groups `events`, which are sorted by start, under a heading for each day in the venue's time zone. */
 export function rowsByDay(
   events: readonly { eventId: string; start: string }[],
   timeZone: string,

@@ -1,16 +1,16 @@
-/** What the rule looks at of an event. */
+/** The event fields that the rule reads. */
 interface Listed {
   start: string
   status: string
   left: number
 }
 
-/** People still come this long (milliseconds) after it began. */
+/** Latecomers still buy tickets this long after the start. */
 const lateComersMs = 30 * 60_000
 
 /**
- * The event to open when nobody chose one: of those with places left, the first that has not begun longer ago than
- * latecomers are sold to; undefined when there is none. `events` are in the order of their start.
+ * The event to open by default: the first on sale with places left whose start is less than `lateComersMs` in the past,
+ * if any. `events` are sorted by start.
  */
 export function eventInFront<E extends Listed>(events: readonly E[], nowMs: number): E | undefined {
   return events.find(

@@ -17,12 +17,12 @@ export interface EventListProps {
   onChoose: (eventId: string) => void
 }
 
-/** Heights on a usual screen; the virtual list counts on them. */
+/** Row heights on a usual screen; the virtual list relies on them. */
 const dayHeight = 32
 const eventHeight = 48
 const minuteMs = 60_000
 
-/** The days and their events. Only what is to be seen is in the document: a busy house has thousands. */
+/** The days and their events. Renders only the visible rows: a busy house has thousands. */
 export function EventList({ id, rows, chosenId, cursor, onChoose }: EventListProps) {
   const scrollRef = useRef<HTMLDivElement>(null)
   const timeZone = useTimeZone()
@@ -33,7 +33,7 @@ export function EventList({ id, rows, chosenId, cursor, onChoose }: EventListPro
     heightOf: index => (rows[index]?.kind === 'day' ? dayHeight : eventHeight),
     getItemKey: index => keyOf(rows[index]),
     overscan: 8,
-    // The event that is scrolled to keeps the heading of its day.
+    // Keep the day's heading visible when scrolling to an event.
     scrollPaddingStart: dayHeight,
     scrollPaddingEnd: 8,
   })

@@ -15,7 +15,7 @@ import { useEventSearch } from './use-event-search'
 import { useListCursor } from './use-list-cursor'
 
 const listId = 'counter-events'
-/** Events go by the clock; this often (milliseconds) the list looks at it. */
+/** Past events drop off the list; it checks the clock at this interval. */
 const lookEveryMs = 15 * 60_000
 
 /** Every event that can still be sold, by day; search, chips and arrow keys narrow it down. */
@@ -94,10 +94,7 @@ export function EventsPanel({
   )
 }
 
-/**
- * Enter that was pressed before the terminal answered the search waits for the answer: what the list shows until then
- * is another event.
- */
+/** Delays Enter until the terminal has answered the search. Until then, the list suggests an outdated event. */
 function useEarlyEnter(
   isSettled: boolean,
   suggestedId: string | undefined,
@@ -125,7 +122,7 @@ function useEarlyEnter(
   }
 }
 
-/** The rows that are to be seen. The order of days only changes when events come, go, move or are long over. */
+/** The list's rows. Their order changes only when events are added, removed, rescheduled or long over. */
 function useRows(found: readonly string[] | undefined, onlyWithSeats: boolean): ListRow[] {
   const timeZone = useTimeZone()
   const ids = useEvents(state => state.ids)
@@ -143,7 +140,7 @@ function useRows(found: readonly string[] | undefined, onlyWithSeats: boolean): 
   }, [ids, found, withSeats, timeZone, now])
 }
 
-/** The events with a place left, while they are asked for; the same set as long as its members are. */
+/** The events with places left, if `wanted`. Returns the same set object while its members are unchanged. */
 function useIdsWithSeats(wanted: boolean): ReadonlySet<string> | undefined {
   const ids = useEvents(state => {
     if (!wanted) return undefined

@@ -3,7 +3,7 @@ import { useEvents } from '../../../stores/events'
 import { useHouse } from '../../../stores/house'
 import { hasBegun, nextInstead } from './begun'
 
-/** What this counter offers instead of the event on the screen, once that has begun. */
+/** The event to offer when the event on the screen has begun. */
 export function nextPerformance(nowMs: number): EventSummary | undefined {
   const state = useHouse.getState()
   if (state.status !== 'shown' || !hasBegun(state.house.event, nowMs)) return undefined

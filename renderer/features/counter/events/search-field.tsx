@@ -46,7 +46,7 @@ export function SearchField({ text, onText, listId, activeId, ...on }: SearchFie
         onKeyDown={event => {
           if (event.key === 'Escape') {
             onText('')
-            // The next keys sell.
+            // Leave the field, so that the next keys sell.
             event.currentTarget.blur()
             event.preventDefault()
           } else on.onKeyDown(event)

@@ -4,8 +4,8 @@ import { useHouse } from '../../../stores/house'
 import { eventInFront } from './event-in-front'
 
 /**
- * Opens an event where the address names none, so that the price keys sell from the first moment: the one that was in
- * front before another screen was opened, else the next one that can be sold.
+ * Opens an event when the URL names none, so that the price keys work at once: the event that the counter showed last,
+ * else the next one on sale.
  */
 export function useEventInFront(eventId: string | undefined, onOpen: (eventId: string) => void): void {
   const known = useEvents(state => state.known)

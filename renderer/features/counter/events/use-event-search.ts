@@ -12,10 +12,7 @@ export interface EventSearch {
   isSettled: boolean
 }
 
-/**
- * Looks for events as `text` is typed. The answer to the newest text wins; until it is there the one before stays, so
- * that the list does not flicker.
- */
+/** Searches events as `text` is typed. The old results stay until the newest text is answered, to avoid flicker. */
 export function useEventSearch(text: string): EventSearch {
   const [answer, setAnswer] = useState<{ text: string; found: readonly string[] }>()
   const wanted = text.trim()

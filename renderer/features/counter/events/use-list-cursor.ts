@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useState } from 'react'
 import type { ListRow } from './days'
 
-/** Where the arrow keys are in the list of events, apart from which event is chosen. */
+/** The keyboard cursor in the list of events. It is independent of the chosen event. */
 export interface ListCursor {
   activeId: string | undefined
   onKeyDown: (event: KeyboardEvent) => void
@@ -11,8 +11,8 @@ export interface ListCursor {
 const pageOfRows = 10
 
 /**
- * Arrow keys move from event to event, past the headings; Enter chooses the one they are on. They start at what is
- * suggested, else at the chosen event.
+ * Arrow keys move the cursor from event to event, skipping headings; Enter chooses. The cursor starts at the suggested
+ * event, else at the chosen one.
  */
 export function useListCursor(
   rows: readonly ListRow[],

@@ -11,7 +11,7 @@ import { LostCard, Questions } from '../basket/lost-card'
 import { useIsKeyPressed } from '../keys/use-is-key-pressed'
 import { exchangeText } from './text'
 
-/** What the exchange before left to be done with the money, until the next sale. */
+/** Shows the change or refund from the last exchange, until the next sale. */
 export function ExchangedStrip({ done }: { done: Exchanged }) {
   const { orderId, number, tickets, differenceMinor, changeMinor, back, currency, checked } = done
   const backMinor =
@@ -28,7 +28,7 @@ export function ExchangedStrip({ done }: { done: Exchanged }) {
         : changeMinor > 0
           ? exchangeText.changeDue
           : exchangeText.paidExact
-  // Said aloud and counted out, as the change of a sale.
+  // Large, like a sale's change: the cashier says it aloud and counts it out.
   const isLarge = !useIsKeyPressed()
   return (
     <section

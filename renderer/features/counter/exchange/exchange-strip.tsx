@@ -5,7 +5,7 @@ import { Button } from '../../../ui/button'
 import { leaveExchange } from '.'
 import { exchangeText } from './text'
 
-/** Across the counter while tickets of an order are being exchanged: which ones, how far it is, and the way out. */
+/** The banner during an exchange: its tickets, its progress, and a button to leave. */
 export function ExchangeStrip() {
   const exchange = useExchange(state => state.exchange)
   return exchange ? <Strip exchange={exchange} /> : null

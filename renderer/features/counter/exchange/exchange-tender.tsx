@@ -21,7 +21,7 @@ const icons: Record<Way, typeof Banknote> = {
   transfer: Landmark,
 }
 
-/** What an exchange adds to the tender: nothing is due, money goes back, or its card is at the device. */
+/** The tender's extra states in an exchange: nothing is due, money goes back, or a card is at the device. */
 export function ExchangeTender({ account }: { account: Account }) {
   const exchange = useExchange(state => state.exchange)
   if (!exchange?.order) return null
@@ -60,7 +60,7 @@ export function ExchangeSums({ account, currency }: { account: Account; currency
 function GivesBack({ exchange, account }: { exchange: Exchange; account: Account }) {
   const isFree = useTill(state => state.sale.step === 'open')
   const isHolding = useTill(state => state.underWay > 0)
-  // Enter answers what a notice offers first.
+  // A notice's offer has priority for Enter.
   const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const canSell = useSelling().is === 'possible'
   const { totalMinor, ticketCount, currency = '' } = account
@@ -149,7 +149,7 @@ function AtDevice({
   )
 }
 
-/** The card paid, and the exchange was refused: nothing of that is forgotten. */
+/** The card was charged but the exchange was refused. Keeps the charge on the screen until it is resolved. */
 function Charged({ settlement, currency }: { settlement: Settlement; currency: string }) {
   const { card, keys } = exchangeText
   const again = () => void exchanging.charged()

@@ -14,7 +14,7 @@ export const exchangeNow = (): Exchange | undefined => exchangeInForce(useExchan
 /** The same as a hook. */
 export const useExchangeNow = (): Exchange | undefined => useExchange(exchangeInForce)
 
-/** Fewer new tickets than old ones are asked about once: a slip of the finger would lose a customer's seat. */
+/** Asks once before exchanging for fewer tickets: a slip of the finger would lose a customer's seat. */
 function isMeant(again: () => void): boolean {
   const { exchange, ticketCount } = currentAccount()
   const { length } = exchange?.given ?? []
@@ -28,7 +28,7 @@ function isMeant(again: () => void): boolean {
   return false
 }
 
-/** Exchanges, with what is paid or the way the difference goes back. */
+/** Makes the exchange with the given payments or refund method. */
 export function settleExchange(settlement: Partial<Settlement>, isSure = false): void {
   const exchange = exchangeNow()
   if (!exchange || currentAccount().ticketCount === 0) return
@@ -37,27 +37,27 @@ export function settleExchange(settlement: Partial<Settlement>, isSure = false):
   void exchanging.settle({ payments: [], to: { method: 'cash' }, ...settlement })
 }
 
-/** What is due in cash. */
+/** Makes the exchange, with the difference paid in cash. */
 export function exchangeForCash(tenderedMinor: number): void {
   const { totalMinor: amountMinor, currency } = currentAccount()
   if (tenderedMinor >= inCash(amountMinor, currency))
     settleExchange({ payments: [{ method: 'cash', amountMinor, tenderedMinor }] })
 }
 
-/** The difference on the card that is due, or goes back to one. */
+/** Charges the difference to a card, or refunds it to a card. */
 export function exchangeByCard(): void {
   const { totalMinor: amountMinor } = currentAccount()
   if (amountMinor > 0) settleExchange({ payments: [{ method: 'card', amountMinor }] })
   else settleExchange({ to: { method: 'card' } })
 }
 
-/** Where nothing is due: the difference goes back the way most of the money came. */
+/** Makes an exchange with nothing due. Refunds the difference by the method that paid most of the order. */
 export function exchangeAndGiveBack(): void {
   const order = exchangeNow()?.order
   if (order) settleExchange({ to: backTo(usualWayBack(order)) })
 }
 
-/** A way back as the terminal takes it. */
+/** Converts a refund method to the terminal's format. */
 export function backTo({ method, reference }: ReturnType<typeof usualWayBack>): Settlement['to'] {
   return method === 'gift' ? { method, code: reference ?? '' } : { method }
 }
@@ -83,7 +83,7 @@ export function stillWantedNow(): string[] {
   return exchange ? stillWanted(exchange.given, taken) : []
 }
 
-/** What the seat that is clicked next is sold as: a child's seat stays a child's. Nothing where nothing is exchanged. */
+/** The price type for the next clicked seat, so that a child's seat stays a child's. Undefined outside an exchange. */
 export function wantedNext(): string | undefined {
   const { asked } = useTill.getState()
   const coming = asked.filter(({ doing, answered }) => doing === 'hold' && !answered)

@@ -3,14 +3,14 @@ import { useExchange } from '../../../till/page-till'
 import { loadedLater } from '../../../ui/loaded-later'
 
 /*
- * What the screen shows of an exchange. Most customers have none: it is loaded behind the counter, and is there long before
- * somebody comes back from an order's page with tickets to exchange.
+ * The exchange components. Most customers need no exchange, so they load after the counter, but long before a cashier
+ * can return from an order's page with tickets to exchange.
  */
 
 type Screens = typeof import('./screens')
 const load = () => import('./screens')
 
-/** By then the counter itself is there, in milliseconds. */
+/** Long enough for the counter to load first. */
 const loadAfterMs = 1_500
 setTimeout(() => void load(), loadAfterMs)
 
@@ -25,7 +25,7 @@ export const NoneTakenYet = part(screens => screens.NoneTakenYet)
 export const ReturningLines = part(screens => screens.ReturningLines)
 const Strip = part(screens => screens.ExchangeStrip)
 
-/** Over the counter, while tickets are exchanged at it. */
+/** The banner above the counter during an exchange. */
 export function ExchangeStrip() {
   return useExchange(({ exchange }) => exchange !== undefined) && <Strip />
 }

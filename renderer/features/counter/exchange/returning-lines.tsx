@@ -10,7 +10,7 @@ import { exchangeText } from './text'
 
 const minuteMs = 60_000
 
-/** The old tickets, as the credit that they are. */
+/** The old tickets, shown as a credit. */
 export function ReturningLines({ account }: { account: Account }) {
   const { given = [] } = account.exchange ?? {}
   const [first] = given
@@ -61,7 +61,7 @@ function Returning({ line, currency }: { line: TicketLine; currency: string }) {
   )
 }
 
-/** In the place of the new tickets, while there are none. */
+/** The placeholder until new tickets are chosen. */
 export function NoneTakenYet({ account }: { account: Account }) {
   const hasSeats = useSeatPlan().count > 0
   const { given = [] } = account.exchange ?? {}

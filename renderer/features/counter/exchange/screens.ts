@@ -1,4 +1,4 @@
-/** All that is to be seen of an exchange, to be loaded as one. */
+/** All exchange components, loaded as one chunk. */
 export { ExchangeChecking, ExchangedStrip } from './exchange-end'
 export { ExchangeStrip } from './exchange-strip'
 export { ExchangeSums, ExchangeTender } from './exchange-tender'

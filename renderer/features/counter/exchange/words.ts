@@ -4,7 +4,7 @@ import type { Account } from '../../../till/rules/account'
 import { exchangeNow } from '.'
 import { exchangeText } from './text'
 
-/** What stands before the total of an exchange. */
+/** The label of an exchange's total. */
 export function sumName({ totalMinor, ticketCount }: Account): string {
   if (ticketCount === 0) return exchangeText.due
   return totalMinor > 0 ? exchangeText.due : totalMinor < 0 ? exchangeText.goesBack : exchangeText.nothingDue

@@ -5,7 +5,7 @@ type Counts = Readonly<Record<SlotState, number>>
 
 const counted = new WeakMap<object, Counts>()
 
-/** How many slots of an area are in each state; counted once in an area that did not change. */
+/** How many slots of an area are in each state. Cached until the area changes. */
 function countsOf(area: Pick<HouseArea, 'states'>): Counts {
   const known = counted.get(area)
   if (known) return known

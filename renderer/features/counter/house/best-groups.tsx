@@ -13,7 +13,7 @@ import { groupSize, holdSeats } from '../seating/seat-keys'
 import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-words'
 import { counterText } from '../text'
 
-/** So many groups are offered: more to choose from takes longer than to look at the map. */
+/** Choosing among more groups than this takes longer than looking at the map. */
 const groupsOffered = 3
 const mostWheelchairs = 8
 
@@ -23,7 +23,7 @@ export function BestGroups({ chosen, onTaken }: { chosen: Offer; onTaken: () => 
   const own = useDesk(state => state.group)
   const [size, setSize] = useState(() => Math.max(2, groupSize()))
   const [wheelchairs, setWheelchairs] = useState(() => own?.accessible ?? 0)
-  // For the party that sits already: other seats than it has, or has had.
+  // If the party already has seats, leave out those and the ones it had before.
   const isParty = own?.ticketType === chosen.type.type && own.places.length === size
   const groups = useMemo(() => {
     const zones = chosen.type.sells.by === 'zones' ? chosen.type.sells.zones : []

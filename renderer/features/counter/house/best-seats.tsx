@@ -33,7 +33,7 @@ export function BestSeats({ choice }: { choice: Choice<HouseFacts> }) {
         <Popover.Positioner side="bottom" align="end" sideOffset={6} className="z-20">
           <Popover.Popup
             aria-label={counterText.bestSeats}
-            // The next Enter is to sell, not to open this again.
+            // The next Enter must sell, not reopen this popup.
             finalFocus={false}
             className={classes(floatingLook, 'w-88 overflow-hidden')}
           >

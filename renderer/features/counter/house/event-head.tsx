@@ -11,12 +11,12 @@ import { placesIn } from './area-counts'
 
 const minuteMs = 60_000
 
-/** Which event is being sold, when and where, and how its house stands. */
+/** The event being sold: its name, time, location and occupancy. */
 export function EventHead({ house: { event } }: { house: HouseFacts }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
   const staleSince = useStaleSince()
-  // The end of the line is cut first, so the time stands at its beginning.
+  // The time comes first because the end of the line may be truncated.
   const about = [
     dayAndTime(event.start, now, timeZone),
     event.end && counterText.until(dayAndTime(event.end, now, timeZone)),

@@ -47,8 +47,8 @@ function Shown({ house }: { house: HouseFacts }) {
 }
 
 /**
- * What the price keys sell is settled when the event comes to the screen: a type that is closed later must not hand
- * its keys to the next one while a cashier is typing.
+ * Pins the price keys' ticket type when the event appears. If that type closes later, the keys must not switch to the
+ * next type while the cashier is typing.
  */
 function usePinnedChoice(house: HouseFacts) {
   const { chosen } = useChoice(house)
@@ -72,7 +72,7 @@ function Empty({ title, children }: { title: string; children: ReactNode }) {
   )
 }
 
-/** The panel in its final shape, after 200 ms of waiting. */
+/** A skeleton of the panel, shown after 200 ms of waiting. */
 function Loading() {
   const bar = 'rounded-key bg-hover'
   return (

@@ -13,8 +13,8 @@ import type { AreaPlace, MapView } from '../seat-map/looks'
 import { followOverdue, useOverdue } from './overdue'
 
 /**
- * Keeps `board` as the house is now, and above that as this page has it, asks for it and waits for it. It follows the
- * stores by itself: a change goes from the feed to the picture without React.
+ * Keeps `board` up to date with the house, overlaid with the seats that this page holds, requests or awaits. Subscribes
+ * to the stores directly, so a change goes from the feed to the canvas without React.
  */
 export function useLiveBoard(board: Board, eventId: string, offers: readonly Offer[]): void {
   const { plan } = board
@@ -66,8 +66,8 @@ function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): MapView | un
 }
 
 /**
- * Places that are held by this terminal and stand in none of its baskets: their basket is just coming or going. Said
- * to be another till's, they would flicker at every click.
+ * Places that this terminal holds but that are in none of its baskets, because the basket is just opening or closing.
+ * Drawn as another till's, they would flicker at every click.
  */
 function betweenBaskets(eventId: string, areas: readonly HouseArea[]): PlaceId[] {
   const terminalId = useTerminal.getState().welcome?.terminalId
@@ -84,13 +84,13 @@ function betweenBaskets(eventId: string, areas: readonly HouseArea[]): PlaceId[]
 
 const heldSlots = new WeakMap<HouseArea, readonly number[]>()
 
-/** The slots of an area that `terminalId` holds; looked for once in what did not change. */
+/** The slots of an area that `terminalId` holds. Cached until the area changes. */
 function heldBy(area: HouseArea, terminalId: string | undefined): readonly number[] {
   const known = heldSlots.get(area)
   if (known) return known
   const slots: number[] = []
   for (const slot in area.holders) if (area.holders[slot] === terminalId) slots.push(Number(slot))
-  // Before the terminal has said who it is, nothing is known.
+  // Do not cache before the terminal's id is known.
   if (terminalId !== undefined) heldSlots.set(area, slots)
   return slots
 }

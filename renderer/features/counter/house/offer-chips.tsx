@@ -37,7 +37,7 @@ export interface OfferChipsProps {
   seatOffers: readonly SeatOffer[]
 }
 
-/** What a seated house sells: each price with its colour and the seats left. The pressed one is on the price keys. */
+/** A seated house's offers, each with its colour, price and seats left. The price keys sell the pressed one. */
 export function OfferChips({ choice, board, seatOffers }: OfferChipsProps) {
   return (
     <fieldset
@@ -62,7 +62,7 @@ export function OfferChips({ choice, board, seatOffers }: OfferChipsProps) {
   )
 }
 
-/** Of seats on the map. */
+/** The chip for an offer of numbered seats. */
 function SeatsChip(props: {
   choice: Choice<HouseFacts>
   board: Board
@@ -88,7 +88,7 @@ function SeatsChip(props: {
   )
 }
 
-/** Of places without a number, beside the seats. */
+/** The chip for an offer of unnumbered places in a seated house. */
 function PlacesChip({ choice, offer }: { choice: Choice<HouseFacts>; offer: Offer }) {
   const places = usePlacesOf(offer.type)
   if (!places) return null
@@ -110,7 +110,7 @@ function OfferChip({
   standing: ReturnType<typeof placesStanding>
   /** How many places are left, in words. */
   left: ReactNode
-  /** Of seats on the map, which a click brings out. */
+  /** For numbered seats: the zones that a click highlights on the map. */
   zones?: readonly string[]
 }) {
   const price = priceFor(offer.type)

@@ -2,17 +2,17 @@ import { create } from 'zustand'
 import type { OverduePlace } from '#shared/contract/selling'
 import { terminal } from '../../../transport'
 
-/** Places of the event on the screen that are reserved for somebody whose time is over. */
+/** Places of the event on the screen whose reservation has expired. */
 export const useOverdue = create<{ places: readonly OverduePlace[] }>(() => ({ places: [] }))
 
-/** Their time ends by the clock, of which no feed tells; so often, in milliseconds, the till is asked. */
+/** No feed reports that a reservation has expired, so the page polls the terminal at this interval. */
 const askEveryMs = 15_000
 
-/** Keeps `useOverdue` as the event's reservations are. @returns how to end it */
+/** Keeps `useOverdue` up to date for an event. @returns a function that stops it */
 export function followOverdue(eventId: string): () => void {
   let isOver = false
   const ask = async () => {
-    // A till that does not answer says elsewhere why; what was known is shown until it does.
+    // On failure, keep the last known places. Another part of the screen reports why the till does not answer.
     const answer = await terminal.selling.overdue({ eventId }).catch(() => undefined)
     if (answer && !isOver) useOverdue.setState({ places: answer.places })
   }

@@ -12,7 +12,7 @@ import { useSelling } from '../use-selling'
 const buttonLook =
   'grid size-11 place-items-center text-ink-soft transition-colors enabled:hover:bg-hover disabled:cursor-not-allowed disabled:text-ink-off -outline-offset-2'
 
-/** How many of each price, with a button more and less for fingers. */
+/** The count for each price, with touch-sized plus and minus buttons. */
 export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer: Offer; left: number }) {
   const { eventId, currency } = house.event
   const { type } = offer

@@ -19,8 +19,8 @@ import { OfferChips } from './offer-chips'
 import { seatOffersOf } from './seat-offers'
 
 /**
- * A house with numbered seats: its zones, its map, and what the marks on it mean. Whose the seats are is not looked at
- * here, so that a change of one draws that seat and the figures it is counted in, and nothing else.
+ * A house with numbered seats: its zones, map and legend. This component does not read seat states, so a changed seat
+ * redraws only itself and its counts.
  */
 export function SeatedHouse({ house }: { house: HouseFacts }) {
   const { event } = house
@@ -61,7 +61,7 @@ export function SeatedHouse({ house }: { house: HouseFacts }) {
   )
 }
 
-/** The plan of the house on the screen with what finds and shows its seats; the same until the house is told anew. */
+/** The shown house's plan, grid index and board. They stay the same objects until the next snapshot. */
 function usePlan() {
   const plan = useSeatPlan()
   return useMemo(() => ({ plan, grid: gridIndexOf(plan), board: createBoard(plan) }), [plan])

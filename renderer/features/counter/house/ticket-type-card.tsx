@@ -13,7 +13,7 @@ import { counterText } from '../text'
 import { PriceSteppers } from './price-steppers'
 import { usePlacesOf } from './use-places-of'
 
-/** Prices a closed card shows; the chosen one shows them all, each with its stepper. */
+/** How many prices a collapsed card shows. The chosen card shows all, each with its stepper. */
 const pricesShown = 3
 
 export interface TicketTypeCardProps {
@@ -105,7 +105,7 @@ function Prices({ type, currency }: { type: TicketType; currency: string }) {
   )
 }
 
-/** A ticket type that is not on sale: why, and what it was. */
+/** A ticket type that is not on sale, with the reason. */
 function ClosedCard({ offer: { type, whyNot }, isChosen }: { offer: Offer; isChosen: boolean }) {
   const timeZone = useTimeZone()
   const at = (instant: string) => [shortDay(instant, timeZone), timeOfDay(instant, timeZone)] as const
@@ -134,7 +134,7 @@ function ClosedCard({ offer: { type, whyNot }, isChosen }: { offer: Offer; isCho
 
 const stripes: Record<string, string> = { pink: 'bg-type-pink', blue: 'bg-type-blue', green: 'bg-type-green' }
 
-/** The colour a ticket type carries in its name; its name always stands beside it. */
+/** A stripe in the colour that the ticket type is named after. The name is always shown beside it. */
 function Stripe({ type }: { type: TicketType }) {
   return (
     <span

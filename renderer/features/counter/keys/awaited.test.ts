@@ -8,7 +8,7 @@ import { createTillStore } from '../../../till/till-store'
 import { createTypeAhead } from '../../../ui/type-ahead'
 import { awaitedHouse, awaitedSale } from './awaited'
 
-/** A hand at a counter where `awaited` says what is waited for; `done` is what was carried out, in order. */
+/** Simulates a cashier whose keys wait for `awaited`. `done` lists the keys that ran, in order. */
 function hand(awaited: () => Promise<boolean> | undefined, longestMs?: number) {
   const done: string[] = []
   const onForgotten = vi.fn()
@@ -28,7 +28,7 @@ function paying() {
   const till = createTillStore(memoryStorage())
   till.setState({ sale: { step: 'paying', attempt: {} as Attempt } })
   const sold = async () => {
-    // As the till does it: open first, then with its last sale.
+    // In the same order as the real till: reopen first, then set the last sale.
     till.setState({ sale: openSale })
     till.setState({ lastSale: {} as LastSale })
     await settled()
@@ -102,7 +102,7 @@ it('keeps the keys for an event that was just chosen until its places are there'
 
   useHouse.setState({ status: 'loading', eventId: 'night-freight' }, true)
   press('F1')
-  // Another one was chosen meanwhile.
+  // Another event was chosen meanwhile.
   useHouse.setState({ status: 'loading', eventId: 'butter-road' }, true)
   await settled()
   expect(done).toHaveLength(3)

@@ -1,24 +1,21 @@
 import { useHouse } from '../../../stores/house'
 import type { TillStore } from '../../../till/till-store'
 
-/*
- * What the keys pressed next have to wait for, if anything: each settles when it is there, to whether those keys still mean
- * what they did.
- */
+/* Results that the next keys may have to wait for. Each promise resolves to whether the waiting keys still apply. */
 
-/** The word on the money of the sale before: keys after it are the next customer's. */
+/** Waits for the outcome of the payment in progress. Keys pressed meanwhile are for the next customer. */
 export function awaitedSale(till: Pick<TillStore, 'getState' | 'subscribe'>): Promise<boolean> | undefined {
   const { lastSale: before } = till.getState()
   const isOnItsWay = () => ['paying', 'settling'].includes(till.getState().sale.step)
   if (!isOnItsWay()) return undefined
   return until(() => !isOnItsWay(), till).then(() => {
-    // The till is made ready for the next customer in the same turn.
+    // By now the till has also been reset for the next customer: that happens in the same tick.
     const { sale, lastSale } = till.getState()
     return sale.step === 'open' && lastSale !== before
   })
 }
 
-/** The places and prices of the event that was just chosen: keys after it are for them. */
+/** Waits for the places and prices of the event that was just chosen. Keys pressed meanwhile are for that event. */
 export function awaitedHouse(): Promise<boolean> | undefined {
   const { getState } = useHouse
   const chosen = getState()
@@ -33,7 +30,7 @@ interface Changing {
   subscribe(onChange: () => void): () => void
 }
 
-/** Resolves as soon as `isSo`, which changes only with `stores`. */
+/** Resolves as soon as `isSo` returns true. Its result must depend only on `stores`. */
 export function until(isSo: () => boolean, ...stores: readonly Changing[]): Promise<void> {
   return new Promise(resolve => {
     const look = () => {

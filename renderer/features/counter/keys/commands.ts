@@ -76,15 +76,15 @@ const acts: Record<CommandName, (given: Command) => void> = {
   receipt: () => openLastDocument('receipt'),
 }
 
-/** Whether the table lets `command` be given now. */
+/** Whether the key table allows `command` now. */
 export const isPossible = ({ does }: Command): boolean => rowOf(does).when(situationNow())
 
-/** Does what the table says of `command`, if that can be done now. */
+/** Runs `command` if the key table allows it now. */
 export function carryOut(command: Command): void {
   if (isPossible(command)) acts[command.does](command)
 }
 
-/** The commands of the palette that can be given now. */
+/** The palette's commands that are available now. */
 export function possibleNow(): { row: KeyRow; run: () => void }[] {
   const situation = situationNow()
   const rows: readonly (KeyRow & { does: CommandName })[] = keyTable
@@ -95,7 +95,7 @@ export function possibleNow(): { row: KeyRow; run: () => void }[] {
   )
 }
 
-/** What decides which commands can be given, as the stores are at this moment. */
+/** Reads the current situation from the stores. */
 export function situationNow(): Situation {
   const { sale, picks, lastSale } = useTill.getState()
   const house = useHouse.getState()
@@ -116,20 +116,20 @@ export function situationNow(): Situation {
   }
 }
 
-/** The cash of the last sale is corrected where it was taken; anything else on its order's page. */
+/** Corrects a cash sale at the counter. For any other sale, opens its order's page. */
 function correctLastSale(): void {
   const { lastSale } = useTill.getState()
   if (lastSale?.as === 'cash') correctCash(lastSale.orderId)
   else if (lastSale) navigate(orderPath(lastSale.orderId))
 }
 
-/** What is on next, in place of an event that has begun. */
+/** Switches from an event that has begun to the next performance. */
 export function openNextPerformance(): void {
   const next = nextPerformance(Date.now())
   if (next) navigate(counterPath(next.eventId), { replace: true })
 }
 
-/** Arrow keys that belong to nothing else: to another ticket type, or into the seat map. */
+/** Handles arrow keys that no control took: focuses the seat map, or else chooses another ticket type. */
 function move(key: string) {
   const map = document.getElementById(seatMapId)
   if (map) map.focus()

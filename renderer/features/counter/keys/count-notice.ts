@@ -5,8 +5,8 @@ import { counterText } from '../text'
 import type { DoubtfulCount } from './typed-count'
 
 /**
- * Digits before a price key that cannot be taken for a count just so: what is wrong with them, or whether they are one.
- * Enter takes one ticket, and the digits for the cash that they probably are; so nobody holds half a house by habit.
+ * The notice for doubtful digits before a price key: says why they are no valid count, or asks whether they are a
+ * count. Enter adds one ticket and treats the digits as cash, so nobody holds half a house out of habit.
  */
 export function countNotice(
   meant: DoubtfulCount,

@@ -14,8 +14,8 @@ import { carriesOut, isAnswerAgain } from './one-press'
 import { awaitedForm } from './use-form-action'
 
 /*
- * Nothing that a hand does at the counter gets lost or overtakes what was done before it: keys and clicks that need an
- * answer of the cluster wait for it, and all keys behind them wait, too, with what they type into a field.
+ * Keeps the cashier's input in order and loses none. A key or click that depends on an answer from the cluster waits
+ * for it. All later keys wait too, including text typed into a field.
  */
 
 const typeAhead = createTypeAhead({
@@ -30,21 +30,21 @@ const typeAhead = createTypeAhead({
   },
 })
 
-/** Does what a click asks for, as soon as the basket is as the keys before it said. */
+/** Runs a click's action once the basket reflects all earlier keys. */
 export function inTurn(carryOut: () => void): void {
   if (!typeAhead.keep({ awaited: awaitedAll, carryOut })) carryOut()
 }
 
-/** Adds or removes a ticket by a click. It never overtakes an Enter that waits: the ticket is the next customer's then. */
+/** Runs a click that adds or removes a ticket. If an Enter is waiting, the click is for the next customer. */
 export function behindKeys(carryOut: () => void): void {
   if (!typeAhead.keep({ awaited: awaitedBefore, carryOut })) carryOut()
 }
 
-/** Has every key of the page wait for its turn, until the function that is returned is called. */
+/** Passes all keys of the page through the type-ahead queue, until the returned function is called. */
 export function keepKeysInTurn(): () => void {
   const stopHearing = hearKeys('type-ahead', event => {
     if (isModifier(event)) return false
-    // A key that is kept down was meant once, and for what was there when it went down.
+    // Never queue auto-repeats: a held key is one press, meant for the screen as it was then.
     if (event.repeat) return typeAhead.isKeeping()
     if (isAnswerAgain(event)) return true
     carriesOut(event)
@@ -56,7 +56,7 @@ export function keepKeysInTurn(): () => void {
       },
     })
   })
-  // What was typed ahead belongs to the field that its key opens, and not to one that is pointed at meanwhile.
+  // Drop queued keys on a click into a text field: they were meant for another field.
   const onPointerDown = ({ target }: PointerEvent) => {
     if (focusPlace(target instanceof Element ? target : null) === 'text') typeAhead.forget()
   }
@@ -68,30 +68,30 @@ export function keepKeysInTurn(): () => void {
   }
 }
 
-/** What can be done while seats are still being held: quick keys go together, and what is typed is there at once. */
+/** Commands that need not wait for pending holds, so that quick keys are batched and digits appear at once. */
 const needNoBasket = new Set<CommandName>([
   ...(['price', 'takeAway', 'type', 'erase', 'best', 'accessible'] as const),
   ...(['search', 'move', 'offer', 'zoom', 'printAgain', 'document', 'receipt'] as const),
 ])
 
-/** A list that is walked through with the keyboard, seat after seat. */
+/** The seat map's list, which the keyboard moves through seat by seat. */
 const walked = '[role="listbox"][aria-multiselectable]'
 
 function awaitedBy(event: KeyboardEvent): Promise<boolean> | undefined {
   const focused = document.activeElement
   const place = focusPlace(focused)
-  // What is typed behind Enter belongs to no search and no form any more, wherever the focus still is.
+  // Keys after Enter no longer belong to the search or the form, even if it still has the focus.
   const isInForm = focused !== null && isInPart(focused)
   const answer = awaitedChoice() ?? awaitedForm() ?? (isInForm ? awaitedSale(useTill) : undefined)
   if (answer && place !== 'apart') return answer
   const command = commandOf(event, place)
-  // Enter ends whatever form it is pressed in; what else is no command is typed into a field, or walks through a list.
+  // Enter submits a form, so it waits. Other keys without a command only type into a field or move through a list.
   const isOwn = !command && (event.key !== 'Enter' || focused?.matches(walked))
   if (place === 'apart' || isOwn || (command && rowOf(command.does).group === 'everywhere')) return undefined
   return command && needNoBasket.has(command.does) ? awaitedBefore() : awaitedAll()
 }
 
-/** The customer before, and the event that was just chosen. */
+/** Waits until the previous customer is finished and a newly chosen event has loaded. */
 const awaitedBefore = () =>
   awaitedForm() ??
   lettingGo() ??
@@ -102,7 +102,7 @@ const awaitedBefore = () =>
 
 const awaitedAll = () => awaitedBefore() ?? awaitedBasket()
 
-/** The word on an exchange; a card that it asks for is another question. */
+/** Waits for an exchange's outcome, but not for its card payment. */
 function awaitedExchange(): Promise<boolean> | undefined {
   const isOnItsWay = () => {
     const stands = useExchange.getState().exchange?.stands.is
@@ -114,7 +114,7 @@ function awaitedExchange(): Promise<boolean> | undefined {
   )
 }
 
-/** The basket as the keys before asked for it: whatever is done with it is about those tickets, too. */
+/** Waits for the holds of earlier keys, so that the next command includes those tickets. */
 function awaitedBasket(): Promise<boolean> | undefined {
   if (!areSeatsUnderWay()) return undefined
   const { notice: before } = useNotice.getState()

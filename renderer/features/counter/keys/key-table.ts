@@ -12,21 +12,21 @@ export type FocusPlace = 'page' | 'control' | 'text' | 'apart'
 export type KeyGroup = 'sell' | 'places' | 'basket' | 'tender' | 'everywhere'
 
 export interface KeyRow {
-  /** The command's name; what it does stands in `commands.ts`. Those of the group `everywhere` are of all screens. */
+  /** The command's name; `commands.ts` has its action. Commands in the group `everywhere` work on all screens. */
   does: string
   group: KeyGroup
-  /** Each key alone does it: `F9`, `Ctrl+Enter`, `Shift+F1`, `B`, `?`. Signs are named as they are typed. */
+  /** Any of these runs the command: `F9`, `Ctrl+Enter`, `Shift+F1`, `B`, `?`. Symbols are named as typed. */
   keys: readonly string[]
-  /** How the keys are shown where that is not their list. */
+  /** The key caps to display instead of `keys`. */
   shows?: readonly string[]
   says: string
-  /** The furthest place of the focus from which it still is meant: `text` is anywhere. */
+  /** Where the key still works: `page` only, on a `control` too, or even in a `text` field. */
   reach: Exclude<FocusPlace, 'apart'>
-  /** Whether a key that is kept down does it again and again. */
+  /** Whether holding the key down repeats the command. */
   repeats?: boolean
-  /** Whether it can be done now; otherwise the key does nothing. */
+  /** Whether the command is available now; otherwise the key does nothing. */
   when(situation: Situation): boolean
-  /** Offered in the command palette, where it needs nothing but to be chosen. */
+  /** Whether the palette offers the command. Only for commands that need no further input. */
   inPalette?: boolean
 }
 
@@ -41,14 +41,14 @@ const row = <Does extends string>(
 ) => ({ does, group, keys, ...more })
 
 export const priceKeyNames = Array.from({ length: priceKeyCount }, (_, index) => `F${index + 1}`)
-/** The offers of a message beside the one that Enter takes, under the right hand. */
+/** Keys, under the right hand, for a notice's further offers. Enter takes the main offer. */
 export const otherOfferKeys = ['J', 'K', 'L']
 const digits = [...'0123456789']
 const arrows = ['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight']
 const always = () => true
 const canChange = ({ canSell, sale }: Situation) => canSell && sale === 'open'
 const hasTickets = (now: Situation) => canChange(now) && now.ticketCount > 0
-/** Of a sale: an exchange has the prices and the buyer of its order. */
+/** False in an exchange, which keeps the prices and the buyer of its order. */
 const hasSale = (now: Situation) => hasTickets(now) && !now.isExchanging
 const hasHeld = (now: Situation) => canChange(now) && now.hasBasket
 const seated = (now: Situation) => canChange(now) && now.house === 'seated'

@@ -19,7 +19,7 @@ const furthest: Record<FocusPlace, number> = { page: 0, control: 1, text: 2, apa
 export function commandOf(press: KeyPress, focus: FocusPlace): Command | undefined {
   const found = byChord.get(chordOf(press))
   if (!found || furthest[focus] > furthest[found.row.reach]) return undefined
-  // A key that is kept down must not sell a second time.
+  // Holding a key down must not sell twice.
   if (press.repeat && !found.row.repeats) return undefined
   return { does: found.row.does, key: press.key, at: found.at }
 }
@@ -31,7 +31,7 @@ export function rowOf(does: CommandName): KeyRow & { does: CommandName } {
   return row
 }
 
-/** `Ctrl+K`, `Shift+F1`, `?`. A sign may need Shift or not, by the keyboard: it is named alone. Command is as Ctrl. */
+/** Names a press: `Ctrl+K`, `Shift+F1`, `?`. Symbols omit Shift, which depends on the layout. Command is Ctrl. */
 export function chordOf(press: Omit<KeyPress, 'repeat'>): string {
   const { ctrlKey, metaKey, altKey, shiftKey } = press
   const key = latinKey(press)
@@ -48,8 +48,8 @@ export function chordOf(press: Omit<KeyPress, 'repeat'>): string {
 }
 
 /**
- * What a browser would do with a key although the counter has a meaning for it, or a slip beside one would end the
- * page in the middle of a sale: help, find, reload, the address bar, caret browsing, the menu. F11 stays the system's.
+ * Browser shortcuts to suppress: help, find, reload, the address bar, caret browsing, the menu. The counter uses these
+ * keys, or a slip onto one would end the page in the middle of a sale. F11 is left to the system.
  */
 const browsersOwn = new Set(
   [...[1, 2, 3, 4, 5, 6, 7, 8, 9, 10].flatMap(n => [`F${n}`, `Shift+F${n}`, `Ctrl+F${n}`])].filter(
@@ -75,7 +75,7 @@ export function focusPlace(focused: Element | null): FocusPlace {
   return focused?.matches(controls) ? 'control' : 'page'
 }
 
-/** One key as it is printed on keyboards: `Ctrl`, `↑`, `Esc`. A chord is several of them. */
+/** Splits a chord into key caps as keyboards print them: `Ctrl`, `↑`, `Esc`. */
 export function capsOf(chord: string): string[] {
   return chord.split(/\+(?=.)/).map(cap => printed[cap] ?? cap)
 }

@@ -1,6 +1,6 @@
 import { chordOf } from './keys'
 
-/** Two presses of one key within this time, in milliseconds, are one to whoever pressed them. */
+/** Two presses of the same key within this time count as one. */
 const onePressMs = 500
 
 interface Press {
@@ -11,17 +11,17 @@ interface Press {
 let latest: Press | undefined
 let answer: Press | undefined
 
-/** `event` is the key that is carried out now. */
+/** Records `event` as the key being handled. */
 export function carriesOut(event: KeyboardEvent): void {
   latest = { chord: chordOf(event), at: event.timeStamp }
 }
 
-/** The key that is carried out has answered a question: pressed again at once it is no answer to the next one. */
+/** Records that the current key answered a question, so that a quick second press does not answer the next one. */
 export function answersQuestion(): void {
   answer = latest
 }
 
-/** Whether `event` is the key that has just answered a question, once more. */
+/** Whether `event` is a quick second press of the key that just answered a question. */
 export function isAnswerAgain(event: KeyboardEvent): boolean {
   const isAgain = answer?.chord === chordOf(event) && event.timeStamp - answer.at < onePressMs
   if (!isAgain) answer = undefined

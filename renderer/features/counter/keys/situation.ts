@@ -1,6 +1,6 @@
 import type { Sale } from '../../../till/payment/sale'
 
-/** What decides which commands can be given now. */
+/** The state that decides which commands are available. */
 export interface Situation {
   /** The cluster takes sales. */
   canSell: boolean
@@ -11,13 +11,13 @@ export interface Situation {
   /** Something is held, so there is a basket. */
   hasBasket: boolean
   hasLastSale: boolean
-  /** An order of this page has papers to be opened. */
+  /** This page's last sale or exchange has documents to open. */
   hasPapers: boolean
-  /** Something of an earlier sale waits for somebody to have it printed. */
+  /** A print job of an earlier sale is waiting for the cashier to retry it. */
   isUnprinted: boolean
   /** Tickets of an order are being exchanged for what is in the basket. */
   isExchanging: boolean
-  /** A seat of the basket is chosen, to be made another ticket. */
+  /** A seat in the basket is chosen for a change of price type. */
   lineIsChosen: boolean
   /** The house has more price types than there are function keys. */
   hasMorePrices: boolean

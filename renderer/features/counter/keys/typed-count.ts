@@ -2,18 +2,18 @@ import { likelyTenders, typedMinor } from '#shared/domain/money'
 import { mostAtOnce } from '../../../till/rules/picks'
 
 /**
- * What digits mean that were typed before a price key: so many tickets, or the cash that was handed over. `ask`: it may
- * be either, or is more than a slip of the finger may hold.
+ * The meaning of digits typed before a price key: a ticket count, or the cash received. `ask`: they could be either, or
+ * the count is too large to hold without confirmation.
  */
 export type TypedCount = { means: 'count'; count: number } | { means: 'cash' } | DoubtfulCount
 
-/** It cannot be taken for a count just so. */
+/** Digits that cannot simply be used as a count. */
 export type DoubtfulCount = { means: 'ask'; count: number } | { means: 'none' } | { means: 'too-many' }
 
-/** A larger number is asked about. */
+/** A larger count needs confirmation. */
 export const mostUnasked = 10
 
-/** `basket`: what the cashier sees of it, whose total the customer may have paid already. */
+/** `basket`: the total on the screen, for which the customer may already have handed over cash. */
 export function typedCount(
   typed: string,
   basket: { totalMinor: number; currency: string | undefined },
@@ -29,7 +29,7 @@ export function typedCount(
     : { means: 'count', count }
 }
 
-/** Whether it is the exact sum, or a note that people hand over for it. */
+/** Whether `typed` is the exact total, or a note that customers usually hand over for it. */
 function looksLikeCash(typed: string, { totalMinor, currency }: Parameters<typeof typedCount>[1]): boolean {
   if (currency === undefined || totalMinor <= 0) return false
   const tenderedMinor = typedMinor(typed, currency)

@@ -3,10 +3,10 @@ import { useAction } from '../../../ui/use-action'
 
 const answers = new Set<Promise<boolean>>()
 
-/** The answer to a form of the counter that was just sent. It settles to whether the form was carried out. */
+/** The pending answer to a submitted counter form. Resolves to whether its action succeeded. */
 export const awaitedForm = (): Promise<boolean> | undefined => [...answers][0]
 
-/** `useAction` for a form of the counter: keys behind its Enter wait for its answer, and do not land in its field. */
+/** `useAction` for a counter form: keys pressed after Enter wait for the answer instead of going into the field. */
 export function useFormAction<Args extends unknown[]>(action: (...args: Args) => Promise<void>) {
   const { run: send, ...standing } = useAction(action)
   const run = useCallback(

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-/** Whether a key went down since this is on the screen; one that is still kept down from before is none. */
+/** Whether a key was pressed since the component mounted. Auto-repeats do not count. */
 export function useIsKeyPressed(): boolean {
   const [isPressed, setPressed] = useState(false)
   useEffect(() => {

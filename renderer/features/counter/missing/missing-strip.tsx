@@ -16,10 +16,12 @@ import { useNow } from '../../../ui/use-now'
 import { useLasting } from '../use-lasting'
 import { missingText as text } from './text'
 
-/** After a restore every till that is on compares what it sold, which is no news. */
+/**
+ * After a restore, every running till compares its sales with the cluster. That needs no banner if it is this quick.
+ */
 const comparedWithinMs = 5_000
 
-/** Across the counter while the cluster lacks sales, or may: a customer with a good ticket may stand in front of it. */
+/** A banner while the cluster lacks sales, or may lack some: their customers may turn up with valid tickets. */
 export function MissingStrip() {
   const { sales, tills } = useMissing()
   const mayDecide = mayCall('admin', useUser()?.role)

@@ -2,7 +2,7 @@ import { counted, isOne } from '../../../ui/text/common'
 
 const listed = new Intl.ListFormat('en-GB')
 
-/** The strings of what is missing, for whoever sells. */
+/** The counter's strings about missing sales. */
 export const missingText = {
   title: 'Missing sales',
   sales: (n: number) => counted(n, 'sale is missing', 'sales are missing'),

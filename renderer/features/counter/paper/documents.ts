@@ -7,17 +7,17 @@ import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
 import { showDocument } from '../../../ui/documents'
 
-/** What a sale has to be given away as a document. */
+/** The kinds of document that a customer can get for a sale. */
 export type LastDocument = Exclude<DocumentKind, 'sheets'>
 
 /** Whether a document is being made: the tickets of a large group take seconds. */
 export const useMaking = create<{ making: boolean }>(() => ({ making: false }))
 
-/** What belongs to a sale: its tickets, or what stands for them while it is not paid. */
+/** A sale's main document: its tickets, or the invoice or reservation receipt while it is unpaid. */
 export const documentOf = ({ as }: Pick<LastSale, 'as'>): LastDocument =>
   as === 'invoice' ? 'invoice' : as === 'reserved' ? 'receipt' : 'tickets'
 
-/** Makes a document of an order and shows it. What goes wrong stands in the notice line. */
+/** Creates and shows a document of an order. Reports failures in the notice line. */
 export async function openDocument(orderId: string, what: LastDocument): Promise<void> {
   if (useMaking.getState().making) return
   useMaking.setState({ making: true })
@@ -37,7 +37,7 @@ export function openLastDocument(wanted?: 'receipt'): void {
   if (last) void openDocument(last.orderId, wanted ?? documentOf(last))
 }
 
-/** Whose papers this page tells of: the order that was exchanged last, else the last sale. */
+/** The order whose documents this page offers: the last exchange, else the last sale. */
 export function lastPapers(): Pick<LastSale, 'orderId' | 'as'> | undefined {
   const { done } = useExchange.getState()
   return done ? { orderId: done.orderId, as: 'paid' } : useTill.getState().lastSale

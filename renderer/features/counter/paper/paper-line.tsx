@@ -13,14 +13,14 @@ import { printAgain } from './print-again'
 import { mayPrint, needsHelp, printedTogether, shownJob } from './shown-job'
 import { paperText } from './text'
 
-/** What is told of: a sale, or an order whose tickets were exchanged. */
+/** A sale, or an order whose tickets were exchanged. */
 type Sale = Pick<LastSale, 'orderId' | 'as'>
 
 const dismiss = async (jobs: readonly PaperJob[]) => {
   for (const { jobId } of jobs) await terminal.paper.dismiss({ jobId })
 }
 
-/** What became of the last sale's paper, with the way to have it as a document; or of an earlier one that somebody has to see to. */
+/** The last sale's print status and a button for its document, or an earlier print job that needs attention. */
 export function PaperLine({ sale }: { sale: Sale | undefined }) {
   const paper = usePaper()
   const job = paper.known ? shownJob(paper.jobs, sale?.orderId) : undefined
@@ -31,7 +31,7 @@ export function PaperLine({ sale }: { sale: Sale | undefined }) {
 
 function Quiet({ job, sale, hasPrinter }: { job: PaperJob | undefined; sale: Sale; hasPrinter: boolean }) {
   const { making } = useMaking()
-  // While money is being taken the letter is somebody else's.
+  // During a payment, the shortcut's letter has another meaning.
   const isOpen = useTill(state => state.sale.step === 'open')
   const what = documentOf(sale)
   const Icon = job?.state === 'printed' ? PrinterCheck : job ? Printer : FileText
@@ -99,7 +99,7 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
             {isSeveral ? paperText.all(together.length) : paperText.again}
           </Button>
         )}
-        {/* Of the newest, whose customer is still here. */}
+        {/* Opens the tickets of the newest job, whose customer is still here. */}
         <Button
           size="touch"
           className="px-3"

@@ -6,13 +6,13 @@ import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
 import { mayPrint, printedTogether } from './shown-job'
 
-/** The job that stands on the counter to be printed, if there is one. */
+/** The print job that the counter offers to retry, if any. */
 export function unprinted(): PaperJob | undefined {
   const paper = usePaper.getState()
   return paper.known ? paper.jobs.find(mayPrint) : undefined
 }
 
-/** Prints what did not come out: the oldest first, as the customers wait. */
+/** Retries the jobs that did not print, oldest first, in the order of the waiting customers. */
 export async function printAgain(): Promise<void> {
   const paper = usePaper.getState()
   const job = unprinted()

@@ -4,17 +4,14 @@ import type { PaperJob } from '#shared/contract/paper'
 export const needsHelp = ({ state, problem }: PaperJob): boolean =>
   state === 'unsure' || state === 'failed' || (state === 'printing' && problem !== undefined)
 
-/** Whether a person can have it printed now: a job that is under way goes on by itself. */
+/** Whether the cashier can retry the job now. A job in progress continues by itself. */
 export const mayPrint = ({ state }: PaperJob): boolean => state === 'unsure' || state === 'failed'
 
-/** What one press prints: with a job of which nothing came out all the others like it; one that nobody is sure of alone. */
+/** The jobs that one press retries: all failed jobs together, but an unsure job alone. */
 export const printedTogether = (job: PaperJob, jobs: readonly PaperJob[]): PaperJob[] =>
   job.state === 'failed' ? jobs.filter(({ state }) => state === 'failed') : mayPrint(job) ? [job] : []
 
-/**
- * The one job the counter tells of: that of the sale before, while nothing else is wrong; else the newest that needs
- * somebody.
- */
+/** The job that the counter shows: the newest that needs attention, else the last sale's. */
 export function shownJob(jobs: readonly PaperJob[], lastOrderId: string | undefined): PaperJob | undefined {
   return jobs.find(needsHelp) ?? jobs.find(({ orderId }) => orderId === lastOrderId)
 }

@@ -39,7 +39,7 @@ export const paperText = {
   documentKey: 'D',
   asDocument: (what: LastDocument) => `${documentNames[what]} as PDF`,
   ticketsOf: (number: string) => `Tickets of ${number} as PDF`,
-  /** Where nothing was printed by itself. */
+  /** Shown when nothing was printed automatically. */
   noJob: (what: LastDocument, hasPrinter: boolean) =>
     what !== 'tickets'
       ? documentNames[what]

@@ -7,7 +7,7 @@ import { nextPerformance } from '../events/next-performance'
 import { openNextPerformance } from '../keys/commands'
 import { counterText } from '../text'
 
-/** Before the first ticket for a performance that has begun: that it has, and what is on next. Its keys sell all the same. */
+/** Before the first ticket, warns that the performance has begun and offers the next. The price keys still work. */
 export function BegunLine({ event, now }: { event: HouseFacts['event']; now: number }) {
   const timeZone = useTimeZone()
   const next = nextPerformance(now)

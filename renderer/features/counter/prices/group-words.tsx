@@ -9,7 +9,7 @@ import { useDesk } from '../desk'
 import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-words'
 import { counterText } from '../text'
 
-/** What is in the basket, in a few words; of seats that the keys chose also why it is these, on hover and focus. */
+/** Summarizes the basket. For seats that the price keys chose, hover or focus shows the reasons. */
 export function GroupWords({ account }: { account: Account }) {
   const group = useDesk(state => state.group)
   const lines = account.groups.flatMap(({ lines }) => lines)
@@ -26,7 +26,7 @@ const gap = 8
 
 function Reasoned({ seating }: { seating: Seating }) {
   const id = useId()
-  /** Where the words are while somebody asks about them. */
+  /** The summary's rectangle while it is hovered or focused. */
   const [over, setOver] = useState<DOMRect>()
   const show = ({ currentTarget }: { currentTarget: Element }) =>
     setOver(currentTarget.getBoundingClientRect())

@@ -45,7 +45,7 @@ export function KeyLine({ house }: { house: HouseFacts }) {
 
 const minuteMs = 60_000
 
-/** Whether nothing of the next customer is there yet. */
+/** Whether nothing has been typed or chosen for the next customer yet. */
 function useIsBeforeFirst(): boolean {
   const isTyped = useDesk(({ typed, isWalking }) => typed !== '' || isWalking)
   const isOpen = useTill(({ sale }) => sale.step === 'open')
@@ -76,7 +76,7 @@ function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
   return typed === '' ? <FirstStep house={house} /> : <HowMany typed={typed} />
 }
 
-/** Digits before the first ticket say how many it will be. */
+/** Shows digits typed before the first ticket as a count. */
 function HowMany({ typed }: { typed: string }) {
   return (
     <>
@@ -86,7 +86,7 @@ function HowMany({ typed }: { typed: string }) {
   )
 }
 
-/** Words with a sum in them are never cut: their neighbours make room. */
+/** Text with an amount is never truncated: its neighbours shrink instead. */
 function KeyDoes({ name, what, hasSum = false }: { name: string; what: string; hasSum?: boolean }) {
   return (
     <>
@@ -100,7 +100,7 @@ function WhatEnterSells({ account, typed }: { account: Account; typed: string })
   const { totalMinor, currency = '' } = account
   const tender = typedTender(typed, totalMinor, currency)
   const isForm = useIsEnterTaken()
-  // Enter is the form's then, and says so on its button.
+  // An open form takes Enter, and shows that on its own button.
   if (isForm) return <GroupWords account={account} />
   return (
     <>
@@ -144,7 +144,7 @@ function FirstStep({ house }: { house: HouseFacts }): ReactNode {
   )
 }
 
-/** A seat of the basket is chosen: what the price keys make of it. */
+/** The key hints while a seat in the basket is chosen. */
 function WhatLineBecomes({ line }: { line: PlaceId }) {
   const seat = useCurrentBasket()?.lines.find(own => isSamePlace(own, line))
   const { keys } = counterText

@@ -14,7 +14,7 @@ import { counterText } from '../text'
 export const toggleMorePrices = () =>
   useDesk.setState(({ isMorePrices }) => ({ isMorePrices: !isMorePrices }))
 
-/** The price types that no function key is left for: a digit, or the arrow keys and Enter, take one. */
+/** The price types beyond F8. The cashier picks one with a digit, or with the arrow keys and Enter. */
 export function MorePrices({ choice }: { choice: Choice<HouseFacts> }) {
   const more = choice.keys.slice(priceKeyCount)
   const [at, setAt] = useState(0)

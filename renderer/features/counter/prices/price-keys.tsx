@@ -13,7 +13,7 @@ import { counterText } from '../text'
 import { useSelling } from '../use-selling'
 import { MorePrices, toggleMorePrices } from './more-prices'
 
-/** F1 to F8 with their prices. A count stands on the ones in use. */
+/** F1 to F8 with their prices. Keys in use show their ticket count. */
 export function PriceKeys({ house }: { house: HouseFacts }) {
   const choice = useChoice(house)
   const counts = useCounts(choice)
@@ -86,7 +86,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
   )
 }
 
-/** Digits that the next price key takes for a count, as they were typed; with tickets in the basket they are cash. */
+/** The typed digits, to show as a count on the price keys. With tickets in the basket they are shown as cash. */
 function useTypedCount(): string | undefined {
   const typed = useDesk(state => state.typed)
   const { ticketCount } = useAccount()

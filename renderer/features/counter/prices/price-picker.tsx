@@ -4,10 +4,10 @@ import { useHouse } from '../../../stores/house'
 import { useTill } from '../../../till/page-till'
 import { PriceName, priceLook } from './price-name'
 
-/** Until it is there, with the first seats, the price stands in its place. */
+/** Loads with the first seats. Until then, the price's name is the placeholder. */
 const PriceMenu = lazy(async () => ({ default: (await import('./price-menu')).PriceMenu }))
 
-/** What a seat in the basket is sold as, to be made another ticket; of an event that is not on the screen just its name. */
+/** Shows and changes the price type of a seat in the basket. Read-only if the seat's event is not on the screen. */
 export function PricePicker({ seat, disabled }: { seat: TicketLine; disabled: boolean }) {
   const { prices, currency } = usePrices(seat)
   const isOpen = useTill(state => state.sale.step === 'open')

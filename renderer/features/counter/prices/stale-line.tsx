@@ -4,10 +4,10 @@ import { clockTime } from '../../../ui/dates'
 import { useNow } from '../../../ui/use-now'
 import { counterText } from '../text'
 
-/** Up to here the age is told in seconds. */
+/** Below this, the age is shown in seconds. */
 const secondsUntilMs = 120_000
 
-/** How old what is on the screen is. `since`: an instant, or epoch milliseconds. */
+/** Shows the age of the data on the screen. `since`: an instant, or epoch milliseconds. */
 export function StaleLine({ since }: { since: string | number }) {
   const now = useNow(1_000)
   const timeZone = useTimeZone()

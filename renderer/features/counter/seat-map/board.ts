@@ -7,8 +7,8 @@ interface Places {
 }
 
 /**
- * How every seat of a house looks, kept up to date: a change costs what changed and not what the house holds. Whoever
- * shows something of it is told of every change; the painter takes the seats that changed in between.
+ * The current look of every seat in a house. An update's cost depends on the size of the change, not of the house.
+ * Listeners are called after every change; the painter fetches the seats that changed since it last asked.
  */
 export interface Board {
   readonly plan: Plan
@@ -17,19 +17,19 @@ export interface Board {
   /** How many seats there are and how many of them can be taken, by zone index and by area index. */
   readonly zones: readonly Readonly<Places>[]
   readonly areas: readonly Readonly<Places>[]
-  /** Who has the slots of each area, by area index; undefined of an area that nothing was told about. */
+  /** Who has the slots of each area, by area index; undefined for an area without data. */
   readonly views: readonly (AreaView | undefined)[]
-  /** Seats that are being chosen and would be asked for; drawn as if they were. */
+  /** Seats in the selection being made. They are drawn as if already requested. */
   readonly picked: ReadonlySet<number>
   pick(seats: ReadonlySet<number>): void
   update(view: MapView): void
   /** The seats that look different since this was last called. */
   takeChanged(): number[]
-  /** Calls `listener` after every change. @returns what ends that */
+  /** Calls `listener` after every change. @returns a function that unsubscribes */
   onChange(listener: () => void): () => void
 }
 
-/** Another text whenever the words about one of `count` seats from `first` on, or their looks, may be others. */
+/** A fingerprint of `count` seats from `first` on. It changes whenever their looks or descriptions may have. */
 export function standingOf(board: Board, first: number, count = 1): string {
   const { plan, looks } = board
   const view = board.views[rowOf(plan, first).area]
@@ -42,12 +42,12 @@ export function standingOf(board: Board, first: number, count = 1): string {
   return text
 }
 
-/** Areas are compared in pieces of so many slots: equal pieces cost next to nothing. */
+/** Areas are compared in chunks of this many slots; equal chunks cost almost nothing. */
 const pieceLength = 512
 
 export function createBoard(plan: Plan): Board {
   const looks = new Uint8Array(plan.count).fill(look.gone)
-  /** What the house says, without what this page holds, asks for and waits for. */
+  /** The looks from the house's feed alone, without the seats that this page holds, requests or awaits. */
   const house = new Uint8Array(plan.count).fill(look.gone)
   const views: (AreaView | undefined)[] = plan.areas.map(() => undefined)
   const zones = plan.zones.map(() => ({ capacity: 0, left: 0 }))
@@ -102,7 +102,7 @@ export function createBoard(plan: Plan): Board {
     }
   }
 
-  /** An area that is the same object is as it was: looking at it costs the same however many seats it has. */
+  /** An area that is the same object is unchanged, so it is skipped in constant time. */
   function setAreas(now: readonly AreaView[], isAnew: boolean) {
     let told = 0
     for (const view of now) {
@@ -162,7 +162,7 @@ export function createBoard(plan: Plan): Board {
   }
 }
 
-/** What stands above what the house says, the later above the earlier. */
+/** The looks that override those from the house's feed. Later layers win. */
 function marksOf(plan: Plan, { overdue = [], ours, asked, unknown }: MapView): Map<number, number> {
   const marks = new Map<number, number>()
   const layers = [

@@ -15,7 +15,7 @@ export interface Chosen {
 
 const own: readonly (number | undefined)[] = [look.ours, look.asked]
 
-/** `seats` in the order of their rows, parted. */
+/** Sorts `seats` by row and splits them into free and not free. */
 export function chosenOf(seats: Iterable<number>, looks: Uint8Array): Chosen {
   const free: number[] = []
   const notFree: number[] = []
@@ -33,7 +33,7 @@ export function seatsInFrame(grid: GridIndex, camera: Camera, { left, top, width
   return seatsInBox(grid, from, to)
 }
 
-/** All seats between two: along their row, or where they stand in different ones, in the rectangle between them. */
+/** All seats between two seats: along their row if they share one, else in the rectangle that they span. */
 export function seatsBetween(plan: Plan, grid: GridIndex, from: number, to: number): number[] {
   if (plan.row[from] === plan.row[to]) {
     const first = Math.min(from, to)
@@ -62,7 +62,7 @@ function seatsInBox(grid: GridIndex, a: Point, b: Point, more = 0): number[] {
   return seats
 }
 
-/** Row by row, the seats of each as runs: `row F, 9–11, 14; row G, 2`. At most so many rows are named. */
+/** Lists seats by row, as runs: `row F, 9–11, 14; row G, 2`. Names at most `mostRows` rows. */
 export function seatsInWords(plan: Plan, seats: readonly number[], mostRows = 3): string {
   const rows = new Map<number, number[]>()
   for (const index of seats) {
@@ -77,7 +77,7 @@ export function seatsInWords(plan: Plan, seats: readonly number[], mostRows = 3)
   return [...words, ...(more > 0 ? [mapText.andMore(more)] : [])].join('; ')
 }
 
-/** Neighbours as one run, by the labels at its ends. */
+/** Joins neighbouring seats into runs, each named by its first and last label. */
 function runs(plan: Plan, seats: readonly number[]): string {
   const found: number[][] = []
   for (const index of [...seats].sort((a, b) => a - b)) {

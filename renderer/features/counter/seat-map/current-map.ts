@@ -2,7 +2,7 @@ import type { MapActs } from '../../../seat-map/map-acts'
 
 let current: MapActs | undefined
 
-/** Puts a map under the keys. @returns what takes it away again */
+/** Registers the map that the zoom keys control. @returns a function that unregisters it */
 export function offerMap(acts: MapActs): () => void {
   current = acts
   return () => {

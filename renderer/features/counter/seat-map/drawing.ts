@@ -33,7 +33,7 @@ const drawingOrder: readonly Look[] = [
   ...[look.gone, look.overdue, look.notOnSale, look.blocked, look.free, look.other],
   ...[look.asked, look.unknown, look.ours],
 ]
-/** Where a look stands in that order. */
+/** Each look's index in `drawingOrder`. */
 const placeInOrder = Uint8Array.from(drawingOrder, (_, own) => drawingOrder.indexOf(own as Look))
 /** From this pitch on (CSS pixels), free seats show their numbers too. */
 const numbersFromPitch = 24
@@ -41,10 +41,10 @@ const numbersFromPitch = 24
 const ownNumbersFromPitch = 10
 /** A wheelchair place carries a circle. */
 const wheelchair = seatKinds.indexOf('wheelchair')
-/** What the legend does not bring out stays this strong. */
+/** The opacity of seats that the legend's filter does not highlight. */
 const dimmed = 0.22
 
-/** Draws the seats of a board by who has them, and where they are too small for that, how many of a section are left. */
+/** Draws a board's seats by state. When seats are too small, draws sections with their count of free seats. */
 export function drawingOf(shown: SectionsShown): SeatDrawing {
   const { board, zoneColours, filter } = shown
   const { plan, looks } = board
@@ -73,9 +73,9 @@ export function drawingOf(shown: SectionsShown): SeatDrawing {
 
 function drawLook(ctx: Context, scene: Scene, own: Look, colour: number, seats: readonly number[]) {
   const half = halfOf[own]
-  // What stands out is set off from its neighbours, which it overlaps.
+  // Enlarged seats overlap their neighbours, so a border in the background colour separates them.
   if (half > 0.4) square(ctx, scene, seats, half + 0.1, { fill: scene.palette.ground })
-  // Told apart by their shape, whoever has them: a colour alone is not enough, nor is a mark at thirteen pixels.
+  // Wheelchair places are round in every state: neither a colour nor a mark is enough at thirteen pixels.
   const isWheelchair = (index: number) => scene.plan.kind[index] === wheelchair
   const how = inkOf(own, scene.palette, colour)
   square(
@@ -89,7 +89,7 @@ function drawLook(ctx: Context, scene: Scene, own: Look, colour: number, seats: 
   if (!isPlain(scene)) drawMarks(ctx, scene, own, colour, seats)
 }
 
-/** The square of a look. */
+/** The fill and outline for a look. */
 function inkOf(own: Look, palette: Palette, colour: number): Ink {
   const { surface, accent, danger, block, other, ours } = palette
   switch (own) {
@@ -114,7 +114,7 @@ function inkOf(own: Look, palette: Palette, colour: number): Ink {
   }
 }
 
-/** What stands on the square of a look, so that nothing is told by its colour alone. */
+/** Draws a look's mark on its seats, so that no state is shown by colour alone. */
 function drawMarks(ctx: Context, scene: Scene, own: Look, colour: number, seats: readonly number[]) {
   const { palette, plan } = scene
   if (own === look.free) {

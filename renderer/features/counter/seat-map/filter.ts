@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { type Plan, seatKinds } from '../../../seat-plan/plan'
 import { look } from './looks'
 
-/** What the legend can bring out besides the price zones. */
+/** What the legend can highlight besides the price zones. */
 export type LegendEntry =
   | 'unknown'
   | 'ours'
@@ -14,10 +14,10 @@ export type LegendEntry =
   | 'wheelchair'
 export type MapFilter = { by: 'zones'; zones: readonly string[] } | { by: 'entry'; entry: LegendEntry }
 
-/** What is brought out on the map now; the rest is dimmed, and stays as it is for sale. */
+/** The map's current highlight. Other seats are dimmed but can still be sold. */
 export const useMapFilter = create<{ filter: MapFilter | undefined }>(() => ({ filter: undefined }))
 
-/** Brings something out; asked for again, shows everything as before. */
+/** Sets the highlight, or clears it if the same one is already set. */
 export function toggleFilter(filter: MapFilter): void {
   useMapFilter.setState(state => ({ filter: isSame(state.filter, filter) ? undefined : filter }))
 }
@@ -26,7 +26,7 @@ export function clearFilter(): void {
   useMapFilter.setState({ filter: undefined })
 }
 
-/** Whether `filter` is what is brought out. */
+/** Whether two filters highlight the same thing. */
 export function isSame(a: MapFilter | undefined, b: MapFilter): boolean {
   if (a?.by === 'entry') return b.by === 'entry' && a.entry === b.entry
   return a?.by === 'zones' && b.by === 'zones' && a.zones.join('\n') === b.zones.join('\n')
@@ -43,7 +43,7 @@ const looksOfEntry: Record<Exclude<LegendEntry, 'wheelchair'>, readonly number[]
 }
 const wheelchair = seatKinds.indexOf('wheelchair')
 
-/** Which seats stay as they are. */
+/** Returns a test for the seats that are not dimmed. */
 export function litBy(
   filter: MapFilter | undefined,
   plan: Plan,

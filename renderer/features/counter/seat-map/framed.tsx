@@ -2,7 +2,7 @@ import type { Frame } from '../../../seat-map/use-gestures'
 import type { Chosen } from './choosing'
 import { mapText } from './text'
 
-/** The rectangle that is being drawn, and what letting go of it would hold. */
+/** The selection rectangle, with the number of seats that releasing it would hold. */
 export function Framed({ frame, chosen }: { frame: Frame; chosen: Chosen }) {
   return (
     <div

@@ -2,15 +2,15 @@ import { type Camera, type Size, toPlan, wholeHouse } from '../../../seat-map/ca
 import type { GridIndex } from '../../../seat-map/grid-index'
 import type { Plan } from '../../../seat-plan/plan'
 
-/** Where legend and zoom buttons stand: in the lower corners, where no seat needs them, or in a strip below the house. */
+/** Where the legend and zoom buttons go: in the lower corners if those have no seats, else in a strip below. */
 export type LegendPlace = 'corners' | 'strip'
 
-/** What they take in the corners, CSS pixels. */
+/** Their sizes in the corners, in CSS pixels. */
 const legend = { width: 136, height: 184 }
 const zoom = { width: 54, height: 126 }
 const stripHeight = { mouse: 36, touch: 52 }
 
-/** How the house lies in `size`, and where its legend goes: the corners leave the seats larger. */
+/** Fits the house into `size` and places the legend. Prefers the corners, which leave the seats larger. */
 export function layOutWithLegend(
   plan: Plan,
   grid: GridIndex,

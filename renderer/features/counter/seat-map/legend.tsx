@@ -14,7 +14,7 @@ const places: Record<LegendPlace, string> = {
   strip: 'bottom-full left-2 mb-1 rounded-control border border-line-strong bg-surface p-1 shadow-floating',
 }
 
-/** What the marks on the map mean; a click on one brings its seats out. The zones have their own row above it. */
+/** Explains the map's marks; a click on an entry highlights its seats. The zones have their own row above the map. */
 export const Legend = memo(function Legend({
   place,
   hasUnknown,
@@ -97,7 +97,7 @@ export const Legend = memo(function Legend({
   )
 })
 
-/** The strip below a house that leaves no corner free: the legend stands behind a button there, beside `children`. */
+/** The strip below a house with no free corner. It has a button that opens the legend, and `children`. */
 export function LegendStrip({ hasUnknown, children }: { hasUnknown: boolean; children: ReactNode }) {
   const [isOpen, setOpen] = useState(false)
   return (
@@ -139,7 +139,7 @@ function Entry({ entry, children }: { entry: LegendEntry; children: ReactNode })
   )
 }
 
-/** While something is brought out: back to the whole picture. */
+/** The button that clears the highlight, while there is one. */
 export function ShowAll() {
   const isFiltered = useMapFilter(state => state.filter !== undefined)
   if (!isFiltered) return null

@@ -18,7 +18,7 @@ export const look = {
   unknown: 6,
   /** Free, but no ticket for its zone is on sale. */
   notOnSale: 7,
-  /** Reserved for somebody whose time is over: whoever needs it gets it. */
+  /** Reserved, but the reservation has expired: another customer can have the seat. */
   overdue: 8,
 } as const
 export type Look = (typeof look)[keyof typeof look]
@@ -35,7 +35,7 @@ export interface MapView {
   asked: readonly AreaPlace[]
   /** Waiting for the answer of a sale. */
   unknown: readonly AreaPlace[]
-  /** Reserved, and over. */
+  /** Places whose reservation has expired. */
   overdue?: readonly AreaPlace[]
   /** Zones a ticket can be bought for. */
   zonesOnSale: ReadonlySet<string>
@@ -43,7 +43,7 @@ export interface MapView {
 
 export type AreaPlace = Pick<Place, 'areaId' | 'slot'>
 
-/** By the character code of a slot's state; whatever is not known is not for sale. */
+/** Indexed by the character code of a slot's state. Unknown states are not for sale. */
 const lookOfCode = new Uint8Array(128).fill(look.gone)
 lookOfCode[slotState.free.charCodeAt(0)] = look.free
 lookOfCode[slotState.held.charCodeAt(0)] = look.other

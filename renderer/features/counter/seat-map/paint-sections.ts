@@ -6,12 +6,12 @@ import type { MapFilter } from './filter'
 
 const nameHeight = 11
 const figureHeight = 11
-/** So many sections are drawn before the clock is looked at. */
+/** How many sections to draw between checks of the frame's time budget. */
 const atOnce = 8
-/** How strong what is brought out by nothing stays. */
+/** The opacity of sections that are not highlighted. */
 const dimmed = 0.25
 
-/** What the sections tell, and what is brought out of them. */
+/** The data and the highlight that sections are drawn from. */
 export interface SectionsShown {
   board: Board
   /** Which colour of the palette a zone has, by zone index. */
@@ -20,8 +20,8 @@ export interface SectionsShown {
 }
 
 /**
- * Far out, each section is a shape: coloured from below as far as it is free, grey above, with its name and the
- * number of seats left. Those in sight are drawn, a little at each step.
+ * When zoomed out, draws each visible section as a shape with its name and seats left, a few per step. The shape is
+ * coloured from the bottom in proportion to its free seats, and grey above.
  */
 export function* paintSections(
   ctx: Context,
@@ -47,7 +47,7 @@ function isInSight({ camera, plan }: Scene, { width, height }: Size, { box }: Se
   return to.x > 0 && to.y > 0 && from.x < width && from.y < height
 }
 
-/** A section is brought out with the zone of most of its seats; what single seats are cannot be seen from here. */
+/** A section is highlighted by its main zone. Filters on single seats do not apply at this zoom. */
 function isLit({ plan }: Scene, { filter }: SectionsShown, { zone }: SectionOutline): boolean {
   return filter?.by !== 'zones' || filter.zones.includes(plan.zones[zone] ?? '')
 }
@@ -83,7 +83,7 @@ function paintShape(ctx: Context, scene: Scene, shown: SectionsShown, outline: S
   ctx.restore()
 }
 
-/** The seats stand on the line, so the shape reaches half a seat beyond it. */
+/** The path runs through the outer seats' centres, so the stroke widens the shape by half a seat. */
 function fill(ctx: Context, path: Path2D, colour: string) {
   ctx.fillStyle = colour
   ctx.strokeStyle = colour

@@ -4,8 +4,8 @@ import { counterText } from '../text'
 import { mapText } from './text'
 
 /**
- * Jumps to a row by its section and name; to be seen only by those who come to it with the keyboard. A large house has
- * thousands of rows: those of one section are offered.
+ * Jumps to a row by section and name. Visible only with keyboard focus. Lists one section's rows at a time, since a
+ * large house has thousands.
  */
 export const RowPicker = memo(function RowPicker({
   plan,

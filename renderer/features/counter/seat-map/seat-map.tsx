@@ -37,26 +37,26 @@ export interface SeatMapProps {
   describe: (index: number) => SeatWords
   /** Takes or drops a seat. */
   onToggle: (index: number) => void
-  /** Takes several seats in one step, as far as they are free. */
+  /** Takes the free seats of a selection in one step. */
   onTake: (seats: Chosen) => void
   /** Some seats wait for the answer of a sale. */
   hasUnknown: boolean
 }
 
-/** How far from a seat's middle a click still means it, in pitches. */
+/** The hit radius of a click around a seat's centre, in pitches. */
 const hitReach = 0.62
-/** What a finger rests on is the nearest seat at most so far away, in pitches: it covers what it means. */
+/** The hit radius of a long press, in pitches. It is larger because the finger hides its target. */
 const restReach = 1.5
-/** How far from a section a click still means it, in pixels. */
+/** How far outside a section a click still hits it, in pixels. */
 const sectionReach = 24
 /** Seats that a click does something with. */
 const canToggle = new Set<Look | undefined>([look.free, look.ours, look.overdue])
 const nothing: ReadonlySet<number> = new Set()
 
 /**
- * The house as a canvas, and as a list for everybody who cannot point at it: the seats of the row under the cursor
- * are options with names, the arrow keys walk over the whole house, Enter and Space take a seat. With Shift, all from
- * the last one on, or a rectangle.
+ * The house as a canvas, and as a list for keyboards and screen readers: the seats in the cursor's row are named
+ * options. Arrow keys move across the whole house; Enter and Space take a seat. Shift takes all seats from the previous
+ * one, or a rectangle.
  */
 export function SeatMap(props: SeatMapProps) {
   const { plan, grid, board, zoneColours, describe, onToggle, onTake, hasUnknown } = props
@@ -70,7 +70,7 @@ export function SeatMap(props: SeatMapProps) {
   const [framed, setFramed] = useState<{ frame: Frame; chosen: Chosen }>()
   const isWalking = useDesk(state => state.isWalking)
   const row = rowOf(plan, cursor)
-  // What is said of these seats follows them; the others are the picture's alone.
+  // Re-render only for the hovered seat and the cursor's seat. Other seats change only the canvas.
   useBoard(board, () => (hovered === undefined ? undefined : standingOf(board, hovered)))
   useBoard(board, () => (isWalking ? standingOf(board, cursor) : undefined))
   const acts = useMemo(
@@ -80,7 +80,7 @@ export function SeatMap(props: SeatMapProps) {
   useEffect(() => acts && offerMap(acts), [acts])
   useEffect(() => clearFilter, [])
   useEffect(() => {
-    // Whoever works by keys has left the pointer lying there: what it points at is not asked about.
+    // Hide the tip on a key press: the pointer was just left there.
     const onKeyDown = () => setHovered(undefined)
     window.addEventListener('keydown', onKeyDown, { capture: true })
     return () => window.removeEventListener('keydown', onKeyDown, { capture: true })
@@ -214,10 +214,10 @@ export function SeatMap(props: SeatMapProps) {
   )
 }
 
-/** Where an arrow key puts the focus that is nowhere else. */
+/** The element that an arrow key focuses when no control has the focus. */
 export const seatMapId = 'counter-seat-map'
 
-/** The options of a row, which follow the board: the others are the picture's alone. */
+/** The options of one row, kept up to date with the board. Other rows exist only on the canvas. */
 function LiveOptions({ board, ...props }: Omit<SeatOptionsProps, 'plan' | 'standing'> & { board: Board }) {
   const { plan, looks } = board
   useBoard(board, () => standingOf(board, props.row.first, props.row.count))
@@ -228,7 +228,7 @@ function LiveOptions({ board, ...props }: Omit<SeatOptionsProps, 'plan' | 'stand
   return <SeatOptions plan={plan} standing={standing} {...props} />
 }
 
-/** Says it when the seat under the cursor becomes another's. */
+/** Announces to screen readers when the seat under the cursor changes state. */
 function LiveState({ words }: { words: SeatWords | undefined }) {
   return (
     <p aria-live="polite" className="sr-only">
@@ -241,7 +241,7 @@ function isTouch({ nativeEvent }: MouseEvent): boolean {
   return nativeEvent instanceof PointerEvent && nativeEvent.pointerType === 'touch'
 }
 
-/** Whether a finger may be what points here, as at most counters. */
+/** Whether the device has a touch screen, as most counters do. */
 function hasTouch(): boolean {
   return matchMedia('(any-pointer: coarse)').matches
 }

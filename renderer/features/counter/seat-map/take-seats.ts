@@ -12,8 +12,8 @@ import { type Chosen, seatsInWords } from './choosing'
 import { mapText } from './text'
 
 /**
- * Holds all of the chosen seats that are free, in one step, each at its first price. Those that somebody else
- * has, or takes meanwhile, are named.
+ * Holds the chosen seats that are free, in one step, each at its first price. A notice lists the seats that were
+ * already taken or were taken meanwhile.
  */
 export function takeSeats(eventId: string, plan: Plan, { free, notFree }: Chosen): void {
   const choice = currentChoice()
@@ -42,7 +42,7 @@ export function takeSeats(eventId: string, plan: Plan, { free, notFree }: Chosen
   })
 }
 
-/** Says which were not free; that the others are held is seen. */
+/** Reports the seats that were not free. Full success needs no notice: the map shows it. */
 function tell(plan: Plan, count: number, notFree: readonly number[]) {
   if (notFree.length === 0) return
   notify({ tone: 'warn', what: mapText.held(count), next: mapText.notFree(seatsInWords(plan, notFree)) })

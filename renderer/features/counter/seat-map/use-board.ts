@@ -1,10 +1,7 @@
 import { useSyncExternalStore } from 'react'
 import type { Board } from './board'
 
-/**
- * Something that `look` finds on a board, as a hook. Whoever uses it is drawn anew when the value is another one, and
- * not at every change of the house.
- */
+/** Reads a value from a board with `look`. The component re-renders only when that value changes. */
 export function useBoard<T extends string | number | undefined>(board: Board, look: () => T): T {
   return useSyncExternalStore(board.onChange, look)
 }

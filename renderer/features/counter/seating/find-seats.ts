@@ -1,2 +1,2 @@
-/** Looking for seats is a tenth of the counter's code: it comes right after the first picture, before any key needs it. */
+/** The seat search is a tenth of the counter's code. It loads after the first paint, before any key needs it. */
 export const finder = () => import('./finder')

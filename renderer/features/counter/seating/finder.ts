@@ -1,4 +1,4 @@
-/** What looks for seats through the whole house. It is loaded by `find-seats.ts`. */
+/** The functions that search the whole house for seats. `find-seats.ts` loads them. */
 export { besideOf } from '#shared/domain/beside'
 export { elsewhere } from '../../../till/rules/elsewhere'
 export { nextSeats, seatsBefore } from './other-seats'

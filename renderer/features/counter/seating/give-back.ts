@@ -1,18 +1,18 @@
 import type { TicketLine } from '#shared/domain/order'
 import type { Piece } from '#shared/domain/why-best'
 
-/** Which of a customer's seats goes when one ticket of a price does. */
+/** The seat to release when one ticket of a price type is removed. */
 export interface GivenBack {
   drop: TicketLine
-  /** This one stays, and takes over the ticket that stood on the seat that goes. */
+  /** A seat that stays and takes over the released seat's price type. */
   becomes?: { line: TicketLine; priceType: string }
 }
 
 /**
- * The seat to give back so that those that stay are still together: one at an end of the smallest piece, with a ticket
- * of that price where there is one; else an end goes all the same, and its ticket moves inwards.
+ * Chooses the seat to release so that the rest stay together: an end seat of the smallest piece, preferably with that
+ * price type. Otherwise an end seat is still released, and its ticket moves to an inner seat.
  * @param pieces how `lines` sit, the largest piece first
- * @returns undefined without a ticket of that price
+ * @returns undefined if no ticket has that price type
  */
 export function givenBack(
   pieces: readonly Piece[],
@@ -34,7 +34,7 @@ export function givenBack(
   const [drop] = ends
   const line = ofPrice.at(-1)
   if (!line) return undefined
-  // Another ticket type may not have that price at all: then the seat itself goes.
+  // A different ticket type may lack that price, so release the ticket's own seat.
   if (!drop || drop.ticketType !== line.ticketType) return { drop: line }
   return { drop, becomes: { line, priceType: drop.priceType } }
 }

@@ -4,7 +4,7 @@ import { planOfHouse } from '../../../seat-plan/plan'
 import { hallArea, hallSection } from '../../../testing/hall'
 import { nextSeats, type Party, seatsBefore } from './other-seats'
 
-/** One section, as `states` says who has its seats. */
+/** A house of one section with the given slot `states`. */
 function houseOf(rows: number[], states: string) {
   const areas = [hallArea(hallSection({ sectionId: 'stalls', rows, at: [0, 0] }), states)]
   const house = { event: { eventId: 'event' } as Event, areas, stages: [], ticketTypes: [] }

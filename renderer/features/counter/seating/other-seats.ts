@@ -4,25 +4,25 @@ import type { PlannedHouse } from '../../../stores/house'
 import type { PlaceId } from '../../../till/rules/places'
 import { seatedParts } from '../../../till/rules/seat-parts'
 
-/** A party that sits somewhere, and where it was shown seats before. */
+/** A party's current seats, and the seats it was offered before. */
 export interface Party {
   places: readonly PlaceId[]
-  /** Of them, wheelchair places. */
+  /** How many of the places are wheelchair places. */
   accessible: number
-  /** Seats that it was given and did not want, the last ones at the end. */
+  /** Seats that the party turned down, the most recent last. */
   passed: readonly (readonly PlaceId[])[]
 }
 
-/** Where a party could sit instead, and what it has passed by then. */
+/** Other seats for a party, with the updated list of seats that it turned down. */
 export interface OtherSeats {
   places: PlaceId[]
   passed: Party['passed']
 }
 
 /**
- * The next best seats for a party, none of which it has had; after the last ones it begins again with the best. What is
- * more parted than where it sits now is no choice.
- * @returns undefined where there is nothing else
+ * The next best seats that the party has not had yet; after the last, wraps around to the best. Skips seats that would
+ * split the party more than the best seats do.
+ * @returns undefined if there are no other seats
  */
 export function nextSeats(
   house: PlannedHouse,
@@ -39,7 +39,7 @@ export function nextSeats(
   return isOther ? { places: [...first], passed: [] } : undefined
 }
 
-/** The seats that a party had before, as far as they are still free; undefined where there were none. */
+/** The party's most recent earlier seats that are all still free, if any. */
 export function seatsBefore(house: PlannedHouse, { passed }: Party): OtherSeats | undefined {
   const parts = seatedParts(house, [])
   const at = passed.findLastIndex(places =>

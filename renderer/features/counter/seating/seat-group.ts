@@ -11,11 +11,9 @@ import type { Choice } from '../choice'
 import { type Gathering, type Group, useDesk } from '../desk'
 import { finder } from './find-seats'
 
-/*
- * The seats that the price keys chose together, as they stand in the basket and in the house.
- */
+/* Helpers for the group of seats that the price keys chose: its basket lines and its position in the house. */
 
-/** The group that these seats are, with how they sit now. */
+/** Builds the group for these seats, with their current arrangement. */
 export function groupOf(
   house: PlannedHouse,
   ticketType: string,
@@ -28,7 +26,7 @@ export function groupOf(
   return { eventId: house.event.eventId, ticketType, accessible, places: own, passed, seating }
 }
 
-/** How `seats` sit. `own`: what else is free for who asks. */
+/** The arrangement of `seats`. `own`: the customer's places, which count as free. */
 export function seatingIn(house: PlannedHouse, own: readonly PlaceId[], seats = own): Seating {
   const areas = new Set(seats.map(({ areaId }) => areaId))
   const parts = seatedParts(house, own).filter(({ areaId }) => areas.has(areaId))
@@ -41,7 +39,7 @@ export function groupLines(group: Group | undefined): TicketLine[] {
   return (currentBasket()?.lines ?? []).filter(line => group.places.some(place => isSamePlace(place, line)))
 }
 
-/** The seats of the basket that were chosen by hand, of the kind that a wish is for: whoever joins them sits beside. */
+/** The basket's manually chosen seats of this event and ticket type. Further seats are placed beside them. */
 export function chosenByHand({
   eventId,
   ticketType,
@@ -56,7 +54,7 @@ export function chosenByHand({
   )
 }
 
-/** Seats for who joins those that were chosen by hand, and how many of them are beside. */
+/** Finds seats to add to the manually chosen ones, and counts how many are directly beside them. */
 export async function seatsBeside(
   { house, offers }: Choice,
   { eventId, ticketType, priceTypes }: Gathering,
@@ -77,7 +75,7 @@ export async function seatsBeside(
   )
 }
 
-/** Whether two wishes are for the same kind of seat: then they go together. */
+/** Whether two wishes are for the same event and ticket type, and so can be merged. */
 export function sameWish(
   a: Pick<Gathering, 'eventId' | 'ticketType'>,
   b: Pick<Gathering, 'eventId' | 'ticketType'>,

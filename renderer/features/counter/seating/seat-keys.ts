@@ -19,16 +19,16 @@ import { warnOfNoOther, warnOfSeats } from './seat-warnings'
 import { sharedOut } from './shared-out'
 
 /*
- * What the price keys do in a house with numbered seats. Quick keys are gathered, so that F1 F1 F2 is one hold; after
- * each the customer has the best seats together, and at no moment none.
+ * The price keys in a house with numbered seats. Quick presses are batched, so F1 F1 F2 is one hold. Each hold swaps
+ * the customer's seats for the best seats together, so the customer is never without seats.
  */
 
-/** Keys that follow one another within this time, in milliseconds, go together. */
+/** Keys that follow one another within this time are batched. */
 const gatherMs = 80
 
 let timer: ReturnType<typeof setTimeout> | undefined
 let queue = Promise.resolve()
-/** The seats that the keys chose last, also of an event that is not on the screen any more. */
+/** The group that the keys chose last, even if its event is no longer on the screen. */
 let lastGroup: Group | undefined
 
 /** How many seats the keys have asked for or hold together. */
@@ -38,13 +38,13 @@ export function groupSize(): number {
   return groupLines(group).length + wished
 }
 
-/** Another event comes to the screen: what was pressed for the one before is held there, and nothing else carries over. */
+/** On a switch of event: holds the seats still gathered for the old event, and clears all other choices. */
 export function leaveEvent(): void {
   holdNow()
   clearChoice()
 }
 
-/** Wishes for `count` seats more at a price, together with those that the keys chose before. */
+/** Requests `count` more seats at a price, together with the seats that the keys chose before. */
 export function addSeats({ house, chosen }: Choice, priceType: string, count: number, accessible = 0): void {
   if (!chosen) return
   const kind = { eventId: house.event.eventId, ticketType: chosen.type.type }
@@ -63,7 +63,7 @@ export function addSeats({ house, chosen }: Choice, priceType: string, count: nu
   }))
   clearTimeout(timer)
   timer = setTimeout(() => {
-    // Those that come while seats are being held go together after it.
+    // Keys pressed during a hold are batched into the next hold.
     queue = queue.then(holdNow)
   }, gatherMs)
 }
@@ -81,7 +81,7 @@ export function takeSeatAway({ house }: Choice, priceType: string): void {
   queue = queue.then(() => giveBack(house, priceType))
 }
 
-/** The same seats in the zone that is chosen now, or `wish` instead of them: the whole group moves. */
+/** Moves the whole group to the chosen zone, with the same tickets or with those of `wish`. */
 export function moveGroup({ house, chosen }: Choice, wish?: Wish): void {
   holdNow()
   queue = queue.then(async () => {
@@ -117,7 +117,7 @@ export function otherSeats(by: 1 | -1): void {
   })
 }
 
-/** Holds these seats instead of the group: another of the best that were found. */
+/** Replaces the group with these seats, chosen from the list of best groups. */
 export function holdSeats(places: readonly PlaceId[], accessible: number): void {
   holdNow()
   queue = queue.then(async () => {
@@ -150,26 +150,26 @@ async function holdInstead(
   })
 }
 
-/** Whether seats are being asked for; what is in the basket is not settled so long. */
+/** Whether seat requests are pending, so that the basket may still change. */
 export function areSeatsUnderWay(): boolean {
   const { gathering, asking } = useDesk.getState()
   return gathering !== undefined || asking.length > 0 || useTill.getState().underWay > 0
 }
 
-/** Asks at once for what is gathered, and resolves when everything that the keys asked for is answered. */
+/** Sends the gathered keys at once, and resolves when all seat requests are answered. */
 export async function seatsHeld(): Promise<void> {
   holdNow()
   await queue
   await places.settled()
 }
 
-/** Asks for what is gathered, after what was asked for before. */
+/** Queues a hold for the gathered keys. */
 function holdNow() {
   clearTimeout(timer)
   const { gathering } = useDesk.getState()
   if (!gathering) return
   useDesk.setState(({ asking }) => ({ gathering: undefined, asking: [...asking, gathering] }))
-  // As it is now, in case that another event is on the screen when it is this one's turn.
+  // Capture the choice now: another event may be on the screen when this hold runs.
   const asked = currentChoice()
   queue = queue.then(() => hold(gathering, asked)).finally(() => answered(gathering))
 }
@@ -221,7 +221,7 @@ async function hold(gathering: Gathering, asked: Choice | undefined) {
   await warnOfSeats(choice, { lacking })
 }
 
-/** Resolves when the seats that were clicked before are in the basket: whoever joins them sits beside. */
+/** Resolves when previously clicked seats are in the basket, so that further seats can be placed beside them. */
 async function clicksShown(): Promise<void> {
   await places.settled()
   const isInBasket = (baskets: BasketsState['byId']) => {

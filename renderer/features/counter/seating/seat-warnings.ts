@@ -14,15 +14,15 @@ import { groupLines } from './seat-group'
 
 /** What the price keys have just held. */
 export interface Seated {
-  /** Wheelchair places that were asked for before and could not be had. */
+  /** How many wheelchair places were requested earlier but were not available. */
   lacking?: number | undefined
-  /** Seats that others joined: so many of `count` found a place beside them. */
+  /** Manually chosen seats. `beside` of the `count` added seats are next to them. */
   byHand?: readonly TicketLine[]
   beside?: number
   count?: number
 }
 
-/** Tells the cashier at once what the customer would only notice in the hall. A refusal has the word before it. */
+/** Warns the cashier of seating problems that the customer would only notice in the hall. A refusal has priority. */
 export async function warnOfSeats(
   choice: Choice,
   { lacking = 0, byHand, beside = 0, count = 0 }: Seated,
@@ -50,7 +50,7 @@ export async function warnOfSeats(
   }
 }
 
-/** There are no other seats for the party in its zone, or it has had none before. */
+/** Reports that the zone has no other seats for the party, or that there are no earlier seats to go back to. */
 export async function warnOfNoOther(choice: Choice, by: 1 | -1): Promise<void> {
   const group = useDesk.getState().group
   const lines = groupLines(group)

@@ -3,13 +3,13 @@ import type { Seating } from '#shared/domain/why-best'
 import { numbersInWords } from '../../../till/rules/account'
 import { counterText } from '../text'
 
-/** Where the seat of a ticket is, and as what it was sold: what it is stands first, where it is no ordinary one. */
+/** A seat's area and ticket name, preceded by its kind if it is not an ordinary seat. */
 export function whereInWords({ seatKind, areaName, ticketName }: TicketLine): string {
   const kind = seatKind && counterText.seatKind[seatKind]
   return [kind, areaName, ticketName].filter(Boolean).join(' · ')
 }
 
-/** Where a group sits, in a few words: `row F, 9–11`, the rows behind each other, or in how many parts of the house. */
+/** Summarizes where a group sits: `row F, 9–11`, its consecutive rows, or the number of separate parts. */
 export function groupInWords({ pieces, patches }: Seating): string {
   const count = pieces.reduce((sum, { labels }) => sum + labels.length, 0)
   const [only, ...more] = pieces
@@ -34,7 +34,7 @@ export function pieceInWords({ row, labels }: Seating['pieces'][number]): string
   return counterText.pieceOf(row, numbersInWords(labels))
 }
 
-/** Why a group sits where it does, the most telling first. */
+/** The reasons for a group's seats, the most important first. */
 export function reasonsInWords({ reasons, pieces }: Seating): string[] {
   const [first] = pieces
   const isAlone = pieces.length === 1 && first?.labels.length === 1

@@ -1,9 +1,9 @@
-/** From so many seats on a party is a class or a tour, whose adults are needed everywhere. */
+/** A party of this size or more is a class or a tour, whose adults should be spread out. */
 const partyFrom = 10
 
 /**
- * The prices of a party's seats, in their order along the rows. In a large one those of a kind are not side by side but
- * spread evenly, so that three teachers sit among forty children.
+ * Orders a party's price types along the rows. In a large party each type is spread evenly, so that three teachers sit
+ * among forty children.
  */
 export function sharedOut(priceTypes: readonly string[]): string[] {
   if (priceTypes.length < partyFrom) return [...priceTypes]

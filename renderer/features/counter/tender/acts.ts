@@ -5,9 +5,7 @@ import { sellingNow } from '../use-selling'
 import { type Part, tendersOf } from './split'
 import { type Panel, showPanel, useTender } from './tender-store'
 
-/*
- * What the cashier does about the money, by key or by pointer; each looks at the stores as they are at that moment.
- */
+/* The cashier's payment actions, by key or pointer. Each reads the current stores. */
 
 /** Whether the basket can be paid now. */
 export function canTender(): boolean {
@@ -18,7 +16,7 @@ export function canTender(): boolean {
   )
 }
 
-/** The whole sum on a card: the order waits for the device, and then it is asked. After a declined card: once more. */
+/** Pays the total by card: stores the order as waiting, then asks the device. Retries after a declined card. */
 export function payByCard(): void {
   const { sale } = useTill.getState()
   if (sale.step === 'device' && sale.is === 'declined') {
@@ -32,7 +30,7 @@ export function payByCard(): void {
   }
   useDesk.setState({ typed: '' })
   const { totalMinor } = currentAccount()
-  // Nothing to pay is nothing to ask a device for.
+  // A total of zero needs no card device.
   const tender =
     totalMinor === 0
       ? ({ method: 'cash', amountMinor: 0, tenderedMinor: 0 } as const)
@@ -48,7 +46,7 @@ export function togglePanel(panel: Panel): void {
   showPanel(isOpen ? 'notes' : panel)
 }
 
-/** Sells for the parts that were put together. */
+/** Sells with the parts of a split payment. */
 export function payParts(parts: readonly Part[]): void {
   if (!canTender()) return
   if (exchangeNow()) {

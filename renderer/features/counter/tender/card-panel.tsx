@@ -18,7 +18,7 @@ import { useOwnKeys } from './use-own-keys'
 
 const text = tenderText.card
 
-/** A card on its device: what to do there, what it said, and what follows from that. */
+/** A card payment: instructions for the device, its result, and the next steps. */
 export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling' } }) {
   const { payment } = sale
   if (sale.step === 'settling') return <Settling payment={payment} operationId={sale.word.operationId} />
@@ -43,7 +43,7 @@ export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling'
 
 const cardMoney = ({ cardMinor, currency }: DevicePayment) => formatMoney(cardMinor, currency)
 
-/** How far the cards are where there are several: charged, still to come, and between them the open one as it `is`. */
+/** The progress of a payment with several cards: the charged cards, the current card in state `is`, then the rest. */
 function CardsOfSale({ payment, is }: { payment: DevicePayment; is: DeviceStands }) {
   const { cards, currency } = payment
   if (cards.length < 2) return null
@@ -106,7 +106,7 @@ function Declined({ payment }: { payment: DevicePayment }) {
   )
 }
 
-/** What the card was to pay, another way; what other cards, cash and gift cards pay stays with them. */
+/** Offers another way to pay this card's amount. The other parts of the payment are unchanged. */
 function Instead({ payment }: { payment: DevicePayment }) {
   const { cardMinor, cards, currency } = payment
   const typed = useDesk(state => state.typed)
@@ -155,7 +155,7 @@ function Instead({ payment }: { payment: DevicePayment }) {
   )
 }
 
-/** Digits towards the cash, since the counter's own keys sleep while an order waits for its device. */
+/** Keys for typing the cash. The counter's own keys are off while an order waits for its device. */
 function typingKeys(currency: string) {
   const typing = [...'0123456789', '.', ','].map(key => [
     key,

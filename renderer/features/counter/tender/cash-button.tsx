@@ -14,7 +14,7 @@ import { type Selling, useSelling } from '../use-selling'
 import type { TypedTender } from './cash'
 import { useIsEnterTaken } from './use-own-keys'
 
-/** Up to here (milliseconds) waiting needs no sign. */
+/** A shorter wait shows no busy indicator. */
 const unnoticedMs = 200
 
 export interface CashButtonProps {
@@ -23,13 +23,13 @@ export interface CashButtonProps {
   tender: TypedTender
 }
 
-/** Sells for what was typed, or for the exact sum; when it cannot, it says why in its own place. */
+/** Sells for the typed cash or the exact total. When selling is impossible, shows the reason instead. */
 export function CashButton({ account, currency, tender }: CashButtonProps) {
   const sale = useTill(state => state.sale)
   const isHolding = useTill(state => state.underWay > 0)
   const selling = useSelling()
   const timeZone = useTimeZone()
-  // Enter answers a question first: what a notice offers, an open form, or whether a sale is to be taken back.
+  // A notice's offer, an open form and the undo question all have priority for Enter.
   const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const isTaken = useIsEnterTaken()
   const isBusy = useLasting(isHolding || sale.step === 'paying' || sale.step === 'exchanging', unnoticedMs)
@@ -85,7 +85,7 @@ interface Locked {
 }
 
 function whyLocked(account: Account, sale: Sale, selling: Selling): Locked | undefined {
-  // A payment under way says so until it has its answer, whatever the cluster does meanwhile.
+  // A pending payment shows as busy until it is answered, whatever the cluster's state.
   if (sale.step === 'paying' || sale.step === 'exchanging') return undefined
   if (selling.is !== 'possible') return { why: selling.is, since: selling.since }
   if (sale.step === 'checking') return { why: 'checking', since: sale.attempt.sentAt }

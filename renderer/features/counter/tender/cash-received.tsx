@@ -5,7 +5,7 @@ import { useDesk } from '../desk'
 import { counterText } from '../text'
 import type { TypedTender } from './cash'
 
-/** What the customer handed over. Digits typed anywhere at the counter land here; fingers may tap it. */
+/** The field for the cash received. It gets digits typed anywhere at the counter, and can be tapped. */
 export function CashReceived({
   currency,
   disabled,
@@ -29,12 +29,12 @@ export function CashReceived({
         inputMode="decimal"
         autoComplete="off"
         disabled={disabled}
-        // Digits before the first ticket are a count, and stand at the price keys.
+        // Digits before the first ticket are a count, which the price keys show.
         value={disabled ? '' : typed}
         placeholder={disabled ? '' : counterText.exact}
         onChange={event => {
           const { value } = event.target
-          // What is no amount changes nothing: a pasted -50 is not fifty.
+          // Ignore text that is not an amount: a pasted -50 must not become 50.
           if (value === '' || typedMinor(value, currency) !== undefined) useDesk.setState({ typed: value })
         }}
         onKeyDown={event => {

@@ -2,7 +2,7 @@ import { typedMinor } from '#shared/domain/money'
 import { inCash } from '../../../stores/terminal'
 import type { Tender } from '../../../ui/quick-notes'
 
-/** What Enter takes for `totalMinor`, going by what was typed. */
+/** How the typed cash compares with the total. */
 export type TypedTender =
   | ({ says: 'enough' } & Tender)
   | { says: 'too-little'; missingMinor: number }

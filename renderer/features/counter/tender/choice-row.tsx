@@ -1,6 +1,6 @@
 import { classes } from '../../../ui/classes'
 
-/** One of a few choices, of the size fingers press. */
+/** A row of touch-sized buttons for choosing one value. */
 export function ChoiceRow(props: {
   label: string
   choices: readonly { value: number; name: string }[]

@@ -1,6 +1,6 @@
 const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ']
 
-/** Engines have it as a property, as a method, or both. */
+/** JavaScript engines expose the time zones as a property, a method, or both. */
 type Regional = Intl.Locale & { timeZones?: readonly string[]; getTimeZones?: () => readonly string[] }
 
 interface Country {
@@ -28,7 +28,7 @@ export function countries(): readonly Country[] {
   return known
 }
 
-/** The country whose clocks a house's time zone tells: `IE` for `Europe/Dublin`. Empty where none has it, as for UTC. */
+/** The country of a time zone: `IE` for `Europe/Dublin`. Empty if there is none, as for UTC. */
 export function countryOfTimeZone(timeZone: string): string {
   return countries().find(({ timeZones }) => timeZones.includes(timeZone))?.code ?? ''
 }

@@ -15,16 +15,14 @@ interface Asked {
   amount: string
   /** The order's number. */
   number: string
-  /** What the cashier is told of the device on the counter. */
+  /** The explanation shown to the cashier for a real device. */
   why?: string
   onWord(word: DeviceWord): void
   /** What else belongs to this payment. */
   children?: ReactNode
 }
 
-/**
- * A card at its device: the cashier reads off it what it says, or plays the customer's card where the device is simulated.
- */
+/** Lets the cashier enter the card device's result, or act as the customer's card on a simulated device. */
 export function DeviceAnswers({ kind, ...asked }: Asked & { kind: CardDeviceKind }) {
   return kind === 'simulated' ? <Simulated {...asked} /> : <OnTheCounter {...asked} />
 }
@@ -124,7 +122,7 @@ function Answers(props: {
   )
 }
 
-/** What a card is about, in the tender's place. */
+/** The frame around a card payment's messages. It replaces the tender. */
 export function CardFrame(props: {
   root?: RefObject<HTMLElement | null>
   tone?: 'warn'

@@ -2,7 +2,7 @@ import { invoiceTo as taken } from '#shared/contract/invoices'
 import { needsPostalCode, noPostalCode } from '#shared/domain/invoice'
 import { textProblem } from '../../../ui/text-problem'
 
-/** What the cashier types of an invoice. */
+/** The invoice fields that the cashier types. */
 export type InvoiceForm = Record<keyof typeof taken.shape, string>
 
 export const emptyInvoice: InvoiceForm = {
@@ -15,7 +15,7 @@ export const emptyInvoice: InvoiceForm = {
   reference: '',
 }
 
-/** What is wrong with a field: it is empty, or it takes `atMost` characters. */
+/** A field's problem: it is empty, or longer than `atMost` characters. */
 type InvoiceProblem = 'missing' | { atMost: number }
 
 const found = { missing: 'missing', tooLong: (atMost: number) => ({ atMost }) } as const
@@ -33,7 +33,7 @@ export function invoiceProblems(form: InvoiceForm): Partial<Record<keyof Invoice
   return problems
 }
 
-/** The form as the terminal takes it. */
+/** Converts the form to the terminal's format. */
 export function invoiceTo(form: InvoiceForm) {
   const { name, street, postalCode, city, country, taxId, reference } = form
   return {
@@ -50,8 +50,8 @@ export function invoiceTo(form: InvoiceForm) {
 const dayMs = 86_400_000
 
 /**
- * When an invoice may be due, the proposed choice first: in 14 days, unless the first show is sooner; then the day before it, or
- * today. `days` is absent of that choice.
+ * The choices for an invoice's due date, the default first: in 14 days or, if the first show is sooner, the day before
+ * it (today at the earliest). The choice before the show has no `days`.
  */
 export function dueChoices(starts: readonly string[], nowMs: number): { at: number; days?: number }[] {
   const showMs = Math.min(...starts.map(Date.parse))

@@ -20,12 +20,12 @@ import { tenderText } from './text'
 
 const text = tenderText.invoice
 
-/** Places kept on an invoice, which is no money until it is paid. */
+/** The form for selling on invoice. The places are kept, but no money is booked until the invoice is paid. */
 export function InvoicePanel(props: { account: Account; currency: string; isShown: boolean }) {
   const { account, currency, isShown } = props
   const isOpen = useTill(state => state.sale.step === 'open')
   const timeZone = useTimeZone()
-  // Most who get an invoice are of the house's own country.
+  // Most invoices go to the house's own country.
   const [form, setForm] = useState<InvoiceForm>(() => ({
     ...emptyInvoice,
     country: countryOfTimeZone(timeZone),
@@ -42,7 +42,7 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
   useEffect(() => first.current?.focus(), [])
 
   const problems = invoiceProblems(form)
-  /** Marked in its field; said once, below all of them, so that the form keeps its height. */
+  /** Fields only mark a problem. One message below them explains it, so that the form keeps its height. */
   const isMarked = (field: keyof InvoiceForm) =>
     problems[field] !== undefined && (isTried || problems[field] !== 'missing')
   const submit = (event: FormEvent<HTMLFormElement>) => {
@@ -63,7 +63,7 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
   return (
     <TenderPanel title={text.title} isShown={isShown}>
       <form onSubmit={submit} className="grid grid-cols-1 gap-1.5">
-        {/* Beside the basket, which stays to be read while the address is typed. */}
+        {/* Placed beside the basket, so that the basket stays readable while the address is typed. */}
         <fieldset
           aria-label={text.to}
           className={classes(
@@ -117,7 +117,7 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
   )
 }
 
-/** The first thing to put right, in words; what is missing all at once. */
+/** Describes the first field that is too long, else all missing fields together. */
 function sentenceOf(problems: ReturnType<typeof invoiceProblems>, isTried: boolean): string | undefined {
   const fields = Object.keys(problems) as (keyof InvoiceForm)[]
   for (const field of fields) {

@@ -6,9 +6,9 @@ import { tenderText } from './text'
 import { type OwnKeys, useOwnKeys } from './use-own-keys'
 
 /**
- * The form of one way to pay, in the tender's place; Esc goes back to the notes. Enter is the form's wherever the focus
- * is: beside it, it would sell for cash. One that is not shown, because selling is stopped or an answer is looked for,
- * hears no keys.
+ * The form for one way to pay. It replaces the tender; Esc goes back to the notes. It takes Enter wherever the focus
+ * is, since Enter would otherwise sell for cash. It ignores keys while hidden (selling is stopped, or a lost answer is
+ * being checked).
  */
 export function TenderPanel(props: { title: string; isShown: boolean; keys?: OwnKeys; children: ReactNode }) {
   const { title, isShown, keys, children } = props
@@ -26,7 +26,7 @@ export function TenderPanel(props: { title: string; isShown: boolean; keys?: Own
           kind="quiet"
           size="touch-tight"
           keys={counterText.keys.escape}
-          // As tall as a finger, in a line of text's height: it reaches into the space around.
+          // Touch-sized, but takes only a text line's height: it overlaps the space around it.
           className="-mt-2.5 -mr-1.5 -mb-1.5"
           onClick={() => showPanel('notes')}
         >
@@ -38,7 +38,7 @@ export function TenderPanel(props: { title: string; isShown: boolean; keys?: Own
   )
 }
 
-/** What keeps the form from going on, read out as it appears. */
+/** The form's error message. Screen readers announce it when it appears. */
 export function Problem({ children }: { children: string | undefined }) {
   if (!children) return null
   return (

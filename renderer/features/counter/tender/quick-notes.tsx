@@ -4,7 +4,7 @@ import { QuickNotes as Notes } from '../../../ui/quick-notes'
 import { payCash } from '../acts'
 import { inTurn } from '../keys/in-turn'
 
-/** The exact sum and what people hand over for it: a press sells. */
+/** Buttons for the exact total and the likely banknotes. One press sells. */
 export function QuickNotes(props: { account: Account; currency: string; disabled: boolean }) {
   const { account, currency, disabled } = props
   const { totalMinor, ticketCount } = account

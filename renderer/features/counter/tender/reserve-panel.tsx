@@ -22,11 +22,11 @@ const mostName = 80
 const nameOf = (choice: UntilChoice) =>
   choice.kind === 'before' ? text.beforeStart(choice.minutes) : text.inHours(choice.hours)
 
-/** Places kept until a time for somebody who comes to pay and fetch them. */
+/** The form for reserving places until a set time, to be paid on collection. */
 export function ReservePanel({ account, isShown }: { account: Account; isShown: boolean }) {
   const timeZone = useTimeZone()
   const isOpen = useTill(state => state.sale.step === 'open')
-  // The choices stand still while the form is open: a minute that passes moves nothing under a finger.
+  // Freeze the choices while the form is open, so that no button moves under a finger.
   const [openedAt] = useState(() => Date.now())
   const starts = account.groups.map(group => group.eventStart)
   const choices = untilChoices(starts, openedAt)

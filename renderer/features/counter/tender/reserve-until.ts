@@ -6,9 +6,8 @@ export type UntilChoice =
 const minuteMs = 60_000
 
 /**
- * The quick choices for the end of a reservation at `now` (epoch milliseconds): an hour, half an hour and
- * ten minutes before the first event begins, as long as that is still ahead, then some hours from now before it begins.
- *
+ * The quick choices for the end of a reservation: 60, 30 and 10 minutes before the first event, if still in the future;
+ * then some hours after `now` (epoch milliseconds), if before that event.
  * @param starts instants of the events in the basket
  */
 export function untilChoices(starts: readonly string[], now: number): UntilChoice[] {

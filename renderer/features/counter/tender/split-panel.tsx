@@ -175,7 +175,7 @@ function SellParts(props: { parts: readonly Part[]; currency: string; isBusy: bo
   )
 }
 
-/** Looks a gift card up; what is wrong with it is told here, and nothing typed is lost. */
+/** Looks up a gift card. Shows any problem in place and keeps the typed code. */
 function GiftCode(props: {
   currency: string
   onFound(gift: { code: string; balanceMinor: number; currency: string }): void

@@ -12,7 +12,7 @@ export interface LookedUpGift {
   currency: string
 }
 
-/** Why a part is not taken. */
+/** Why a part is refused. */
 export type PartRefused = 'no-amount' | 'nothing-due' | 'too-much' | 'one-card' | 'gift-twice' | 'gift-empty'
 
 /** What is left to pay. */
@@ -20,7 +20,7 @@ export function dueMinor(parts: readonly Part[], totalMinor: number): number {
   return totalMinor - parts.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
 }
 
-/** The cash that was handed over, and the change of it. */
+/** The cash received, and the change due. */
 export function cashOf(
   parts: readonly Part[],
   currency = '',
@@ -37,11 +37,10 @@ export function cashOf(
 }
 
 /**
- * `parts` with a further one.
- *
- * @param askedMinor what the cashier typed; undefined: all that is left. More cash than is left gives change; a gift
- * card pays at most its balance; a card pays no more than is left.
- * @param cards how many there may be: an exchange is made with one
+ * Adds a part to `parts`.
+ * @param askedMinor the typed amount; undefined means the rest. Excess cash gives change; a gift card pays at most its
+ *   balance; a card pays at most the rest.
+ * @param cards how many cards are allowed: an exchange allows one
  */
 export function withPart(
   parts: readonly Part[],
@@ -76,7 +75,7 @@ export function withPart(
   return { parts: [...parts, { method: 'gift', amountMinor, code, balanceMinor }] }
 }
 
-/** `parts` as the terminal takes them. Change of several cash parts is the last one's. */
+/** Converts `parts` to the terminal's format. Of several cash parts, the last one carries the change. */
 export function tendersOf(parts: readonly Part[]) {
   return parts.map(part => {
     if (part.method === 'gift')

@@ -4,7 +4,7 @@ import type { Account } from '../../../till/rules/account'
 import { counterText } from '../text'
 import { tenderText } from './text'
 
-/** How the total comes about: tickets, what is off them, fees, the tax in it. Only what there is. */
+/** The breakdown of the total: tickets, discounts, fees and included tax. Omits lines that do not apply. */
 export function Sums({ account, currency }: { account: Account; currency: string }) {
   const { ticketsMinor, totalMinor, ticketCount, discounts, fees, taxes } = account
   const cashMinor = inCash(totalMinor, currency)

@@ -2,12 +2,12 @@ import { create } from 'zustand'
 import { useTill } from '../../../till/page-till'
 import type { Part } from './split'
 
-/** What stands in the tender: the notes, or the form of another way to pay. */
+/** The tender's content: the banknotes, or the form of another way to pay. */
 export type Panel = 'notes' | 'split' | 'gift' | 'reserve' | 'invoice'
 
 export interface TenderState {
   panel: Panel
-  /** What was put together of a split payment; kept until the sale is made. */
+  /** The parts of a split payment entered so far; kept until the sale is made. */
   parts: readonly Part[]
 }
 
@@ -19,7 +19,7 @@ export function showPanel(panel: Panel): void {
   useTender.setState(panel === 'notes' ? atRest : { panel })
 }
 
-// With the customer their way to pay goes; what was refused may be tried again as it is.
+// Reset the tender when the customer is finished. Keep it after a refusal, for a retry.
 useTill.subscribe((now, before) => {
   const isOver =
     (now.sale.step === 'device' && before.sale.step !== 'device') ||

@@ -21,7 +21,7 @@ import { Sums } from './sums'
 import { useTender } from './tender-store'
 import { Ways } from './ways'
 
-/** Until something is chosen the tender keeps its shape with the notes of this currency. */
+/** Until an event is chosen, the tender shows this currency's notes to keep its layout. */
 const fallbackCurrency = 'EUR'
 
 /** What is to be paid, and the ways to pay it; always at the bottom, never scrolled. */
@@ -76,9 +76,9 @@ function WaysToPay(props: { account: Account; currency: string; canPay: boolean;
   const panel = useTender(state => state.panel)
   const isOpen = useTill(state => state.sale.step === 'open')
   const typed = useDesk(state => state.typed)
-  // What was typed into a form is kept while selling is stopped, or while its answer is looked for.
+  // A form is only hidden, and keeps its input, while selling is stopped or a lost answer is being checked.
   const isForm = panel !== 'notes' && isSelling && account.ticketCount > 0
-  // A form of the basket has the digits and Enter, and gets the room of the cash.
+  // An open basket tool takes digits and Enter, and uses the space of the cash controls.
   const isToolOpen = useBasketTool(({ tool }) => tool !== undefined) && account.ticketCount > 0
   const tender = typedTender(typed, account.totalMinor, currency)
   return (

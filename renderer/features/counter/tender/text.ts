@@ -4,7 +4,7 @@ import type { Way } from '../../../till/payment/sale'
 import { isOne } from '../../../ui/text/common'
 import type { PartRefused } from './split'
 
-/** The strings of the tender: ways to pay, what becomes of a card, and taking a sale back. */
+/** The strings of the tender: ways to pay, card results, and undoing a sale. */
 export const tenderText = {
   training: 'Training card device: no card is charged',
   ways: 'Ways to pay',

@@ -2,7 +2,7 @@ import { GraduationCap } from 'lucide-react'
 import { useTerminal } from '../../../stores/terminal'
 import { tenderText } from './text'
 
-/** Says plainly that a card payment moves no money at this till, for as long as that is so. */
+/** Warns that card payments move no money while this till's device is simulated. */
 export function TrainingStrip() {
   const isTraining = useTerminal(state => state.welcome?.cardDevice === 'simulated')
   if (!isTraining) return null

@@ -15,21 +15,21 @@ interface Part {
   root: RefObject<HTMLElement | null>
 }
 
-/** How many parts on the screen have Enter for themselves. */
+/** How many parts on the screen handle Enter themselves. */
 const useTakers = create<{ ofEnter: number }>(() => ({ ofEnter: 0 }))
 
 /** Whether Enter belongs to an open form or question, and sells nothing. */
 export const useIsEnterTaken = (): boolean => useTakers(({ ofEnter }) => ofEnter > 0)
 
-/** The parts on the screen that have keys; the one that was opened last hears first. */
+/** The parts on the screen that handle keys. The most recently opened has priority. */
 const parts: Part[] = []
 
 /**
- * Gives a part of the screen its keys for as long as it is there, before anything else hears them. Dialogs and menus
- * keep theirs, and a text field outside the part every key that may be text or end it; Enter belongs to a button that
- * has the focus. A key that is kept down does nothing twice.
- * @param isQuestion its keys are answers: pressed twice by a quick hand, one must not answer what is asked next
- * @returns the ref of the part: its own text fields leave it Enter, Esc and what is no text
+ * Gives a part of the screen its own keys while it is mounted, ahead of the counter's key table. Dialogs and menus keep
+ * all their keys, a text field outside the part keeps all but the function keys, and a focused button keeps Enter.
+ * Auto-repeats are ignored.
+ * @param isQuestion the keys answer a question, so a quick double press must not answer the next question too
+ * @returns the ref for the part's root. Text fields inside it pass on Enter, Esc and other non-text keys
  */
 export function useOwnKeys<Root extends HTMLElement = HTMLElement>(
   keys: OwnKeys,
@@ -68,13 +68,13 @@ function onKeyDown(event: KeyboardEvent): boolean {
   return true
 }
 
-/** Whether an element stands in a part of the screen that has keys of its own. */
+/** Whether an element is inside a part of the screen that has its own keys. */
 export function isInPart(element: Element): boolean {
   return parts.some(({ root }) => root.current?.contains(element))
 }
 
 const functionKey = /^F\d+$/
-/** What Enter presses or chooses by itself. The seats of the map are marked, and have no such Enter. */
+/** Elements that handle Enter themselves. The seat map, a multi-select list, is excluded. */
 const takesEnter = 'button, a, [role="option"], [role="listbox"]:not([aria-multiselectable])'
 
 function isHeardBy({ root }: Part, name: string, focused: Element | null): boolean {

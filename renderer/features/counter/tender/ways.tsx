@@ -8,7 +8,7 @@ import { tenderText } from './text'
 
 const others = ['split', 'gift', 'reserve', 'invoice'] as const
 
-/** What is due for an exchange is paid now. */
+/** An exchange must be paid at once: no reservation, no invoice. */
 const ofAnExchange = ['split', 'gift'] as const
 
 /** The ways to pay beside cash, each with its key. */
@@ -33,7 +33,7 @@ export function Ways({ disabled }: { disabled: boolean }) {
   )
 }
 
-/** As assistive technology is told them. */
+/** The shortcuts as named for assistive technology. */
 const shortcuts = { card: 'F9', split: 'F10', gift: 'G', reserve: 'Control+Enter', invoice: 'I' }
 
 function WayButton(props: {

@@ -13,7 +13,7 @@ import { closeTool, toggleTool, useBasketTool } from '../basket-tool'
 import { NewCustomerForm } from './new-customer-form'
 import { buyerText } from './text'
 
-/** Under whose name this basket will stand: looked up as somebody types, or made. A walk-up needs none. */
+/** The basket's buyer, found by typing or newly created. A walk-up sale needs no buyer. */
 export function BuyerField() {
   const buyer = useTill(state => state.buyer)
   const isOpen = useBasketTool(state => state.tool === 'buyer')
@@ -58,12 +58,12 @@ function BuyerSearch({ onClose }: { onClose(): void }) {
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
   const [isNew, setNew] = useState(false)
-  /** Enter came before the answer: it counts once that is there, unless somebody types on. */
+  /** The text for which Enter was pressed early. Enter applies when the results arrive, unless the text changed. */
   const [enteredFor, setEnteredFor] = useState<string>()
   const { found, failure } = useCustomers(text)
   const input = useRef<HTMLInputElement>(null)
   const listId = useId()
-  // The order needs a basket to stand in before it can have a name.
+  // The till must hold a basket before it can have a buyer.
   const { state, busy, run } = useFormAction(async ({ username, name }: BuyerName) => {
     if ((await basketActs.hold()) === undefined) return
     useTill.setState({ buyer: { username, name } })
@@ -83,7 +83,7 @@ function BuyerSearch({ onClose }: { onClose(): void }) {
 
   const typed = text.trim()
   const customers = found?.customers ?? []
-  /** One more than there are customers: making a new one. */
+  /** The index after the last customer: the option that creates a new customer. */
   const last = customers.length
   const chosen = Math.min(at, last)
 

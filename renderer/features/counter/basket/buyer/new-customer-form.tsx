@@ -11,10 +11,10 @@ import { useOwnKeys } from '../../tender/use-own-keys'
 import { isPhoneOrEmpty, PhoneField } from './phone-field'
 import { buyerText } from './text'
 
-/** A name and perhaps an address: enough to find somebody by, and to write to them. */
+/** Creates a customer from a name and optional contact details. */
 export function NewCustomerForm(props: { name: string; onMade(customer: BuyerName): void; onBack(): void }) {
   const { onMade, onBack } = props
-  // Drawn once: sent again after a lost answer it is the same customer.
+  // Generated once, so that a retry after a lost answer creates no second customer.
   const [username] = useState(newId)
   const [name, setName] = useState(props.name)
   const [email, setEmail] = useState('')

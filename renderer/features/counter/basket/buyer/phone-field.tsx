@@ -4,7 +4,7 @@ import { buyerText } from './text'
 
 export const isPhoneOrEmpty = (typed: string) => typed.trim() === '' || phoneNumber.safeParse(typed).success
 
-/** A telephone number that may be left out. `checked`: the form was to be sent. */
+/** An optional telephone number. `checked`: the user has tried to submit the form. */
 export function PhoneField({
   checked,
   ...field

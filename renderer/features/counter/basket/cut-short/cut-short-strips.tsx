@@ -12,15 +12,15 @@ import { tellingOf } from './telling'
 import { cutShortText as text } from './text'
 
 /**
- * What this till was in the middle of when it stopped, until a cashier at any window has read it or serves the next
- * customer.
+ * The sales and steps that were interrupted when this till stopped. They stay until a cashier at any window dismisses
+ * them or serves the next customer.
  * @param isBrief the next customer's tickets need the room
  */
 export function CutShortStrips({ isBrief }: { isBrief: boolean }) {
   const cutShort = useBaskets(state => state.cutShort)
   if (cutShort.length === 0) return null
   return (
-    // Many of them leave room to sell.
+    // The height is limited, so that many strips still leave room to sell.
     <div className={classes('shrink-0 overflow-y-auto', isBrief ? 'max-h-36' : 'max-h-2/5')}>
       {cutShort.map(one => (
         <Strip key={one.id} cutShort={one} isBrief={isBrief} />
@@ -37,7 +37,7 @@ function Strip({ cutShort, isBrief }: { cutShort: CutShort; isBrief: boolean }) 
   const details = [timeOfDay(at, timeZone), ...about].join(' · ')
   const look = isDone ? 'border-warn-line bg-warn-soft' : 'border-danger-line bg-danger-soft'
   const Icon = isDone ? Check : CircleAlert
-  // Where that does not arrive it stays, and can be pressed again.
+  // If the call fails, the strip stays and the cashier can press again.
   const read = () => void terminal.selling.told({ ids: [id] }).catch(() => {})
   return (
     <section

@@ -5,17 +5,17 @@ import { tenderText } from '../../tender/text'
 import { counterText } from '../../text'
 import { cutShortText as text } from './text'
 
-/** What a cashier is told of something that the till had stopped in the middle of. */
+/** The message about a sale or step that was interrupted when the till stopped. */
 export interface Telling {
-  /** What it was about, in parts: the order, or how many tickets, and the events. */
+  /** The order number or the ticket count, then the event names. */
   about: string[]
   /** Money that goes to the customer now. */
   giveBack: string[]
-  /** What else is to be known or done. */
+  /** Further information and instructions. */
   notes: string[]
 }
 
-/** Says of what was cut short which money is in the wrong hands, and what to do about it. */
+/** Works out which money the customer is owed after an interrupted sale or step, and what else to do. */
 export function tellingOf({
   id,
   orderId,
@@ -37,14 +37,14 @@ function giveBack({ method, amountMinor }: DealPart, currency: string): string {
     : tenderText.giveBack(formatMoney(amountMinor, currency), tenderText.method[method])
 }
 
-/** The cash that a customer paid for nothing. */
+/** The cash that the customer handed over for a deal that was not made. */
 function handedOver({ paid }: Deal): DealPart[] {
   return paid.flatMap(({ method, amountMinor, tenderedMinor = amountMinor }) =>
     method === 'cash' ? [{ method, amountMinor: tenderedMinor }] : [],
   )
 }
 
-/** What a step that was carried out leaves to be handed out: refunds, and the change of what was paid in cash. */
+/** The money owed to the customer after a completed step: refunds and cash change. */
 function owed({ paid, back }: Deal): DealPart[] {
   const changeMinor = paid.reduce(
     (sum, { amountMinor, tenderedMinor = amountMinor }) => sum + tenderedMinor - amountMinor,
@@ -53,11 +53,11 @@ function owed({ paid, back }: Deal): DealPart[] {
   return changeMinor > 0 ? [...back, { method: 'cash', amountMinor: changeMinor }] : back
 }
 
-/** Of the cards a customer had shown. */
+/** Notes on the cards and gift cards of a deal that was not made. */
 function untouched({ action, paid }: Deal): string[] {
   const methods = new Set(paid.map(({ method }) => method))
   return [
-    // An exchange is made after its card was charged: the order still waits for the word on that.
+    // An exchange charges the card first, so the order is still waiting for the result of that charge.
     ...(methods.has('card') ? [action === 'exchange' ? text.askedCard : text.noCard] : []),
     ...(methods.has('gift') ? [text.noGift] : []),
   ]

@@ -1,6 +1,6 @@
 import { counterText } from '../../text'
 
-/** What was not done, and what was, by how the audit trail calls it. */
+/** The titles for "not done" and "done", by the action's name in the audit trail. */
 const ends: Record<string, readonly [notDone: string, done: string]> = {
   sale: ['Not sold', 'Sold'],
   'payment-begun': ['Not sold', 'Sold'],
@@ -14,7 +14,7 @@ const ends: Record<string, readonly [notDone: string, done: string]> = {
   'paid-back': ['Not saved as paid back', 'Paid back'],
 }
 
-/** The strings of what the till was in the middle of when it stopped. */
+/** The strings for sales and steps that were interrupted when the till stopped. */
 export const cutShortText = {
   title: (action: string, isDone: boolean) =>
     `${(ends[action] ?? ['Not changed', 'Changed'])[isDone ? 1 : 0]}: the till stopped`,

@@ -17,7 +17,7 @@ const FirstStartScreen = lazy(async () => ({
   default: (await import('../features/first-start/first-start-screen')).FirstStartScreen,
 }))
 
-/** Seldom needed, and with the forms of the cluster's screens. */
+/** Seldom needed, and it pulls in the forms of the cluster's screens. */
 const KeptOutScreen = lazy(async () => ({
   default: (await import('../features/cluster/kept-out/kept-out-screen')).KeptOutScreen,
 }))
@@ -31,7 +31,7 @@ const ClosingQuestion = lazy(async () => ({
   default: (await import('./closing/closing-question')).ClosingQuestion,
 }))
 
-/** The page: the shell with its screens, or what stands in front of them. */
+/** The page: the shell with its screens, or a screen that comes before them, such as sign-in. */
 export function App() {
   return (
     <CSPProvider disableStyleElements>
@@ -54,7 +54,7 @@ function Closing() {
   )
 }
 
-/** What this page can show at all, before it comes to screens. */
+/** Chooses what to show from the state of the connection, the terminal and the session. */
 function Gate() {
   const connecting = useConnection(state => state.status !== 'connected')
   const isForeign = useConnection(state => state.status === 'connecting' && state.isForeign)

@@ -11,7 +11,7 @@ import { useAction } from '../ui/use-action'
 import { answering, useClusterState } from './cluster-state'
 import { appText } from './text'
 
-/** What is wrong now, under the top bar; nothing when all is well. The worst thing only: the rest follows from it. */
+/** Shows the worst current problem under the top bar, if there is one. The other problems follow from it. */
 export function Banners() {
   const state = useClusterState()
   switch (state.is) {
@@ -35,10 +35,10 @@ export function Banners() {
   }
 }
 
-/** Of some seconds only admins are told. */
+/** Only admins are told about smaller clock errors. */
 const wrongClockMs = 2 * 60_000
 
-/** This till's clock is wrong, or perhaps is: its cashier is the first who can see to it. */
+/** Warns that this till's clock is or may be wrong: its cashier is the first who can fix it. */
 function Clocks({ deviations: all }: { deviations: TerminalStatus['clockDeviations'] }) {
   const deviations = all.filter(({ aheadMs }) => Math.abs(aheadMs) >= wrongClockMs)
   const ownId = useTerminal(state => state.welcome?.terminalId)
@@ -82,7 +82,7 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
   const timeZone = useTimeZone()
   const text = appText.noQuorum
   const { answering: up, all } = answering(status)
-  // The nodes are asked how they are more seldom than whether they confirm: they may seem well when they are not.
+  // Node health is polled less often than writes are tested, so failed nodes may still look healthy.
   const isShort = up < Math.max(1, majorityOf(all))
   const ownId = useTerminal(state => state.welcome?.terminalId)
   const runner = status.nodesAt
@@ -114,7 +114,7 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
 
 const startAgain = async () => void (await terminal.access.startAgain())
 
-/** An admin took this till's invitation back. Where it starts it asks for another one. */
+/** An admin revoked this till's invitation. After a restart, the till asks for a new one. */
 function ShutOut({ since }: { since: string }) {
   const timeZone = useTimeZone()
   const { state, busy, run } = useAction(startAgain)
@@ -132,7 +132,7 @@ function ShutOut({ since }: { since: string }) {
   )
 }
 
-/** A quorum answers, and takes no writes. */
+/** A quorum answers, but accepts no writes. */
 function Stopped({ why, since }: { why: 'full' | 'corrupt' | 'refused'; since: string }) {
   const timeZone = useTimeZone()
   const { title, body } = appText[why]

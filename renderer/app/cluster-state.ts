@@ -2,13 +2,13 @@ import type { TerminalStatus } from '#shared/contract/system'
 import { useTerminal } from '../stores/terminal'
 import { useConnection } from '../transport'
 
-/** How selling stands at this till, for the chip and the banners: one state, the worst first. */
+/** Whether this till can sell, for the chip and the banners. If several states apply, the worst wins. */
 export type ClusterState =
   | { is: 'disconnected'; since: number }
   | { is: 'unknown' }
   | { is: TerminalStatus['phase']; status: TerminalStatus }
 
-/** The worst thing that is true now, as a hook. */
+/** The worst state that applies now. */
 export function useClusterState(): ClusterState {
   const connection = useConnection()
   const status = useTerminal(state => state.status)

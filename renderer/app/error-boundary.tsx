@@ -7,9 +7,8 @@ interface State {
 }
 
 /**
- * Keeps a crash inside its screen: the rest of the page goes on. To open the screen again the page is loaded anew: its
- * script may be the one that is missing, after the application was updated under an open page. What is in the basket
- * outlives that.
+ * Confines a crash to its screen, so that the rest of the page keeps working. Reopening the screen reloads the page,
+ * because the screen's script may be missing after an update of the application. The basket survives the reload.
  */
 export class ErrorBoundary extends Component<{ children: ReactNode }, State> {
   override state: State = { error: undefined }

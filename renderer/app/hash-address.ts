@@ -1,8 +1,8 @@
 import { useHashLocation } from 'wouter/use-hash-location'
 
 /**
- * The address behind the `#`, with what is asked for behind its `?`: `#/reports/by-event?period=today`. The router's own
- * hook puts a question before the `#`, where it would stay for every screen.
+ * Keeps both path and query after the `#`: `#/reports/by-event?period=today`. The router's own hook puts the query
+ * before the `#`, where it would persist across screens.
  */
 export function useHashAddress(): [string, typeof navigate] {
   const [whole] = useHashLocation()

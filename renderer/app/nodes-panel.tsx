@@ -8,7 +8,7 @@ import type { ClusterState } from './cluster-state'
 import { appText } from './text'
 import { warningsOf } from './warnings'
 
-/** The nodes by name, and how fresh what this till shows is. */
+/** Lists the nodes, and says how fresh this till's data is. */
 export function NodesPanel({ state }: { state: ClusterState }) {
   const text = appText.nodes
   return (

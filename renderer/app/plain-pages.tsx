@@ -18,7 +18,7 @@ function PlainPage({ title, icon, children }: { title: string; icon?: ReactNode;
   )
 }
 
-/** The page has no key to a terminal, or not to the one that answers: it says how to get one. */
+/** The page has no access key, or the wrong one for this terminal. Explains how to get the right one. */
 export function WrongAddress({ why }: { why: 'noKey' | 'foreignKey' }) {
   const { title, body } = appText[why]
   return (
@@ -40,7 +40,7 @@ export function Connecting() {
   )
 }
 
-/** A signed-in user for whom no screen is meant. */
+/** Shown to a signed-in user whose role has no screens. */
 export function NoScreens({ role }: { role: string }) {
   return (
     <PlainPage title={appText.noScreens.title(role)}>

@@ -6,7 +6,7 @@ const ReadyButton = lazy(async () => ({
   default: (await import('../features/cluster/readiness/ready-button')).ReadyButton,
 }))
 
-/** Whether the doors can open, for whoever may ask. */
+/** Offers managers and admins the check whether the doors can open. */
 export function ReadyFooter() {
   if (!mayCall('manager', useUser()?.role)) return null
   return (

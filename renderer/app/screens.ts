@@ -25,7 +25,7 @@ const ClusterScreen = lazy(async () => ({
 }))
 
 export interface Screen {
-  /** Behind the `#` of the address; the screen has everything below it, too. */
+  /** The path after the `#`. The screen also handles all paths below it. */
   path: string
   name: string
   needs: RequiredRole

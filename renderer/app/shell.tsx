@@ -14,7 +14,7 @@ import { screensFor } from './screens'
 import { appText } from './text'
 import { TopBar } from './top-bar'
 
-/** What stays on the page through every screen: the top bar, what is wrong, and the screen in the room that is left. */
+/** The frame around every screen: the top bar and the banners, with the screen in the remaining space. */
 export function Shell({ user }: { user: SessionUser }) {
   const screens = screensFor(user.role)
   const first = screens[0]

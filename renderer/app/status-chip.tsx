@@ -28,15 +28,15 @@ const looks: Record<ClusterState['is'], { tone: Tone; box: string }> = {
   disconnected: stopped,
 }
 
-/** How the cluster is, in a few words; pressing it names the nodes. */
+/** The cluster's state in a few words; pressing it lists the nodes. */
 export function StatusChip() {
   const state = useClusterState()
   const { tone, box } = looks[state.is]
-  // Selling goes on, and perhaps not for long.
+  // Selling works, but is at risk.
   const isWarned =
     state.is === 'selling' &&
     (state.status.nodes.some(node => !node.answers) || warningsOf(state.status).length > 0)
-  // Nodes and milliseconds say something to whoever can do something about them.
+  // Only admins see nodes and milliseconds, since only they can act on them.
   const isAdmin = mayCall('admin', useUser()?.role)
   const says =
     isAdmin || state.is !== 'selling' ? chipText(state) : isWarned ? appText.chip.tell : appText.chip.well

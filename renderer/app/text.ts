@@ -51,7 +51,7 @@ export const appText = {
     tell: 'Tell an admin',
     label: 'Whether this house can sell',
   },
-  /** What whoever sells is told in place of the nodes. */
+  /** What sellers see instead of the list of nodes. */
   well: {
     title: 'This till',
     well: 'Everything works.',
@@ -107,7 +107,7 @@ export const appText = {
       answering === 0
         ? 'Selling is stopped: no node answers'
         : `Selling is stopped: only ${count(answering)} of ${count(all)} nodes ${isOne(answering) ? 'answers' : 'answer'}`,
-    /** Enough of them answer when they are asked how they are, and still no write is confirmed. */
+    /** Enough nodes answer health checks, but no write is confirmed. */
     titleUnconfirmed: 'Selling is stopped: the cluster does not confirm in time',
     since: (at: string) => `Since ${at}.`,
     missing: 'Missing:',

@@ -15,10 +15,10 @@ import { UserName, userLook } from './user-name'
 
 const StatusChip = loadedLater(async () => (await import('./status-chip')).StatusChip)
 
-/** It comes a moment after the counter, which nobody keeps waiting for a menu. */
+/** Loaded just after the counter, so that the counter does not wait for a menu. */
 const UserMenu = lazy(async () => ({ default: (await import('./user-menu')).UserMenu }))
 
-/** Where one is, where one can go, how the cluster is, and who is here. Its columns are those of the counter. */
+/** Shows the house, the navigation, the cluster's state and the user. Its columns match the counter's. */
 export function TopBar({ user, screens }: { user: SessionUser; screens: readonly Screen[] }) {
   const welcome = useTerminal(state => state.welcome)
   return (
@@ -62,7 +62,7 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
   )
 }
 
-/** Opens the command palette; the key that does the same stands in it. */
+/** A button that opens the command palette and shows its shortcut. */
 function FindOrDo() {
   return (
     <button
@@ -87,7 +87,7 @@ function ScreenLink({ screen }: { screen: Screen }) {
     <Link
       href={screen.path}
       aria-current={isHere ? 'page' : undefined}
-      // Clicked, not reached with Tab: the next key is for the screen.
+      // After a mouse click, drop the focus so that the next key goes to the screen.
       onClick={event => event.detail > 0 && event.currentTarget.blur()}
       className={classes(
         'flex h-8 items-center rounded-control px-2.5 text-label transition-colors',

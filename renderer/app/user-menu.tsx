@@ -13,7 +13,7 @@ import { UserName, userLook } from './user-name'
 
 const themes: readonly Theme[] = ['light', 'dark', 'system']
 
-/** Who is signed in, with what is their own, how the page looks and the way out. */
+/** The signed-in user's menu: their own account, the theme, and sign-out. */
 export function UserMenu({ user }: { user: SessionUser }) {
   const theme = useTheme(state => state.theme)
   const [, navigate] = useLocation()
@@ -61,7 +61,7 @@ async function leave() {
   try {
     await signOut()
   } catch (failure) {
-    // The page has forgotten the session either way; a terminal that could not be told loses it with the connection.
+    // The page has dropped the session either way; an unreachable terminal loses it with the connection.
     if (!isCallFailure(failure)) throw failure
   }
 }

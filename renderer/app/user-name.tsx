@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import type { SessionUser } from '#shared/contract/session'
 import { commonText } from '../ui/text/common'
 
-/** How the button looks that says who is signed in. */
+/** The style of the button that shows the signed-in user. */
 export const userLook =
   '-mr-2 flex items-center gap-2 rounded-control px-2 py-1 text-left outline-offset-0 transition-colors hover:bg-hover'
 

@@ -2,14 +2,14 @@ import type { TerminalStatus } from '#shared/contract/system'
 import { foundAt } from '../features/cluster/health/finding-text'
 import { appText } from './text'
 
-/** What an admin should see to while selling goes on. */
+/** A problem that needs an admin but does not stop selling. */
 export interface Warning {
-  /** Stays as it is while the figures in the sentence change. */
+  /** Identifies the warning, even when the figures in its sentence change. */
   about: string
   says: string
 }
 
-/** What is found with the nodes that answer, and whose clock is wrong or may be. */
+/** Warnings about the nodes that answer, and about clocks that are or may be wrong. */
 export const warningsOf = ({ nodes, clockDeviations }: TerminalStatus): Warning[] => [
   ...foundAt(nodes).map(({ is, names, says }) => ({ about: `${is} ${names}`, says })),
   ...clockDeviations.map(({ terminalId, aheadMs, isSure }) => ({

@@ -4,7 +4,7 @@ import { clockTime } from '../ui/dates'
 import type { ClusterState } from './cluster-state'
 import { appText } from './text'
 
-/** How the till is, for whoever sells at it. */
+/** The till's state, worded for sellers. */
 export function WellPanel({ state, isWarned }: { state: ClusterState; isWarned: boolean }) {
   const timeZone = useTimeZone()
   const syncedAt = 'status' in state ? state.status.syncedAt : undefined

@@ -1,4 +1,4 @@
 import { z } from 'zod'
 
-// The page's policy forbids code made from text. Imported first: a schema decides this when it is made.
+// The content security policy forbids `eval`. Import this file first: a schema reads the setting when it is created.
 z.config({ jitless: true })

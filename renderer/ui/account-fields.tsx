@@ -7,14 +7,14 @@ export interface AccountFieldsProps {
   draft: AccountDraft
   problems: Partial<AccountDraft>
   onDraft(part: Partial<AccountDraft>): void
-  /** Whoever types it makes it for themselves, and is helped by the browser. */
+  /** The user is creating their own account, so the browser may offer autofill. */
   isOwn: boolean
   nameRef?: Ref<HTMLInputElement>
-  /** What else is asked, before the password. */
+  /** Extra fields, shown before the password. */
   children?: ReactNode
 }
 
-/** What somebody is known by at a till. The fields are named as `accountProblems` names them. */
+/** The name, username and password fields. Their names match the keys of `accountProblems`. */
 export function AccountFields({ draft, problems, onDraft, isOwn, nameRef, children }: AccountFieldsProps) {
   const field = (name: keyof AccountDraft) => ({
     name,

@@ -2,7 +2,7 @@ import { newUser } from '#shared/contract/session'
 import { accountText } from './text/account'
 import { textProblem } from './text-problem'
 
-/** What somebody is known by at a till, while it is being typed. */
+/** An account while it is being typed. */
 export interface AccountDraft {
   name: string
   username: string
@@ -12,9 +12,7 @@ export interface AccountDraft {
 const { shape } = newUser
 const { problems: say } = accountText
 
-/**
- * What is wrong with it, by field. The fields of a form carry these names, so that `focusProblem` finds them.
- */
+/** The draft's problems, by field. A form's fields have these names, so that `focusProblem` finds them. */
 export function accountProblems({ name, username, password }: AccountDraft): Partial<AccountDraft> {
   const found = {
     name: isBlank(name) ? say.nameMissing : textProblem(shape.name, name, say),
@@ -24,11 +22,11 @@ export function accountProblems({ name, username, password }: AccountDraft): Par
   return Object.fromEntries(Object.entries(found).filter(([, problem]) => problem))
 }
 
-/** What is wrong with a new password. Spaces are as good in it as anything else. */
+/** The problem with a new password, if any. Spaces count like any other character. */
 export function passwordProblem(password: string): string | undefined {
   if (shape.password.safeParse(password).success) return undefined
   return password.length < (shape.password.minLength ?? 0) ? say.passwordShort : say.passwordLong
 }
 
-/** Whether nothing of it is to be seen: spaces, and marks that only steer how others are written. */
+/** Whether a text is invisible: only spaces, and formatting or control characters. */
 const isBlank = (text: string) => /^[\s\p{Cf}\p{Cc}]*$/u.test(text)

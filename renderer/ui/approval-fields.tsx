@@ -2,7 +2,7 @@ import { TextField } from './field'
 import { Select } from './select'
 import { approvalText } from './text/approval'
 
-/** Who says yes, and with which PIN: what a cashier's form asks for beside its own fields. */
+/** The fields for a supervisor and their PIN, added to a cashier's form. */
 export function ApprovalFields(props: {
   approvers: readonly { username: string; name: string }[]
   value: { username: string; pin: string }

@@ -50,7 +50,7 @@ export function Banner({ tone, title, children, actions }: BannerProps) {
   )
 }
 
-/** The same in small, inside a form or a panel. */
+/** A small `Banner`, inside a form or a panel. */
 export function Notice({ tone, title, children }: Omit<BannerProps, 'actions'>) {
   const { box, title: titleLook, Icon } = looks[tone]
   return (

@@ -1,5 +1,5 @@
 import { commonText } from './text/common'
-/** The mark: a ticket, checked. Its name stands beside it in words. */
+/** The logo, a checked ticket. Decorative: the name is written beside it. */
 export function BrandMark({ size = 24 }: { size?: number }) {
   return (
     <svg width={size} height={size} viewBox="0 0 24 24" aria-hidden="true" className="shrink-0">

@@ -13,10 +13,10 @@ const kinds = {
 
 const sizes = {
   small: 'h-7 gap-1.5 px-2.5 text-label',
-  /** Several of them in a narrow row. */
+  /** For several buttons in a narrow row. */
   tight: 'h-7 gap-1 px-1 font-[550] text-meta',
   medium: 'h-8 gap-1.5 px-3 text-label',
-  /** What fingers press: 44 px. */
+  /** Touch size: 44 px. */
   touch: 'h-11 gap-1.5 px-4 text-label',
   'touch-tight': 'h-11 gap-1.5 px-1.5 text-label',
   tender: 'h-13 low:h-11 gap-1.5 px-4 text-tender',
@@ -28,7 +28,7 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'children'> 
   icon?: ReactNode
   /** The key that does the same, shown beside the words. */
   keys?: string | undefined
-  /** What was asked is on its way: the button cannot be pressed again, and says so after 200 ms. */
+  /** The request is pending: the button cannot be pressed again, and shows this after 200 ms. */
   busy?: boolean
   children: ReactNode
 }

@@ -3,7 +3,7 @@ import { classes } from './classes'
 
 export interface CardProps {
   title?: string
-  /** What stands beside the title, at the right. */
+  /** Shown to the right of the title. */
   aside?: ReactNode
   children: ReactNode
   className?: string

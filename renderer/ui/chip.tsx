@@ -29,7 +29,7 @@ const tagTones: Record<Tone, string> = {
   danger: 'bg-danger-soft text-danger',
 }
 
-/** A word or two about a state. The tone supports the words and never stands for them. */
+/** A word or two about a state. The tone supports the words and never replaces them. */
 export function Tag({ tone = 'neutral', children }: { tone?: Tone; children: ReactNode }) {
   return (
     <span
@@ -51,7 +51,7 @@ const dotTones: Record<Tone, string> = {
   danger: 'bg-danger-fill',
 }
 
-/** A point beside words that say the same. */
+/** A coloured dot, for use beside words that say the same. */
 export function Dot({ tone }: { tone: Tone }) {
   return <span aria-hidden className={classes('size-2 shrink-0 rounded-full', dotTones[tone])} />
 }

@@ -1,4 +1,4 @@
-/** The class names that are there, as one attribute. */
+/** Joins class names, skipping falsy ones. */
 export function classes(...names: (string | false | undefined)[]): string {
   return names.filter(Boolean).join(' ')
 }

@@ -22,7 +22,7 @@ export function formatCountdown(leftMs: number): string {
 const radius = 6.5
 const girth = 2 * Math.PI * radius
 
-/** How much of a time is left, as a ring. Amber under two minutes, red under thirty seconds; the words stand beside. */
+/** The remaining time as a ring, for use beside its text. Amber under two minutes, red under thirty seconds. */
 export function CountdownRing({
   leftMs,
   totalMs,

@@ -7,7 +7,7 @@ const options = currencyCodes.map(code => ({
   label: `${code} · ${names.of(code) ?? code}`,
 }))
 
-/** A currency of the world, by the code it has; typing its code finds it. */
+/** Chooses a currency by its code; typing the code finds it. */
 export function CurrencySelect(props: {
   label: string
   value: string

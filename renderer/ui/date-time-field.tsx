@@ -6,8 +6,8 @@ import { commonText } from './text/common'
 import { TypedDay } from './typed-day'
 
 /**
- * A date and a time as a clock in the venue shows them (`2026-11-20T19:30`); `instantAt` reads them. What cannot be read
- * comes as it was typed: `momentProblem` says so.
+ * A date and time on the venue's clock (`2026-11-20T19:30`); `instantAt` reads the value. Unreadable text is passed on
+ * as typed, and `momentProblem` reports it.
  */
 export function DateTimeField({ timeZone, ...field }: TextFieldProps & { timeZone: string }) {
   const { value, hint } = field

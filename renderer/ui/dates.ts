@@ -13,7 +13,7 @@ function format(instant: string | number, timeZone: string, options: Intl.DateTi
   return known.format(typeof instant === 'string' ? Date.parse(instant) : instant)
 }
 
-// Every function below takes an instant (ISO text, or epoch milliseconds) and the IANA zone it is told in.
+// Every function below takes an instant (ISO text, or epoch milliseconds) and the IANA zone to show it in.
 
 /** `19:30` */
 export function timeOfDay(instant: string | number, timeZone: string): string {

@@ -5,18 +5,18 @@ export interface MadeDocument {
   base64: string
 }
 
-/** A viewer has read the document long before; what it still shows needs the address no more. */
+/** How long the object URL is kept. A viewer has loaded the document long before, and no longer needs the URL. */
 const keptMs = 10 * 60_000
 
 /**
- * Shows a document: in a tab of its own, to be read, printed and kept. Where no tab opens it is downloaded under its
- * name; the desktop application takes every download of ours to the computer's own viewer (electron/desktop/documents.ts).
+ * Opens a document in its own tab, for reading, printing and saving. If no tab opens, the document is downloaded under
+ * its name; the desktop application opens our downloads in the system's viewer (electron/desktop/documents.ts).
  */
 export function showDocument({ fileName, base64 }: MadeDocument): void {
   const bytes = Uint8Array.from(atob(base64), letter => letter.charCodeAt(0))
   const address = URL.createObjectURL(new File([bytes], fileName, { type: 'application/pdf' }))
   setTimeout(() => URL.revokeObjectURL(address), keptMs)
-  // A browser opens one for a few seconds after a key or a click, and blocks it when the document took longer.
+  // A browser allows a new tab only for a few seconds after a key or a click, so a slow document is blocked.
   const tab = 'ticketcd' in window ? null : window.open(address, '_blank')
   if (!tab) download(address, fileName)
 }

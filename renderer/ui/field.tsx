@@ -15,14 +15,14 @@ export interface TextFieldProps extends Omit<ComponentProps<'input'>, 'size' | '
   onValue(value: string): void
   /** What to type, where the label does not say it. */
   hint?: ReactNode
-  /** Why what was typed cannot be taken; read out when it appears. */
+  /** Why the input is invalid; screen readers announce it when it appears. */
   error?: string | undefined
   size?: 'medium' | 'touch'
-  /** Whether the label stands above the control, or is only read out. */
+  /** Whether the label is visible above the control, or only read by screen readers. */
   labelShown?: boolean
-  /** What the figure is in, at its right end: `%`, `minutes`. */
+  /** The unit, shown at the field's right end: `%`, `minutes`. */
   unit?: string
-  /** At the left end instead, as the sign of a currency stands. */
+  /** Shows the unit at the left end instead, as for a currency sign. */
   isUnitFirst?: boolean
   /** A button at its right end. */
   tool?: ReactNode

@@ -1,22 +1,22 @@
 /** Something that was found, to be opened from the command palette. */
 export interface Found {
-  /** Unique among what its finder finds. */
+  /** Unique among its finder's results. */
   id: string
   title: string
-  /** What tells it from others of the same title. */
+  /** Distinguishes results with the same title. */
   detail?: string
-  /** What must be seen of it in any case, at the end of its line: `€38.00 · reserved`. */
+  /** Always visible, at the end of the line: `€38.00 · reserved`. */
   aside?: string
-  /** Where it is shown: an address behind the `#`, such as `/orders/…`. */
+  /** The path to open, after the `#`, such as `/orders/…`. */
   path: string
 }
 
 /** Looks for things of one kind. The shell asks all finders of the screens that somebody may open. */
 export interface Finder {
-  /** Over its results: `Orders`. */
+  /** The heading above its results: `Orders`. */
   heading: string
-  /** The screen that opens what it finds: the finder is asked only where that is there. */
+  /** The screen that opens its results. The finder is used only if the user has that screen. */
   screen: string
-  /** What matches `text`, best first; `signal` aborts when the text is another one. */
+  /** The matches for `text`, best first; `signal` aborts when the text changes. */
   find(text: string, signal: AbortSignal): Promise<readonly Found[]>
 }

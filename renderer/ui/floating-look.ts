@@ -1,3 +1,3 @@
-/** How what floats above the page looks. */
+/** The style of panels that float above the page. */
 export const floatingLook =
   'rounded-card border border-line bg-surface shadow-floating outline-none animate-rise'

@@ -1,15 +1,15 @@
 /*
- * Who hears a key before the screen does, wherever the focus is. One after another in this order, whichever came to the
- * page first; whoever takes a key is the last that hears it.
+ * The listeners that get a key before the screen does, wherever the focus is. They run in this order, regardless of
+ * when they were added, until one takes the key.
  */
 const order = ['scanner', 'next-screen', 'type-ahead', 'shell', 'part'] as const
 export type KeyListener = (typeof order)[number]
 
-/** @returns whether the key is taken: then nothing behind, and not the browser either, does anything with it */
+/** @returns whether the listener takes the key; then neither later listeners nor the browser handle it */
 export type HearKey = (event: KeyboardEvent) => boolean
 
 const listeners = new Map<KeyListener, HearKey>()
-/** Keys that are pressed again, and how many in the order have heard them before. */
+/** For each replayed key, how many listeners in `order` have already had it. */
 const heardBy = new WeakMap<Event, number>()
 
 function onKeyDown(event: KeyboardEvent) {
@@ -24,7 +24,7 @@ const modifiers = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsL
 /** Whether the key only changes what the next key means. */
 export const isModifier = (event: KeyboardEvent): boolean => modifiers.has(event.key) || event.isComposing
 
-/** Has `hear` told of every key in its turn, until the function that is returned is called. */
+/** Registers `hear` for every key, at its place in `order`. Returns a function that removes it. */
 export function hearKeys(as: KeyListener, hear: HearKey): () => void {
   if (listeners.size === 0) window.addEventListener('keydown', onKeyDown, { capture: true })
   listeners.set(as, hear)
@@ -35,26 +35,26 @@ export function hearKeys(as: KeyListener, hear: HearKey): () => void {
 }
 
 /**
- * Presses a key again that `by` had taken, where the focus is now: whoever comes behind `by` hears it, and then the
- * screen. What a browser does with a key of its own accord is done for it.
+ * Replays a key that `by` had taken, at the current focus: the listeners after `by` get it, and then the screen. The
+ * browser's default action is emulated.
  */
 export function pressAgain(event: KeyboardEvent, by: KeyListener): void {
   const again = new KeyboardEvent('keydown', event)
   heardBy.set(again, order.indexOf(by) + 1)
-  // Asked twice: a listener may move the focus to the field that the key belongs in.
+  // Looked up twice: a listener may move the focus to the field that the key belongs in.
   const focused = () => document.activeElement ?? document.body
   if (focused().dispatchEvent(again)) actAsBrowser(again, focused())
 }
 
 function actAsBrowser({ key, ctrlKey, altKey, metaKey, shiftKey }: KeyboardEvent, focused: Element) {
-  // Both together are AltGr, which types signs.
+  // Ctrl and Alt together are AltGr, which types characters.
   if (ctrlKey !== altKey || metaKey) return
   if (key === 'Tab') moveFocus(focused, shiftKey ? -1 : 1)
   else if (key === 'Enter' && focused instanceof HTMLElement && focused.matches('button, a')) focused.click()
   else if (key === 'Enter' && focused instanceof HTMLInputElement) focused.form?.requestSubmit()
-  // Without a field that has the focus a browser would type where the caret was last.
+  // If no field has the focus, the browser would type where the caret was last.
   else if (!focused.matches(textFields)) return
-  // Browsers have no other way to type that can be undone, and of which the field's owner hears.
+  // `execCommand` is the only way to type that can be undone and that fires the field's input events.
   else if (key === 'Backspace') document.execCommand('delete')
   else if (key.length === 1) document.execCommand('insertText', false, key)
 }

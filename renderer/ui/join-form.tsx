@@ -11,8 +11,8 @@ import { useAction } from './use-action'
 import { focusProblem } from './use-form'
 
 /**
- * Where a till that was invited enters its code. What it sells by changes with its next start.
- * @param startsAgain nothing is sold here, so that is at once
+ * The form for an invitation code. The till switches to the new cluster at its next start.
+ * @param startsAgain restart at once, since this till is not selling
  */
 export function JoinForm({ startsAgain = false, onJoined }: { startsAgain?: boolean; onJoined?(): void }) {
   const [code, setCode] = useState('')
@@ -40,7 +40,7 @@ export function JoinForm({ startsAgain = false, onJoined }: { startsAgain?: bool
 
   return (
     <form onSubmit={submit} noValidate autoComplete="off" className="@container grid gap-3 p-4">
-      {/* The whole code is to be seen: in a narrow card the button stands below it. */}
+      {/* The whole code must be visible, so in a narrow card the button goes below it. */}
       <div className="grid items-start gap-x-2 gap-y-3 @lg:grid-cols-[minmax(0,1fr)_auto]">
         <TextField
           {...{ label: text.code, name: 'code', value: code, hint: text.hint, error: problem }}

@@ -1,14 +1,14 @@
 import { useLayoutEffect, useRef } from 'react'
 
 export interface LiveTextProps {
-  /** Calls back whenever the text may be another. @returns what ends that */
+  /** Calls the listener whenever the text may have changed. @returns a function that unsubscribes */
   follow: (listener: () => void) => () => void
   text: () => string
 }
 
 /**
- * A figure that changes many times a second: written into the document by itself, without React drawing anew, and with
- * all others of its kind five times a second, which is more than can be read.
+ * A figure that changes many times a second. It is written straight into the DOM, without a React render. All such
+ * figures are updated together five times a second, which is faster than anybody reads.
  */
 export function LiveText({ follow, text }: LiveTextProps) {
   const ref = useRef<HTMLSpanElement>(null)
@@ -17,7 +17,7 @@ export function LiveText({ follow, text }: LiveTextProps) {
     ref.current?.replaceChildren(shown)
     const write = () => {
       const now = text()
-      // The node stays: another one in its place costs the browser ten times as much.
+      // Reuse the text node: replacing it costs the browser ten times as much.
       if (now !== shown.data) shown.data = now
     }
     write()
@@ -30,7 +30,7 @@ export function LiveText({ follow, text }: LiveTextProps) {
   return <span ref={ref} />
 }
 
-/** Between two pictures of the figures, in milliseconds; one that changes by itself is written at once. */
+/** The time between two updates of the figures. An isolated change is written at once. */
 const pictureMs = 200
 const due = new Set<() => void>()
 let writtenAt = 0

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { classes } from './classes'
 import { floatingLook } from './floating-look'
 
-/** An item of a `MenuPanel`; its icon stands `absolute left-2`. */
+/** An item of a `MenuPanel`; position its icon with `absolute left-2`. */
 export const menuItemLook = classes(
   'relative flex h-8 cursor-default items-center rounded-control pr-3 pl-8 outline-none',
   'data-[highlighted]:bg-hover data-[disabled]:text-ink-off',

@@ -1,7 +1,7 @@
 import { currencySymbol } from '#shared/domain/money'
 import { TextField, type TextFieldProps } from './field'
 
-/** An amount as it is typed; `typedMinor` reads it. A price cannot be scrolled away with a wheel, as a number field's can. */
+/** A text field for an amount; `typedMinor` reads it. Unlike in a number field, the mouse wheel cannot change it. */
 export function MoneyField({ currency, ...field }: TextFieldProps & { currency: string }) {
   return (
     <TextField

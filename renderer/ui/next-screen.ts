@@ -3,8 +3,8 @@ import { hearKeys, isModifier, pressAgain } from './heard-keys'
 import { createTypeAhead, inTime, longestWaitMs } from './type-ahead'
 
 /*
- * Keys that follow a scan, or Enter in a search, are meant for the screen that this opens. They wait for that screen: the
- * screen that is being left would do something else with them.
+ * Keys that follow a scan, or Enter in a search, are meant for the screen that this opens. They wait for that screen:
+ * the screen that is being left would do something else with them.
  */
 
 const arrivals = new Set<Promise<boolean>>()

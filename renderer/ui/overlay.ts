@@ -1,17 +1,17 @@
 import { create } from 'zustand'
 
-/** What lies over the page and was opened by a key or a menu: the sheet of keys, the command palette, or one's own password. */
+/** The overlays that a key or a menu opens: the key sheet, the command palette and the password dialog. */
 export type Overlay = 'keys' | 'palette' | 'password'
 
 export interface OverlayState {
   open: Overlay | undefined
-  /** What was typed into the palette, from the moment in which it was asked for. */
+  /** The text typed since the palette was requested. */
   text: string
-  /** Enter was pressed behind the text, and the palette does not know its first match yet. */
+  /** Enter was pressed after the text, and the palette does not know its first match yet. */
   isEntered: boolean
 }
 
-/** One at a time. The shell shows it; any part of a screen may open it. */
+/** The open overlay, at most one. The shell renders it; any part of a screen may open it. */
 export const useOverlay = create<OverlayState>(() => ({ open: undefined, text: '', isEntered: false }))
 
 export function toggleOverlay(overlay: Overlay): void {
@@ -26,7 +26,7 @@ export function closeOverlay(): void {
   useOverlay.setState({ open: undefined })
 }
 
-/** The palette has all keys to itself, also while it is not yet to be seen. */
+/** An open palette takes all keys, even before it is visible. */
 export function isPaletteOpen(): boolean {
   return useOverlay.getState().open === 'palette'
 }

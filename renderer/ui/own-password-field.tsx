@@ -13,7 +13,7 @@ interface OwnPasswordFieldProps {
   ref?: Ref<HTMLInputElement>
 }
 
-/** Asks whoever sits here for the password they signed in with. That it was wrong stands under it. */
+/** Asks the signed-in user for their password. A wrong password is reported under the field. */
 export function OwnPasswordField({ value, onValue, error, state, ref }: OwnPasswordFieldProps) {
   const refused = isOwnPasswordWrong(state) ? failureSentence(state.failure).what : undefined
   return (
@@ -31,6 +31,6 @@ export function OwnPasswordField({ value, onValue, error, state, ref }: OwnPassw
   )
 }
 
-/** Whether an action failed for that reason alone, which its field says. */
+/** Whether an action failed because of a wrong password, which the field reports itself. */
 export const isOwnPasswordWrong = (state: ActionState): state is ActionState & { status: 'failed' } =>
   state.status === 'failed' && isRefusal(state.failure, 'PASSWORD_WRONG')

@@ -2,16 +2,16 @@ import type { ReactNode } from 'react'
 
 export interface PageProps {
   title: string
-  /** What it is for, in a line. */
+  /** The page's purpose, in one line. */
   intro?: string | undefined
-  /** Stands before the title: the way back. */
+  /** Shown before the title, for a back link. */
   before?: ReactNode
-  /** What stands at the right of the head. */
+  /** Shown at the right of the header. */
   actions?: ReactNode
   children: ReactNode
 }
 
-/** A page beside a navigation: what it is for, then its panels in the room that is left. */
+/** A page beside a navigation: a header, then its panels in the remaining space. */
 export function Page({ title, intro, before, actions, children }: PageProps) {
   return (
     <div className="flex min-h-0 min-w-0 flex-col gap-3 p-4">

@@ -1,13 +1,13 @@
 import { formatMoney, likelyTenders } from '#shared/domain/money'
 import { cashText } from './text/cash'
 
-/** What a customer may hand over, and what goes back. */
+/** An amount that a customer may hand over, and its change. */
 export interface Tender {
   tenderedMinor: number
   changeMinor: number
 }
 
-/** The exact sum first, then what people hand over for it. */
+/** The exact sum first, then the amounts that a customer is likely to hand over. */
 export function quickTenders(totalMinor: number, currency: string): Tender[] {
   return [totalMinor, ...likelyTenders(totalMinor, currency)].map(tenderedMinor => ({
     tenderedMinor,
@@ -15,11 +15,11 @@ export function quickTenders(totalMinor: number, currency: string): Tender[] {
   }))
 }
 
-/** The exact sum and what people hand over for it, each with the change it gives. */
+/** Buttons for the exact sum and for the likely amounts handed over, each with its change. */
 export function QuickNotes(props: {
   totalMinor: number
   currency: string
-  /** There is nothing to pay yet: the notes stand there without their change. */
+  /** There is nothing to pay yet, so the notes are shown without change. */
   isEmpty?: boolean
   disabled?: boolean
   onGiven(tenderedMinor: number): void

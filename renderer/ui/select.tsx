@@ -5,7 +5,7 @@ import { controlLook } from './field'
 export interface SelectProps<T extends string> {
   label: string
   name?: string
-  /** Whether the label stands above the control, or is only read out. */
+  /** Whether the label is visible above the control, or only read by screen readers. */
   labelShown?: boolean
   value: T
   options: readonly { value: T; label: string }[]
@@ -14,7 +14,7 @@ export interface SelectProps<T extends string> {
   size?: 'small' | 'medium' | 'touch'
 }
 
-/** One of a few: the system's own list, which every keyboard and screen reader knows. */
+/** A native select for a few options, which works with every keyboard and screen reader. */
 export function Select<T extends string>(props: SelectProps<T>) {
   const { label, name, labelShown = true, value, options, onValue, disabled, size = 'medium' } = props
   return (

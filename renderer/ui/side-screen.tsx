@@ -3,11 +3,11 @@ import { Link, Redirect, Route, Switch, useRoute } from 'wouter'
 import { classes } from './classes'
 
 export interface SidePage {
-  /** Behind the `#` of the address; a page with addresses below its own names them with `/*?`. */
+  /** The path after the `#`. A page with subpaths ends it with `/*?`. */
   path: string
   name: string
   Component: ComponentType
-  /** What stands beside the name in the navigation. */
+  /** Shown beside the name in the navigation. */
   mark?: ReactNode
 }
 

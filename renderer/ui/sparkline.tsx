@@ -8,15 +8,15 @@ export interface SparklineProps {
 
 const width = 100
 const height = 28
-/** With fewer values the line begins further to the right: what was not seen is not drawn. */
+/** With fewer values, the line begins further to the right instead of being stretched. */
 const valuesAcross = 60
 
-/** The shape of the last values, without figures: those stand beside it. */
+/** A small curve of the latest values. The caller shows the figures beside it. */
 export function Sparkline({ values, limit, className }: SparklineProps) {
   const known = values.filter(value => value !== undefined)
   const highest = Math.max(...known, 0)
   const isOver = limit !== undefined && (known.at(-1) ?? 0) > limit
-  // A limit far above all values would press them flat on the ground.
+  // A limit far above all values would flatten the curve.
   const showsLimit = limit !== undefined && highest > limit / 4
   const top = Math.max(highest, showsLimit ? limit : 0, Number.MIN_VALUE) * 1.1
   const across = Math.max(values.length, valuesAcross) - 1

@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import { TextField, type TextFieldProps } from './field'
 
-/** A line of text that offers what was said before, and takes anything else. */
+/** A text field that suggests earlier values, and accepts any other. */
 export function SuggestField({ offers, ...field }: TextFieldProps & { offers: readonly string[] }) {
   const listId = useId()
   return (

@@ -4,10 +4,10 @@ import { classes } from './classes'
 export interface Column<Row> {
   /** Unique in the table. */
   id: string
-  /** Empty above what needs no heading, such as buttons. */
+  /** Empty for a column that needs no heading, such as buttons. */
   title: string
   cell(row: Row): ReactNode
-  /** Numbers stand at the right. */
+  /** Use `end` for numbers. */
   align?: 'start' | 'end'
   className?: string
 }
@@ -18,7 +18,7 @@ export interface TableProps<Row> {
   columns: readonly Column<Row>[]
   rows: readonly Row[]
   rowKey(row: Row): string
-  /** Stands in place of the rows when there are none. */
+  /** Shown instead of the rows when there are none. */
   empty?: ReactNode
 }
 
@@ -36,7 +36,7 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: TableProps
                 'sticky top-0 h-8 whitespace-nowrap border-line border-b bg-sunken px-4 text-meta font-[550] text-ink-soft',
                 align === 'end' ? 'text-right' : 'text-left',
               )
-              // A heading that says nothing is read out all the same.
+              // Screen readers would announce an empty `th`.
               if (!title) return <td key={id} className={look} />
               return (
                 <th key={id} scope="col" className={look}>

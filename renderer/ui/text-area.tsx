@@ -4,7 +4,7 @@ import { controlLook, type TextFieldProps } from './field'
 
 type TextAreaProps = Pick<TextFieldProps, 'label' | 'value' | 'onValue' | 'hint' | 'error' | 'name'> & {
   rows?: number
-  /** Of the field itself. */
+  /** Applied to the text area itself. */
   className?: string
 }
 

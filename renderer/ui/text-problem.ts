@@ -8,10 +8,10 @@ interface Says<Missing, TooLong> {
 }
 
 /**
- * What the terminal would say against a text that is being typed, so that a form says it first: the lengths stand in the
- * contract only. Spaces around it do not count.
+ * Checks typed text against the contract's rule, so that a form reports a problem before the terminal does and the
+ * lengths are defined only once. Surrounding spaces do not count.
  *
- * @param rule the contract's own, such as `houseSettings.shape.name`
+ * @param rule the contract's schema, such as `houseSettings.shape.name`
  */
 export function textProblem<Missing, TooLong>(
   rule: TextRule,

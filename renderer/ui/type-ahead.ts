@@ -1,9 +1,6 @@
-/** Something a hand did that may have to wait for its turn: a key, or a click. */
+/** A user input that may have to wait for its turn: a key or a click. */
 export interface Act {
-  /**
-   * What it has to wait for now, if anything. Settles when that is there, to whether what was done meanwhile still means
-   * what it did.
-   */
+  /** The promise that the act must wait for now, if any. It resolves to whether the queued acts still apply. */
   awaited(): Promise<boolean> | undefined
   carryOut(): void
 }
@@ -11,18 +8,18 @@ export interface Act {
 export interface TypeAheadOptions {
   /** Settles when the screen shows what the last act did: a form that it opened has the focus then. */
   shown?(): Promise<unknown>
-  /** Acts were forgotten, since what they waited for was refused or took too long: the cashier is told. */
+  /** Called when acts are dropped because the awaited request was refused or timed out, to tell the cashier. */
   onForgotten(): void
-  /** So long (milliseconds) is waited: whoever waited longer looks at the screen first. */
+  /** The longest wait. After a longer one, the cashier should look at the screen first. */
   longestMs?: number
 }
 
 export interface TypeAhead {
-  /** @returns whether `act` waits now; else it is to be carried out by whoever asks */
+  /** @returns whether `act` was queued; if not, the caller must carry it out */
   keep(act: Act): boolean
-  /** Whether anything waits. */
+  /** Whether any act is queued. */
   isKeeping(): boolean
-  /** What waits is not meant any more. */
+  /** Drops the queued acts. */
   forget(): void
 }
 
@@ -31,16 +28,16 @@ export const longestWaitMs = 5_000
 const nextTask = () => new Promise(resolve => setTimeout(resolve))
 
 /**
- * Practised hands are faster than the cluster. What is done before an answer is there waits for it, and everything behind
- * it waits in its order; then each is carried out as if it had been done slowly.
+ * A practised cashier is faster than the cluster. An act that comes before an answer waits for it, and later acts queue
+ * behind it. Each is then carried out in order, as if it had been done slowly.
  */
 export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
   const { shown = nextTask, onForgotten, longestMs = longestWaitMs } = options
   let kept: Act[] = []
   let isCarryingOut = false
-  /** Something was done in this very turn, and is not on the screen yet. */
+  /** An act was carried out in this turn of the event loop, and the screen does not show it yet. */
   let isFresh = false
-  /** A key that has waited presses a button now: that is the same act, and does not queue again. */
+  /** A queued key is pressing a button now. That click is the same act, and does not queue again. */
   let isInAct = false
 
   function forget() {
@@ -49,7 +46,7 @@ export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
     onForgotten()
   }
 
-  /** @param first what the first of them waits for */
+  /** @param first the promise that the first queued act waits for */
   async function carryOutAll(first: Promise<boolean> | undefined) {
     let coming = first
     for (;;) {

@@ -5,9 +5,9 @@ import { TextField, type TextFieldProps } from './field'
 import { commonText } from './text/common'
 
 export interface TypedDayProps extends TextFieldProps {
-  /** The value as the house writes it, which stands in the field while nobody types. */
+  /** The formatted value, shown while the user is not typing. */
   written: string
-  /** What is meant by a text; undefined for what cannot be read, which is handed on as it stands. */
+  /** Parses a text. Returns undefined for an unreadable text, which is then passed on as typed. */
   read(typed: string): string | undefined
   /** The day of the value, `2026-11-20`, where the calendar opens. */
   day: string

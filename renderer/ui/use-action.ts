@@ -1,17 +1,17 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'react'
 import { isCallFailure } from '../transport/failures'
 
-/** Where something stands that was asked of the terminal. `failure` is for `failureSentence`. */
+/** The state of a request to the terminal. `failure` is for `failureSentence`. */
 export type ActionState = { status: 'idle' } | { status: 'busy' } | { status: 'failed'; failure: unknown }
 
 /**
- * Runs what a button or a form asks of the terminal, once at a time: while it is busy, another press is ignored.
+ * Runs a button's or form's request to the terminal, one at a time: while it is busy, another press is ignored.
  *
- * @returns the state, and `run`, which answers whether it was carried out and always stays the same.
+ * @returns the state, and a stable `run` that resolves to whether the action was carried out.
  */
 export function useAction<Args extends unknown[]>(action: (...args: Args) => Promise<void>) {
   const [state, setState] = useState<ActionState>({ status: 'idle' })
-  // Beside the state, because two presses may come before React has rendered the first.
+  // A ref as well as the state, because two presses may come before React has rendered the first.
   const running = useRef(false)
   const latest = useRef(action)
   useLayoutEffect(() => {

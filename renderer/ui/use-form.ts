@@ -20,7 +20,7 @@ export function useChecked<Found extends Problems>(
     const form = event.currentTarget
     const found = findProblems()
     const isWrong = Object.keys(found).length > 0
-    // Drawn at once: a line that hides a field with a problem opens before the field is looked for.
+    // Render synchronously, so that a collapsed section opens before its invalid field is focused.
     flushSync(() => setChecked(isWrong))
     if (isWrong) focusProblem(form, found)
     else send((event.nativeEvent as SubmitEvent).submitter?.getAttribute('value') ?? '')
@@ -35,7 +35,7 @@ interface FormOptions<Draft, Made> {
   onFailed?(): void
 }
 
-/** A form with its draft. Once it is carried out it is blank again, and `made` is the answer until the next Enter. */
+/** A form with its draft. After a successful send it is blank again, and `made` is the answer until the next Enter. */
 export function useForm<Draft extends object, Made>({
   blank,
   problemsOf,
@@ -64,7 +64,7 @@ export function useForm<Draft extends object, Made>({
   return { ...checking, action, draft, set, field, made: checking.checked ? undefined : made }
 }
 
-/** Moves the focus of a form that cannot be sent to its first field, by name, that has a problem. */
+/** Focuses the form's first field that has a problem. Fields are matched by name. */
 export function focusProblem(form: HTMLFormElement, problems: Partial<Record<string, unknown>>): void {
   const inputs = [...form.elements].filter(
     element =>

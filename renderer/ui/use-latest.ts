@@ -3,10 +3,10 @@ import { isCallFailure } from '../transport/failures'
 import type { ActionState } from './use-action'
 
 /**
- * Reads what a list shows. A later question takes the place of an earlier one, whose answer is dropped; what was read
- * before stays until the new answer is there.
+ * Reads a list's data. A later request replaces an earlier one, whose answer is dropped. The previous data stays until
+ * the new answer arrives.
  *
- * @returns the last answer, the state of the last question, and `run`, which stays the same while `read` does
+ * @returns the last answer, the state of the last request, and `run`, which is stable as long as `read` is
  */
 export function useLatest<Args extends unknown[], Answer>(read: (...args: Args) => Promise<Answer>) {
   const [state, setState] = useState<ActionState>({ status: 'idle' })
@@ -31,7 +31,7 @@ export function useLatest<Args extends unknown[], Answer>(read: (...args: Args) 
   return { state, answer, run }
 }
 
-/** `useLatest` that asks by itself: at first, and again whenever `version` is another one. */
+/** A `useLatest` that runs on mount, and again whenever `version` changes. */
 export function useRead<Answer>(read: () => Promise<Answer>, version?: unknown) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version says when to ask again
   const latest = useLatest(useCallback(read, [version]))

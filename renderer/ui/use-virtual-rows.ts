@@ -7,11 +7,11 @@ export interface VirtualRowsOptions
   extends Partial<Pick<Options, 'getItemKey' | 'overscan' | 'scrollPaddingStart' | 'scrollPaddingEnd'>> {
   count: number
   scroller: RefObject<HTMLElement | null>
-  /** On a usual screen, in pixels. */
+  /** A row's height in pixels, before scaling for a large screen. */
   heightOf(index: number): number
 }
 
-/** A long list of which only what is in view is in the document. Its rows grow with the screen. */
+/** A long list that renders only its visible rows. The rows scale with the screen. */
 export function useVirtualRows(options: VirtualRowsOptions): {
   virtual: Virtualizer<HTMLElement, Element>
   scale: number
@@ -38,7 +38,9 @@ const follow = (changed: () => void) => {
 const scaleNow = () =>
   Number.parseFloat(getComputedStyle(document.documentElement).getPropertyValue('--px')) || 1
 
-/** How much larger than usual everything is drawn on this screen (`--px` in base.css), for sizes that a script needs. */
+/**
+ * How much larger than usual everything is drawn on this screen (`--px` in base.css), for sizes that a script needs.
+ */
 function useScale(): number {
   return useSyncExternalStore(follow, scaleNow)
 }

@@ -8,8 +8,8 @@ import { newTicketType } from './make-events'
 import { houseSettings, sellingSettings } from './settings'
 
 /*
- * Everything that the audit trail records: each action with the shape of its detail. A record is never changed or deleted,
- * so a detail names people by their username and never by their name.
+ * Everything that the audit trail records: each action with the shape of its detail. A record is never changed or
+ * deleted, so a detail names people by their username and never by their name.
  */
 
 const text = z.string()

@@ -9,7 +9,10 @@ import { refusing } from '../errors/refusals'
 import { makeEventsContract } from './make-events'
 import { feedOf, reads, resume, writes } from './procedure'
 
-/** A row of the events list, with its availability. Counts are slots: `left` = capacity − sold − reserved − held − blocked. */
+/**
+ * A row of the events list, with its availability. Counts are slots: `left` = capacity − sold − reserved − held −
+ * blocked.
+ */
 export const eventSummary = z.looseObject({
   eventId: z.string(),
   name: z.string(),
@@ -30,7 +33,9 @@ export const eventSummary = z.looseObject({
 })
 export type EventSummary = z.infer<typeof eventSummary>
 
-/** One area of a house: what it is, where its seats stand, and who has its slots (`states`: shared/domain/occupancy). */
+/**
+ * One area of a house: what it is, where its seats stand, and who has its slots (`states`: shared/domain/occupancy).
+ */
 const houseArea = z.looseObject({
   area,
   /**

@@ -133,7 +133,7 @@ export const makeEventsContract = {
     .input(z.strictObject({ eventId: id, seen: eventDetails, wanted: eventDetails }))
     .output(event)
     .errors({ ...cannotMake, ...refusing('IN_THE_PAST', 'STILL_CLAIMED', 'LIMIT_EXCEEDED', 'NOT_ON_SALE') }),
-  /** Removes an event with its areas and ticket types, if none of its places was ever claimed. */
+  /** Removes an event with its areas and ticket types, if none of its places is claimed. */
   remove: writes('manager')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({}))

@@ -72,7 +72,10 @@ export function withDetails(
   }
 }
 
-/** `Harbour Lights: Sola Vey` as `harbour-lights-sola-vey`: for addresses, and the beginning of ids. Letters of other scripts fall away. */
+/**
+ * `Harbour Lights: Sola Vey` as `harbour-lights-sola-vey`: for addresses, and the beginning of ids. Letters of other
+ * scripts fall away.
+ */
 export function slugOf(name: string): string {
   return name
     .normalize('NFKD')

@@ -62,7 +62,7 @@ export const area = z.discriminatedUnion('kind', [
     areaId: id,
     name: z.string().min(1).max(80),
     capacity: z.number().int().min(0).max(1_000_000),
-    /** Slots below `capacity` that are blocked because the area was shrunk below its highest slot. */
+    /** Slots below `capacity` that are blocked to shrink the area, because a claimed slot above them has to stay. */
     withdrawn: z.array(z.number().int().min(0)).optional(),
   }),
 ])
@@ -127,7 +127,9 @@ export function whyNotOnSale(
   return type.validOn?.length && type.validOn.every(isOver) ? 'ended' : undefined
 }
 
-/** How long after its start, or its end, an event stays in the list, for late buyers and for questions at the window. */
+/**
+ * How long after its start, or its end, an event stays in the list, for late buyers and for questions at the window.
+ */
 const listedAfterStartMs = 12 * 3_600_000
 
 /** Whether an event still belongs in the list at `nowMs` (epoch milliseconds). */

@@ -31,7 +31,10 @@ export const stateOf = ({ status }: { status: OrderStateName }): OrderState => o
 export const hasValidTickets = (order: { status: OrderStateName }): boolean =>
   stateOf(order).keepsPlacesAs === 'sale'
 
-/** Whether reports count an order. One in an unknown state counts once money was taken for it, so that the takings stay whole. */
+/**
+ * Whether reports count an order. One in an unknown state counts once money was taken for it, so that the takings stay
+ * whole.
+ */
 export const countsAsRevenue = (order: {
   status: OrderStateName
   payments: readonly { status: string }[]

@@ -53,7 +53,9 @@ export const methodWords = {
 export type PaymentMethod = keyof typeof methodWords
 export const paymentMethod = z.enum(Object.keys(methodWords) as PaymentMethod[])
 
-/** `amountMinor` is what the payment settles; for cash `tenderedMinor` was handed over and the difference given back. */
+/**
+ * `amountMinor` is what the payment settles; for cash `tenderedMinor` was handed over and the difference given back.
+ */
 export const payment = z.looseObject({
   paymentId: id,
   method: paymentMethod,

@@ -8,7 +8,7 @@ import { commonText } from '../../ui/text/common'
 import { PasswordForm } from './password-form'
 import { accountText as text } from './text'
 
-/** One's own password, changed over whatever screen is open. The keys are its own meanwhile. */
+/** The dialog for changing the user's own password, over any screen. It takes all keys while it is open. */
 export function PasswordDialog() {
   const [done, setDone] = useState(false)
   return (

@@ -14,7 +14,7 @@ import { accountText as text } from './text'
 const emptyDraft = { present: '', password: '', repeat: '' }
 type Draft = typeof emptyDraft
 
-/** The password one has, and twice the one that one wants. */
+/** Asks for the current password, and twice for the new one. */
 export function PasswordForm({ onDone }: { onDone(): void }) {
   const [tries] = useState(createTryIds)
   const presentInput = useRef<HTMLInputElement>(null)

@@ -8,7 +8,10 @@ import { closingText as text } from './text'
 
 const stayOpen = async () => void (await terminal.system.stayOpen({}))
 
-/** The last window was closed on the till that others sell by: whether that was meant. Closing this one, too, ends it. */
+/**
+ * Asks for confirmation after the last window was closed on a till that other tills depend on. Closing this window too
+ * quits the application.
+ */
 export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
   const { state, busy, run } = useAction(stayOpen)
   return (

@@ -13,8 +13,8 @@ const rows: readonly KeyRow[] = keyTable
 const groups: readonly KeyGroup[] = ['sell', 'places', 'basket', 'tender', 'everywhere']
 
 /**
- * Every key with what it does. It lies over the events and the house, and leaves the keys, the basket and the tender free: a sale goes
- * on under it, so that a key can be tried while one reads about it.
+ * Lists every key with its action. The sheet covers the events and the house, but not the keys, the basket or the
+ * tender: the sale goes on, so the cashier can try a key while reading about it.
  */
 export function KeySheet() {
   return (
@@ -74,7 +74,7 @@ function Keys({ group }: { group: KeyGroup }) {
   )
 }
 
-/** The chords of a row, each as its keys; what the table shows instead is one. */
+/** The key caps of each chord in a row. A row's `shows` overrides them, as a single chord. */
 function shownKeys(row: KeyRow): string[][] {
   return row.shows ? [[...row.shows]] : row.keys.map(capsOf)
 }

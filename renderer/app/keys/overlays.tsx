@@ -10,15 +10,15 @@ const PasswordDialog = lazy(async () => ({
 }))
 const KeySheet = lazy(async () => ({ default: (await import('./key-sheet')).KeySheet }))
 
-/** By then the screen itself is there. */
+/** By then the screen itself has loaded. */
 const preloadAfterMs = 1_500
 
-/** What was opened over the screen. */
+/** Renders the open overlay. */
 export function Overlays({ screens }: { screens: readonly Screen[] }) {
   const open = useOverlay(state => state.open)
   const isEntered = useOverlay(state => state.isEntered)
   useEffect(() => {
-    // Fetched before it is asked for: whoever presses the key types on at once.
+    // Preloaded, because users start typing right after pressing the palette's key.
     const timer = setTimeout(() => void loadPalette(), preloadAfterMs)
     return () => clearTimeout(timer)
   }, [])

@@ -6,7 +6,7 @@ import { closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'
 
 const paletteFocus = '[data-own-keys]'
 
-/** Whoever opens the palette types on at once: until the focus is in it, what is typed is kept for it. */
+/** Buffers typed text for the palette until it has the focus: users start typing right after opening it. */
 function typeAhead({ key, ctrlKey, altKey, metaKey }: KeyboardEvent) {
   if (key === 'Escape') closeOverlay()
   else if (key === 'Enter') useOverlay.setState({ isEntered: true })
@@ -15,22 +15,22 @@ function typeAhead({ key, ctrlKey, altKey, metaKey }: KeyboardEvent) {
     useOverlay.setState(({ text }) => ({ text: text + key }))
 }
 
-/** What Enter presses by itself, again and again for as long as it is kept down. */
+/** The elements that a held-down Enter activates repeatedly. */
 const pressedByEnter = 'button, a, input, select'
 
-/** The keys of every screen, and what the browser would do with the counter's, which it is kept from. */
+/** Handles the keys that work on every screen, and prevents the browser's default action for the counter's keys. */
 export function useAppKeys(): void {
   useEffect(() => {
-    // At the very end: the screens go by whether somebody prevented a key.
+    // Must run last, because the screens check `defaultPrevented`.
     const last = (event: KeyboardEvent) => {
       if (isKeptFromBrowser(event)) event.preventDefault()
     }
     const stopHearing = hearKeys('shell', event => {
-      // Behind the listeners of screens that were opened since.
+      // Added again, to run after the listeners of screens that were opened since.
       window.removeEventListener('keydown', last)
       window.addEventListener('keydown', last)
       const focused = document.activeElement
-      // It was meant for what was there when the key went down, and not for what that led to.
+      // A held-down Enter was meant for the control that had the focus first, not for the next one.
       if (event.repeat && event.key === 'Enter' && focused?.matches(pressedByEnter)) return true
       if (event.key === 'Escape' && useOverlay.getState().open === 'keys') {
         closeOverlay()

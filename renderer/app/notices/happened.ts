@@ -2,9 +2,9 @@ import { stoppedPhases, type TerminalStatus } from '#shared/contract/system'
 import { appText } from '../text'
 import { warningsOf } from '../warnings'
 
-/** Something that whoever looks after the house should hear of, whatever screen is open. */
+/** A message for the person who looks after the house, shown on any screen. */
 export interface Notice {
-  /** A later one about the same takes its place. */
+  /** A later notice with the same `about` replaces this one. */
   about: string
   tone: 'ok' | 'warn' | 'danger'
   says: string

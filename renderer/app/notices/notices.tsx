@@ -13,12 +13,12 @@ import { happened, type Notice } from './happened'
 const shownForMs = 12_000
 const shownAtOnce = 4
 const healthPath = '/cluster/health'
-/** They show all of it themselves. */
+/** These pages already show everything that a notice would say. */
 const pagesThatTell = [healthPath, '/cluster/maintenance']
 
 /**
- * Tells of the cluster on every screen, and through the computer's own notifications while the window is out of sight.
- * They stand at the lower left, far from what a cashier presses, and go by themselves.
+ * Shows cluster notices on every screen, and as system notifications while the window is hidden. They appear at the
+ * lower left, away from the cashier's buttons, and disappear by themselves.
  */
 export function Notices() {
   const [shown, setShown] = useState<readonly Notice[]>([])
@@ -72,7 +72,7 @@ function Shown({ notice, onEnd }: { notice: Notice; onEnd(notice: Notice): void 
   )
 }
 
-/** Only where the person, or the desktop application, lets this page do so. */
+/** Shows a system notification, if the user or the desktop application has permitted it. */
 function tellOutside({ says }: Notice): void {
   if (document.hidden && 'Notification' in window && Notification.permission === 'granted')
     new Notification(appText.notices.title, { body: says })

@@ -8,7 +8,7 @@ import { counterPath, orderPath, ordersFoundPath } from '../../ui/paths'
 import { commonText } from '../../ui/text/common'
 import { paletteText } from './text'
 
-/** So many of a kind are enough to choose from; whoever looks for more types more. */
+/** Enough results of one kind to choose from; typing more narrows the search. */
 const mostOfAKind = 6
 
 const timeZone = () => useTerminal.getState().welcome?.timeZone ?? 'UTC'
@@ -31,7 +31,7 @@ const searchEvents = askedOnce((text, signal) =>
   terminal.events.search({ text, limit: 3 * mostOfAKind }, { signal }),
 )
 
-/** Orders that are still to be paid for and fetched, or all others, each under the name it is asked for by. */
+/** Finds either the orders that await payment and collection or all others, each under the name used to ask for it. */
 const orders = (heading: string, isOpen: boolean): Finder => ({
   heading,
   screen: '/orders',
@@ -56,7 +56,7 @@ const orders = (heading: string, isOpen: boolean): Finder => ({
   },
 })
 
-/** Events that are called so, or those in whose description the words stand: it says which. */
+/** Finds events by name, or else by description, in which case it shows the matching words. */
 const events = (heading: string, isNamed: boolean): Finder => ({
   heading,
   screen: '/counter',
@@ -97,8 +97,8 @@ const customers: Finder = {
 }
 
 /**
- * Whoever can be asked for what was typed, in the order of the palette: a surname is most often that of somebody who stands
- * at the counter to fetch what was reserved.
+ * All finders, in the palette's order. Reservations come first: a typed surname usually belongs to a customer who has
+ * come to collect one.
  */
 export const finders: readonly Finder[] = [
   orders(paletteText.reservations, true),

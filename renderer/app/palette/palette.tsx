@@ -9,7 +9,7 @@ import type { Screen } from '../screens'
 import { paletteText } from './text'
 import { type Entry, useGroups } from './use-groups'
 
-/** Finds any event, order or customer, and does any action that is possible now. The keys are its own while it is open. */
+/** Finds any event, order or customer, and runs any action that is possible now. It takes all keys while open. */
 export function Palette({ screens }: { screens: readonly Screen[] }) {
   return (
     <Dialog.Root open onOpenChange={open => open || closeOverlay()}>

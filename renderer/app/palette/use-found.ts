@@ -5,8 +5,8 @@ import type { Finder, Found } from '../../ui/finder'
 const debounceMs = 100
 
 /**
- * `old`: what is listed first may be another yet, since it is of an earlier text or somebody before it has not answered;
- * `partial`: others have yet to answer.
+ * `old`: the first result may still change, because it is for an earlier text or a finder above it has not answered.
+ * `partial`: only later finders have yet to answer.
  */
 export type Search = 'old' | 'partial' | 'complete'
 
@@ -17,8 +17,8 @@ export interface FoundGroup {
 }
 
 /**
- * What the finders know of `text`, each as soon as it answers; what was found before stays until then, so that the list
- * does not flicker. One that fails finds nothing: the others go on.
+ * Each finder's results for `text`, as soon as it answers. Its previous results stay until then, so that the list does
+ * not flicker. A finder that fails has no results, and does not affect the others.
  */
 export function useFound(finders: readonly Finder[], text: string): { groups: FoundGroup[]; search: Search } {
   const wanted = text.trim()

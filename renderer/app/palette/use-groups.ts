@@ -23,7 +23,7 @@ export interface Group {
   entries: readonly Entry[]
 }
 
-/** Everything that matches `text`: things of the house, actions that are possible now, screens. */
+/** Everything that matches `text`: the finders' results, the actions that are possible now, and screens. */
 export function useGroups(screens: readonly Screen[], text: string): { groups: Group[]; search: Search } {
   const [location, navigate] = useLocation()
   const asked = useMemo(
@@ -33,10 +33,10 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
   const { groups: found, search } = useFound(asked, text)
   const then = (act: () => void) => () => {
     closeOverlay()
-    // Behind the focus, which goes back to where it was first.
+    // Runs after the focus has returned to where it was.
     setTimeout(act)
   }
-  // At once: the next key is for what was opened, and must not be heard by the screen that is left.
+  // Navigates at once, so that the next key goes to the new screen and not to the old one.
   const open = (path: string) => () => {
     navigate(path)
     closeOverlay()

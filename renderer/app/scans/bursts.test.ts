@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { createBursts, longestGapMs } from './bursts'
 
 /**
- * Types `keys` with these gaps before each, as the page hears them: `typed` is what reaches the screen, in order. A
- * silence longer than the longest gap is told, as the page's timer does.
+ * Types `keys` with these gaps before each. `typed` is what reaches the screen, in order. A silence longer than the
+ * longest gap is reported, as the page's timer would do.
  */
 function hear(keys: readonly string[], gapsMs: readonly number[]) {
   const bursts = createBursts()

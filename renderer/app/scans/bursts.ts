@@ -1,6 +1,4 @@
-/*
- * Tells a barcode scanner, which types as a keyboard does, from a person. Times are handed in, in milliseconds.
- */
+/* Distinguishes a barcode scanner, which acts as a keyboard, from a person. The caller passes times in milliseconds. */
 
 /** A scanner's next character comes within this time; a person's seldom, and never many in a row. */
 export const longestGapMs = 40
@@ -8,12 +6,12 @@ export const longestGapMs = 40
 const longestMeanGapMs = 34
 /** No code is shorter; two or three keys may well be hit together. */
 const shortestCode = 6
-/** Without Enter behind it. */
+/** The shortest code that is accepted without a final Enter. */
 const shortestWithoutEnter = 8
 
 /** What a key turns out to be. */
 export interface Heard {
-  /** Keys that were kept back and were a person's after all: how many, the oldest first. */
+  /** How many held-back keys, oldest first, turned out to be typed by a person. */
   release: number
   /** The key itself is kept back, or belongs to a scan. */
   isTaken: boolean
@@ -33,7 +31,7 @@ const modifiers = new Set(['Shift', 'CapsLock', 'Alt', 'AltGraph', 'Control', 'M
 export function createBursts(): Bursts {
   let characters: { key: string; at: number }[] = []
 
-  /** What was kept back is a scan, or is let go. */
+  /** Reports the held-back keys as a scan, or releases them. */
   const end = (shortest: number): Omit<Heard, 'isTaken'> => {
     const kept = characters
     characters = []
@@ -50,7 +48,7 @@ export function createBursts(): Bursts {
       const isNext = last !== undefined && at - last.at <= longestGapMs
       if (key.length === 1) {
         const before = isNext ? { release: 0 } : end(shortestWithoutEnter)
-        // A space presses buttons: it begins no code.
+        // A space presses buttons, so it never begins a code.
         if (key === ' ' && characters.length === 0) return { ...before, isTaken: false }
         characters.push({ key, at })
         return { ...before, isTaken: true }

@@ -6,7 +6,7 @@ import { appText } from '../text'
 /** Where a scanned code leads, or the sentence for one that leads nowhere. */
 export type Opened = { path: string } | { says: string }
 
-/** What of a code is told: a signed one is long, and its beginning names it. */
+/** How much of a code a message shows: a signed code is long, and its beginning identifies it. */
 const toldCharacters = 24
 
 /** Looks up what a code belongs to: the order of a ticket or a receipt. */

@@ -11,7 +11,10 @@ import { useScans } from './use-scans'
 
 const shownForMs = 10_000
 
-/** Opens what is scanned, from any screen; a code that opens nothing is named, with what to do. So are keys that were lost behind it. */
+/**
+ * Opens a scanned code from any screen. If it opens nothing, a notice shows the code and what to do. Keys that were
+ * lost after the scan are reported too.
+ */
 export function Scans() {
   const [, navigate] = useLocation()
   const [said, setSaid] = useState<string>()
@@ -21,7 +24,7 @@ export function Scans() {
     const scan = ++scans.current
     const { hash } = window.location
     const isOpened = openScan(code).then(opened => {
-      // Whoever scanned another one or went elsewhere meanwhile is not taken away from there.
+      // Do not navigate if the user has scanned another code or gone elsewhere meanwhile.
       if (scans.current !== scan || window.location.hash !== hash) return false
       if ('path' in opened) navigate(opened.path)
       else setSaid(opened.says)

@@ -7,8 +7,9 @@ const takesScans = '[data-takes-scans]'
 const textFields = 'input, textarea, select, [contenteditable="true"]'
 
 /**
- * Listens for a barcode scanner on every screen, before any key is: what turns out to be a person's is passed on a
- * moment later, in its order. In a text field the characters appear as they are typed, and are taken out again.
+ * Listens for a barcode scanner on every screen, ahead of all other key listeners. Keys that turn out to be a person's
+ * are passed on a moment later, in order. In a text field, characters appear at once and are removed if they were a
+ * scan.
  */
 export function useScans(onScan: (code: string) => void): void {
   const latest = useRef(onScan)
@@ -34,7 +35,7 @@ function listen(onScan: (code: string) => void): () => void {
 
   const quiet = () => {
     const heard = bursts.quiet()
-    // What stands in a field without Enter behind it may be wanted there.
+    // Text that arrives in a field without a final Enter may be meant for that field.
     if (kept.length > 0 || !document.activeElement?.matches(textFields)) act(heard)
   }
 
@@ -45,7 +46,7 @@ function listen(onScan: (code: string) => void): () => void {
     const isShortcut = event.ctrlKey || event.altKey || event.metaKey || event.repeat
     clearTimeout(timer)
     const all = bursts.press(isShortcut ? 'Unidentified' : event.key, event.timeStamp)
-    // In a field only what ends with Enter is a scan.
+    // In a field, only input that ends with Enter is a scan.
     const isTyped = kept.length === 0 && event.key !== 'Enter' && focused?.matches(textFields)
     const heard: Heard = isTyped ? { release: 0, isTaken: all.isTaken } : all
     act(heard)
@@ -53,7 +54,7 @@ function listen(onScan: (code: string) => void): () => void {
     timer = setTimeout(() => quiet(), longestGapMs + 5)
     const isCharacter = heard.scan === undefined
     if (isCharacter && focused?.matches(textFields)) {
-      // A first character: what is in the field now is what it will be again if this is a scan.
+      // At the first character, remember the field's value, to restore it if this is a scan.
       if (kept.length === 0 && field?.element !== focused) field = undefined
       if (!isBurstOn(event, field)) field = before(focused, event)
       else field = field && { ...field, lastAt: event.timeStamp }
@@ -85,7 +86,7 @@ function before(element: Element, { timeStamp }: KeyboardEvent): FieldBefore {
 const isBurstOn = ({ timeStamp }: KeyboardEvent, field: FieldBefore | undefined) =>
   field !== undefined && timeStamp - field.lastAt <= longestGapMs
 
-/** Takes a scan out of the field it was typed into; whoever owns the field is told as if it had been deleted by hand. */
+/** Removes a scan from the field it was typed into, and fires `input` as if it had been deleted by hand. */
 function restore(field: FieldBefore | undefined) {
   const { element, value } = field ?? {}
   if (value === undefined) return
@@ -96,7 +97,7 @@ function restore(field: FieldBefore | undefined) {
         ? HTMLTextAreaElement.prototype
         : undefined
   if (!own || !element) return
-  // The setter of the prototype: React's own would take the value for known, and tell nobody.
+  // Uses the prototype's setter: React's own would record the value as known, and skip `onChange`.
   Object.getOwnPropertyDescriptor(own, 'value')?.set?.call(element, value)
   element.dispatchEvent(new Event('input', { bubbles: true }))
 }

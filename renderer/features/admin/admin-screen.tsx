@@ -8,7 +8,7 @@ import { adminText } from './text'
 import { UnreadablePage } from './unreadable-page'
 import { UsersPage } from './users/users-page'
 
-/** What only admins see, one page beside its navigation. */
+/** The admins' screen: a navigation with one page beside it. */
 export function AdminScreen() {
   const unreadable = useUnreadable(state => state.values.length)
   const { pages, navigation } = adminText

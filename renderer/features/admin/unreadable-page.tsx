@@ -13,7 +13,7 @@ import { adminText } from './text'
 
 const text = adminText.unreadable
 
-/** Every value of the cluster that could not be read, live, with the way to look at it. */
+/** Lists every unreadable value of the cluster, live, each with a way to open its key. */
 export function UnreadablePage() {
   const { known, values } = useUnreadable()
   const [, navigate] = useLocation()

@@ -7,7 +7,7 @@ import { ProofPage } from './proof/proof-page'
 import { clusterText } from './text'
 import { TillsPage } from './tills/tills-page'
 
-/** What keeps the house selling, for admins, one page beside its navigation. */
+/** The cluster's screen, for admins: a navigation with one page beside it. */
 export function ClusterScreen() {
   const { pages, navigation } = clusterText
   return (

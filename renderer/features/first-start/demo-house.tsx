@@ -12,12 +12,12 @@ async function loadDemo(): Promise<void> {
   try {
     await setUpDemo()
   } finally {
-    // Also when somebody else was first: this screen is then the wrong one.
+    // Also if somebody else set the house up first: this screen no longer applies then.
     await refreshWelcome()
   }
 }
 
-/** The way in without setting anything up. While it loads, what has arrived in the cluster is counted live. */
+/** Loads the demonstration house, which needs no setup, and shows a live count of what is loaded. */
 export function DemoHouse() {
   const { state, busy, run } = useAction(loadDemo)
   return (
@@ -39,7 +39,7 @@ function Progress() {
   const events = useEvents(state => state.ids.length)
   const doing = useTerminal(state => state.status?.starting)
   const [lastDoing, setLastDoing] = useState<string>()
-  // Between two steps the terminal says nothing; what it said last is still what is going on.
+  // The terminal reports nothing between two steps, so keep showing the last step.
   if (doing !== undefined && doing !== lastDoing) setLastDoing(doing)
   return (
     <p role="status" className="text-ink-soft">

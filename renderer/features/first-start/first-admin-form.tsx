@@ -14,7 +14,7 @@ async function makeAdmin(draft: AccountDraft): Promise<void> {
   try {
     await setUp({ ...draft, name: draft.name.trim(), username: draft.username.trim() })
   } finally {
-    // Also when somebody else was first: this screen is then the wrong one.
+    // Also if somebody else set the house up first: this screen no longer applies then.
     await refreshWelcome()
   }
 }

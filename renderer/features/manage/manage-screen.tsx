@@ -6,7 +6,7 @@ import { PinPage } from './pin/pin-page'
 import { SettingsPage } from './settings/settings-page'
 import { manageText } from './text/manage'
 
-/** What managers look after, one page beside its navigation. */
+/** The managers' screen: a navigation with one page beside it. */
 export function ManageScreen() {
   const { pages, navigation } = manageText
   return (

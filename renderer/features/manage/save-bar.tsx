@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { FailureNotice } from '../../ui/failure-notice'
 import type { ActionState } from '../../ui/use-action'
 
-/** What is under a form: how it stands, and its buttons. Always there, so that nothing moves when something changes. */
+/** The bar under a form, with its state and buttons. Always shown, so that the layout does not shift. */
 export function SaveBar({
   label,
   says,

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { isCallFailure, terminal } from '../../transport'
 
-/** What this house sells in: what stands in a form before somebody says otherwise. */
+/** The house's currency, which is the default in forms. */
 export function useHouseCurrency(): string {
   const [currency, setCurrency] = useState('EUR')
   useEffect(() => {
@@ -9,7 +9,7 @@ export function useHouseCurrency(): string {
       try {
         setCurrency((await terminal.events.choices()).currency)
       } catch (failure) {
-        // The list beside it says what is wrong with the connection.
+        // The list on the same page reports connection problems.
         if (!isCallFailure(failure)) throw failure
       }
     }

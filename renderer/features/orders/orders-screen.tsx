@@ -4,7 +4,7 @@ import { FindPage } from './find/find-page'
 import { forgetSearch } from './find/finding'
 import { OrderPage } from './order/order-page'
 
-/** Orders after they were made: found, looked at, and everything that is done with them. */
+/** The screen for finding, viewing and changing existing orders. */
 export function OrdersScreen() {
   useEffect(() => forgetSearch, [])
   return (
@@ -20,7 +20,7 @@ export function OrdersScreen() {
   )
 }
 
-/** The router has decoded most of it already; what is left of it may not be decoded twice. */
+/** The router has already decoded most of the text, so decoding it again may fail. */
 function decoded(part: string): string {
   try {
     return decodeURIComponent(part)

@@ -25,11 +25,11 @@ const looks: Record<Status, { tone: Tone; icon: ReactNode }> = {
   void: { tone: 'neutral', icon: <Ban size={12} aria-hidden /> },
 }
 
-/** How an order stands, in words with a shape; the colour supports them. */
+/** An order's state as words and a shape; the colour only supports them. */
 export function StatusTag(props: {
   status: Status
   invoiced: boolean
-  /** Money came back: some of what it cost, or all. */
+  /** Whether part or all of the money was refunded. */
   refunded?: 'partly' | 'all' | undefined
   dueBack?: boolean
 }) {

@@ -11,7 +11,7 @@ import { useAsked } from './use-asked'
 import { useHouseMoment, useTelling } from './use-house'
 import { rowsOf, useReports } from './use-reports'
 
-/** Stands in front of a report that is about one event: which one? */
+/** Asks for the event, before a report that is about one event. */
 export function ChooseEvent({ name }: { name: ReportName }) {
   const [asked] = useAsked()
   const { day } = useHouseMoment()

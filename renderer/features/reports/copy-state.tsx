@@ -10,10 +10,10 @@ import { reportsText } from './text'
 
 const text = reportsText.copy
 
-/** Why no report can be read now: the copy they are read from is being made, or has failed. */
+/** Explains why no report can be read now: the reporting copy is being built, or has failed. */
 export function CopyState({ state }: { state: Exclude<WarehouseState, { phase: 'live' }> }) {
   if (state.phase === 'failed') return <Failed problem={state.problem} />
-  // Opened within a moment: a sentence that comes and goes would be noise.
+  // Opening usually takes a moment, so the message is delayed to avoid a flash.
   if (state.phase === 'opening')
     return (
       <Said icon={<Database size={28} strokeWidth={1.5} aria-hidden />} title={text.opening} isLate>

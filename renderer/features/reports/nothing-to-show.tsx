@@ -7,12 +7,12 @@ import { reportsText } from './text'
 
 const text = reportsText.empty
 
-/** Why there is nothing, and a time in which there may be more. */
+/** Explains why a report is empty, and suggests a period that may have data. */
 export function NothingToShow(props: {
   asked: Asked
   period: Period
   isOfNow: boolean
-  /** What there is none of, where that is no sale. */
+  /** The message for a report whose rows are not sales. */
   none?: { title: string; body: string } | undefined
 }) {
   const { asked, period, isOfNow, none = text } = props

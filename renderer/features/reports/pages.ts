@@ -2,32 +2,32 @@ import type { ReportName } from '#shared/domain/reports'
 import type { Asked } from './rules/asked'
 import type { NamedPeriod } from './rules/days'
 
-/** How a report is drawn: `by` names its columns of what is told apart, `value` the one that is drawn. */
+/** How a report is drawn: `by` names the category columns, `value` the column that is plotted. */
 export interface ChartPlan {
   as: 'bars' | 'columns' | 'line' | 'heat'
   by: readonly string[]
   value: string
-  /** The column that says what the value is a part of: bars stand in front of it, the longest first. */
+  /** The column with the total that the value is a part of. Bars are drawn over that total, the longest first. */
   of?: string
 }
 
-/** What a report's own page adds to what stands in shared/domain/reports.ts. */
+/** What a report's page adds to its definition in shared/domain/reports.ts. */
 export interface ReportPage {
   /** In the navigation. */
   name: string
   group: 'today' | 'sales' | 'house' | 'corrections'
   chart?: ChartPlan
-  /** Shown unless somebody chooses; `none` for what is told as it stands now, whenever it was sold. */
+  /** The default period; `none` for a report of the current state, regardless of when tickets were sold. */
   period?: NamedPeriod | 'none'
-  /** What the page says when it has no rows, where they are not sales. */
+  /** The message for an empty report whose rows are not sales. */
   none?: { title: string; body: string }
   /** It is about one event: without one, the page asks for it. */
   needsEvent?: true
-  /** Above its table stands the house, every seat by when it was sold. */
+  /** Shows a seat map above the table, coloured by when each seat was sold. */
   showsHouse?: true
-  /** Beside the event stands the last one like it, or another that somebody chooses. */
+  /** Compares the event with the last similar one, or with one that the user chooses. */
   comparesEvents?: true
-  /** Where a row leads: to another report, about what the row's columns say; or to the order that a column names. */
+  /** A row's link: to another report, filtered by the row's columns, or to the order that a column names. */
   leadsTo?: { report: ReportName; by: Partial<Record<keyof Asked | 'day', string>> } | { order: string }
 }
 
@@ -142,7 +142,7 @@ export const reportPages: Record<Exclude<ReportName, 'overview' | 'seats-packed'
   },
 }
 
-/** What is shown of a report unless somebody chooses. */
+/** A report's default period. */
 export const usualPeriod = ({ period }: ReportPage): NamedPeriod =>
   period === undefined ? '28-days' : period === 'none' ? 'everything' : period
 

@@ -4,12 +4,12 @@ export interface ReportHeadProps {
   title: string
   /** What its amounts are gross or net of. */
   about: string
-  /** The time it is about: on paper, where there is no filter to read it from. */
+  /** The period covered. Shown on paper, where the filter is not. */
   when: string
   children?: ReactNode
 }
 
-/** The question of a page, and what can be done with its answer. */
+/** A page's heading, which is its question, and its actions. */
 export function ReportHead({ title, about, when, children }: ReportHeadProps) {
   return (
     <header className="flex min-h-10 shrink-0 items-start gap-3 print:mb-4">

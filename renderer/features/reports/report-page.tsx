@@ -25,7 +25,7 @@ import { useAsked } from './use-asked'
 import { useHouseMoment, useTelling } from './use-house'
 import { rowsOf, useReports } from './use-reports'
 
-/** Pixels of a chart, and of one bar with its room where there are few. */
+/** In pixels: a chart's height, and the height per bar when there are few bars. */
 const chartHeight = 208
 const barHeight = 32
 
@@ -33,7 +33,7 @@ function heightOf(chart: ChartData): number {
   return chart.as === 'bars' ? Math.min(chartHeight, chart.points.length * barHeight) : chartHeight
 }
 
-/** Any report: its question, a chart, and the table under it. What one has of its own stands in pages.ts. */
+/** The page of any report: its question, a chart and the table. pages.ts has the specifics of each report. */
 export function ReportPage({ name, page }: { name: ReportName; page: PageOfReport }) {
   const [asked, ask] = useAsked()
   const { day: today } = useHouseMoment()
@@ -62,7 +62,7 @@ export function ReportPage({ name, page }: { name: ReportName; page: PageOfRepor
   )
 
   const when = isOfNow ? reportsText.filter.asItStands : periodText(period, today)
-  // Whoever reads it on paper or in a file sees no filter.
+  // Spells the filter out, since a printout or a file does not show the filter bar.
   const subject = [event && `${event.name}, ${event.when}`, asked.eventType, ...narrowedTo(asked), when]
     .filter(Boolean)
     .join(' · ')

@@ -13,7 +13,7 @@ const groups = Object.entries(reportsText.groups).map(([group, title]) => {
   return { title, names: group === 'today' ? [...overview, ...names] : names }
 })
 
-/** Every report by its short name. What was chosen for one is kept for the next. */
+/** Lists every report by its short name. The filter carries over from one report to the next. */
 export function ReportsNav() {
   return (
     <nav

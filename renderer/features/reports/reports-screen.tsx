@@ -13,7 +13,7 @@ import { useAsked } from './use-asked'
 
 const pages = Object.entries(reportPages) as [ReportName, PageOfReport][]
 
-/** What was sold, for managers: an overview of today, and one page a report. */
+/** Sales reports for managers: an overview of today, and one page per report. */
 export function ReportsScreen() {
   const copy = useReportingCopy()
   useEffect(followReportingCopy, [])

@@ -9,7 +9,7 @@ import { useLive } from './use-reports'
 
 const text = reportsText.stamp
 
-/** At which change of the cluster everything on the page is true, and whether it goes on by itself. */
+/** Shows the cluster revision of the page's figures, and whether they update automatically. */
 export function Stamp({ page, onAgain }: { page: ReportPage | undefined; onAgain: () => void }) {
   const timeZone = useTimeZone()
   const isLive = useLive(state => state.isLive)

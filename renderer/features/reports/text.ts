@@ -6,7 +6,7 @@ import type { NamedPeriod } from './rules/days'
 /** `Fri 18–19`: 1 is Monday. */
 const hourText = (weekday: number, hour: number) => `${weekdays[weekday - 1]} ${hour}–${(hour + 1) % 24}`
 
-/** What the reports say beside what stands in shared/domain/reports.ts. */
+/** The reports' strings, apart from those in shared/domain/reports.ts. */
 export const reportsText = {
   navigation: 'Reports',
   overview: 'Overview',
@@ -148,7 +148,7 @@ export const reportsText = {
     tickets: 'Tickets',
     orders: 'Orders',
     reserved: 'Reserved, not paid',
-    /** Of a day that is not over only the hours that are. */
+    /** For an unfinished day, only the completed hours are compared. */
     against: (days: string, hour: number | undefined) =>
       `Compared with ${days}${hour === undefined ? '' : `, both until ${String(hour).padStart(2, '0')}:00`}`,
     from: (value: string) => `from ${value}`,

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { type Asked, addressOf, readAsked } from './rules/asked'
 
-/** What the address asks for, and how to ask for something else: then it is another address. */
+/** The parameters in the address, and a setter that navigates to a new address. */
 export function useAsked(): [asked: Asked, ask: (asked: Asked) => void] {
   const search = useSearch()
   const [path, navigate] = useLocation()

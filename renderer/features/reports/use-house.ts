@@ -7,13 +7,13 @@ import type { Telling } from './rules/value-text'
 
 const minuteMs = 60_000
 
-/** The business day and the hour of now; the same value until either is another. */
+/** The current business day and hour. The object stays the same until either changes. */
 export function useHouseMoment(): HouseMoment {
   const { day, hour } = houseMoment(useNow(minuteMs), useHouseDays())
   return useMemo(() => ({ day, hour }), [day, hour])
 }
 
-/** In what a page tells its values; `currency` is undefined until it has any. */
+/** The settings for formatting a page's values; `currency` is undefined until the page has data. */
 export function useTelling(currency = ''): Telling {
   const { timeZone, businessDayStartsAt } = useHouseDays()
   return useMemo(

@@ -6,17 +6,17 @@ import { useReportingCopy } from '../../stores/reporting-copy'
 import { terminal } from '../../transport'
 import { useLatest } from '../../ui/use-latest'
 
-/** Whether the pages read again by themselves. */
+/** Whether the pages refresh automatically. */
 export const useLive = create<{ isLive: boolean }>(() => ({ isLive: true }))
 
-/** Nobody reads figures faster; in milliseconds. */
+/** The time between refreshes: nobody reads figures faster. */
 const betweenReadsMs = 3_000
 
 const read = (questions: string) => terminal.reports.read(JSON.parse(questions) as ReportQuestion[])
 
 /**
- * Reads reports at one revision, and reads them again when something was sold, while the page is looked at.
- * @returns one page for each question; those of the last ones until the new ones are there
+ * Reads reports at one revision, and reads them again after a sale while the page is visible.
+ * @returns one page for each question; the previous pages stay until the new ones arrive
  */
 export function useReports(questions: readonly ReportQuestion[]) {
   const { state, answer, run } = useLatest(read)

@@ -12,7 +12,7 @@ import { signInText as text } from './text'
 
 type DemoUser = Welcome['demoUsers'][number]
 
-/** One button a demonstration user: pressing it signs them in. Only a demonstration data folder has any. */
+/** One sign-in button per demonstration user. Only a demonstration data folder has such users. */
 export function DemoUsers({ users }: { users: readonly DemoUser[] }) {
   const [chosen, setChosen] = useState<string>()
   const action = useAction((user: DemoUser) => signIn(user.username, user.password))
@@ -51,7 +51,7 @@ export function DemoUsers({ users }: { users: readonly DemoUser[] }) {
   )
 }
 
-/** The page has the password that the demonstration gave them, and they may have changed it. */
+/** The page knows only a demonstration user's original password, which may have been changed. */
 function Failure({ state, name }: { state: ActionState; name: string }) {
   if (state.status !== 'failed' || !isRefusal(state.failure, 'SIGN_IN_FAILED'))
     return <FailureNotice state={state} />

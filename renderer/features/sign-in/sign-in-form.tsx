@@ -91,14 +91,14 @@ export function SignInForm({ terminalId }: { terminalId: string }) {
   )
 }
 
-/** A pause is said only while it lasts; the button counts it down. */
+/** The pause is shown only while it lasts; the button counts it down. */
 function SignInFailure({ state, paused }: { state: ActionState; paused: boolean }) {
   if (state.status !== 'failed' || !isRefusal(state.failure, 'SIGN_IN_PAUSED'))
     return <FailureNotice state={state} />
   return paused && <Notice tone="danger" title={failureSentence(state.failure).what} />
 }
 
-/** The time in which no try for `username` is taken, by this page's monotonic clock. */
+/** The time until `username` may try again, by this page's monotonic clock. */
 function usePause(username: string) {
   const [paused, setPaused] = useState({ username: '', until: 0 })
   const leftMs = useCountdown(paused.username === username ? paused.until : 0)
@@ -109,7 +109,7 @@ function usePause(username: string) {
   return { pausedSeconds: Math.ceil(leftMs / 1_000), pause }
 }
 
-/** Who helps somebody who cannot sign in any more; at the worst, the owner of the computer. */
+/** Says who can help with a forgotten password; as a last resort, the owner of the computer. */
 function ForgottenPassword() {
   const [before, after] = text.forgottenByAll
   return (
@@ -124,7 +124,7 @@ function ForgottenPassword() {
   )
 }
 
-/** Why whoever was signed in here is not any more, where they did not leave themselves. */
+/** Says why the last session ended, unless the user signed out. */
 function SessionOver() {
   const why = useSession(state => (state.status === 'signed-out' ? state.why : undefined))
   if (!why || why === 'signed-out') return null

@@ -4,7 +4,7 @@ import { DemoUsers } from './demo-users'
 import { SignInForm } from './sign-in-form'
 import { Tonight } from './tonight'
 
-/** In front of the counter: what is on tonight, and who is at this till. */
+/** Shows tonight's events and the sign-in form. */
 export function SignInScreen() {
   const welcome = useTerminal(state => state.welcome)
   if (!welcome) return null
@@ -13,7 +13,7 @@ export function SignInScreen() {
     <div className="grid min-h-0 grow place-items-center">
       <main
         className={classes(
-          // On a large screen it is a sheet in the middle, and no corner of an empty page.
+          // On a large screen, centre it as a sheet, so that it does not sit in the corner of an empty page.
           'grid h-full w-full overflow-hidden',
           'min-[1400px]:max-h-130 min-[1400px]:max-w-300 min-[1400px]:rounded-card min-[1400px]:shadow-floating',
           isDemo

@@ -11,7 +11,7 @@ export const signInText = {
 
   who: 'Who is at this till?',
   demo: 'Demonstration house: click a name to sign in.',
-  /** A demonstration user whose password is another by now. */
+  /** For a demonstration user whose password was changed. */
   typeIt: (name: string) => `${name}’s password was changed.`,
   typeItNext: 'Type it on the right.',
   signInAs: (name: string, role: string) => `Sign in as ${name}, ${role}`,
@@ -34,7 +34,7 @@ export const signInText = {
   ],
   newPasswordCommand: 'npm run cli -- new-password',
 
-  /** Why the terminal ended the session that was here. */
+  /** Why the terminal ended the last session. */
   over: {
     disabled: {
       title: 'You were signed out: this account is disabled.',

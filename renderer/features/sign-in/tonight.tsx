@@ -84,7 +84,7 @@ function placesText({ status, left }: EventSummary): string {
   return status === 'on-sale' ? commonText.placesLeft(left) : text.notOnSale
 }
 
-/** Nobody has signed in: whoever reads it wants to know whether they can sell. */
+/** Says whether this till can sell, which people want to know before they sign in. */
 function ReadyLine({ version }: { version: string }) {
   const phase = useTerminal(state => state.status?.phase)
   return (

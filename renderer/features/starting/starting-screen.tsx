@@ -7,7 +7,7 @@ import { startingText as text } from './text'
 
 const slowAfterSeconds = 20
 
-/** The terminal is coming up, and what it is doing. Nothing within the first 200 ms. */
+/** Shows the terminal's progress while it starts, but nothing in the first 200 ms. */
 export function StartingScreen() {
   const status = useTerminal(state => state.status)
   return (

@@ -1,4 +1,4 @@
-/** What a supervisor's yes is called, wherever it is asked for. */
+/** The strings of a supervisor's approval, for every form that asks for one. */
 export const approvalText = {
   by: 'Supervisor',
   pin: 'PIN',

@@ -1,4 +1,4 @@
-/** The words of cash that is handed over, wherever it is taken. */
+/** The strings about cash handed over, for every form that takes cash. */
 export const cashText = {
   given: 'Cash given',
   exact: 'Exact',

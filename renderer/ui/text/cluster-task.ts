@@ -16,5 +16,5 @@ const words: Partial<Record<string, string>> = {
   restore: 'restoring a backup',
 } satisfies Record<ClusterTask['task'] | 'restore', string>
 
-/** What somebody else is doing with the cluster; a newer till may know more. */
+/** The name of another admin's cluster task. A newer till may run tasks that this one does not know. */
 export const clusterTaskText = (task: string): string => words[task] ?? 'another task'

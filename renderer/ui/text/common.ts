@@ -1,8 +1,8 @@
 import type { Role } from '#shared/domain/roles'
 
 /**
- * The catalogue of English strings. What several screens say stands here; what one screen says stands in the
- * `text.ts` beside it. Sentences with figures are functions, so that a language decides the order of its words.
+ * The English strings that several screens share; a screen's own are in the `text.ts` beside it. Sentences with figures
+ * are functions, so that each language can choose its word order.
  */
 export const commonText = {
   product: 'TickETCD',

@@ -23,8 +23,8 @@ export function failureSentence(failure: unknown): Sentence {
 }
 
 /**
- * Why a question about a lost answer has none, where waiting alone brings none and somebody has to help; undefined where
- * the connection, the cluster or a sign-in only has to come back.
+ * Explains why checking a lost answer failed, if somebody has to step in. Undefined if it is enough to wait for the
+ * connection, the cluster or a sign-in.
  */
 export function whyUnanswered(failure: unknown): string | undefined {
   const waits = ['OUTCOME_UNKNOWN', 'NO_QUORUM', 'STARTING', 'NOT_SIGNED_IN', 'EDITED_MEANWHILE'] as const

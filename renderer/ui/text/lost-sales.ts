@@ -9,6 +9,6 @@ export function lostPlaces({ places, tickets }: Pick<LostSale, 'places' | 'ticke
   return tickets > places.length ? `${named} and ${count(tickets - places.length)} more` : named
 }
 
-/** How a till is called that may miss sales: `Foyer (T02)`, or `T02` where nobody has named it. */
+/** The name of a till that may have lost sales: `Foyer (T02)`, or `T02` if it has no name. */
 export const tillName = ({ terminalId, name }: { terminalId: string; name: string }) =>
   name === terminalId ? terminalId : `${name} (${terminalId})`

@@ -1,4 +1,4 @@
-/** What is said of a new PIN, wherever it is set. */
+/** The strings for a new PIN, for every form that sets one. */
 export const pinText = {
   pin: 'PIN',
   pinHint: 'Four to eight digits. Five wrong tries lock it; a new PIN unlocks it.',

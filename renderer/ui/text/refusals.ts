@@ -419,7 +419,7 @@ const sentences: Sentences = {
   }),
 }
 
-/** A refusal in the words of the person it is told to. */
+/** A refusal, worded for the user. */
 export function refusalSentence(refusal: Refusal): Sentence {
   // The code and the data of one refusal belong together by the type of Refusal; TypeScript cannot follow that.
   const sentence = sentences[refusal.code] as (data: Refusal['data']) => Sentence

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { bytes, duration } from './units'
 
-/** With the space that any text has. */
+/** Replaces the no-break space with an ordinary one. */
 const plain = (text: string) => text.replace('\u00a0', ' ')
 
 it.each([

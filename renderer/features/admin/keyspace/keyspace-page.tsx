@@ -12,14 +12,14 @@ import { Results } from './results'
 
 const text = adminText.keyspace
 
-/** A window on what is in the cluster: get, prefix, range, now or at a revision of the past. Never writes. */
+/** A read-only view of the cluster's keys: get, prefix or range, now or at a past revision. */
 export function KeyspacePage() {
   const [answer, setAnswer] = useState<Answer>()
   const { state, busy, run } = useAction(async (draft: QueryDraft) =>
     setAnswer(await terminal.admin.query(queryOf(draft))),
   )
   const named = new URLSearchParams(useSearch()).get('key')
-  // The key that a link names, or the question looked at before.
+  // Opens with the key that a link names, or else with the previous query.
   useEffect(() => {
     if (named !== null) askFor({ kind: 'get', key: named })
     const draft = useQueryDraft.getState()

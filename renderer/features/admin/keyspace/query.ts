@@ -4,7 +4,7 @@ import { adminText } from '../text'
 
 export type QueryKind = 'prefix' | 'get' | 'range'
 
-/** A question to the keyspace while it is being typed; `revision` is empty for the newest state. */
+/** A keyspace query while it is being typed; `revision` is empty for the newest state. */
 export interface QueryDraft {
   kind: QueryKind
   key: string
@@ -20,17 +20,17 @@ export type Row = Answer['rows'][number]
 
 const emptyDraft: QueryDraft = { kind: 'prefix', key: '', to: '', revision: '', limit: 100 }
 
-/** Lives past the page, so that one comes back to what one was looking at. */
+/** Outlives the page, so that the admin comes back to the same query. */
 export const useQueryDraft = create<QueryDraft>(() => emptyDraft)
 
-/** Prepares a question; the page asks it when it opens. */
+/** Prepares a query; the page runs it when it opens. */
 export function askFor(draft: Partial<QueryDraft>): void {
   useQueryDraft.setState({ ...emptyDraft, ...draft })
 }
 
 export type QueryProblems = Partial<Record<'key' | 'to' | 'revision', string>>
 
-/** What is wrong with the question, by field. */
+/** The query's problems, by field. */
 export function queryProblems({ kind, key, to, revision }: QueryDraft): QueryProblems {
   const text = adminText.keyspace
   const problems: QueryProblems = {}
@@ -41,7 +41,7 @@ export function queryProblems({ kind, key, to, revision }: QueryDraft): QueryPro
   return problems
 }
 
-/** The question as the contract, and `cli query`, take it. */
+/** The query in the form that the contract and `cli query` take. */
 export function queryOf({ kind, key, to, revision, limit }: QueryDraft): KeyspaceQuery {
   const at = revision.trim() === '' ? {} : { revision: Number(revision) }
   if (kind === 'get') return { get: key, ...at }

@@ -13,7 +13,7 @@ import { SchemaList } from './schema-list'
 
 const text = adminText.salesQuery
 
-/** A question of SQL to this till's reporting copy, with what stands in it beside. Never writes. */
+/** Runs a read-only SQL query on this till's reporting copy, and shows the copy's schema beside it. */
 export function SalesQueryPage() {
   const [sql, setSql] = useState<string>(text.example)
   const [answer, setAnswer] = useState<QueryAnswer>()

@@ -6,11 +6,11 @@ import { adminText } from '../text'
 
 const text = adminText.salesQuery
 
-/** What stands in the reporting copy: each table opens to its columns, with what is said of them. */
+/** The tables of the reporting copy. Each expands to its columns and their descriptions. */
 export function SchemaList() {
   const [tables, setTables] = useState<readonly CopyTable[]>([])
   useEffect(() => {
-    // Where the terminal does not answer, the question beside it says so.
+    // A failure is ignored here: the query form reports when the terminal does not answer.
     terminal.reports.schema({}).then(
       answer => setTables(answer.tables),
       () => {},

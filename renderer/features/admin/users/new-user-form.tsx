@@ -22,7 +22,7 @@ interface Draft extends AccountDraft {
 const emptyDraft: Draft = { name: '', username: '', role: 'cashier', password: '' }
 const roles = staffRecord.shape.role.options
 
-/** One more user. After it is made the form is empty again for the next one. */
+/** Creates a user, then clears itself for the next one. */
 export function NewUserForm({ onMade }: { onMade(user: UserSummary): void }) {
   const [tries] = useState(createTryIds)
   const nameInput = useRef<HTMLInputElement>(null)

@@ -19,12 +19,12 @@ const text = adminText.users
 interface StaffCardProps {
   user: UserSummary
   onChanged(user: UserSummary): void
-  /** Somebody else changed them meanwhile. */
+  /** Called when somebody else has changed the user meanwhile. */
   onOutdated(): Promise<unknown>
   onClose(): void
 }
 
-/** Everything an admin may change of somebody, saved together. Of themselves that is the name. */
+/** Edits a staff member and saves all changes together. On their own account admins can change only the name. */
 export function StaffCard({ user, onChanged, onOutdated, onClose }: StaffCardProps) {
   const isOwn = useUser()?.username === user.username
   const [draft, setDraft] = useState<StaffDraft>(emptyStaffDraft)
@@ -45,7 +45,7 @@ export function StaffCard({ user, onChanged, onOutdated, onClose }: StaffCardPro
     },
   )
 
-  // To be read: the admin tells it to whoever it is for.
+  // Not masked: the admin has to read it out to the user.
   const secret = (name: 'password' | 'pin') => ({
     name,
     label: text.secrets[name],

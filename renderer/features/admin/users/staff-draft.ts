@@ -4,7 +4,7 @@ import { mayCall } from '#shared/domain/roles'
 import { accountProblems } from '../../../ui/account'
 import { pinText } from '../../../ui/text/pin'
 
-/** What an admin has changed of somebody so far. What is not in it stays as it is, whoever changes that meanwhile. */
+/** An admin's unsaved changes to a user. Other fields are left alone, even if somebody else changes them meanwhile. */
 export interface StaffDraft {
   changes: Partial<StaffRecord>
   /** Empty: they keep the one they have. */
@@ -15,14 +15,14 @@ export interface StaffDraft {
 
 export const emptyStaffDraft: StaffDraft = { changes: {}, password: '', pin: '' }
 
-/** What can be changed of a user, as it is now. */
+/** The current values of a user's editable fields. */
 export const recordOf = ({ name, role, state }: UserSummary): StaffRecord =>
   staffRecord.parse({ name, role, state })
 
 /** Whether somebody with this record gives approvals, and so has a PIN. */
 export const hasPin = ({ role, state }: StaffRecord) => state === 'active' && mayCall('manager', role)
 
-/** What is wrong with it, by field. */
+/** The draft's problems, by field. */
 export function staffProblems(
   { username }: UserSummary,
   { name }: StaffRecord,

@@ -6,7 +6,7 @@ import { terminal } from '../../../transport'
 import { useAction } from '../../../ui/use-action'
 import { hasPin, recordOf, type StaffDraft } from './staff-draft'
 
-/** Saves what an admin changed of `user`. Sent again after a lost answer, nothing of it is done twice. */
+/** Saves an admin's changes to `user`. A retry after a lost answer applies nothing twice. */
 export function useStaffChange(options: {
   user: UserSummary
   onChanged(user: UserSummary): void
@@ -29,7 +29,7 @@ export function useStaffChange(options: {
       tries.pin.done()
       onChanged(changed)
     } catch (failure) {
-      // What the admin has not touched is shown, and sent, as it is now.
+      // Reload, so that untouched fields are shown and sent with their current values.
       if (isRefusal(failure, 'EDITED_MEANWHILE')) await onOutdated()
       throw failure
     }

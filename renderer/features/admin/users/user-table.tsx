@@ -9,7 +9,7 @@ const text = adminText.users
 
 interface UserTableProps {
   users: readonly UserSummary[]
-  /** The username of whoever is being changed. */
+  /** The username of the user being edited. */
   chosen: string | undefined
   onChoose(username: string): void
 }

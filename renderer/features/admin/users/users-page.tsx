@@ -15,7 +15,7 @@ import { UserTable } from './user-table'
 
 const text = adminText.users
 
-/** Who may sign in. Beside them the form of whoever was chosen, or of a new user. */
+/** Lists the staff, beside the form for the chosen user or a new one. */
 export function UsersPage() {
   const [users, setUsers] = useState<readonly UserSummary[]>()
   const [chosenName, setChosenName] = useState<string>()
@@ -65,7 +65,7 @@ function Waiting() {
   )
 }
 
-/** Customers do not work here: a till shows them where they buy. */
+/** Sorts by name and leaves out customers, who are shown at the counter instead. */
 function byName(users: readonly UserSummary[]): UserSummary[] {
   return users.filter(({ role }) => role !== 'customer').sort((a, b) => a.name.localeCompare(b.name))
 }

@@ -13,16 +13,16 @@ interface AccessFormProps {
   draft: AccessDraft
   onDraft(draft: AccessDraft): void
   secretsKeptBy: AccessState['secretsKeptBy']
-  /** What is being done with it. */
+  /** The action in progress. */
   busy: 'test' | 'save' | undefined
   said?: string | undefined
-  /** It corrects the access in use, which has what is left empty here. */
+  /** The form edits the current settings: empty fields keep their values. */
   isEdit?: boolean
   onTest?(): void
   onSave(): void
 }
 
-/** Where another cluster is, and what lets this till in. */
+/** The form for another cluster's addresses and this till's credentials. */
 export function AccessForm(props: AccessFormProps) {
   const { draft, onDraft, secretsKeptBy, busy, said, isEdit = false, onTest, onSave } = props
   const { problems, submit } = useChecked(

@@ -32,7 +32,7 @@ export function AccessPage() {
     const answer = await terminal.access.save(wanted ? { access: accessFrom(wanted) } : {})
     setNodes(answer.nodes)
     setSaid(answer.saved ? text.form.saved : text.form.notSaved)
-    // What is secret does not stay on the page longer than it must.
+    // Clear the secrets from the page as soon as possible.
     if (answer.saved) setDraft(emptyDraft)
     await read.run()
   })

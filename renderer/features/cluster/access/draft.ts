@@ -3,7 +3,7 @@ import { accessText } from './text'
 
 const text = accessText.form
 
-/** What is typed, as it stands in the fields. */
+/** The raw text of the form's fields. */
 export interface AccessDraft {
   endpoints: string
   namespace: string
@@ -30,7 +30,7 @@ const endpointsIn = (typed: string) => typed.split(/[\s,]+/).filter(endpoint => 
 const isEndpoint = (endpoint: string) =>
   /^https?:\/\/[^/\s?#@]+:\d+\/?$/.test(endpoint) && URL.canParse(endpoint)
 
-/** What is wrong with it, by field; whether it leads anywhere, the test says. */
+/** The draft's problems, by field. Only the connection test can say whether the settings work. */
 export function problemsIn({ endpoints, namespace, username, password }: AccessDraft): Problems {
   const addresses = endpointsIn(endpoints)
   return {
@@ -41,7 +41,7 @@ export function problemsIn({ endpoints, namespace, username, password }: AccessD
   }
 }
 
-/** The same for the terminal: what is empty is left out. */
+/** The draft as the terminal takes it, without the empty fields. */
 export function accessFrom({ endpoints, namespace, ...credentials }: AccessDraft): WantedAccess {
   const given = Object.entries(credentials).filter(([, value]) => value !== '')
   return { endpoints: endpointsIn(endpoints), namespace, ...Object.fromEntries(given) }

@@ -6,7 +6,7 @@ import { accessText } from './text'
 
 const text = accessText.form
 
-/** A certificate or a key: pasted, or read from a file of whoever is at the page. */
+/** A certificate or a key: pasted, or read from a file that the user picks. */
 export function PemField({
   label,
   value,

@@ -5,7 +5,7 @@ import { accessText } from './text'
 
 const text = accessText.role
 
-/** The least a till needs in a cluster with users, as commands to run there. */
+/** The commands that grant a till its minimum rights in a cluster with users. */
 export function RoleCard({ namespace, username }: { namespace: string; username: string }) {
   const commands = roleCommands(namespace || 'ticketcd/', username || 'till')
   return (

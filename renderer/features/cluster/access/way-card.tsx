@@ -6,7 +6,7 @@ import { accessText } from './text'
 
 const text = accessText.result
 
-/** What came of a test: of each node how far the way leads, and what to do where it ends. */
+/** The result of a connection test: how far it got with each node, and what to do about a failure. */
 export function WayCard({ nodes }: { nodes: readonly NodeTest[] | undefined }) {
   return (
     <Card title={text.title} className="min-h-0">
@@ -43,7 +43,7 @@ function NodeWay({ node }: { node: NodeTest }) {
   )
 }
 
-/** As far as it went well, where it ended, and what was not tried. */
+/** The steps that passed, the one that failed, and those that were not tried. */
 function Steps({ endpoint, wrong }: { endpoint: string; wrong: ReturnType<typeof explain> }) {
   const steps = stepsTo(endpoint)
   const end = steps.indexOf(wrong.step)
@@ -77,11 +77,11 @@ function Warning({ children }: { children: string }) {
   )
 }
 
-/** Nobody shows a certificate where nothing is encrypted. */
+/** An unencrypted connection has no certificate steps. */
 function stepsTo(endpoint: string): ConnectionStep[] {
   const all = Object.keys(accessText.steps) as ConnectionStep[]
   return endpoint.startsWith('https:') ? all : all.filter(step => !step.endsWith('certificate'))
 }
 
-/** What is sent there can be read by others on the way. */
+/** Whether others on the network can read the traffic to this endpoint. */
 const isReadable = (endpoint: string) => /^http:\/\/(?!127\.|localhost|\[::1\])/.test(endpoint)

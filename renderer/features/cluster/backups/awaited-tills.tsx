@@ -11,7 +11,7 @@ import { backupsText } from './text'
 const text = backupsText.awaited
 const tries = createTryIds()
 
-/** Tills that are to say what they had sold; one that will not come back is waited for until somebody says so. */
+/** Tills that have yet to report their sales. Each is awaited until an admin says that it will not come back. */
 export function AwaitedTills({ tills }: Pick<MissingSales, 'tills'>) {
   const giveUp = useAction(async (terminalId: string) => {
     const wanted = { terminalId }

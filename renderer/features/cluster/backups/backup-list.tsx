@@ -13,11 +13,11 @@ import { backupsText } from './text'
 const text = backupsText.list
 
 interface BackupListProps extends Pick<BackupsState, 'backups' | 'ownerId' | 'task'> {
-  /** Absent where none is restored from here. */
+  /** Absent if backups cannot be restored from here. */
   onRestore: ((backup: Backup) => void) | undefined
 }
 
-/** The backups of this till's folder, each with what was found in it. */
+/** The backups in this till's folder, each with the result of its check. */
 export function BackupList({ backups, ownerId, task, onRestore }: BackupListProps) {
   const timeZone = useTimeZone()
   const now = useNow(60_000)

@@ -13,7 +13,7 @@ import { RestoreCard } from './restore-card'
 import { isStillTold } from './still-told'
 import { backupsText as text } from './text'
 
-/** Whether the house could come back from a disaster, and the way back. */
+/** Shows whether the house could recover from a disaster, and offers the restore. */
 export function BackupsPage() {
   const now = useBackups()
   const [chosenName, setChosenName] = useState<string>()
@@ -21,7 +21,7 @@ export function BackupsPage() {
   const time = useNow(60_000)
   const lost = (now?.lostSales ?? []).filter(({ settled }) => !settled || isStillTold(settled.at, time))
   const { sales, tills } = useMissing()
-  /** Whoever comes to decide about them finds them first, and they do not move when that is done. */
+  /** Missing sales come first if there are any when the page opens, and stay in place once they are settled. */
   const [isForMissing] = useState(sales.length + tills.length > 0)
   const missing = (
     <>

@@ -12,7 +12,7 @@ import { backupsText } from './text'
 
 const text = backupsText.byHand
 
-/** How a cluster that runs on other machines is restored there. */
+/** The commands for restoring a cluster that runs on other machines. */
 export function ByHandCard({ backup: { name, takenAt }, onClose }: { backup: Backup; onClose(): void }) {
   const timeZone = useTimeZone()
   const [opened] = useState(Date.now)

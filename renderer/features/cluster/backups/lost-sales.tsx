@@ -23,7 +23,7 @@ import { backupsText } from './text'
 const text = backupsText.lost
 const tries = createTryIds()
 
-/** What tills had sold and the cluster does not know: people hold these tickets, and their places are kept. */
+/** The sales that the cluster has lost. Customers hold these tickets, so their places are kept from sale. */
 export function LostSales({ sales }: { sales: readonly LostSale[] }) {
   const timeZone = useTimeZone()
   const now = useNow(60_000)
@@ -121,7 +121,7 @@ export function LostSales({ sales }: { sales: readonly LostSale[] }) {
   )
 }
 
-/** Its number, which leads to the order where there is one. */
+/** A lost sale's number, linked to the order if that exists. */
 function OrderNumber({ number, orderId, action, settled }: LostSale) {
   if (!action && !settled?.broughtBack) return number
   return (
@@ -131,7 +131,7 @@ function OrderNumber({ number, orderId, action, settled }: LostSale) {
   )
 }
 
-/** Its places, and what is to be known of them. */
+/** A lost sale's places, with any notes about it. */
 function Places({ sale, why }: { sale: LostSale; why: string | undefined }) {
   const { tickets, action, status } = sale
   const isOwed = orderStates[status].owes

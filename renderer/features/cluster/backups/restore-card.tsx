@@ -13,7 +13,7 @@ import { backupsText } from './text'
 
 const text = backupsText.restore
 
-/** What a restore takes away, and the question. Focus goes to the answer that changes nothing. */
+/** Shows what a restore would lose and asks for confirmation. The button that changes nothing gets the focus. */
 export function RestoreCard({ backup: { name, takenAt }, onClose }: { backup: Backup; onClose(): void }) {
   const keep = useRef<HTMLButtonElement>(null)
   useEffect(() => keep.current?.focus(), [])

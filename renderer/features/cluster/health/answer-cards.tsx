@@ -30,7 +30,7 @@ const inks: Record<Answer['tone'], string> = {
   danger: 'text-danger',
 }
 
-/** What an evening depends on, each as a question, its answer, and what that rests on. */
+/** One card for each question that an evening depends on, with the answer and its evidence. */
 export function AnswerCards({ health }: { health: ClusterHealth }) {
   const phase = useTerminal(state => state.status?.phase)
   const nodesAt = useTerminal(state => state.status?.nodesAt?.terminalId)

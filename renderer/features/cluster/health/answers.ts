@@ -6,7 +6,7 @@ import { dayAndTime, timeOfDay } from '../../../ui/dates'
 import { duration } from '../../../ui/text/units'
 import { healthText } from './text'
 
-/** One of the questions an admin has before an evening: the answer in a few words, and what it rests on. */
+/** A question that an admin has before an evening, with a short answer and its evidence. */
 export interface Answer {
   question: string
   value: string
@@ -15,19 +15,19 @@ export interface Answer {
 }
 
 const dayMs = 86_400_000
-/** Beyond it a figure would promise more than anybody knows. */
+/** A forecast beyond this is too uncertain to give as a figure. */
 const forYearsDays = 3 * 365
-/** With less, an admin should do something this week. */
+/** With space left for fewer days, an admin should act this week. */
 const fewDays = 14
 const littleShare = 0.2
-/** There is one each hour while the cluster of a till runs, and at least one a day elsewhere. */
+/** Backups are hourly while a till's own cluster runs, and at least daily otherwise. */
 const oldBackupMs = 26 * 3_600_000
-/** A till writes every few seconds: without a younger answer nobody knows. */
+/** A till writes every few seconds, so an older write says nothing about the present. */
 const oldWriteMs = 10_000
-/** A cashier feels it from here on. */
+/** A cashier notices confirmations slower than this. */
 const slowConfirmationMs = 250
 
-/** @param phase how selling stands at this till, as the chip on every screen says it */
+/** @param phase this till's phase, as the chip on every screen shows it */
 export function canSell(
   health: ClusterHealth,
   phase: TerminalStatus['phase'] | undefined,
@@ -38,7 +38,7 @@ export function canSell(
   const { answering, voters, needed } = quorumOf(health.nodes)
   const { lastWrite } = health
   if (phase === 'no-quorum') {
-    // Of those that it has no address of, this till knows nothing.
+    // This till knows nothing about nodes whose address it lacks.
     if (health.nodes.some(({ endpoint }) => endpoint === undefined)) return no(text.notReached)
     return no(answering < needed ? text.noQuorum(answering, voters, needed) : text.unconfirmed)
   }
@@ -110,7 +110,7 @@ export function howLongSpace({ space, nodes }: ClusterHealth): Answer {
     return unknown(nodes.some(({ answers }) => answers) ? healthText.notTold : text.silent)
   if (quotaBytes === undefined) return unknown(text.used(usedBytes))
   const used = text.usedOf(usedBytes, quotaBytes)
-  // Its files are full of what was changed since, whatever is in use.
+  // Old revisions can fill a node's files, however little of them is in use.
   if (nodes.some(({ findings }) => findings.some(({ is }) => is === 'full')))
     return { question, value: text.none, evidence: used, tone: 'danger' }
   if (1 - fileBytes / quotaBytes < littleShare)

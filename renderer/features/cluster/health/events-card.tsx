@@ -30,7 +30,7 @@ const toneOf: Record<ClusterEvent['is'], keyof typeof looks> = {
   'till-cut-off': 'warn',
 }
 
-/** What happened to the cluster and to this till, the newest first, each day below its name. */
+/** The events of the cluster and of this till, the newest first, grouped by day. */
 export function EventsCard({ events }: { events: readonly ClusterEvent[] }) {
   const [onlyWarnings, setOnlyWarnings] = useState(false)
   const timeZone = useTimeZone()

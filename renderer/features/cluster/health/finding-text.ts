@@ -5,9 +5,9 @@ import { duration } from '../../../ui/text/units'
 interface FindingText {
   says(nodes: string, value: number, isOne: boolean): string
   next: string
-  /** What helps, among what can be done with the cluster. */
+  /** The maintenance task that fixes the problem. */
   helps?: ClusterTask['task']
-  /** It helps at once, and harms nobody who sells. */
+  /** The task helps at once, and does not disturb selling. */
   isSafe?: true
 }
 
@@ -72,7 +72,7 @@ export const findingText: Record<Finding['is'], FindingText> = {
   },
 }
 
-/** What was found, the most urgent first, each with the nodes it concerns. */
+/** The findings, the most urgent first, each with the nodes it concerns. */
 export function foundAt(nodes: readonly { name: string; findings?: readonly Finding[] | undefined }[]) {
   const kinds = Object.keys(findingText) as Finding['is'][]
   return kinds.flatMap(is => {
@@ -84,6 +84,6 @@ export function foundAt(nodes: readonly { name: string; findings?: readonly Find
   })
 }
 
-/** What was found, as one sentence of some nodes. */
+/** A finding as one sentence about the named nodes. */
 export const findingSentence = ({ is, value = 0 }: Finding, names: readonly string[]): string =>
   findingText[is].says(new Intl.ListFormat('en-GB').format(names), value, names.length === 1)

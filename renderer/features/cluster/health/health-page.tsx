@@ -13,7 +13,7 @@ import { NodeCard } from './node-card'
 import { healthText as text } from './text'
 import { ToDoCard } from './to-do-card'
 
-/** Whether the house can sell tonight, and how the nodes are that it sells by. */
+/** Shows whether the house can sell tonight, and the state of its nodes. */
 export function HealthPage() {
   const health = useCluster(state => state.health)
   useEffect(followCluster, [])
@@ -67,7 +67,7 @@ function Health({ health }: { health: ClusterHealth }) {
   )
 }
 
-/** How old the picture is: without a connection to the till it stands still. */
+/** The age of the data shown, which stops updating without a connection to the till. */
 function Measured({ at }: { at: string }) {
   const now = useNow(1_000)
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')

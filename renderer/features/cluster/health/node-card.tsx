@@ -23,11 +23,11 @@ function stateOf({ answers, endpoint, findings }: ClusterNode): { tone: Tone; st
 export interface NodeCardProps {
   node: ClusterNode
   points: readonly NodePoint[]
-  /** With what only somebody who knows etcd reads. */
+  /** Also show the figures for etcd experts. */
   isAdvanced: boolean
 }
 
-/** One node: how it is, how fast, how full. What to do about it stands above all of them. */
+/** One node's state, speed and space. Any advice is shown above all the nodes. */
 export function NodeCard({ node, points, isAdvanced }: NodeCardProps) {
   const { name, role, version, computer, endpoint } = node
   const { tone, state } = stateOf(node)

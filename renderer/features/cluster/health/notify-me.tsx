@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { Button } from '../../../ui/button'
 import { healthText as text } from './text'
 
-/** Lets a browser tell of the cluster while its window is out of sight. The desktop application always may. */
+/** Asks the browser for permission to notify while its window is hidden. The desktop application always has it. */
 export function NotifyMe() {
   const [permission, setPermission] = useState(() =>
     'Notification' in window ? Notification.permission : undefined,

@@ -5,10 +5,10 @@ import { healthText } from './text'
 
 const { raft: text, unknown, none } = healthText
 
-/** A node in etcd's own words, for whoever looks for a fault in it. */
+/** A node's figures in etcd's own terms, for troubleshooting. */
 export function RaftFigures({ node }: { node: ClusterNode }) {
   const { endpoint, commitMs, peerMs, dbSizeBytes, alarms, memberId } = node
-  // A node that tells of itself had nothing to time.
+  // If the node reports its metrics, a missing time means that it had nothing to time.
   const missing = node.quotaBytes === undefined ? unknown : none
   const rows = {
     [text.commit]: commitMs === undefined ? undefined : duration(commitMs),

@@ -148,7 +148,7 @@ export const healthText = {
   unknown: 'not known',
   none: '–',
 
-  /** For whoever knows etcd: its own names for what it measures. */
+  /** Etcd's own names for its metrics, for experts. */
   raft: {
     commit: 'Backend commit, p99',
     peers: 'Peer round trip, p99',

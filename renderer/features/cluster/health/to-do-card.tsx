@@ -13,7 +13,7 @@ import { clusterText } from '../text'
 import { healthText as text } from './text'
 import { clocksToDo, type ToDo, toDo } from './to-do'
 
-/** What an admin should see to now, with what helps beside it. Not there while all is well. */
+/** The problems that need an admin now, each with its remedy. Hidden while all is well. */
 export function ToDoCard({ health }: { health: ClusterHealth }) {
   const status = useTerminal(state => state.status)
   const { state, busy, run } = useAction(beginClusterTask)
@@ -43,7 +43,7 @@ export function ToDoCard({ health }: { health: ClusterHealth }) {
   )
 }
 
-/** What is being done about it, or why that did not work. */
+/** The progress of the task that fixes this item, or why it failed. */
 function courseOf({ task }: ToDo, last: TaskState | undefined): string | undefined {
   if (!last || last.phase === 'done' || JSON.stringify(last.task) !== JSON.stringify(task)) return undefined
   const sentence = taskSentence(last)

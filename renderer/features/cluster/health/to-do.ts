@@ -12,15 +12,15 @@ export interface ToDo {
   is: Finding['is'] | 'disk' | 'not-saving' | 'missing' | 'not-compared' | 'no-backup' | `clock of ${string}`
   says: string
   next: string
-  /** Selling stands still, or would with the next failure. */
+  /** Selling has stopped, or would stop with the next failure. */
   isUrgent: boolean
-  /** Where one press helps. */
+  /** The task that fixes it with one press, if any. */
   task?: ClusterTask
-  /** Else the page that has more. */
+  /** Otherwise, the page with more details. */
   page?: 'maintenance' | 'backups'
 }
 
-/** Below it a node may not find the room for its next file. */
+/** With less free disk space, a node may have no room for its next file. */
 const leastFreeBytes = 1_000_000_000
 const urgent: readonly Finding['is'][] = ['full', 'silent', 'certificate', 'corrupt']
 
@@ -47,7 +47,7 @@ function atDisk({ diskFreeBytes }: ClusterHealth): ToDo[] {
 
 function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
   const found = foundAt(health.nodes)
-  // A write meets it sooner than the nodes tell.
+  // A write finds the cluster full before the nodes report it.
   if (phase === 'full' && found[0]?.is !== 'full')
     found.unshift({ is: 'full', names: [], says: findingSentence({ is: 'full' }, []) })
   return found.map(({ is, names: [first = ''], says }) => ({

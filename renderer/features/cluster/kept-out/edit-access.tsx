@@ -7,7 +7,7 @@ import { useAction } from '../../../ui/use-action'
 import { AccessForm } from '../access/access-form'
 import { accessFrom, emptyDraft } from '../access/draft'
 
-/** Where what this till knows of its cluster is corrected. It is used at once, if that lets it in. */
+/** Corrects this till's connection settings. They are used at once if they let the till in. */
 export function EditAccess({ access, now }: { access: AccessState; now: NonNullable<AccessState['now']> }) {
   const [draft, setDraft] = useState({
     ...emptyDraft,

@@ -13,7 +13,7 @@ async function findAt(host: string): Promise<void> {
   await terminal.access.startAgain()
 }
 
-/** Where somebody says where the computer with the nodes is now; the till knows it when it sees it. */
+/** Asks for the new address of the computer that runs the nodes; the till verifies that it is the same computer. */
 export function InviterForm() {
   const { field, action, submit } = useForm({
     blank: () => ({ host: '' }),

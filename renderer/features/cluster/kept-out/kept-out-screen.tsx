@@ -12,7 +12,7 @@ import { EditAccess } from './edit-access'
 import { InviterForm } from './inviter-form'
 import { keptOutText as text } from './text'
 
-/** No node lets this till in. What is in the way, and what whoever stands in front of it can do. */
+/** Shown when no node lets this till in: the problem, and what the person at the till can do. */
 export function KeptOutScreen({ status }: { status: TerminalStatus }) {
   const timeZone = useTimeZone()
   const { state, answer: access } = useRead(() => terminal.access.state())
@@ -43,7 +43,7 @@ export function KeptOutScreen({ status }: { status: TerminalStatus }) {
   )
 }
 
-/** Nodes with the same trouble stand together: they may all be on one computer. */
+/** Groups nodes that have the same problem: they may all be on one computer. */
 function Problems({ nodes }: { nodes: TerminalStatus['nodes'] }) {
   const problems = [...new Set(nodes.map(({ problem }) => problem))]
   const withProblem = (problem: string | undefined) =>

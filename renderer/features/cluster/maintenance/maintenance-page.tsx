@@ -12,7 +12,7 @@ import { TaskRow } from './task-row'
 import { canBeDone, groups, type TaskName } from './tasks'
 import { maintenanceText as text } from './text'
 
-/** What can be done with the cluster; each says first what it does to selling, and its course stands beside it. */
+/** The maintenance tasks. Each explains its effect on selling before it starts, and shows its progress. */
 export function MaintenancePage() {
   const health = useCluster(state => state.health)
   useEffect(followCluster, [])

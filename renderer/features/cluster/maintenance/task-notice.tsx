@@ -6,7 +6,7 @@ import { Spinner } from '../../../ui/spinner'
 import { useAction } from '../../../ui/use-action'
 import { taskSentence, maintenanceText as text } from './text'
 
-/** What is being done now, or how the last thing ended. */
+/** The running task, or the outcome of the last one. */
 export function TaskNotice({ task }: { task: TaskState }) {
   const { name, done } = text.tasks[task.task.task]
   const sentence = taskSentence(task)

@@ -15,13 +15,13 @@ export interface TaskRowProps {
   nodes: readonly ClusterNode[]
   /** Sales that are under way. */
   openBaskets: number
-  /** Nothing else is being done. */
+  /** No other task is running. */
   isFree: boolean
   isOpen: boolean
   onOpen(isOpen: boolean): void
 }
 
-/** One thing that can be done. It takes two presses, with what it does to selling in between. */
+/** One task. The first press shows its effect on selling, the second starts it. */
 export function TaskRow({ name, nodes, openBaskets, isFree, isOpen, onOpen }: TaskRowProps) {
   const words = text.tasks[name]
   return (
@@ -57,7 +57,7 @@ function TaskForm({ name, nodes, onEnd }: Pick<TaskRowProps, 'name' | 'nodes'> &
   const [size, setSize] = useState<Size>(nodes.length === 3 ? '5' : '3')
   const [peerUrl, setPeerUrl] = useState('')
   const { state, busy, run } = useAction(beginClusterTask)
-  // It may have been stopped, or come back, while this stood open.
+  // The chosen node may have stopped or come back while the form was open.
   const node = fit?.find(each => each.name === chosen) ?? fit?.[0]
   const begin = async (event: FormEvent) => {
     event.preventDefault()

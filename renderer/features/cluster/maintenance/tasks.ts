@@ -3,14 +3,14 @@ import type { RunBy } from '#shared/domain/run-by'
 
 export type TaskName = ClusterTask['task']
 
-/** What can be done, in the order of how often it is wanted. */
+/** The tasks, the most often used first. */
 export const groups: Record<'practice' | 'nodes' | 'advanced', readonly TaskName[]> = {
   practice: ['drill', 'make-room'],
   nodes: ['resize', 'replace', 'stop', 'start', 'add-member', 'remove-member'],
   advanced: ['defragment', 'compact', 'disarm', 'move-leader'],
 }
 
-/** Nodes that this application runs are looked after in another way than those of others. */
+/** Some tasks apply only to nodes that this application runs, and some only to nodes that others run. */
 const needs: Partial<Record<TaskName, RunBy>> = {
   drill: 'this-till',
   resize: 'this-till',
@@ -23,7 +23,7 @@ const needs: Partial<Record<TaskName, RunBy>> = {
 
 export const canBeDone = (task: TaskName, runBy: RunBy): boolean => (needs[task] ?? runBy) === runBy
 
-/** While these are done, each node in turn does not answer. */
+/** During these tasks, each node in turn stops answering. */
 export const restsNodes: readonly TaskName[] = ['make-room', 'defragment']
 
 const fits: Partial<Record<TaskName, (node: ClusterNode) => boolean>> = {
@@ -35,7 +35,7 @@ const fits: Partial<Record<TaskName, (node: ClusterNode) => boolean>> = {
   'move-leader': node => node.role === 'follower',
 }
 
-/** The nodes it can be done with, the most telling first; undefined for what is done with all of them. */
+/** The nodes that a task applies to, the best choice first; undefined for a task on the whole cluster. */
 export function nodesFor(task: TaskName, nodes: readonly ClusterNode[]): ClusterNode[] | undefined {
   const isFit = fits[task]
   // A drill that kills a follower is hardly felt; a node that is silent is the one to replace.

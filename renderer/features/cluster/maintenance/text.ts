@@ -2,7 +2,7 @@ import type { ClusterTask, TaskState, TaskStep } from '#shared/contract/cluster'
 import { counted } from '../../../ui/text/common'
 import { duration } from '../../../ui/text/units'
 
-/** A cashier waits so long for the others to choose a leader, and not longer. */
+/** The longest that a cashier should have to wait for a leader election. */
 const longPauseMs = 5_000
 
 /** What each task is called, what it does to selling, and how it ended. */
@@ -130,7 +130,7 @@ export const maintenanceText = {
   } satisfies Record<ClusterTask['task'], TaskWords>,
 }
 
-/** What is being done now, or how it ended. */
+/** A task's current step, or its outcome. */
 export function taskSentence({ phase, step, pauseMs, problem }: TaskState): string {
   if (phase === 'running') return step ? maintenanceText.steps[step.is](step.node ?? '') : ''
   if (phase === 'failed') return problem ?? ''

@@ -3,7 +3,7 @@ import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
 import { proofText as text } from './text'
 
-/** How far the proof is that is under way. */
+/** The progress of the running proof. */
 export function Progress({
   done,
   total,

@@ -9,11 +9,11 @@ import { Tills } from './tills'
 import { TopicRow } from './topic-row'
 import { verdictOf } from './verdict'
 
-/** What a proof found, in plain statements: the verdict, each with its figures, and every till's. */
+/** A proof's result in plain statements: the verdict, each topic with its figures, and each till's result. */
 export function Result({ result, running }: { result: ProofResult; running: ProofState['running'] }) {
   const timeZone = useTimeZone()
   const { says, box, ink, Icon } = verdictOf(result)
-  // What is wrong comes first.
+  // Topics with violations come first.
   const topics = [...proofTopics].sort((a, b) => Number(b in result.found) - Number(a in result.found))
   const at = `${shortDay(result.at, timeZone)} ${clockTime(result.at, timeZone)}`
   return (

@@ -11,7 +11,7 @@ interface TopicText {
   /** What is true when nothing is wrong. */
   holds(result: ProofResult): string
   wrong(found: number): string
-  /** What to do then. */
+  /** What to do about a violation. */
   next: string
 }
 

@@ -4,7 +4,7 @@ import type { ProofResult, ProofTopic, ProofViolation } from '#shared/contract/p
 import { keyPath, orderPath } from '../../../ui/paths'
 import { proofText as text } from './text'
 
-/** One question of a proof: what holds, with its figures; or what does not, with its keys and what to do. */
+/** One topic of a proof: its figures if it holds; otherwise the violations, their keys and what to do. */
 export function TopicRow({ topic, result }: { topic: ProofTopic; result: ProofResult }) {
   const { holds, wrong, next } = text.topics[topic]
   const found = result.found[topic] ?? 0

@@ -8,7 +8,7 @@ const looks = {
   danger: { box: 'border-danger-line bg-danger-soft', ink: 'text-danger', Icon: TriangleAlert },
 }
 
-/** What a proof comes to, and how it looks. A till that did not answer may show anything. */
+/** A proof's verdict and its style. A till that did not answer gives a warning, since it may be showing anything. */
 export function verdictOf({ found, terminals }: Pick<ProofResult, 'found' | 'terminals'>) {
   const wrong = Object.values(found).reduce((sum, own) => sum + own, 0)
   if (wrong > 0) return { says: text.wrong(wrong), ...looks.danger }

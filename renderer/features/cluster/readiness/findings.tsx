@@ -16,7 +16,7 @@ const verdicts = [
   { says: text.yes, tone: 'text-ok' },
 ] as const
 
-/** Looks at everything that has to be well before the doors open, and says what is not and what to do; that first. */
+/** Runs the checks before the doors open. Failed checks come first, each with what to do. */
 export function Findings() {
   const [findings, setFindings] = useState<readonly ReadinessFinding[]>()
   const { state, busy, run } = useAction(async () =>

@@ -5,7 +5,7 @@ import { floatingLook } from '../../../ui/floating-look'
 import { Findings } from './findings'
 import { readinessText as text } from './text'
 
-/** One button before the evening begins: green, or what to do. */
+/** The button that runs the readiness checks before the evening begins. */
 export function ReadyButton() {
   return (
     <Popover.Root>

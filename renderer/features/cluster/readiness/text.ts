@@ -2,12 +2,12 @@ import type { ReadinessCheck, ReadinessFinding } from '#shared/contract/readines
 import { count, counted, isOne } from '../../../ui/text/common'
 import { duration } from '../../../ui/text/units'
 
-/** What is found, and what to do about it. */
+/** The sentences for one check: its results, and what to do. */
 interface CheckText {
   ready(finding: ReadinessFinding): string
   wrong(finding: ReadinessFinding): string
   next: string | ((finding: ReadinessFinding) => string)
-  /** What could not be found out in time. */
+  /** Shown when the check timed out. */
   unanswered: string
 }
 
@@ -49,7 +49,7 @@ const stoppedStates: Record<string, { says: string; next: string }> = {
 
 const checks: Record<ReadinessCheck, CheckText> = {
   selling: {
-    // Until the first heartbeat came back it was not measured.
+    // There is no measurement until the first heartbeat has returned.
     ready: ({ figure = 0 }) =>
       figure === 0 ? 'The cluster confirms sales' : `The cluster confirms a sale in ${count(figure)} ms`,
     wrong: ({ figure = 0, state = '' }) =>

@@ -8,7 +8,7 @@ const text = rescueText.anew
 
 const beginAnew = async () => void (await terminal.rescue.beginAnew())
 
-/** The last way out is shown only to whoever looks for it. */
+/** The last resort, hidden until the user asks for it. */
 export function BeginAnew() {
   const [isOpen, setIsOpen] = useState(false)
   if (isOpen) return <WayOut text={text} kind="danger" onGo={beginAnew} />

@@ -7,7 +7,7 @@ import { rescueText } from './text'
 
 const text = rescueText.nodes
 
-/** What each node has on its disk: whoever decides sees by it what a way out would cost. */
+/** The data on each node's disk, so that the user can see what each recovery option would lose. */
 export function NodesCard({ nodes }: { nodes: readonly NodeCopy[] }) {
   const timeZone = useTimeZone()
   const [opened] = useState(Date.now)

@@ -14,11 +14,11 @@ const look = () => terminal.rescue.nodes()
 const startAgain = async () => void (await terminal.rescue.startAgain())
 const rebuild = async () => void (await terminal.rescue.rebuild())
 
-/** This till's own nodes do not start. What whoever stands in front of it can do, the harmless first. */
+/** Shown when this till's own nodes do not start: the recovery options, the most harmless first. */
 export function RescueScreen({ why }: { why: string }) {
   const { state, answer } = useRead(look)
   const nodes = answer?.nodes ?? []
-  /** What they have is not the reason. */
+  /** If all nodes are whole, their data is not the cause. */
   const isWhole = nodes.every(({ data }) => data === 'whole')
   const best = nodes.find(({ data }) => data !== 'none')
   return (

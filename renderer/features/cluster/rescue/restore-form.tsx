@@ -17,7 +17,7 @@ const text = rescueText.restore
 
 const look = (folder?: string) => terminal.rescue.backups({ folder })
 
-/** A folder, and which of its backups the nodes are made anew from. */
+/** Chooses a folder, and the backup in it to rebuild the nodes from. */
 export function RestoreForm({ number }: { number: number }) {
   const { state, answer, run } = useLatest(look)
   useEffect(() => void run(), [run])

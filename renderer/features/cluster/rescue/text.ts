@@ -1,7 +1,7 @@
 import type { Backup } from '#shared/contract/backups'
 import { count, isOne } from '../../../ui/text/common'
 
-/** Of a backup, after its time. */
+/** A backup's state, shown after its time. */
 function state({ found }: Backup): string {
   if (!found) return 'not verified yet'
   return found.violations > 0 ? 'with errors' : 'verified'
@@ -13,7 +13,7 @@ export const rescueText = {
   title: 'The nodes on this computer do not start',
   /** Some nodes have lost data. */
   missing: 'Data is missing on this computer',
-  /** All of them have. */
+  /** All nodes have lost their data. */
   gone: 'The data of this house is gone from this computer',
   intro: 'Nothing can be sold until this is mended. Try these in order. No data is ever deleted.',
   why: 'What the nodes say',

@@ -3,7 +3,7 @@ import { Card } from '../../../ui/card'
 import { FailureNotice } from '../../../ui/failure-notice'
 import { useAction } from '../../../ui/use-action'
 
-/** One thing to do, with nothing to choose. */
+/** A recovery option that needs no input. */
 export function WayOut({
   text,
   kind = 'plain',

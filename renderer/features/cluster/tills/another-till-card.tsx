@@ -4,7 +4,7 @@ import { tillsText } from './text'
 
 const text = tillsText.anotherTill
 
-/** How one more till is started beside this one. */
+/** Shows the command that starts another till on this computer. */
 export function AnotherTillCard({ command }: { command: string }) {
   return (
     <Card title={text.title}>

@@ -17,7 +17,7 @@ const text = tillsText.invite
 const invite = async (address: string) => void (await terminal.invitations.invite({ address }))
 const withdraw = async () => void (await terminal.invitations.withdraw({}))
 
-/** Where a code is made for one more till, and stands until it is used. */
+/** Creates the invitation code for one more till, and shows it until it is used. */
 export function InviteCard({ state }: { state: InvitationsState }) {
   const { addresses, invitation, ended } = state
   const end = ended && text.ended[ended]
@@ -44,7 +44,7 @@ export function InviteCard({ state }: { state: InvitationsState }) {
 function InviteForm({ addresses }: { addresses: readonly string[] }) {
   const [chosen, setChosen] = useState<string>()
   const { state, busy, run } = useAction(invite)
-  // A network may go while this stands open.
+  // The chosen network may disappear while the form is open.
   const address = addresses.find(each => each === chosen) ?? addresses[0]
   if (address === undefined) return <p className="text-warn">{text.noNetwork}</p>
   return (

@@ -11,7 +11,7 @@ type Wanted = Parameters<typeof terminal.settings.renameTill>[0]
 
 const rename = async (wanted: Wanted) => void (await terminal.settings.renameTill(wanted))
 
-/** What people call a till. */
+/** Renames a till. */
 export function RenameForm(props: { terminalId: string; name: string | undefined; onEnd(): void }) {
   const { terminalId, onEnd } = props
   const [name, setName] = useState(props.name ?? '')
@@ -32,7 +32,7 @@ export function RenameForm(props: { terminalId: string; name: string | undefined
         {...{ label: text.name, name: 'name', value: name, hint: text.nameHint }}
         onValue={typed => {
           setName(typed)
-          // Another name is another step.
+          // A different name is a new operation, not a retry.
           setOperationId(newId())
         }}
         error={checked && isWrong ? text.noName : undefined}

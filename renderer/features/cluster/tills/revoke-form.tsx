@@ -6,7 +6,7 @@ import { tillsText as text } from './text'
 
 const revoke = async (id: string) => void (await terminal.invitations.revoke({ id }))
 
-/** The second press: what it means to shut a till out stands above it. */
+/** Confirms shutting a till out, below a warning about the consequences. */
 export function RevokeForm({ id, till, onEnd }: { id: string; till: string; onEnd(): void }) {
   const { state, busy, run } = useAction(revoke)
   return (

@@ -15,8 +15,8 @@ import { tillsText as text } from './text'
 const renew = async (id: string) => void (await terminal.invitations.renew({ id }))
 
 /**
- * One till: what it is called, where it is, whether it runs. One that was invited can be shut out, and given a new
- * certificate. @param addresses of this computer
+ * One till: its name, its computer and whether it runs. An invited till can be shut out, or given a new certificate.
+ * @param addresses this computer's addresses
  */
 export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses?: string[] | undefined }) {
   const { terminalId, name, computer, running, isOwn, invited } = till

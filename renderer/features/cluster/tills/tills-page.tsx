@@ -7,7 +7,7 @@ import { LevelCard } from './level-card'
 import { tillsText as text } from './text'
 import { TillRow } from './till-row'
 
-/** Every till of the cluster; others are invited here, and shut out. */
+/** Lists every till of the cluster. Admins invite and shut out tills here. */
 export function TillsPage() {
   const now = useInvitations()
   return (

@@ -3,7 +3,7 @@ import { IconButton } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { codesText } from '../text/codes'
 
-/** A code that is offered, and may be typed over. */
+/** A field with a suggested code, which the user may overwrite. */
 export function CodeField(props: {
   value: string
   error: string | undefined

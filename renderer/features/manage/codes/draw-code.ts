@@ -1,4 +1,4 @@
-/** Without what is taken for another when it is read out or read off: 0 and O, 1 and I and L, 5 and S, 8 and B, 2 and Z, M and N. */
+/** Omits characters that are confused when heard or read: 0 and O; 1, I and L; 5 and S; 8 and B; 2 and Z; M and N. */
 const alphabet = 'ACDEFGHJKPQRTUVWXY34679'
 const groupOf = 4
 
@@ -7,7 +7,7 @@ const groupOf = 4
  * @param groups each is worth 18 bits
  */
 export function drawCode(groups: number): string {
-  // Numbers past the last whole alphabet would make its first letters more frequent.
+  // Bytes above the last multiple of the alphabet's length would make its first letters more frequent.
   const whole = 256 - (256 % alphabet.length)
   const letters: string[] = []
   while (letters.length < groups * groupOf) {

@@ -24,7 +24,7 @@ interface Draft {
 
 const blank = (): Draft => ({ code: drawCode(groups), amount: '' })
 
-/** One more gift card. After it is issued the form is empty again for the next one. */
+/** Issues a gift card, then clears itself for the next one. */
 export function GiftForm({ currency, onDone }: { currency: string; onDone(): void }) {
   const [tries] = useState(createTryIds)
   const {

@@ -6,7 +6,7 @@ import { TextField } from '../../../ui/field'
 import type { ActionState } from '../../../ui/use-action'
 import { codesText } from '../text/codes'
 
-/** The frame of a list of codes: what to look for, the list, and the way to more of it. */
+/** The frame of a list of codes: the search field, the list, and a button that shows more. */
 export function ListCard(props: {
   title: string
   startsWith: string

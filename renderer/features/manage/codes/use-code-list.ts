@@ -8,7 +8,7 @@ interface Part<T> {
 
 const partOf = 100
 
-/** A list of codes, part by part: those that begin with what is typed. `ask` stays the same. */
+/** A paged list of the codes that begin with the typed text. `ask` must be a stable function. */
 export function useCodeList<T extends { code: string }>(
   ask: (part: { startsWith: string; after?: string; limit: number }) => Promise<Part<T>>,
 ) {
@@ -32,7 +32,7 @@ export function useCodeList<T extends { code: string }>(
     list,
     state,
     startsWith,
-    /** Only what may be in a code is looked for. */
+    /** Cuts the search text to the length of the longest code. */
     find(typed: string) {
       const begins = typed.slice(0, 120)
       setStartsWith(begins)

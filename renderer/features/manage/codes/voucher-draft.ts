@@ -23,7 +23,7 @@ export interface VoucherDraft {
 }
 
 const problem = codesText.problems
-/** Groups of four letters in the code that is offered: for something that costs the house a few tickets at most. */
+/** Groups of four letters in the suggested code. Two suffice: a voucher costs the house a few tickets at most. */
 const groups = 2
 
 export const newVoucher = (): VoucherDraft => ({
@@ -58,7 +58,7 @@ export function voucherDraftOf(voucher: VoucherView, timeZone: string, currency:
   }
 }
 
-/** What is wrong with it, by the name of the field. */
+/** The draft's problems, by field name. */
 export function voucherProblems(
   draft: VoucherDraft,
   timeZone: string,
@@ -93,7 +93,7 @@ export function voucherProblems(
   >
 }
 
-/** What the form says of a voucher, where `voucherProblems` finds nothing wrong with it. */
+/** Converts a draft that passes `voucherProblems` into a voucher's settings. */
 export function voucherFrom(draft: VoucherDraft, timeZone: string, currency: string): VoucherSettings {
   const { name, kind, figure, maxUses, from, until, eventIds, isForAll } = draft
   const at = (local: string) => {
@@ -118,7 +118,7 @@ export function voucherFrom(draft: VoucherDraft, timeZone: string, currency: str
   }
 }
 
-/** `12.5` (per cent) as 1250; undefined for what is no share from 0.01 to 100. */
+/** `12.5` (per cent) as 1250; undefined unless it is a number from 0.01 to 100. */
 function basisPointsOf(typed: string): number | undefined {
   const match = /^(\d{1,3})(?:[.,](\d{1,2}))?$/.exec(typed.trim())
   if (!match) return undefined

@@ -31,7 +31,7 @@ export interface VoucherFormProps {
   changed: VoucherView | undefined
   currency: string
   onDone(): void
-  /** It is not any more what the list says. */
+  /** Called when the voucher has changed since the list was read. */
   onStale(): void
   onKeep(): void
 }
@@ -112,7 +112,7 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
   )
 }
 
-/** Every event, or some of those that are coming; one that is over stays chosen. */
+/** Chooses all events, or some upcoming ones. A chosen event stays chosen after it is over. */
 function EventChoice({
   draft,
   problem,

@@ -20,7 +20,7 @@ const askVouchers = async (part: { startsWith: string; after?: string; limit: nu
   return { found: vouchers, more }
 }
 
-/** The vouchers, and a form for one more, or for one of them. */
+/** The vouchers, and a form to create or edit one. */
 export function VouchersPage() {
   const { list, state, startsWith, find, showMore, reload } = useCodeList<VoucherView>(askVouchers)
   const [changed, setChanged] = useState<VoucherView>()
@@ -44,7 +44,7 @@ export function VouchersPage() {
           )}
         </ListCard>
         <VoucherForm
-          // Chosen again after somebody else changed it, it is read anew.
+          // Resets the form when a voucher is chosen again after somebody else changed it.
           key={JSON.stringify(changed)}
           {...{ changed, currency }}
           onStale={() => void reload()}

@@ -15,7 +15,7 @@ export interface AreaFieldsProps {
   areas: AreaDraft[]
   choices: EventChoices
   problems: Problems
-  /** How many places of each area somebody has: such an area stays. */
+  /** The number of claimed places in each area. An area that has any cannot be removed. */
   claimed: ReadonlyMap<string, number>
   onAreas(areas: AreaDraft[]): void
 }

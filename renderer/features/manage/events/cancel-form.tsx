@@ -9,7 +9,7 @@ import type { Totals } from './totals'
 
 const text = eventsText.cancel
 
-/** What follows from cancelling, and the question. Focus goes to the answer that changes nothing. */
+/** Explains what cancelling does and asks for confirmation. The button that changes nothing gets the focus. */
 export function CancelForm({
   event: { eventId, name },
   held,

@@ -23,12 +23,12 @@ export interface DetailsFieldsProps {
   details: Details
   choices: EventChoices
   problems: Problems
-  /** Somebody has places: the currency stays. */
+  /** Places are claimed, so the currency cannot change. */
   currencyFixed: boolean
   onDetails(details: Details): void
 }
 
-/** What the event is and when; what most events leave as it is stands behind a line. */
+/** The event's details and times. Rarely changed fields are in a collapsed section. */
 export function DetailsFields({ details, choices, problems, currencyFixed, onDetails }: DetailsFieldsProps) {
   const timeZone = useTimeZone()
   const field = (name: keyof Details) => ({
@@ -76,7 +76,7 @@ export function DetailsFields({ details, choices, problems, currencyFixed, onDet
       <div className="grid grid-cols-2 gap-x-3 gap-y-3 p-4">{inSight.map(control)}</div>
       <details
         className="group border-line border-t"
-        // What is wrong is never behind a closed line.
+        // The section opens if one of its fields has a problem.
         open={hidden.some(name => problems[name] !== undefined) || undefined}
       >
         <summary className="flex h-10 list-none items-center gap-1.5 px-4 text-ink-soft hover:text-ink">

@@ -6,7 +6,7 @@ import { instantAt } from '#shared/domain/local-time'
 import { amountText } from '#shared/domain/money'
 import { byField, fieldKinds } from './field-kinds'
 
-/** What an event's form says of an area. Of a seated one the section says the rest. */
+/** An area in an event's form. A seated area takes the rest from its section. */
 export interface AreaDraft {
   areaId: string
   kind: 'general-admission' | 'seated'
@@ -15,7 +15,7 @@ export interface AreaDraft {
   capacity: string
 }
 
-/** A price type that the event's tickets may have a price of: a column of the form. */
+/** A price type that the event's tickets may use: one column of the form. */
 export interface PriceColumn {
   priceType: string
   name: string
@@ -29,7 +29,7 @@ export interface TicketDraft {
   note: string
   validOn?: string[] | undefined
   sells: SellsDraft | undefined
-  /** By price type, as it is typed; one without any text is not offered. */
+  /** The typed prices by price type. A price type that is left empty is not offered. */
   prices: Record<string, string>
   /** How many an order may have, as it is typed; empty: any number. */
   limit: string
@@ -46,7 +46,7 @@ export interface EventDraft {
 /** How many price types the form of a new event begins with. */
 const columnsAtFirst = 2
 
-/** Where a new event begins: a standing area with one ticket. */
+/** The initial draft of a new event: a standing area with one ticket. */
 export function emptyDraft(choices: EventChoices): EventDraft {
   const columns = choices.priceTypes.slice(0, columnsAtFirst)
   const area = { areaId: 'floor', kind: 'general-admission' as const, name: 'Floor', capacity: '' }
@@ -60,7 +60,7 @@ export function emptyDraft(choices: EventChoices): EventDraft {
   }
 }
 
-/** The form of an event as it stands. */
+/** The draft of an existing event. */
 export function draftOf({ event, areas, ticketTypes }: House, timeZone: string): EventDraft {
   const details = detailsOf(event)
   const columns = new Map<string, PriceColumn>()
@@ -90,7 +90,7 @@ export function draftOf({ event, areas, ticketTypes }: House, timeZone: string):
   }
 }
 
-/** The form of another event like this one, on a day that is still to be said. */
+/** A copy of the draft for another event, without its dates. */
 export function copyOf(draft: EventDraft): EventDraft {
   const { details } = draft
   return {
@@ -100,7 +100,7 @@ export function copyOf(draft: EventDraft): EventDraft {
   }
 }
 
-/** One more ticket, with an id that is none of these. */
+/** A new ticket type with an unused id. */
 export function blankTicket(taken: readonly { type: string }[]): TicketDraft {
   const type = freeId(
     'ticket',
@@ -109,7 +109,7 @@ export function blankTicket(taken: readonly { type: string }[]): TicketDraft {
   return { type, name: '', note: '', sells: undefined, prices: {}, limit: '' }
 }
 
-/** One more standing area, with an id that is none of these. */
+/** A new standing area with an unused id. */
 export function blankArea(taken: readonly AreaDraft[]): AreaDraft {
   const areaId = freeId(
     'area',
@@ -124,12 +124,12 @@ export function freeId(wanted: string, taken: readonly string[]): string {
   for (let n = 2; ; n++) if (!taken.includes(`${wanted}-${n}`)) return `${wanted}-${n}`
 }
 
-/** Whether two parts of a draft say the same: they are plain lists and records, made in one order. */
+/** Whether two parts of a draft are equal. Comparing JSON works: they are plain data, always built in one order. */
 export function saysTheSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
-/** When each day of an event with an end begins, for its passes: of the first two months. None for an event of one day. */
+/** The start of each day of an event with an end, for its passes: at most two months. Empty for a one-day event. */
 export function daysOf({ start, end }: EventDraft['details'], timeZone: string): string[] {
   if (instantAt(start, timeZone) === undefined || instantAt(end, timeZone) === undefined) return []
   const days = Array.from({ length: 62 }, (_, n) =>

@@ -13,16 +13,16 @@ export interface EventFormProps {
   draft: EventDraft
   choices: EventChoices
   standing: Standing
-  /** Ticket types that are made already. */
+  /** Ticket types that are already saved. */
   made: ReadonlySet<string>
-  /** Nothing of it can be changed any more. */
+  /** The whole form is read-only. */
   locked?: boolean
-  /** What stands beside the details. */
+  /** Shown beside the details. */
   aside?: ReactNode
-  /** What stands under the form, where it is always seen: its buttons. */
+  /** The form's buttons, always visible below it. */
   bar: ReactNode
   onDraft(draft: EventDraft): void
-  /** The form was sent and is right. `how` is the value of the button that sent it. */
+  /** Called when a valid form is submitted. `how` is the value of the button that submitted it. */
   onSend(how: string): void
 }
 

@@ -22,10 +22,10 @@ import { stepsBetween } from './steps'
 import { useChoices } from './use-choices'
 
 const text = eventsText
-/** The feed brings a change in milliseconds; what somebody else changes meanwhile is not waited for. */
+/** The feed delivers a change in milliseconds. This limit ends the wait if somebody else edits the event meanwhile. */
 const shownWithinMs = 1_000
 
-/** One event, live: its form, and how its sale stands. */
+/** One event, live: its form and its sales. */
 export function EventPage({ eventId }: { eventId: string }) {
   const house = useHouse()
   const { choices, state } = useChoices()
@@ -36,7 +36,7 @@ export function EventPage({ eventId }: { eventId: string }) {
   return (
     <Page
       title={shown?.event.name ?? text.title}
-      // The same play is there on many evenings.
+      // The name is not enough: the same play runs on many evenings.
       intro={shown ? `${when} · ${shown.event.location}` : ''}
       before={<BackLink />}
     >
@@ -51,9 +51,9 @@ function LiveEvent({ house, choices }: { house: House; choices: EventChoices }) 
   const timeZone = useTimeZone()
   const { eventId } = house.event
   const now = draftOf(house, timeZone)
-  /** The event as it was when what is typed here began, and what is typed; without any, the form is the event as it is. */
+  /** The event when editing began, and the edited draft. Without edits, the form follows the live event. */
   const [edited, setEdited] = useState<{ seen: EventDraft; wanted: EventDraft }>()
-  // The list of who has tickets stays after the move is saved: they are still to be told.
+  // The ticket holders stay listed after a new start time is saved: they still have to be told.
   const [firstStart] = useState(now.details.start)
   const [saved, setSaved] = useState(false)
   const draft = edited?.wanted ?? now
@@ -107,7 +107,7 @@ function LiveEvent({ house, choices }: { house: House; choices: EventChoices }) 
   )
 }
 
-/** How the form stands, in a sentence. */
+/** The form's state, as a sentence. */
 function barSays(form: {
   isCancelled: boolean
   isMeanwhile: boolean
@@ -121,7 +121,7 @@ function barSays(form: {
   return form.saved ? bar.saved : bar.clean
 }
 
-/** Until the live event says what was saved: else the form would show for a moment what was there before. */
+/** Waits until the live event has the saved values; otherwise the form would briefly show the old ones. */
 function untilShown(eventId: string, wanted: EventDraft, timeZone: string): Promise<void> {
   const isShown = (state: ReturnType<typeof useHouse.getState>) =>
     state.status === 'shown' &&
@@ -138,7 +138,7 @@ function untilShown(eventId: string, wanted: EventDraft, timeZone: string): Prom
   })
 }
 
-/** How many places of each area somebody has. Numbers that were withdrawn are nobody's. */
+/** The number of claimed places in each area, not counting withdrawn slots. */
 function claimedOf({ areas }: House): Map<string, number> {
   return new Map(
     areas.map(({ area, states }) => {

@@ -22,7 +22,7 @@ import { useEventList, type Which } from './use-event-list'
 const text = eventsText
 const kinds: readonly Which[] = ['coming', 'drafts', 'over']
 
-/** Every event of the house; those that are coming are live. */
+/** Every event of the house. The list of upcoming events is live. */
 export function EventsPage() {
   const [which, setWhich] = useState<Which>('coming')
   const [wanted, setWanted] = useState('')

@@ -4,7 +4,7 @@ import { momentProblem } from '../../../ui/moment-problem'
 import { textProblem } from '../../../ui/text-problem'
 import { eventsText } from '../text/events'
 
-/** How a value stands in its field as text, and how that text is read. */
+/** Converts a value to the text of its field, and back. */
 interface FieldKind<Value> {
   typed: (value: Value, timeZone: string) => string
   /** Only called with a text that has no `problem`. */

@@ -23,7 +23,7 @@ const text = eventsText
 const nothingStands = { claimed: new Map<string, number>() }
 const nothingMade = new Set<string>()
 
-/** The form of a new event; of one like another, with `copied`, its id. */
+/** The form for a new event. `copied` is the id of an event to copy. */
 export function NewEventPage({ copied }: { copied?: string | undefined }) {
   const { choices, state } = useChoices()
   const timeZone = useTimeZone()
@@ -58,7 +58,7 @@ function NewEvent({ choices, first }: { choices: EventChoices; first: EventDraft
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
   const [draft, setDraft] = useState(first)
-  // A form that is sent again, after a lost answer, is the same event.
+  // Keeps the ids, so that a retry after a lost answer does not create a second event.
   const begun = useRef<{ operationId: string; eventId: string; first: EventDraft }>(undefined)
   const action = useAction(async (sent: EventDraft, status: 'draft' | 'on-sale') => {
     begun.current ??= { operationId: newId(), eventId: newEventId(sent.details.name), first: sent }
@@ -87,7 +87,7 @@ function NewEvent({ choices, first }: { choices: EventChoices; first: EventDraft
   )
 }
 
-/** Readable in the keyspace and in addresses, and nobody else's. */
+/** A unique id that is readable in the keyspace and in addresses. */
 function newEventId(name: string): string {
   return `${slugOf(name).slice(0, 24).replace(/-+$/, '') || 'event'}-${newId().slice(-6)}`
 }

@@ -12,7 +12,7 @@ import { fieldKinds } from './field-kinds'
 /** What is wrong with an event's form, by the name of the field. */
 export type Problems = Partial<Record<string, string>>
 
-/** What stands already: an event that has begun may keep its start, and an area no fewer places than are claimed. */
+/** Limits from the saved event: a past start may stay, and an area cannot have fewer places than are claimed. */
 export interface Standing {
   start?: string
   claimed: ReadonlyMap<string, number>
@@ -91,7 +91,7 @@ function priceProblems(
   if (offered > pricesAtMost && first) problems[`ticket.${n}.price.${first.priceType}`] = text.prices
 }
 
-/** Nobody at a counter could tell the two apart. */
+/** Rejects a duplicate name, since a cashier could not tell the two apart. */
 function namedBefore(all: readonly { name: string }[], n: number): string | undefined {
   const nameOf = (one: { name: string } | undefined) => one?.name.trim().normalize().toLowerCase()
   return all.slice(0, n).some(one => nameOf(one) === nameOf(all[n])) ? text.sameName : undefined

@@ -5,7 +5,7 @@ import { typedCount } from '../../../ui/number-field'
 import type { AreaDraft, EventDraft, TicketDraft } from './draft'
 import { byField, fieldKinds } from './field-kinds'
 
-/** What a draft says, where `draftProblems` finds nothing wrong with it. */
+/** Converts a draft that passes `draftProblems` into an event's details. */
 export function detailsFrom({ details }: EventDraft, timeZone: string): EventDetails {
   return eventDetails.parse(byField<unknown>(field => fieldKinds[field].read(details[field], timeZone)))
 }

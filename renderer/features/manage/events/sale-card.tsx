@@ -25,7 +25,7 @@ export const statusTones: Record<House['event']['status'], Tone> = {
   other: 'neutral',
 }
 
-/** How an event's sale stands, live, and what can be done with it as a whole. */
+/** An event's sales, live, and the actions on the whole event. */
 export function SaleCard({ house }: { house: House }) {
   const { event } = house
   const { eventId, status } = event

@@ -6,12 +6,12 @@ import { type EventDraft, saysTheSame, type TicketDraft } from './draft'
 import { areaFrom, detailsFrom, ticketFrom } from './reading'
 
 type Events = TerminalClient['events']
-/** One change of an event. Each is a step of its own; carried out already, it does nothing a second time. */
+/** One change to an event, sent as its own call. Repeating it has no further effect. */
 export type Step = (events: Events) => Promise<unknown>
 
 /**
- * Makes an event. `first` is what the first try said: where that was carried out and its answer lost, the event is as it
- * was then, and what was typed since is changed of it.
+ * Creates an event. `first` is the draft of the first try. If that try succeeded but its answer was lost, the event
+ * already exists, and the changes typed since are applied as edits.
  */
 export async function makeEvent(
   events: Events,
@@ -32,8 +32,8 @@ export async function makeEvent(
 }
 
 /**
- * What has to be done so that an event which was as `seen` becomes as `wanted`, in an order in which each step may be
- * done: what tickets are sold of is there before them, and goes after them.
+ * The steps that turn the event `seen` into `wanted`, in a valid order: an area is added before the ticket types that
+ * sell it, and removed after them.
  */
 export function stepsBetween(
   eventId: string,
@@ -123,11 +123,11 @@ function ticketSteps(
       gone.push(events => events.removePrice({ ...of, priceType, seenMinor }))
     else steps.push(events => events.setPrice({ ...of, priceType, priceMinor, seenMinor }))
   }
-  // The last price of a ticket stays: so the new ones come first.
+  // A ticket type's last price cannot be removed, so new prices are added first.
   return [...steps, ...gone]
 }
 
-/** What of `before` is not in `after`, what is in both, and what is only in `after`. */
+/** The items only in `before`, the pairs in both, and the items only in `after`. */
 function parted<T>(
   before: readonly T[],
   after: readonly T[],

@@ -18,12 +18,12 @@ export interface TicketFieldsProps {
   draft: EventDraft
   choices: EventChoices
   problems: Problems
-  /** Ticket types that are made already: what they sell stays. */
+  /** Ticket types that are already saved. Their area or zones cannot change. */
   made: ReadonlySet<string>
   onDraft(draft: EventDraft): void
 }
 
-/** What is sold for what: a row for each ticket, a column for each price type. */
+/** The price table: a row for each ticket, a column for each price type. */
 export function TicketFields({ draft, choices, problems, made, onDraft }: TicketFieldsProps) {
   const { tickets, columns } = draft
   const setTickets = (next: TicketDraft[]) => onDraft({ ...draft, tickets: next })

@@ -2,7 +2,7 @@ import type { House } from '#shared/contract/events'
 import { placeCount, withdrawnOf } from '#shared/domain/event'
 import { countSlots, type SlotState, slotState } from '#shared/domain/occupancy'
 
-/** The slots of an event by what became of them. */
+/** An event's slot counts by state. */
 export interface Totals {
   capacity: number
   left: number
@@ -12,7 +12,7 @@ export interface Totals {
   blocked: number
 }
 
-/** Counts them over all areas. */
+/** Counts the slots of all areas. */
 export function totalsOf({ areas }: House): Totals {
   const of = (state: SlotState) => areas.reduce((sum, { states }) => sum + countSlots(states, state), 0)
   return {

@@ -1,7 +1,7 @@
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
 
-/** What an event of this house can be made of, as it was when the page was opened. */
+/** The choices for an event of this house, read when the page opens. */
 export function useChoices() {
   const { state, answer: choices, run } = useRead(() => terminal.events.choices())
   return { choices, state, again: () => void run() }

@@ -13,7 +13,7 @@ async function readPart(which: 'drafts' | 'over', before: readonly ManagedEvent[
   return { which, events: [...before, ...events], more }
 }
 
-/** The events of one kind: those that are coming live, the others as they were when they were asked for. */
+/** The events of one kind. Upcoming events are live; the others are read on request. */
 export function useEventList(which: Which) {
   const { ids, byId, known } = useEvents()
   const { state, answer, run } = useLatest(readPart)

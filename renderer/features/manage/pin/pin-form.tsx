@@ -18,7 +18,7 @@ type Draft = typeof emptyDraft
 
 const isPin = (typed: string) => pinRule.safeParse(typed).success
 
-/** One's own new PIN, typed twice: nobody sees what they type. */
+/** Sets the user's own PIN. It is typed twice, since it is masked. */
 export function PinForm() {
   const [tries] = useState(createTryIds)
   const presentInput = useRef<HTMLInputElement>(null)

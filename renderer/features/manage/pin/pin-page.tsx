@@ -5,7 +5,7 @@ import { PinForm } from './pin-form'
 
 const text = settingsText.pin
 
-/** One's own PIN, for those who may say yes at somebody else's till. */
+/** The page where supervisors set the PIN for their approvals at other users' tills. */
 export function PinPage() {
   return (
     <Page title={text.title} intro={text.intro}>

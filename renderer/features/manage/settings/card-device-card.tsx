@@ -11,7 +11,7 @@ import { useDraft } from './use-draft'
 const text = settingsText.cardDevice
 const kinds = (['manual', 'simulated'] as const).map(value => ({ value, label: text.kinds[value] }))
 
-/** What this till's card payments ask. */
+/** Chooses this till's card device. */
 export function CardDeviceCard() {
   const now = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
   const { draft, isDirty, set, forget } = useDraft<{ kind: CardDeviceKind }>({ kind: now })

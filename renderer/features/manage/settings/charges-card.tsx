@@ -48,7 +48,7 @@ const withCharges = (selling: SellingSettings, draft: ChargesDraft, currency: st
   tax: draft.hasTax ? { name: draft.taxName.trim(), basisPoints: typedBasisPoints(draft.rate) ?? 0 } : null,
 })
 
-/** What comes on top of every ticket, and what of every price is tax. */
+/** Sets the fee on every ticket, and the tax included in every price. */
 export function ChargesCard({
   now,
   currency: ofHouse,

@@ -20,7 +20,7 @@ const namesIn = (typed: string): string[] => [
   ),
 ]
 
-/** Which free tickets are no gift: everybody they fit gets them, and no cashier needs a supervisor's PIN for them. */
+/** Sets the price types that are free to everybody eligible, for which a cashier needs no supervisor's PIN. */
 export function FreeTicketsCard({
   now,
   onSaved,

@@ -29,7 +29,7 @@ const noHouse: HouseSettings = {
   timeZone: ownZone,
 }
 
-/** Whose house it is: what stands on its paper, whose clock is told, what it sells in. */
+/** Sets the house's printed details, time zone and currency. */
 export function HouseCard({
   now,
   onSaved,

@@ -6,7 +6,7 @@ export const minutesText = (ms: number): string => String(Math.round(ms / (minut
 /** `3600000` (milliseconds) as `1` hour, for a field. */
 export const hoursText = (ms: number): string => minutesText(ms / 60)
 
-/** What was typed as minutes, in milliseconds; undefined outside these bounds, and for what is no number. */
+/** Converts typed minutes to milliseconds; undefined if the text is not a number within these bounds. */
 export function typedMinutes(
   typed: string,
   { least, most }: { least: number; most: number },
@@ -15,7 +15,7 @@ export function typedMinutes(
   return value === undefined || value < least || value > most ? undefined : Math.round(value * minuteMs)
 }
 
-/** The same of hours. */
+/** Like `typedMinutes`, for hours. */
 export function typedHours(
   typed: string,
   { least, most }: { least: number; most: number },
@@ -24,7 +24,7 @@ export function typedHours(
   return value === undefined || value < least || value > most ? undefined : Math.round(value * 60 * minuteMs)
 }
 
-/** `9` or `13.5` per cent in hundredths of one; undefined outside 0 to 100. */
+/** `9` or `13.5` per cent in basis points; undefined outside 0 to 100. */
 export function typedBasisPoints(typed: string): number | undefined {
   const value = decimal(typed)
   return value === undefined || value > 100 ? undefined : Math.round(value * 100)

@@ -67,7 +67,7 @@ function printerFrom(draft: PrinterDraft) {
   }
 }
 
-/** Where this till prints, and what by itself after a sale. */
+/** Sets this till's printer, and what it prints automatically after a sale. */
 export function PrinterCard() {
   const paper = usePaper()
   const now = paper.known ? paper.printer : undefined

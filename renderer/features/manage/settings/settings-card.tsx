@@ -8,18 +8,18 @@ import { settingsText } from '../text/settings'
 
 export interface SettingsCardProps {
   title: string
-  /** Says something else than what is in force: only then it can be saved. */
+  /** The card differs from the saved settings. Only then can it be saved. */
   isDirty: boolean
   state: ActionState
-  /** What is wrong with what is typed, by the name of the field. */
+  /** The problems of the typed values, by field name. */
   findProblems(): Problems
   onSave(): Promise<unknown>
-  /** Where it is this till's own: without it, every till has it. */
+  /** The settings apply to this till only, not to every till. */
   ofTill?: boolean
   aside?: ReactNode
   /** Beside the button that saves. */
   actions?: ReactNode
-  /** Nobody here may change it. */
+  /** If set, the card is read-only and shows this reason. */
   locked?: string | undefined
   children(problems: Problems): ReactNode
 }

@@ -29,7 +29,7 @@ export function SettingsPage() {
     const { house, selling } = await terminal.settings.read()
     setSettings({ house, selling })
   })
-  // Somebody may have changed them at another till: a card that nobody types in shows what is in force now.
+  // Settings may be changed at another till. Reload them, so that unedited cards show the current values.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
   useEffect(() => void run(), [run, changedAt])
   return (

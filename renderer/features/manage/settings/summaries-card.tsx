@@ -14,7 +14,7 @@ import { useDraft } from './use-draft'
 const text = settingsText.summaries
 const folderFrom = (typed: string) => typed.trim() || null
 
-/** Where this till writes what each day sold, and what keeps it from doing so. */
+/** Sets the folder for this till's daily summaries, and shows any problem with writing them. */
 export function SummariesCard() {
   const now = useSummaries()
   const { draft, isDirty, set, forget } = useDraft({ folder: now?.folder ?? '' })

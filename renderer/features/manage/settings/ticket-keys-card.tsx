@@ -18,7 +18,7 @@ const text = settingsText.ticketKeys
 
 type Key = TicketKeysOf['keys'][number]
 
-/** The keys that tills sign their tickets with, for an admin: that of a stolen computer is revoked here. */
+/** Lists the tills' ticket-signing keys. An admin revokes a stolen computer's key here. */
 export function TicketKeysCard() {
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
   const read = useRead(() => terminal.paper.ticketKeys({}), changedAt)

@@ -30,7 +30,7 @@ const timesOf = (selling: SellingSettings): Times => ({
   correctWithin: hoursText(selling.correctWithinMs),
 })
 
-/** What `typed` makes of the settings; what cannot be read stays as it was. */
+/** Applies `typed` to the settings; an unreadable value leaves its setting unchanged. */
 const withTimes = (selling: SellingSettings, typed: Times): SellingSettings => ({
   ...selling,
   holdTtlMs: typedMinutes(typed.hold, aDay) ?? selling.holdTtlMs,
@@ -40,7 +40,7 @@ const withTimes = (selling: SellingSettings, typed: Times): SellingSettings => (
   correctWithinMs: typedHours(typed.correctWithin, upToAMonth) ?? selling.correctWithinMs,
 })
 
-/** How long a basket holds, and how long after a sale what may still be done with it. */
+/** Sets how long a basket is held, and how long a sale can still be voided or corrected. */
 export function TimesCard({
   now,
   onSaved,

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 
 /**
- * What is typed into a card: as `now` is, until somebody types; then it stays what was typed, with what its author `seen`.
- * Plain values only.
+ * A card's draft. It follows `now` until the user types, and then keeps both the typed values and the values `seen` at
+ * that moment. Plain values only.
  */
 export function useDraft<T>(now: T) {
   const [edited, setEdited] = useState<{ seen: T; wanted: T }>()

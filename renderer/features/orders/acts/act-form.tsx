@@ -10,7 +10,7 @@ import { SettleForm } from './settle-form'
 import { SwapForm } from './swap-form'
 import { TenderedForm } from './tendered-form'
 
-/** Those that have a form: an exchange is carried out at the counter. */
+/** Every act has a form except the exchange, which is carried out at the counter. */
 const forms: Record<Exclude<ActName, 'exchange'>, (props: ActFormProps) => React.ReactNode> = {
   collect: CollectForm,
   settle: SettleForm,

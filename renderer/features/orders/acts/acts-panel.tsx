@@ -18,10 +18,10 @@ import { steps } from './steps'
 
 const tickMs = 1_000
 const textFields = 'input:not([type=checkbox]), textarea, select'
-/** Of several tickets these are for some only when somebody ticked them. A refund always says for which. */
+/** These acts apply to all tickets unless some are ticked. A refund always needs its tickets chosen. */
 const forAll: ReadonlySet<ActName> = new Set(['exchange', 'reprint', 'swap'])
 
-/** What can be done with the order now, each by its key; what is chosen opens in its place, with what it will do. */
+/** The acts that the order allows now, each with its key. The chosen act's form replaces the list. */
 export function ActsPanel({
   view,
   chosen,
@@ -39,12 +39,12 @@ export function ActsPanel({
   const step = steps.store()
   const isBusy = step.is === 'sending'
   const asking = useAsking(isBusy ? step.step.operationId : undefined)
-  // An act that the order is past closes: it was done, here or elsewhere.
+  // The form closes when its act is no longer possible, because it was done here or elsewhere.
   const opened = acts.find(({ name, whyNot }) => name === open && !whyNot)
 
   useEffect(() => void steps.resume(), [])
 
-  // Before anybody sees the page: a practised hand presses its keys at once.
+  // Listen before the first paint: a practised cashier presses keys at once.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey || event.shiftKey) return
@@ -70,7 +70,7 @@ export function ActsPanel({
     else setOpen(name)
   }
 
-  /** The counter's own seats and keys hold the new places. */
+  /** The cashier picks the new places at the counter, with its usual map and keys. */
   function exchange() {
     const [first] = meant
     if (first && exchanging.begin(view.order, meant)) navigate(counterPath(first.eventId))

@@ -16,8 +16,8 @@ import { Choices, Form, Sum } from './form'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
 
 /**
- * Takes the money for a reservation or an invoice, in one part or several, and with it the order is sold. With a card
- * among them the order waits for its device, which the counter asks.
+ * Takes the money for a reservation or an invoice, in one or more parts, which sells the order. If a part is paid by
+ * card, the order waits while the counter asks the device.
  */
 export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, number, totalMinor, currency, invoice } = order
@@ -66,7 +66,7 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
       .then(leaveWhenDone(onLeave))
   }
 
-  /** The order waits for its card: it is the counter that has the device, and every way on from its answer. */
+  /** Hands an order that waits for a card to the counter, which has the device and handles each of its answers. */
   function askCard() {
     const step = steps.store.getState()
     if (step.is !== 'done' || step.order.status !== 'paying') return
@@ -150,7 +150,7 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
   )
 }
 
-/** What was put together so far; a part can be taken back until all is paid. */
+/** The parts entered so far; a part can be taken back until all is paid. */
 function PartsSoFar(props: {
   parts: readonly CollectPart[]
   currency: string
@@ -162,7 +162,7 @@ function PartsSoFar(props: {
     <ul aria-label={ordersText.partsSoFar} className="grid gap-1">
       {parts.map(({ method, amountMinor }, at) => (
         <li
-          // biome-ignore lint/suspicious/noArrayIndexKey: parts have no names of their own, and are added at the end only.
+          // biome-ignore lint/suspicious/noArrayIndexKey: parts have no ids, and are only added at the end.
           key={`${at} ${method}`}
           className="flex h-11 items-center justify-between gap-2 rounded-control border border-line pl-3"
         >

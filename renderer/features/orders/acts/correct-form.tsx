@@ -11,7 +11,7 @@ import { leaveWhenDone, steps } from './steps'
 
 const minuteMs = 60_000
 
-/** Cash that was booked as card, or the other way round. */
+/** Corrects cash that was booked as card, or the other way round. */
 export function CorrectForm({ view: { order, limits }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const payments = correctable(order)

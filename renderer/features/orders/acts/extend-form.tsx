@@ -9,7 +9,7 @@ import { leaveWhenDone, steps } from './steps'
 
 const hourMs = 3_600_000
 
-/** Another end for a reservation: one of the three that people ask for. */
+/** Extends a reservation to one of the three times that people usually ask for. */
 export function ExtendForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, reservedUntil, lines } = order
   const timeZone = useTimeZone()

@@ -5,14 +5,14 @@ import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { ordersText } from '../text'
 
-/** Where digits go that are typed while no text field has the focus: the PIN, else what the form marks. */
+/** The target of digits typed while no text field has the focus: the PIN, or else the field that the form marks. */
 const digitFields = ['input[type=password]', 'input[data-takes-digits]']
 const isText = (focused: Element | null) =>
   focused?.matches('input:not([type=radio], [type=checkbox]), textarea, select') === true
 
 /**
- * The frame of an act's form, with a supervisor's PIN where a cashier needs their yes. Enter confirms, Esc leaves. The PIN
- * has the focus, else the first field, else the button; digits find their field wherever the focus went since.
+ * The frame of an act's form, with a supervisor's PIN if the cashier needs an approval. Enter confirms, Esc leaves. The
+ * focus starts on the PIN, else the first field, else the button; digits reach their field even after it has moved.
  */
 export function Form(props: {
   title: string
@@ -40,7 +40,7 @@ export function Form(props: {
     const onKeyDown = (event: KeyboardEvent) => {
       const focused = document.activeElement
       if (event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey || isText(focused)) return
-      // What is typed goes to where the focus is by then.
+      // Moving the focus during keydown sends the character to the newly focused field.
       if (/^[\d.,]$/.test(event.key))
         digitFields
           .map(field => form.current?.querySelector<HTMLElement>(field))
@@ -97,7 +97,7 @@ export function Form(props: {
   )
 }
 
-/** One of a few ways, as tiles that fingers can press; arrows walk between them. */
+/** A choice among a few touch-sized tiles; the arrow keys move between them. */
 export function Choices<T extends string>(props: {
   label: string
   value: T | undefined
@@ -139,7 +139,7 @@ export function Choices<T extends string>(props: {
   )
 }
 
-/** A sum that an act moves, before it is done. */
+/** Previews an amount that an act will move. */
 export function Sum({ name, children }: { name: string; children: ReactNode }) {
   return (
     <p className="flex items-baseline justify-between gap-3 rounded-control bg-sunken px-3 py-2">

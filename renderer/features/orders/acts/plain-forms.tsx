@@ -22,7 +22,7 @@ interface Part {
   amountMinor: number
 }
 
-/** Money that goes back, by the way it goes. */
+/** The amounts to refund, by payment method. */
 function Parts({ parts, currency }: { parts: readonly Part[]; currency: string }) {
   return (
     <ul className="rounded-control bg-sunken px-3 py-1.5">
@@ -36,7 +36,7 @@ function Parts({ parts, currency }: { parts: readonly Part[]; currency: string }
   )
 }
 
-/** What comes out of the drawer for these, as an instruction. */
+/** Tells the cashier what to pay out for these parts. */
 function drawerText(parts: readonly Part[], currency: string): string | undefined {
   const cash = parts
     .filter(({ method }) => method === 'cash')
@@ -51,10 +51,10 @@ function drawerText(parts: readonly Part[], currency: string): string | undefine
   return told.length > 0 ? told.join(' ') : undefined
 }
 
-/** Takes the whole sale back: minutes after it was made, or later with a supervisor's yes. */
+/** Voids the whole sale: within minutes of it, or later with a supervisor's approval. */
 export function VoidForm({ view: { order, limits }, busy, onLeave }: ActFormProps) {
   const { orderId, number, currency } = order
-  // The clock of this computer may be off: the terminal knows better.
+  // This computer's clock may be wrong, so the terminal has the final say on lateness.
   const [wasLate, setWasLate] = useState(false)
   const supervisor = useSupervisor('void', { isLate: isLate(order, limits, useNow(minuteMs)) || wasLate })
   const parts = order.payments
@@ -87,7 +87,7 @@ export function VoidForm({ view: { order, limits }, busy, onLeave }: ActFormProp
   )
 }
 
-/** What was due back is handed out. */
+/** Pays out the money that is due back. */
 export function PaidBackForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const parts = [
@@ -118,7 +118,7 @@ export function PaidBackForm({ view: { order }, busy, onLeave }: ActFormProps) {
   )
 }
 
-/** A reservation that nobody comes for. */
+/** Releases a reservation that nobody collects. */
 export function ReleaseForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId } = order
   const confirm = () =>
@@ -140,7 +140,7 @@ export function ReleaseForm({ view: { order }, busy, onLeave }: ActFormProps) {
   )
 }
 
-/** An invoice that nobody pays. */
+/** Cancels an invoice that nobody pays. */
 export function CancelInvoiceForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId } = order
   const supervisor = useSupervisor('invoice-cancelled')

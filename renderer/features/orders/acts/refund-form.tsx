@@ -23,7 +23,7 @@ import { leaveWhenDone, steps, withStoredCode } from './steps'
 type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
 const ways: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
 
-/** Gives chosen tickets back, and money for them: at most what they cost, the way it came unless said otherwise. */
+/** Refunds the chosen tickets for at most their cost, by default with the original payment method. */
 export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll }: ActFormProps) {
   const { orderId, currency } = order
   const supervisor = useSupervisor('refund')

@@ -9,8 +9,8 @@ import { Form } from './form'
 import { leaveWhenDone, steps } from './steps'
 
 /**
- * Prints tickets once more, for a customer who lost them; the paper from before is no ticket then. So it is said before
- * whether this till prints at all: where it has no printer, the new tickets open as a document.
+ * Reprints tickets for a customer who lost them, which invalidates the old ones. So the form first says whether this
+ * till can print; without a printer, the new tickets open as a document.
  */
 export function ReprintForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
   const { orderId } = order
@@ -28,7 +28,7 @@ export function ReprintForm({ view: { order }, chosen, busy, onLeave }: ActFormP
       .then(openNew)
       .then(leaveWhenDone(onLeave))
 
-  /** Where that fails, the order's page has them among its documents. */
+  /** If this fails, the tickets are still among the documents on the order's page. */
   async function openNew() {
     if (hasPrinter || steps.store.getState().is !== 'done') return
     await terminal.paper.pdf({ orderId, what: 'tickets', places }).then(showDocument, () => {})

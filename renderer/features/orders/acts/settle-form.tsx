@@ -13,7 +13,7 @@ import { leaveWhenDone, steps } from './steps'
 const outcomes = ['charged', 'not-charged', 'refund-due'] as const
 type Outcome = (typeof outcomes)[number]
 
-/** The last word on the card that an order waits for, where its device did not answer: what it did, and whose word that is. */
+/** Records the outcome of a card payment whose device did not answer, and who vouches for it. */
 export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const role = useUser()?.role
@@ -21,7 +21,7 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const [by, setBy] = useState<'device' | 'supervisor'>('device')
   const [reference, setReference] = useState('')
   const [reason, setReason] = useState('')
-  // Nothing was made with a card that was only asked for: what it charged goes back.
+  // Unless the order is `paying`, the card has bought nothing, so any charge must be refunded.
   const isAsked = order.status !== 'paying'
   const card = openCard(order)
   const possible = outcomes.filter(one => !isAsked || one !== 'charged')

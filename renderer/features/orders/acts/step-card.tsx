@@ -8,7 +8,7 @@ import { ordersText } from '../text'
 import type { StepState } from './step-store'
 import { steps } from './steps'
 
-/** What became of the step that was asked for: under way, done, refused, or being found out. */
+/** The state of the requested step: under way, done, refused, or being checked. */
 export function StepCard({ state }: { state: StepState }) {
   const asking = useAsking(state.is === 'sending' ? state.step.operationId : undefined)
   switch (state.is) {

@@ -4,8 +4,8 @@ import type { Order } from '#shared/domain/order'
 import type { Outcomes, StepEnd } from '../../../till/outcomes'
 
 /**
- * A step on an order, from the press of its button to a certain end. `did` says what it is once it is done, and `next`
- * what the person then does with the money.
+ * A step on an order, from the button press until its outcome is certain. `did` is the message shown once it is done,
+ * and `next` tells the cashier what to do with the money.
  */
 export interface Step {
   orderId: string
@@ -14,10 +14,7 @@ export interface Step {
   next?: string | undefined
 }
 
-/**
- * Where the page stands with its step. While it is `sending` nobody knows whether it was done; `refused`
- * and `not-done` are certain.
- */
+/** The state of the page's step. While it is `sending` the outcome is unknown; `refused` and `not-done` are certain. */
 export type StepState =
   | { is: 'none' }
   | { is: 'sending'; step: Step }
@@ -26,7 +23,7 @@ export type StepState =
   | { is: 'not-done'; step: Step }
 
 export interface StepsOptions {
-  /** Where a step under way stands through a reload of the page. */
+  /** Keeps a pending step across a page reload. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
   outcomes: Outcomes
 }
@@ -34,12 +31,12 @@ export interface StepsOptions {
 const storageName = 'ticketcd.order-step'
 
 /**
- * Carries out steps on orders, one at a time. A step whose answer is lost is asked about with `orders.settleStep` until
- * its end is certain, also over a reload: that it was not done is told only when it never can be any more.
+ * Carries out steps on orders, one at a time. If an answer is lost, it calls `orders.settleStep` until the outcome is
+ * certain, even across a reload. It reports a step as not done only when the step can no longer happen.
  */
 export function createSteps({ storage, outcomes }: StepsOptions) {
   const store = create<StepState>(() => pendingIn(storage))
-  /** Drawn when an act begins, and kept through every try of it until its end. */
+  /** The id is generated when an act begins, and reused for every retry until the act ends. */
   let drawn: { what: string; operationId: string } | undefined
 
   const end = (state: StepState) => {
@@ -57,9 +54,8 @@ export function createSteps({ storage, outcomes }: StepsOptions) {
   return {
     store,
     /**
-     * @param what the order and the act: the same while the same thing is tried again. `next` as a function is asked
-     * once the answer is there
-     * @param send asks the terminal; it gets the step's id
+     * @param what the order and the act, unchanged on a retry. If `next` is a function, it is called after the answer
+     * @param send calls the terminal with the step's id
      */
     async run(
       what: Pick<Step, 'orderId' | 'did'> & { act: string; next?: Step['next'] | (() => Step['next']) },
@@ -83,7 +79,7 @@ export function createSteps({ storage, outcomes }: StepsOptions) {
       if (state.is === 'sending' && !outcomes.isFollowed(state.step.operationId))
         ended(state.step, await outcomes.ofStep(state.step))
     },
-    /** What was told is read. */
+    /** Dismisses the outcome once it has been read. */
     clear() {
       const { is } = store.getState()
       if (is !== 'sending') store.setState({ is: 'none' }, true)

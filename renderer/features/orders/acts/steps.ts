@@ -10,7 +10,7 @@ export const leaveWhenDone = (onLeave: () => void) => () => {
   if (steps.store.getState().is === 'done') onLeave()
 }
 
-/** A way to pay or to give back, with a gift card's code as the house spells it. The step itself refuses an unknown card. */
+/** Replaces a typed gift card code with its stored spelling. An unknown code is left for the step to refuse. */
 export async function withStoredCode<Way extends { method: string; code?: string }>(way: Way): Promise<Way> {
   const gift = way.code && (await terminal.codes.gift({ code: way.code }).catch(() => undefined))
   return gift ? { ...way, code: gift.code } : way

@@ -95,13 +95,13 @@ const ticketChoice = (line: TicketLine) => ({
   hint: `${line.areaName} · ${line.priceName}`,
 })
 
-/** What of another order a ticket can be swapped with. */
+/** The tickets of another order that this ticket can be swapped with. */
 const fittingTo = (mine: TicketLine, other: Order) =>
   hasValidTickets(other)
     ? keptLines(other).filter(line => line.eventId === mine.eventId && line.ticketType === mine.ticketType)
     : []
 
-/** Looks for the one order that is meant; Enter finds it, and once more confirms the form. */
+/** Finds the other order. The first Enter searches, the second confirms the form. */
 function FindOther({ mineId, onFound }: { mineId: string; onFound(order: Order | undefined): void }) {
   const [text, setText] = useState('')
   const [problem, setProblem] = useState<string>()
@@ -121,7 +121,7 @@ function FindOther({ mineId, onFound }: { mineId: string; onFound(order: Order |
     setFoundFor(wanted)
   })
   const onKeyDown = (event: KeyboardEvent) => {
-    // Once it is found, Enter is the form's again.
+    // Once the order is found, Enter submits the form again.
     if (event.key !== 'Enter' || text.trim() === foundFor) return
     event.preventDefault()
     void run()

@@ -13,7 +13,7 @@ import { leaveWhenDone, steps } from './steps'
 const whats = ['found-change', 'mistyped', 'other-note', 'other'] as const
 type What = (typeof whats)[number]
 
-/** Cash that was handed over in another sum than the one typed: the change that is really due, in large figures. */
+/** Corrects a mistyped amount of cash handed over, and shows the right change in large figures. */
 export function TenderedForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const payments = tenderedOf(order)
@@ -56,7 +56,7 @@ export function TenderedForm({ view: { order }, busy, onLeave }: ActFormProps) {
             ...ids,
             paymentId: meant,
             tenderedMinor,
-            // Only what somebody chose or typed is written down.
+            // Record a reason only if the cashier chose or typed one.
             reason: what === 'other' ? reason.trim() || undefined : what && ordersText.tenderedWhats[what],
           }),
       )

@@ -10,7 +10,7 @@ import { FailureNotice } from '../../../ui/failure-notice'
 import { useAction } from '../../../ui/use-action'
 import { documentsText as text } from './text'
 
-/** The order's papers as PDF: its chosen tickets, each by itself or three on an office printer's page; receipt; invoice. */
+/** The order's PDFs: the chosen tickets (one per page, or three for an office printer), receipt and invoice. */
 export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonly TicketLine[] }) {
   const { orderId, status, invoice, payments } = order
   const open = useAction(async (what: DocumentKind, places?: Place[]) =>

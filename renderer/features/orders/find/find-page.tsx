@@ -9,7 +9,7 @@ import { refresh, search, showRecent, useFinding } from './finding'
 import { type ListHandle, OrderList } from './order-list'
 import { SearchBar } from './search-bar'
 
-/** What a customer says or shows, and the orders it leads to; without any, the last ones. */
+/** The order search and its results; without a search text, the latest orders. */
 export function FindPage({ asked }: { asked?: string }) {
   const { rows, next, shownFor, busy, failure, recent, text } = useFinding()
   const list = useRef<ListHandle>(null)
@@ -63,7 +63,7 @@ function Failure({ failure }: { failure: unknown }) {
   )
 }
 
-/** Seats of that name that nobody bought: asked for all the same, so it is said. */
+/** Lists the seats that match the search but were not sold. */
 function NotSold() {
   const notSold = useFinding(state => state.notSold)
   if (notSold.length === 0) return null
@@ -80,7 +80,7 @@ function NotSold() {
   )
 }
 
-/** A ticket's code is long and has no spaces: whoever scanned it typed nothing wrong. */
+/** A text this long without spaces is a scanned ticket code, so it has no typo. */
 const scannedLength = 60
 
 function Nothing({ text }: { text: string }) {

@@ -5,7 +5,7 @@ import { pause } from '../../../transport/waiting'
 
 type Recent = (FindOrders['of'] & { by: 'recent' })['at']
 
-/** What is looked for, and what was found of it so far. It stays while an order is looked at, and is gone with the screen. */
+/** The search and its results so far. They are kept while an order is open, and cleared on leaving the screen. */
 export interface Finding {
   text: string
   /** Without a text: the last orders of this till, or of all. */
@@ -13,7 +13,7 @@ export interface Finding {
   rows: readonly OrderRow[]
   notSold: readonly SeatNotSold[]
   next: string | undefined
-  /** For what `rows` was found; undefined before the first answer. */
+  /** The search that `rows` belongs to; undefined before the first answer. */
   shownFor: string | undefined
   busy: boolean
   failure: unknown
@@ -30,7 +30,7 @@ export const useFinding = create<Finding>(() => ({
   failure: undefined,
 }))
 
-/** A person types on, and a scanner types a whole code: both are asked for once. */
+/** Debounces the search, so that continuous typing or a scanned code sends one request. */
 const pauseMs = 120
 
 let asking = new AbortController()
@@ -38,7 +38,7 @@ let asking = new AbortController()
 const ofState = ({ text, recent }: Finding): FindOrders['of'] =>
   text.trim() === '' ? { by: 'recent', at: recent } : { by: 'text', text: text.trim() }
 
-/** Asks again for what is looked for. An answer that comes after another question is dropped. */
+/** Runs the current search again. An answer that arrives after a newer search began is dropped. */
 async function ask(waitMs: number): Promise<void> {
   asking.abort()
   asking = new AbortController()
@@ -66,24 +66,24 @@ export function showRecent(recent: Recent): void {
   void ask(0)
 }
 
-/** Whoever comes back to the orders begins with the last ones: a search of before would hide them. */
+/** Clears the search, so that the screen next opens with the latest orders. */
 export function forgetSearch(): void {
   asking.abort()
   useFinding.setState({ text: '', rows: [], notSold: [], next: undefined, shownFor: undefined, busy: false })
 }
 
-/** The list as it is now: somebody may have sold meanwhile. */
+/** Reloads the list: another till may have sold meanwhile. */
 export function refresh(): Promise<void> {
   return ask(0)
 }
 
-/** What was found for the text as it stands, as soon as it is known: for Enter, which may come before the answer. */
+/** Waits for the results of the current text, since Enter may come before the answer. */
 export async function settled(): Promise<Finding> {
   if (useFinding.getState().busy) await ask(0)
   return useFinding.getState()
 }
 
-/** The page after the last row. */
+/** Loads the next page of results. */
 export async function showMore(): Promise<void> {
   const { next, rows, busy } = useFinding.getState()
   if (next === undefined || busy) return

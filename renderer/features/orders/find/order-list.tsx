@@ -21,7 +21,7 @@ export interface ListHandle {
   focusFirst(): void
 }
 
-/** The orders that were found, a row each; arrows walk, Enter opens. */
+/** The orders that were found, one per row; the arrow keys move, Enter opens. */
 export function OrderList({ rows, ref }: { rows: readonly OrderRow[]; ref: Ref<ListHandle> }) {
   const next = useFinding(state => state.next)
   const busy = useFinding(state => state.busy)

@@ -8,7 +8,7 @@ import { orderPath } from '../../../ui/paths'
 import { ordersText } from '../text'
 import { refresh, search, settled, useFinding } from './finding'
 
-/** Where a till types or scans what a customer says or shows. `/` leads here from anywhere on the screen. */
+/** The field for typing or scanning an order search. `/` focuses it from anywhere on the screen. */
 export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; autoFocus?: boolean }) {
   const text = useFinding(state => state.text)
   const [, navigate] = useLocation()
@@ -29,7 +29,7 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
     if (autoFocus) input.current?.focus()
   }, [autoFocus])
 
-  /** One order: its page. Several, or none: the list says so. */
+  /** Opens the order if exactly one matches; otherwise the list shows the result. */
   async function open() {
     if (text.trim() === '') return refresh()
     const { rows, next } = await settled()

@@ -6,7 +6,7 @@ import { Button } from '../../../ui/button'
 import { steps } from '../acts/steps'
 import { ordersText } from '../text'
 
-/** Says that somebody else changed the order while it was on the screen; what is shown is as it is now. */
+/** Says that somebody else changed the order while it was open. The page already shows the new state. */
 export function ChangedElsewhere({ view: { order, people } }: { view: OrderView }) {
   const known = useRef(order.steps?.length ?? 0)
   const [news, setNews] = useState<OrderStep>()

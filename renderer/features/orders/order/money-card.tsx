@@ -14,7 +14,7 @@ import { ordersText } from '../text'
 
 const minuteMs = 60_000
 
-/** What it costs, what was paid and how, what went back, and what is open either way. */
+/** An order's cost, payments and refunds, and the amounts still owed either way. */
 export function MoneyCard({ order }: { order: Order }) {
   const { currency, discounts, fees, payments, refunds, lines, totalMinor, invoice, status } = order
   const roundingMinor = roundingIn(order)

@@ -53,7 +53,7 @@ function Shown({ view }: { view: OrderView }) {
   const { order } = view
   const kept = keptLines(order)
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
-  // A single ticket is meant without a tick; of several, money goes back for those that somebody ticked.
+  // A single ticket needs no tick. With several, only the ticked ones are refunded.
   const chosen = kept.length === 1 ? kept : kept.filter(line => ticked.has(ticketKey(line)))
   return (
     // On a wide screen seat and price stay near each other.

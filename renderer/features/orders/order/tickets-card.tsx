@@ -15,11 +15,11 @@ const minuteMs = 60_000
 
 interface Shown {
   line: TicketLine
-  /** What became of it, where the order does not keep it. */
+  /** What happened to the ticket, if the order no longer has it. */
   gone?: keyof typeof ordersText.gone
 }
 
-/** The tickets that were bought, by event; those that are kept can be chosen, for what is done with some of them. */
+/** The order's tickets, by event. Those that it still has can be ticked for an act. */
 export function TicketsCard({
   order,
   chosen,
@@ -67,7 +67,7 @@ export function TicketsCard({
           <ul>
             {tickets.map(({ line, gone }, n) => (
               <TicketRow
-                // biome-ignore lint/suspicious/noArrayIndexKey: a place that came back and was bought again is there twice
+                // biome-ignore lint/suspicious/noArrayIndexKey: a place returned and bought again appears twice
                 key={`${ticketKey(line)} ${n}`}
                 line={line}
                 gone={gone}
@@ -110,7 +110,7 @@ function TicketRow({
       <Row
         className={classes(
           'grid h-11 items-center gap-x-3 px-4',
-          // Boxes have a column where there is something to choose; else prices end where the sums below them do.
+          // Reserve a column for check boxes only if there are any; otherwise prices align with the sums below.
           hasBoxes
             ? 'grid-cols-[minmax(0,1fr)_auto_--spacing(22)_--spacing(21)_--spacing(4)]'
             : 'grid-cols-[minmax(0,1fr)_auto_--spacing(22)_--spacing(21)]',
@@ -148,7 +148,7 @@ function toggled(chosen: ReadonlySet<string>, key: string): ReadonlySet<string> 
   return next
 }
 
-/** Those that are kept first, then what became of the others. */
+/** The tickets that the order still has, then the others with what happened to them. */
 function ticketsOf(order: Order): Shown[] {
   const kept = keptLines(order)
   const wasLetGo = order.status === 'released'

@@ -4,7 +4,7 @@ import { followFeed } from '../../../stores/follow-feed'
 import { feedRefused } from '../../../stores/session'
 import { terminal } from '../../../transport'
 
-/** One order as it is shown: live, wherever it is changed. */
+/** The state of the open order, which follows changes from any till. */
 export type OrderState = { is: 'loading' } | { is: 'shown'; view: OrderView } | { is: 'not-found' }
 
 export function useOrder(orderId: string): OrderState {

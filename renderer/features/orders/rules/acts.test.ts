@@ -60,7 +60,7 @@ it('has a key of its own for each thing that can be done, and none that sells at
   const orders = [anOrder(), anOrder({ status: 'reserved', payments: [] })]
   for (const keys of orders.map(order => acts(order).map(({ key }) => key))) {
     expect(new Set(keys).size).toBe(keys.length)
-    // B and W hold seats there, F keys sell tickets.
+    // At the counter, B and W hold seats and the F keys sell tickets.
     for (const key of keys) expect(key).toMatch(/^[AC-VX-Z]$/)
   }
 })

@@ -18,12 +18,12 @@ export type ActName =
   | 'release'
   | 'cancel-invoice'
 
-/** Why an act that belongs to an order like this one cannot be done now, by this person. */
+/** Why this user cannot do an act now, although it applies to this kind of order. */
 export type WhyNot = { why: 'too-late'; limitMs: number } | { why: 'not-plain' } | { why: 'exchanged' }
 
 export interface Act {
   name: ActName
-  /** A letter, which sells nothing at the counter either: a scanner's are heard before any key. */
+  /** A letter that sells nothing at the counter. Letters from a scanner are intercepted earlier. */
   key: string
   whyNot?: WhyNot
 }
@@ -45,8 +45,8 @@ const keys: Record<ActName, string> = {
 }
 
 /**
- * What can be done with the order as it stands at `nowMs`, the likeliest first. Acts of another kind of order are left
- * out; those that this one is past say why. The terminal has the last word.
+ * The acts for the order at `nowMs`, the likeliest first. Acts for other kinds of order are left out; acts that are no
+ * longer possible say why. The terminal makes the final decision.
  */
 export function actsOf({
   order,
@@ -106,7 +106,7 @@ function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs:
   return undefined
 }
 
-/** Whether a sale is past the time in which a slip of the finger is put right without a supervisor. */
+/** Whether the time for correcting a sale without a supervisor has passed. */
 export function isLate(
   { settledAt, startedAt }: Pick<Order, 'settledAt' | 'startedAt'>,
   { voidWithinMs }: Pick<OrderView['limits'], 'voidWithinMs'>,
@@ -115,7 +115,7 @@ export function isLate(
   return nowMs - Date.parse(settledAt ?? startedAt) > voidWithinMs
 }
 
-/** Payments that may have been booked to the wrong method: the drawer's, and those of an outside device. */
+/** Payments that may have been booked to the wrong method: captured cash and card payments. */
 export function correctable({ payments }: Order): Payment[] {
   return payments.filter(
     ({ method, status }) => status === 'captured' && (method === 'cash' || method === 'card'),

@@ -1,14 +1,14 @@
 import type { TerminalClient } from '#shared/contract/index'
 import { inCash } from '../../../stores/terminal'
 
-/** A part of what is collected, as the terminal takes it. */
+/** One payment of a collection, as the terminal takes it. */
 export type CollectPart = Parameters<TerminalClient['orders']['collect']>[0]['payments'][number]
 export type CollectWay = CollectPart['method']
 
 /** What a person has typed towards the next part. */
 export interface TypedPart {
   way: CollectWay
-  /** Undefined for all that is open. */
+  /** Undefined means the whole open amount. */
   typedMinor: number | undefined
   reference: string
 }
@@ -26,8 +26,8 @@ export function openMinor(totalMinor: number, parts: readonly CollectPart[]): nu
 }
 
 /**
- * What was typed as the next part of what is open. More cash than that gives change.
- * @returns why it is none: no amount, more than is open on anything but cash, or a gift card without its code
+ * Turns the typed input into the next payment. Cash above the open amount gives change.
+ * @returns the payment, or its problem: no amount, too much by any method but cash, or a gift card without a code
  */
 export function nextPart(
   leftMinor: number,

@@ -1,4 +1,4 @@
-/** Places of one row; a place that is no numbered seat stands as its own row without seats. */
+/** The places of one row. A place that is not a numbered seat becomes a row without seats. */
 export interface RowSeats {
   row: string
   seats: string[]
@@ -16,7 +16,7 @@ export function rowsOf(placeLabels: readonly string[]): RowSeats[] {
   return [...rows.values()]
 }
 
-/** `3–5, 8` of 3, 4, 5 and 8: seats side by side are named by the first and the last of them. */
+/** Writes 3, 4, 5 and 8 as `3–5, 8`. */
 export function inRuns(seats: readonly string[]): string {
   const runs: string[][] = []
   for (const seat of seats) {

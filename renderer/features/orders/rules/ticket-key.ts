@@ -1,4 +1,4 @@
 import type { Place } from '#shared/domain/order'
 
-/** Tells the tickets of an order apart: no two that are kept have one place. */
+/** Identifies a ticket in an order: no two kept tickets have the same place. */
 export const ticketKey = ({ eventId, areaId, slot }: Place) => `${eventId}:${areaId}:${slot}`

@@ -5,11 +5,11 @@ import type { Order, OrderStep, Payment, Refund } from '#shared/domain/order'
 /** How an order began. */
 export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'payment-begun'
 
-/** Something that happened to an order, in its own terms; the page puts it into words. */
+/** One entry of an order's history, as data; the page puts it into words. */
 export interface Happening {
   id: string
   at: string
-  /** How it began, or what the audit trail calls a step. */
+  /** How the order began, or a step's audit action. */
   what: Beginning | (string & {})
   /** A name where it is known, else the username. */
   who: string
@@ -17,9 +17,9 @@ export interface Happening {
   payments: Payment[]
   refunds: Refund[]
   tickets: number | undefined
-  /** Whose yes it had: a name where it is known, else the username. */
+  /** Who approved the step: the name if known, else the username. */
   approver?: string | undefined
-  /** What the audit record of the step says besides. */
+  /** The detail of the step's audit record. */
   said: Record<string, unknown>
 }
 
@@ -54,7 +54,7 @@ function beginningOf(order: Order): Happening {
   }
 }
 
-/** Payments of the beginning carry the order's id, those of a step the step's. */
+/** The ids of the initial payments begin with the order's id; those of a step's payments, with the step's id. */
 const isOf = (prefix: string) => (payment: Payment) => payment.paymentId.startsWith(`${prefix}.`)
 
 function howItBegan(order: Order): Beginning {
@@ -65,7 +65,7 @@ function howItBegan(order: Order): Beginning {
   return waited ? 'payment-begun' : 'sold'
 }
 
-/** The last word on a device's payment; for an order that began so, `sale` is "charged". */
+/** The actions that settle a card payment. For an order that began with one, `sale` means "charged". */
 const settlements = ['sale', 'payment-not-charged', 'payment-refund-due'] as const
 
 function happeningOf(
@@ -92,7 +92,7 @@ function happeningOf(
   }
 }
 
-/** Refunds and exchanges of a time in which an order did not say who did each step. */
+/** Refunds and exchanges from before orders recorded who did each step. */
 function unrecorded(
   order: Order,
   known: ReadonlySet<string>,

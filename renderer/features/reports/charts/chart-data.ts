@@ -11,16 +11,16 @@ export interface HeatCell {
   weekday: number
   hour: number
   value: number
-  /** Where it leads. */
+  /** The address that a click opens. */
   href?: string | undefined
 }
 
 interface Described {
   /** What a screen reader says in place of the picture. */
   description: string
-  /** A value as it stands at a bar or an axis: amounts without their cents. */
+  /** Formats a value for a bar or an axis: amounts without their cents. */
   text(value: number): string
-  /** The same, exactly. */
+  /** Formats a value exactly. */
   exact(value: number): string
 }
 
@@ -28,36 +28,36 @@ interface Described {
 export interface Points extends Described {
   as: 'bars' | 'columns' | 'line'
   points: readonly ChartPoint[]
-  /** What all of it would be: the axis ends there. */
+  /** The highest possible value, where the axis ends. */
   most?: number
-  /** What the labels are, where they are bare figures. */
+  /** What the labels mean, if they are bare numbers. */
   by?: string
 }
 
-/** A field of weekdays and hours. */
+/** A grid of weekdays and hours. */
 export interface Heat extends Described {
   as: 'heat'
   hours: readonly number[]
   cells: readonly HeatCell[]
 }
 
-/** What a chart shows, before anything is said of colours and sizes. */
+/** A chart's data, without colours or sizes. */
 export type ChartData = Points | Heat
 
 export interface ChartSource {
   name: ReportName
   plan: ChartPlan
   rows: readonly ReportRow[]
-  /** The same report of what it is compared with. */
+  /** The rows of the same report for the compared period or event. */
   before?: readonly ReportRow[] | undefined
-  /** The last day that is told of. */
+  /** The last day shown. */
   until: string
   told: Telling
   /** Where a row leads, as an address. */
   hrefOf?: ((row: ReportRow) => string | undefined) | undefined
 }
 
-/** More bars than these are told apart no better; the table has them all. */
+/** More bars would not make the chart clearer; the table has all rows. */
 const mostBars = 10
 
 /** @returns undefined where there is nothing to draw. */
@@ -72,13 +72,13 @@ export function chartOf(source: ChartSource): ChartData | undefined {
   const points = plan.as === 'bars' ? all.slice(0, mostBars) : all
   const described = points.map(point => `${point.label} ${text(point.value ?? 0)}`)
   const description = reportsText.chart.described(value.title, described, all.length)
-  // A bare figure says nothing beside a point.
+  // A label that is a bare number needs its column's title.
   const [by] = plan.by.map(key => columnOf(name, key)).filter(({ kind }) => kind === 'count')
   const more = { ...(value.kind === 'share' && { most: 1 }), ...(by && { by: by.title }) }
   return { as: plan.as, points, text, exact, description, ...more }
 }
 
-/** By weekday and hour. Only hours in which anything was sold on any day have a column, and those between them. */
+/** By weekday and hour. The columns run from the first to the last hour with a sale on any day. */
 function heatOf(
   { name, rows, told, hrefOf }: ChartSource,
   value: TableColumn,

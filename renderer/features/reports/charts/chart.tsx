@@ -9,18 +9,18 @@ import { hrefAt, leadsOn } from './leads-at'
 import { useLook } from './look'
 import { optionOf } from './options'
 
-/** The browser sets a page anew for paper and waits for no script: the picture as it is takes the room there is. */
+/** The browser lays a page out for printing without waiting for scripts, so CSS scales the existing chart to fit. */
 const onPaper = classes(
   'print:h-auto! print:[&>div]:h-auto! print:[&>div]:w-full!',
   'print:[&_svg]:static! print:[&_svg]:h-auto print:[&_svg]:w-full',
 )
 
-/** Pixels for which a wide chart is drawn for paper: A4 has 668, so its letters become a little smaller, and can be read. */
+/** The width of a wide chart for printing, in pixels. A4 has 668, so its text shrinks a little but stays readable. */
 const paperWidth = 800
 
 /**
- * Draws a chart as wide as the room it is given, `height` pixels high. A screen reader gets its description; its table is
- * on the report's page.
+ * Draws a chart as wide as the room it is given, `height` pixels high. A screen reader gets its description; its table
+ * is on the report's page.
  */
 export function Chart({ data, height }: { data: ChartData; height: number }) {
   const box = useRef<HTMLDivElement>(null)
@@ -51,7 +51,7 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
     chart.resize({ width: drawn })
     chart.setOption(optionOf(data, look, drawn), { notMerge: true })
     chart.getZr().flush()
-    // With it the picture can be scaled, as it is on paper.
+    // The viewBox lets the chart scale for printing.
     box.current?.querySelector('svg')?.setAttribute('viewBox', `0 0 ${drawn} ${height}`)
   }, [chart, data, look, width, height, isPrinting])
 

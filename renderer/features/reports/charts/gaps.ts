@@ -1,6 +1,6 @@
 import { plusDays } from '../rules/days'
 
-/** A day without a sale has no row, and is a day all the same: its value is 0. */
+/** Fills in the days without a sale, which have no row, with 0. */
 export function everyDay(sold: ReadonlyMap<string, number>, until: string): [day: string, value: number][] {
   const days: [string, number][] = []
   const [first] = sold.keys()
@@ -10,10 +10,10 @@ export function everyDay(sold: ReadonlyMap<string, number>, until: string): [day
 }
 
 /**
- * What was sold so many days before an event, from days on which anything was: as much as on the last one before it.
+ * The running total of sales for each day before an event. A day without a sale repeats the previous total.
  *
- * @param from most days to go that are told; before its first sale nothing was sold
- * @param to fewest; what has not come yet is null
+ * @param from the most days before the event; the total is 0 before the first sale
+ * @param to the fewest days before the event; days still to come are null
  */
 export function everyDayToGo(sold: ReadonlyMap<number, number>, from: number, to: number): (number | null)[] {
   const nearest = Math.min(...sold.keys())

@@ -3,7 +3,7 @@ import { weekdays } from '#shared/domain/reports'
 import type { Heat } from './chart-data'
 import { hiddenAxis, type Look } from './look'
 
-/** Weekdays under each other, hours beside each other: the more was sold, the further a cell is from the ground. */
+/** Weekdays as rows, hours as columns: the more was sold, the more a cell contrasts with the background. */
 export function heatOption({ cells, hours }: Heat, look: Look): EChartsOption {
   const most = Math.max(1, ...cells.map(({ value }) => value))
   const sold = new Map(cells.map(({ weekday, hour, value }) => [`${weekday} ${hour}`, value]))

@@ -1,4 +1,4 @@
-/** The names of what is shown and of what it is compared with. */
+/** The names of the main series and of the comparison series. */
 export interface LegendProps {
   now: string
   before: string

@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 
-/** The colours and the letters of charts, from the design tokens of the theme that is on. */
+/** The colours and the font of charts, from the design tokens of the current theme. */
 export interface Look {
   ink: string
   inkSoft: string
   inkFaint: string
   line: string
   surface: string
-  /** What is shown now. */
+  /** The colour of the main series. */
   accent: string
-  /** What it is compared with. */
+  /** The colour of the comparison series. */
   before: string
-  /** From least to most, each further from the ground than the one before: so they survive grey. */
+  /** From least to most, with growing contrast to the background, so that they work in greyscale. */
   steps: readonly string[]
   none: string
   font: string
@@ -35,11 +35,11 @@ export function readLook(): Look {
   }
 }
 
-/** The same, anew whenever the theme changes. */
+/** The chart look, updated whenever the theme changes. */
 export function useLook(): Look {
   const [look, setLook] = useState(readLook)
   useEffect(() => {
-    // At once: when the page is printed, the browser looks at it next.
+    // Synchronous, because printing captures the page right after the theme changes.
     const theme = new MutationObserver(() => flushSync(() => setLook(readLook())))
     theme.observe(document.documentElement, { attributeFilter: ['data-theme'] })
     return () => theme.disconnect()
@@ -47,5 +47,5 @@ export function useLook(): Look {
   return look
 }
 
-/** An axis that only its names are seen of. */
+/** An axis that shows only its labels. */
 export const hiddenAxis = { axisLine: { show: false }, axisTick: { show: false }, splitLine: { show: false } }

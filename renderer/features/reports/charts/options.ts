@@ -6,10 +6,10 @@ import type { Look } from './look'
 import { tipOf } from './tip'
 import { uprightOption } from './upright'
 
-/** @param width of the picture, in pixels: names get a share of it */
+/** @param width the chart's width in pixels, of which the names get a share */
 export function optionOf(data: ChartData, look: Look, width: number): EChartsOption {
   return {
-    // Figures that are renewed every few seconds would never stand still.
+    // The figures refresh every few seconds, so an animated chart would never be still.
     animation: false,
     textStyle: { fontFamily: look.font, fontSize: 12, color: look.inkSoft },
     tooltip: {
@@ -27,7 +27,7 @@ function drawnOption(data: ChartData, look: Look, width: number): EChartsOption 
   return data.as === 'bars' ? barsOption(data, look, width) : uprightOption(data, look)
 }
 
-/** The page's own classes: its policy takes no styles from text. */
+/** Styled with the page's classes, because the content security policy forbids inline style text. */
 const tooltipLook = {
   className: 'chart-tip',
   confine: true,

@@ -10,11 +10,11 @@ export interface ChartPoint {
   label: string
   /** Null: not known yet. */
   value: number | null
-  /** The same of what it is compared with. */
+  /** The value in the comparison series. */
   before?: number | null
-  /** What the value is a part of. */
+  /** The total that the value is a part of. */
   whole?: number
-  /** Where it leads. */
+  /** The address that a click opens. */
   href?: string | undefined
 }
 
@@ -25,7 +25,7 @@ export function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] 
   const [first] = by
   if (plan.as === 'line' && first?.kind === 'day') return days(source, first, value)
   if (plan.as === 'line' && first) return daysToGo(source, first, value)
-  // What is the same in every row tells none of them apart.
+  // Labels omit the columns that are the same in every row.
   const telling = by.filter(({ at }) => rows.some(row => row[at] !== rows[0]?.[at]))
   const labelOf = (row: ReportRow) =>
     (telling.length > 0 ? telling : by)

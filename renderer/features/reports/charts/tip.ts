@@ -1,13 +1,13 @@
 import { reportsText } from '../text'
 import type { ChartData } from './chart-data'
 
-/** Where the pointer is, as ECharts tells it. */
+/** Where the pointer is, as ECharts reports it. */
 interface Pointed {
   dataIndex: number
   value: unknown
 }
 
-/** What stands beside the pointer, as an element: names of events are never read as markup. */
+/** The tooltip, built as an element so that event names are never parsed as markup. */
 export function tipOf(data: ChartData, params: unknown): HTMLElement {
   const [pointed] = [params].flat() as Pointed[]
   const [name = '', value = '', before] = wordsOf(data, pointed)

@@ -3,7 +3,7 @@ import type { Points } from './chart-data'
 import type { Look } from './look'
 import type { ChartPoint } from './points'
 
-/** Columns and lines: what is told apart goes from left to right. */
+/** Column and line charts: the categories run from left to right. */
 export function uprightOption({ as, points, text, most }: Points, look: Look): EChartsOption {
   const now = points.map(({ value }) => value)
   return {
@@ -47,7 +47,7 @@ const columns = (data: Values, look: Look) => ({
   itemStyle: { color: look.accent, borderRadius: [3, 3, 0, 0] },
 })
 
-/** What a line is compared with is dashed: it is told from the other without colours, too. */
+/** The comparison line is dashed, so that it can be recognised without colour. */
 function lines(points: readonly ChartPoint[], now: Values, look: Look) {
   const line = { type: 'line', symbolSize: 7, showSymbol: points.length === 1 } as const
   const before = points.map(point => point.before ?? null)

@@ -5,12 +5,12 @@ import { columnsOf, type ReportName, type TableColumn, totalRow } from '#shared/
 import type { ReportRow } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 
-/** Where a spreadsheet begins to calculate: a text that begins so gets an apostrophe, and stays a text. */
+/** A spreadsheet reads a text that begins like this as a formula, so such a text gets a leading apostrophe. */
 const formula = /^[=+\-@\t\r]/
 
 /**
- * A table as spreadsheets and programs read it: the names of the columns, the rows and their sums, figures without signs of their
- * currency. It begins with a mark that says how its letters are written: without one some spreadsheets guess wrong.
+ * A table as CSV: column names, rows and sums, with amounts without a currency sign. It begins with a byte order mark,
+ * without which some spreadsheets guess the wrong encoding.
  */
 export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Telling): string {
   const columns = columnsOf(name)

@@ -28,9 +28,9 @@ export interface ExportMenuProps {
   page: ReportPage
   /** Which of the page’s reports. */
   name: ReportName
-  /** What it is about, in words. */
+  /** What the report covers, in words. */
   when: string
-  /** Absent where the report is told as it stands now. */
+  /** Absent if the report shows the current state instead of a period. */
   days: Days | undefined
   event?: string | undefined
   chart: ChartData | undefined
@@ -38,10 +38,10 @@ export interface ExportMenuProps {
 }
 
 const text = reportsText.out
-/** It would be on the paper. */
+/** Waits for the menu to close, so that it is not printed. */
 const menuClosed = () => new Promise(resolve => setTimeout(resolve, 100))
 
-/** Takes what the page shows away from it: as a table, as a picture, on paper. */
+/** Exports the page's report as a table, as a picture, or on paper. */
 export function ExportMenu({ page, name, when, event, days, chart, told }: ExportMenuProps) {
   const { revision, at } = page
   const rows = rowsOf(page, name)
@@ -89,13 +89,13 @@ function Item({ icon: Icon, label, onPick }: { icon: LucideIcon; label: string; 
   )
 }
 
-/** Gives a file to whoever is at the page, under its name; the desktop application asks where to keep it. */
+/** Downloads a file under this name; the desktop application asks where to save it. */
 function saveFile(content: Blob, fileName: string): void {
   const address = URL.createObjectURL(content)
   const link = document.createElement('a')
   link.href = address
   link.download = fileName
   link.click()
-  // The browser has taken hold of the content by then.
+  // The browser has read the content by then.
   setTimeout(() => URL.revokeObjectURL(address), 60_000)
 }

@@ -2,12 +2,12 @@ import { folded } from '#shared/domain/folded'
 import { type ReportName, reports } from '#shared/domain/reports'
 import type { Days } from '../rules/days'
 
-/** What a report can be kept as. */
+/** The export formats of a report. */
 export type Ending = 'xlsx' | 'csv' | 'parquet' | 'png' | 'pdf'
 
 interface Told {
   name: ReportName
-  /** Absent where the report is told as it stands now. */
+  /** Absent if the report shows the current state instead of a period. */
   days: Days | undefined
   /** The one event that it is about. */
   event?: string | undefined
@@ -15,7 +15,7 @@ interface Told {
 }
 
 /**
- * What a file answers, for which days, and at which revision:
+ * A file name with the report's question, days and revision:
  * `report-who-sells-how-much_2026-11-14_2026-11-20_r1284907.csv`.
  */
 export function fileNameOf({ name, event, days, revision }: Told, ending: Ending): string {

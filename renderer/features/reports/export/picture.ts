@@ -3,7 +3,7 @@ import { init } from '../charts/echarts'
 import { readLook } from '../charts/look'
 import { optionOf } from '../charts/options'
 
-/** Pixels; drawn twice as fine, for slides and paper. */
+/** In pixels; drawn at double resolution, for slides and paper. */
 const size = { width: 1_120, height: 560 }
 const headHeight = 72
 const margin = 24

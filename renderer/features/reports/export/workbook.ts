@@ -1,6 +1,6 @@
 import { sheetOf, type ToldReport } from '#shared/domain/report-sheet'
 
-/** A report's table as an XLSX file. What writes it is loaded when somebody wants one. */
+/** A report's table as an XLSX file. The writer library is loaded on demand. */
 export async function workbookOf(report: ToldReport): Promise<Blob> {
   const { default: writeWorkbook } = await import('write-excel-file/universal')
   return writeWorkbook([sheetOf(report)]).toBlob()

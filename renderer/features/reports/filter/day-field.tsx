@@ -12,7 +12,7 @@ export interface DayFieldProps {
   onDay(day: string): void
 }
 
-/** A day of the calendar. What cannot be read, or lies outside, asks for nothing. */
+/** A date field. An unreadable or out-of-range day does not change the filter. */
 export function DayField({ label, day, least = '', most = '9999', onDay }: DayFieldProps) {
   const [isBad, setBad] = useState(false)
   const read = (typed: string) => readLocal(typed, `${day}T00:00`, `${day}T00:00`)?.slice(0, 10)

@@ -6,20 +6,20 @@ import { floatingLook } from '../../../ui/floating-look'
 import { reportsText } from '../text'
 import type { EventChoice } from './use-choices'
 
-/** So many are listed: whoever looks for another one types its name. */
+/** How many events are listed; typing a name finds the others. */
 const mostListed = 60
 const text = reportsText.filter
 
 export interface EventFieldProps {
   label: string
-  /** What stands there while none is chosen. */
+  /** The text shown while no event is chosen. */
   none: string
   events: readonly EventChoice[]
   eventId: string | undefined
   onEvent(eventId: string | undefined): void
 }
 
-/** One event of all that have sold tickets, found by typing. */
+/** Picks one of the events that have sold tickets, by typing. */
 export function EventField({ label, none, events, eventId, onEvent }: EventFieldProps) {
   const chosen = events.find(event => event.eventId === eventId) ?? null
   return (

@@ -12,10 +12,10 @@ export interface FilterBarProps {
   choices: Choices
   asked: Asked
   onAsk(asked: Asked): void
-  /** What is shown unless somebody chooses; `none` where it makes no difference. */
+  /** The default period; `none` if the report does not depend on one. */
   usual: NamedPeriod | 'none'
   today: string
-  /** What the page is told in. */
+  /** The page's currency. */
   currency: string | undefined
   children?: ReactNode
 }
@@ -23,7 +23,7 @@ export interface FilterBarProps {
 const text = reportsText.filter
 const all = ''
 
-/** Which days, events and currency the page is about. Everything chosen stands in the address. */
+/** Chooses the page's days, events and currency. Every choice is stored in the address. */
 export function FilterBar({ asked, onAsk, usual, today, currency, choices, children }: FilterBarProps) {
   const { events, types, currencies } = choices
   const { eventId: _event, ...anyEvent } = asked
@@ -94,7 +94,7 @@ function PeriodField(props: { period: Period; today: string; onPeriod(period: Pe
             ...namedPeriods.map(name => ({ value: name, label: text.periods[name] })),
             { value: own, label: text.ownDays },
           ]}
-          // Own dates begin with those that are shown; of everything, with today.
+          // Custom dates start as the days shown, or as today if the period was "everything".
           onValue={name =>
             onPeriod(name === own ? daysOf(period === 'everything' ? 'today' : period, today) : name)
           }

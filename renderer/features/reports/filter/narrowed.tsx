@@ -5,7 +5,7 @@ import { reportsText } from '../text'
 
 const text = reportsText.filter.narrowed
 
-/** What one row of another report stood for, and how to go back to all of them. */
+/** Shows the filters that a click on another report's row has set, and lets the user clear them. */
 export function Narrowed({ asked, onAsk }: { asked: Asked; onAsk(asked: Asked): void }) {
   const { seller: _seller, terminalId: _till, method: _method, priceKey: _price, ...others } = asked
   const { weekday: _weekday, hour: _hour, ...wider } = others

@@ -18,7 +18,7 @@ export interface EventChoice {
   type: string
   /** The instant of the performance. */
   starts: string
-  /** The same in words: it tells evenings of one name apart. */
+  /** `starts` in words, to tell performances with the same name apart. */
   when: string
 }
 

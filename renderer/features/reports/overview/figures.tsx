@@ -15,18 +15,18 @@ import { rowsOf } from '../use-reports'
 
 export interface FiguresProps {
   now: ReportPage
-  /** The time it is compared with. */
+  /** The reports for the comparison period. */
   earlier: ReportPage | undefined
-  /** The moment up to which both are compared, where the time that is shown is not over. */
+  /** The moment up to which both periods are compared, if the shown period is not over. */
   upTo: HouseMoment | undefined
   told: Telling
 }
 
 const text = reportsText.figures
-/** A longer amount is told without its cents: of a million they say nothing. */
+/** A longer amount is shown without its cents, which do not matter in a million. */
 const mostLetters = 10
 
-/** What came in and went out, each beside what makes sense of it. */
+/** The main figures of money in and out, each with its context. */
 export function Figures({ now, earlier, upTo, told }: FiguresProps) {
   const { gross, refunds, due, net, tickets, orders, reserved } = figuresOf(now)
   const money = (minor: number) => moneyText(minor, told.currency)
@@ -105,7 +105,7 @@ function Figure({ name, value, exact, children }: FigureProps) {
   )
 }
 
-/** More or less than before, by an arrow, a share and the figure itself. */
+/** The change from the earlier period: an arrow, a percentage and the earlier figure. */
 function Change(props: { now: number; before: number | undefined; text(value: number): string }) {
   const { now, before = 0 } = props
   const share = changeOf(now, before)

@@ -14,7 +14,7 @@ import { rowsOf } from '../use-reports'
 export interface OverviewChartsProps {
   now: ReportPage
   earlier: ReportPage | undefined
-  /** The names of both times. */
+  /** The names of both periods. */
   names: LegendProps | undefined
   lately: ReportPage
   today: string
@@ -28,7 +28,7 @@ const types = { as: 'bars', by: ['type'], value: 'gross' } as const
 const days = { as: 'line', by: ['day'], value: 'gross' } as const
 const hours = { as: 'heat', by: ['hour'], value: 'tickets' } as const
 
-/** What sells, how it has been lately, and when the counter is busy. Each leads to the report with its table. */
+/** Charts of what sells, the recent trend, and the counter's busy hours. Each links to its full report. */
 export function OverviewCharts({ now, earlier, names, lately, ...rest }: OverviewChartsProps) {
   return (
     <div className="grid shrink-0 grid-cols-3 gap-2.5 print:mb-4">

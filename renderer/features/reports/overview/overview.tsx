@@ -25,7 +25,7 @@ import { OverviewCharts } from './overview-charts'
 const usual = 'today'
 const comparedReports: ReportName[] = ['overview', 'by-event-type', 'by-hour']
 
-/** How the house is doing, without a click: today beside the same weekday last week, unless somebody chooses. */
+/** The house at a glance. By default it compares today with the same weekday last week. */
 export function Overview() {
   const [asked, ask] = useAsked()
   const moment = useHouseMoment()

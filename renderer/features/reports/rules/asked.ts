@@ -1,22 +1,22 @@
 import { type ReportFilter, reportFilter } from '#shared/contract/reports'
 import { daysOf, type NamedPeriod, namedPeriods, type Period } from './days'
 
-/** The parts of a filter that stand in the address by their own names. */
+/** The filter fields that appear in the address under their own names. */
 const parts = [
   ...(['eventId', 'eventType', 'currency', 'seller', 'terminalId', 'method'] as const),
   ...(['priceKey', 'weekday', 'hour'] as const),
 ]
 type Part = (typeof parts)[number]
 
-/** What a page of reports was asked for, as it stands in its address. */
+/** The parameters of a reports page, as its address holds them. */
 export interface Asked extends Pick<ReportFilter, Part> {
-  /** Absent: what the page shows unless somebody chooses. */
+  /** Absent: the page's default period. */
   period?: Period
-  /** The event that the chosen one is compared with; empty: none. Absent: the last like it. */
+  /** The event to compare with. Empty: none. Absent: the last similar event. */
   against?: string
 }
 
-/** Reads what stands behind the `?`. What cannot be meant is left out, so that an old or a mistyped link still opens. */
+/** Parses the query string. Invalid values are dropped, so that an old or mistyped link still opens. */
 export function readAsked(search: string): Asked {
   const params = new URLSearchParams(search)
   const one = <N extends keyof typeof reportFilter.shape>(name: N): ReportFilter[N] | undefined => {
@@ -35,7 +35,7 @@ export function readAsked(search: string): Asked {
   }
 }
 
-/** The address of a page that is asked for this, as `readAsked` reads it. */
+/** The address of a page with these parameters; the inverse of `readAsked`. */
 export function addressOf(path: string, { period, ...others }: Asked): string {
   const told = typeof period === 'object' ? period : period && { period }
   const all = Object.entries({ ...told, ...others }).map(([name, value]) => [name, String(value)])
@@ -43,7 +43,7 @@ export function addressOf(path: string, { period, ...others }: Asked): string {
   return params.size === 0 ? path : `${path}?${params}`
 }
 
-/** The same as the terminal is asked for it. */
+/** Converts the parameters into the filter that the terminal takes. */
 export function filterOf(asked: Asked, otherwise: NamedPeriod, today: string): ReportFilter {
   const { period = otherwise, against: _against, ...others } = asked
   return { ...daysOf(period, today), ...others }

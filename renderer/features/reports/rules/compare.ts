@@ -10,17 +10,17 @@ import {
   weekdayOf,
 } from './days'
 
-/** What a time is compared with. */
+/** The period that another is compared with. */
 export interface Comparison {
   days: Days
-  /** Both are compared up to here, where the time that is shown is not over. */
+  /** Both periods are compared up to this moment, if the shown period is not over. */
   upTo: HouseMoment | undefined
 }
 
-/** @returns undefined for everything: nothing was before it */
+/** @returns undefined for the period `everything`, which has nothing before it */
 export function comparisonOf(period: Period, shown: Days, now: HouseMoment): Comparison | undefined {
   if (period === 'everything') return undefined
-  // The hours of two Fridays cannot be told apart: a longer time is compared as a whole.
+  // The hourly report cannot tell two Fridays apart, so a period longer than a week is compared as a whole.
   const isRunning = shown.until === now.day && lengthOf(shown) <= 7
   return { days: daysBefore(shown), upTo: isRunning ? now : undefined }
 }
@@ -36,8 +36,8 @@ export interface Sold {
 }
 
 /**
- * What was sold in the hours that are over, from rows of the report `by-hour`. A day that is not over is compared with
- * the same hours of an earlier one: with all of it, every morning would look like a disaster.
+ * The sales of the completed hours, from rows of the report `by-hour`. An unfinished day is compared with the same
+ * hours of an earlier day: against the whole day, every morning would look like a disaster.
  */
 export function soldByNow(
   rows: readonly ReportValue[][],

@@ -1,17 +1,17 @@
 import { businessDays } from '#shared/domain/business-day'
 
-/** Business days of the house, both counted in, each as `2026-11-20`. */
+/** An inclusive range of business days, each as `2026-11-20`. */
 export interface Days {
   from: string
   until: string
 }
 
-/** The periods that people ask for by name. They stay what they are called: a page that shows today does so tomorrow. */
+/** The named periods. They are relative: a page that shows `today` moves on to the new day tomorrow. */
 export const namedPeriods = ['today', 'yesterday', 'week', '28-days', 'month', 'everything'] as const
 export type NamedPeriod = (typeof namedPeriods)[number]
 export type Period = NamedPeriod | Days
 
-/** How a house tells its days. */
+/** The settings that define a house's business days. */
 export interface HouseDays {
   /** IANA name */
   timeZone: string
@@ -37,7 +37,7 @@ export function houseMoment(now: number, { timeZone, businessDayStartsAt }: Hous
   return { day: new Date(day * dayMs).toISOString().slice(0, 10), hour }
 }
 
-/** Where an hour stands in a business day: after midnight it is late, not early. */
+/** An hour's position in a business day: the hours after midnight come last. */
 export function placeInDay(
   hour: number,
   { businessDayStartsAt }: Pick<HouseDays, 'businessDayStartsAt'>,
@@ -50,7 +50,7 @@ export function plusDays(day: string, days: number): string {
   return new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
 }
 
-/** How many days there are, the first and the last counted in. */
+/** The number of days, including the first and the last. */
 export const lengthOf = ({ from, until }: Days) => (Date.parse(until) - Date.parse(from)) / dayMs + 1
 
 /** 1 is Monday, 7 is Sunday. */
@@ -70,7 +70,7 @@ export function daysOf(period: Period, today: string): Days {
   return { from, until: period === 'yesterday' ? from : today }
 }
 
-/** As many days before these, on the same weekdays: a Friday is compared with a Friday. */
+/** An earlier period of the same length, on the same weekdays: a Friday is compared with a Friday. */
 export function daysBefore({ from, until }: Days): Days {
   const shift = -7 * Math.ceil(lengthOf({ from, until }) / 7)
   return { from: plusDays(from, shift), until: plusDays(until, shift) }

@@ -3,7 +3,7 @@ import type { ReportPage } from '../pages'
 import type { Asked } from './asked'
 
 /**
- * The event that another one is best compared with: the last before it of the same name, or else of the same type.
+ * The best event to compare with: the latest earlier one with the same name, or else of the same type.
  *
  * @param events the latest first
  */

@@ -4,9 +4,9 @@ import { type Asked, addressOf } from './asked'
 import { columnOf, type ReportRow } from './table'
 
 /**
- * Where a row of a report leads: to another report about that row alone, for the same time, or to an order.
+ * A row's link: to another report about that row alone, for the same period, or to an order.
  *
- * @param asked what the report itself was asked for, its period included
+ * @param asked the current report's parameters, including its period
  */
 export function leadOf(
   name: ReportName,

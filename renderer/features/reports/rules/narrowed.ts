@@ -3,7 +3,7 @@ import type { Asked } from './asked'
 
 const text = reportsText.filter.narrowed
 
-/** What one row of another report stood for, if the page is about that alone: `Seller mira`, `Fri 18–19`. */
+/** Labels for the filters that narrow the page to one row of another report: `Seller mira`, `Fri 18–19`. */
 export function narrowedTo({ seller, terminalId, method, priceKey, weekday, hour }: Asked): string[] {
   return [
     seller !== undefined && text.seller(seller),

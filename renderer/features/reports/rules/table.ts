@@ -1,7 +1,7 @@
 import type { ReportValue } from '#shared/contract/reports'
 import { columnsOf, type ReportName, type TableColumn } from '#shared/domain/reports'
 
-/** A row as the terminal gives it: its values stand in the order of the report's columns. */
+/** A row as the terminal returns it, with its values in the order of the report's columns. */
 export type ReportRow = readonly ReportValue[]
 
 /** @throws when the report has no such column: a mistake of the page that names it. */
@@ -11,7 +11,7 @@ export function columnOf(name: ReportName, key: string): TableColumn {
   return column
 }
 
-/** What stands under a column. */
+/** A column's total. */
 export function sumOf(rows: readonly ReportRow[], { at }: TableColumn): number {
   return rows.reduce((sum, row) => sum + Number(row[at]), 0)
 }
@@ -23,7 +23,7 @@ export interface Order {
 
 const texts = new Intl.Collator('en', { numeric: true })
 
-/** The rows in another order; where nothing is known stands last either way. */
+/** Sorts the rows by a column. Unknown values come last in both directions. */
 export function sortRows(rows: readonly ReportRow[], { at }: TableColumn, direction: Order['direction']) {
   const sign = direction === 'ascending' ? 1 : -1
   return [...rows].sort((one, other) => {
@@ -34,11 +34,11 @@ export function sortRows(rows: readonly ReportRow[], { at }: TableColumn, direct
   })
 }
 
-/** Figures stand at the right, under each other. What a row begins with names it. */
+/** Whether a column holds figures, which are right-aligned. The first column is always the row's label. */
 export const isFigure = ({ kind, at }: TableColumn) =>
   at > 0 && (kind === 'count' || kind === 'money' || kind === 'share')
 
-/** What tells a row from the others of its report, however its figures change. */
+/** A key that identifies a row in its report, even when its figures change. */
 export function nameOf(row: ReportRow, name: ReportName): string {
   const naming = columnsOf(name).filter(column => !isFigure(column))
   return naming.map(({ at }) => row[at]).join(' ')

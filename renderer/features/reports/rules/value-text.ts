@@ -6,7 +6,7 @@ import { shortDay, timeOfDay } from '../../../ui/dates'
 import { count } from '../../../ui/text/common'
 import type { HouseDays } from './days'
 
-/** In what the values of a page are told. */
+/** The currency and time settings for formatting a page's values. */
 export interface Telling extends HouseDays {
   currency: string
 }
@@ -40,13 +40,13 @@ export function valueText(value: ReportValue, kind: ReportColumnKind, told: Tell
 
 export const moneyText = (minor: number, currency: string) => withMinus(formatMoney(minor, currency))
 
-/** Rounded to whole euros, or whatever it is: `€1,468`. */
+/** Rounded to whole units of the currency: `€1,468`. */
 export function wholeMoneyText(minor: number, currency: string): string {
   const unit = 10 ** currencyDigits(currency)
   return withMinus(formatMoney(Math.round(minor / unit) * unit, currency, 'short'))
 }
 
-/** `56%`; of less than a hundredth a decimal is told, too: a house of 5,000 that sold 12 is not empty. */
+/** `56%`. Below 1% it has a decimal: a house of 5,000 that sold 12 is not empty. */
 export function shareText(share: number): string {
   // A house with places left is never 100% sold.
   return withMinus(
@@ -54,7 +54,7 @@ export function shareText(share: number): string {
   )
 }
 
-/** So far from now a day is told with its year, in milliseconds. */
+/** A day at least this far from now is shown with its year. */
 const halfYearMs = 182 * 86_400_000
 
 /** `Fri 20 Nov`, and half a year away or more `Fri 20 Nov 2025`. */

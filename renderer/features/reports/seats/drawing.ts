@@ -5,7 +5,7 @@ import { held, reserved, type SeatSales, unsold } from './seat-sales'
 /** Half of a seat's width, in pitches. Seats of a few pixels leave no gaps: a large house is one picture. */
 const half = { sold: 0.43, other: 0.37, farOut: 0.5 }
 
-/** Draws seats by when they were sold: filled if they are, and else an outline with a mark for what keeps them. */
+/** Draws sold seats filled, by time of sale. Other seats are outlines, with a mark if reserved or blocked. */
 export function salesDrawing({ condition }: SeatSales): SeatDrawing {
   return {
     groupCount: held + 1,

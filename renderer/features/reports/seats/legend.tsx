@@ -4,7 +4,7 @@ import { count } from '../../../ui/text/common'
 import { columnOf, type ReportRow, sumOf } from '../rules/table'
 import { reportsText } from '../text'
 
-/** The colours of shared/domain/sale-ranges, for shapes: paper leaves grounds out and prints these. */
+/** The colours of shared/domain/sale-ranges, for SVG shapes: printing omits backgrounds, but keeps shapes. */
 export const rangeLooks = [
   'fill-early-1 stroke-early-1-line',
   'fill-early-2 stroke-early-2-line',
@@ -21,7 +21,7 @@ const columns = {
 }
 const text = reportsText.seats
 
-/** What the looks of seats mean, and how many there are of each in the whole house. */
+/** Explains the seat colours, with the number of each in the whole house. */
 export function SalesLegend({ rows }: { rows: readonly ReportRow[] }) {
   return (
     <section aria-label={text.legend}>

@@ -21,11 +21,11 @@ export interface SalesMapProps {
   describe: (index: number) => SeatWords
 }
 
-/** The pointer means the nearest seat at most so far away: in pitches, and in pixels where seats are smaller. */
+/** The pointer picks the nearest seat within this distance: in pitches, or in pixels when seats are small. */
 const reach = { pitches: 0.62, pixels: 5 }
 const nothing = () => {}
 
-/** A house to be looked at: the pointer and the arrow keys ask a seat, and nothing is taken. */
+/** A read-only seat map: the pointer and the arrow keys show a seat's details. */
 export function SalesMap({ plan, grid, drawing, describe }: SalesMapProps) {
   const layOut = useCallback((own: Size) => ({ camera: wholeHouse(plan, own) }), [plan])
   const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, layOut })

@@ -15,7 +15,7 @@ import { StandingAreas } from './standing-areas'
 
 export interface SoldHouseProps {
   eventId: string
-  /** Of the report `seats`, and of `seats-packed` at the same revision. */
+  /** The rows of the reports `seats` and `seats-packed`, at the same revision. */
   rows: readonly ReportRow[]
   packed: readonly ReportRow[]
   told: Telling
@@ -23,7 +23,7 @@ export interface SoldHouseProps {
 
 const areaId = columnOf('seats', 'areaId').at
 
-/** The house of an event, every seat in the colour of when it was sold; beside it what that means. */
+/** An event's seat map, coloured by when each seat was sold, with its legend. */
 export function SoldHouse({ eventId, rows, packed, told }: SoldHouseProps) {
   useEffect(() => showHouse(eventId), [eventId])
   const currency = useHouse(state =>

@@ -32,7 +32,7 @@ export function StandingAreas({ rows }: { rows: readonly ReportRow[] }) {
   )
 }
 
-/** As a picture: paper leaves grounds out. */
+/** Drawn as SVG, because printing omits backgrounds. */
 function SoldBar({ row }: { row: ReportRow }) {
   const all = Math.max(1, Number(row[capacity]))
   let from = 0

@@ -9,7 +9,7 @@ import { type Telling, valueText } from '../rules/value-text'
 import { reportsText } from '../text'
 
 const text = reportsText.statement
-/** So many are listed, the latest ones; typing finds the others. */
+/** How many of the latest events are listed; typing finds the others. */
 const mostListed = 100
 
 export const valueIn = (row: ReportRow, key: keyof typeof reports.statement.columns) =>

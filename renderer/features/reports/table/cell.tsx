@@ -33,7 +33,7 @@ export function Cell({ column, value, told, href }: CellProps) {
         <span className="w-10">{text}</span>
       </span>
     )
-  // Columns of refunds are nearly empty: what is in them is to be seen.
+  // Refund columns are mostly zero: a faint dash lets the other amounts stand out.
   if (column.kind === 'money' && value === 0) return <span className="text-ink-faint">–</span>
   return (
     <span dir="auto" title={column.kind === 'text' ? text : undefined}>

@@ -19,7 +19,7 @@ export interface ReportTableProps {
 }
 
 const rowHeight = 32
-/** The rows of any report with their sums, in the order somebody chooses. Only what is to be seen is in the document. */
+/** A report's sortable rows with their sums. Only the visible rows are rendered. */
 export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
   const scrollRef = useRef<HTMLElement>(null)
   const [order, setOrder] = useState<Order>()
@@ -104,7 +104,7 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
   )
 }
 
-/** Stands for the rows that are not in the document. */
+/** A spacer for the rows that are not rendered. */
 function Gap({ height }: { height: number }) {
   return height > 0 && <tr aria-hidden style={{ height }} />
 }

@@ -4,7 +4,7 @@ import { isFigure, type ReportRow, sumOf } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 import { reportsText } from '../text'
 
-/** What the rows come to, below them whatever is scrolled; under one row there is nothing to add up. */
+/** The totals, pinned below the rows. A table with a single row has none. */
 export function SumRow({
   columns,
   rows,

@@ -10,7 +10,7 @@ export interface TableHeadProps {
   onOrder(order: Order): void
 }
 
-/** The names of the columns; each is a button that puts the rows in its order, the most first. */
+/** The column headings. Each is a button that sorts by its column, the largest first. */
 export function TableHead({ columns, order, onOrder }: TableHeadProps) {
   return (
     <thead>
@@ -32,7 +32,7 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
                 title={meanings[column.title]}
                 onClick={() => onOrder({ key: column.key, direction: next })}
                 className={classes(
-                  // Chromium puts no button into a head that it repeats on the next sheet.
+                  // Chromium omits buttons from a table head that it repeats on later printed pages.
                   'flex h-8 w-full items-center print:contents gap-1 truncate px-3 group-first:pl-4 group-last:pr-4 transition-colors -outline-offset-2 hover:text-ink',
                   isFigure(column) && 'flex-row-reverse',
                 )}

@@ -2,12 +2,12 @@ import type { TableColumn } from '#shared/domain/reports'
 import { type ReportRow, sumOf } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 
-/** Pixels of a letter, of a figure, and of what stands around them. */
+/** The widths of a letter, a digit and a cell's padding, in pixels. */
 const letter = 7
 const figure = 7.5
 const around = 30
 
-/** Pixels of what is always as long. */
+/** The widths of fixed-length columns, in pixels. */
 const fixed = { share: 140, day: 128, instant: 148, weekday: 96, hour: 96 }
 /** Texts that are never long. */
 const shortTexts: Record<string, number | undefined> = {

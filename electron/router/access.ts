@@ -4,8 +4,8 @@ import { type RouterOptions, running } from './services'
 
 export const accessRoutes = (base: Base, options: RouterOptions): Routes<'access'> => {
   /**
-   * Where the cluster keeps this till out nobody can sign in, and whoever is at it may move it: the person whose computer this
-   * is could as well start it with flags that name another cluster.
+   * While the cluster keeps this till out, nobody can sign in, so anybody at the till may connect it to another
+   * cluster. The computer's owner could do the same with command-line flags.
    */
   const access = base.access.use(({ context, next }) => {
     const isOpen = options.status.current.phase === 'kept-out' || running(options).welcome().empty

@@ -18,10 +18,10 @@ export type Base = ImplementerInternalWithMiddlewares<
   Page & { user: SessionUser | undefined }
 >
 
-/** One domain's procedures, implemented. Named, because written out it is longer than the compiler puts into a declaration. */
+/** One domain's procedures, implemented. Named, because the inferred type is too long for a declaration file. */
 export type Routes<Domain extends keyof typeof contract> = Router<(typeof contract)[Domain], Page>
 
-/** What every procedure of the router stands on: the page's role checked, failures put into the contract's words. */
+/** The base of every procedure: checks the page's role and turns failures into the contract's errors. */
 export function createBase(services: () => Services | undefined, log: Log): Base {
   return implement(contract)
     .$context<Page>()
@@ -49,7 +49,7 @@ export function createBase(services: () => Services | undefined, log: Log): Base
     })
 }
 
-/** `feed`, for as long as whoever follows it may: a page that opens it again hears why it ended. */
+/** Passes `feed` on while the user is allowed to follow it. A page that reopens the feed learns why it ended. */
 async function* during(feed: AsyncIterable<unknown>, isAllowed: () => boolean): AsyncGenerator<unknown> {
   for await (const item of feed) {
     if (!isAllowed()) return
@@ -63,7 +63,7 @@ export function signedIn(context: { user: SessionUser | undefined }): SessionUse
   return context.user
 }
 
-/** The same for what only a higher role may do of a procedure. @throws Refusal `FORBIDDEN` */
+/** Like `signedIn`, for the part of a procedure that needs a higher role. @throws Refusal `FORBIDDEN` */
 export function signedInAs(
   context: { user: SessionUser | undefined },
   needs: Exclude<Role, 'customer'>,
@@ -92,7 +92,7 @@ function toOrpc(error: unknown, onBug: (error: unknown) => void = () => {}): unk
   return error
 }
 
-/** What is wrong with what a page sent; undefined for any other error, an answer of the wrong shape among them. */
+/** The validation issues of a page's input. Undefined for any other error, including invalid output. */
 function inputIssues(error: unknown): { path: string; message: string }[] | undefined {
   if (!(error instanceof ORPCError) || error.code !== 'BAD_REQUEST') return undefined
   if (!(error.cause instanceof ValidationError)) return undefined

@@ -12,7 +12,7 @@ const password = 'correct horse'
 
 let north: TestApp
 let south: TestApp
-/** A cashier at each, and a manager. */
+/** A cashier at each till, and a manager. */
 let [mira, jonas, ines]: TerminalClient[] = []
 
 beforeAll(async () => {
@@ -44,7 +44,7 @@ const page = (client: TerminalClient | undefined): TerminalClient => {
   return client
 }
 
-/** The first thing a feed says that `found` finds something in. */
+/** Reads the feed until `found` returns a value. */
 async function firstIn<T, R>(feed: AsyncIterable<T>, found: (item: T) => R | undefined): Promise<R> {
   for await (const item of feed) {
     const result = found(item)

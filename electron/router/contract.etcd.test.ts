@@ -16,7 +16,7 @@ beforeAll(async () => {
 })
 afterAll(() => terminal[Symbol.asyncDispose]())
 
-/** The same questions to the real application, whatever a page is connected by. */
+/** Makes the same calls to the real application over every transport. */
 describe.each(everyTransport)('the contract over %s', (_name, connect) => {
   let page: PageConnection<TerminalClient>
   beforeEach(async () => {
@@ -88,7 +88,7 @@ describe.each(everyTransport)('the contract over %s', (_name, connect) => {
     expect((await feed.next()).value).toMatchObject({ kind: 'snapshot', value: { events: [] } })
     const next = feed.next()
     abort.abort()
-    // In place it just ends; through a wire the call is told that it was aborted.
+    // In process, the call just ends. Over a wire, it rejects as aborted.
     expect(await next.catch(() => ({ done: true }))).toMatchObject({ done: true })
   })
 })

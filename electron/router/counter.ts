@@ -4,8 +4,8 @@ import { signedInAs } from './base'
 import type { Passed } from './pass-on'
 
 /*
- * What is done at a counter. A procedure that is not named here goes to the service's method of its name.
- * These feeds never resume: a page that comes back starts from a snapshot, since the countdowns of the past are of no use.
+ * What is done at a counter. A procedure that is not named here goes to the service's method of its name. These feeds
+ * never resume: a page that comes back starts from a snapshot, since the countdowns of the past are of no use.
  */
 
 export const selling: Passed<'selling'> = ({ selling }) => ({

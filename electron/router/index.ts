@@ -45,5 +45,5 @@ export function createRouter(options: RouterOptions): AppRouter {
   })
 }
 
-/** Named, because written out it is longer than the compiler puts into a declaration. */
+/** Named, because the inferred type is too long for a declaration file. */
 export type AppRouter = Router<typeof contract, Page>

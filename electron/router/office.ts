@@ -21,7 +21,7 @@ export const events: Passed<'events'> = ({ events, replica, clock }) => ({
 export const users: Passed<'users'> = ({ users, pins }) => ({
   ...users,
   setPin(by, input) {
-    // Their own is set with their password.
+    // Users need their password to set their own PIN.
     if (input.username === by.username) throw new Refusal('OWN_ACCOUNT', {})
     return pins.set(by, input)
   },

@@ -1,6 +1,6 @@
 import type { PageContext } from './serve'
 
-/** One page's connection. `session` is one object for its whole life: procedures get copies of what is around it. */
+/** One page's connection. Procedures get shallow copies of it, so they all share the same `session` object. */
 export interface Page extends PageContext {
   readonly session: { token: string | undefined }
 }

@@ -9,7 +9,7 @@ import type { Approved } from '../services/selling/seller'
 import { type Base, type Routes, signedIn } from './base'
 import { type RouterOptions, running, type Services } from './services'
 
-/** What the router asks of a service: as `Service`, but a method may answer at once, and a feed is told when its page leaves. */
+/** Like `Service`, but a method may return synchronously, and gets a signal that aborts when the page leaves. */
 type Served<D extends Domain, By> = {
   [Name in ProcedureName<D>]: Service<D, Name, By>[Name] extends (
     ...given: infer Given
@@ -28,7 +28,10 @@ interface Call {
   signal: AbortSignal | undefined
 }
 
-/** Makes the routes of a domain: each procedure is passed on to the method of its name. The loop cannot be typed name by name. */
+/**
+ * Makes the routes of a domain: each procedure is passed on to the method of its name. The loop cannot be typed name by
+ * name.
+ */
 export const passingOn =
   (base: Base, options: RouterOptions) =>
   <D extends Domain>(domain: D, passed: Passed<D>): Routes<D> => {
@@ -62,7 +65,10 @@ function argumentsOf(
   return [{ ...user, approvedBy: whoseYes(user, step, input, services) }, wish]
 }
 
-/** The user's own where their role is enough, else a supervisor's. Whether the step takes one is decided where it is carried out. */
+/**
+ * Who approves the step: the user, if their role is high enough, else the supervisor behind `input.approval`. The
+ * service decides whether the step needs approval.
+ */
 function whoseYes(
   user: SessionUser,
   step: StepName,

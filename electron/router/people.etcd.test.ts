@@ -49,13 +49,13 @@ async function signedIn(till: TestApp, name: string, secret = password): Promise
 const change = (by: TerminalClient, who: string, seen: StaffRecord, wanted: Partial<StaffRecord>) =>
   by.users.change({ operationId: newId(), username: who, seen, wanted: { ...seen, ...wanted } })
 
-/** The code with which something is refused; undefined when it is done. */
+/** The call's refusal code, or undefined if the call succeeds. */
 async function refusal(asked: Promise<unknown>): Promise<string | undefined> {
   const [error] = await safe(asked)
   return (error as { code?: string } | null)?.code
 }
 
-/** What a page is told of its session until it is over, or until `isEnough`. */
+/** Collects a page's session states until the session ends or `isEnough` returns true. */
 async function told(page: TerminalClient, isEnough = (_: Standing) => false): Promise<Standing[]> {
   const states: Standing[] = []
   for await (const state of await page.session.standing()) {
@@ -85,7 +85,7 @@ describe('somebody who is disabled', () => {
 
     for (const till of [north, south]) {
       expect(await refusal(signedIn(till, username))).toBe('ACCOUNT_DISABLED')
-      // Whoever does not know the password is not told that there is such an account.
+      // A wrong password does not reveal that the account exists.
       expect(await refusal(signedIn(till, username, 'a guess'))).toBe('SIGN_IN_FAILED')
     }
   })
@@ -205,7 +205,7 @@ describe('a change', () => {
       expect(await change(admin, name, seen, { state: 'disabled' })).toMatchObject({ username: name })
       expect(await refusal(signedIn(south, name))).toBe('ACCOUNT_DISABLED')
     }
-    // Half a character is none.
+    // A lone surrogate is not a valid character.
     expect(await refusal(signedIn(south, '\ud83c'))).toBe('BAD_REQUEST')
     await signedIn(south, 'ines')
   })
@@ -220,7 +220,7 @@ describe('a password', () => {
     expect(await refusal(here.session.changePassword({ ...step, password: '' }))).toBe('BAD_REQUEST')
     const end = told(there)
     await here.session.changePassword(step)
-    // Its answer was lost.
+    // The page retries, as after a lost answer.
     await here.session.changePassword(step)
     expect((await end).at(-1)).toEqual({ is: 'over', why: 'password-changed' })
     await here.approvals.approvers()

@@ -3,7 +3,7 @@ import type { Base, Routes } from './base'
 import type { RouterOptions } from './services'
 
 export const rescueRoutes = (base: Base, options: RouterOptions): Routes<'rescue'> => {
-  /** There is none while the nodes start, or run. */
+  /** Rescue is unavailable while the nodes are starting or running. */
   const rescue = () => {
     const ways = options.rescue()
     if (!ways) throw new Refusal('STARTING', {})

@@ -9,7 +9,7 @@ export interface MainPort {
   close(): void
 }
 
-/** A page that is connected by a MessagePort. Starts the port: what waits in it is delivered. */
+/** A page that is connected by a MessagePort. Starts the port: queued messages are delivered. */
 export function overMessagePort(port: MainPort): PagePort {
   const closeListeners = new Set<() => void>()
   const closed = () => {
@@ -30,7 +30,7 @@ export function overMessagePort(port: MainPort): PagePort {
     },
     close() {
       port.close()
-      // Only the other side of a port is told that it was closed.
+      // Only the other end of a port gets the close event.
       closed()
     },
   }

@@ -4,7 +4,7 @@ import type { PagePort } from './serve'
 /** A page that is connected by a WebSocket. */
 export function overWebSocket(socket: WebSocket): PagePort {
   return {
-    // A socket that broke takes nothing any more, and says so by its close.
+    // A send error can be ignored: a broken socket also emits `close`.
     send: message => new Promise(resolve => socket.send(message, () => resolve())),
     onMessage(listener) {
       socket.on('message', (data, isBinary) => listener(isBinary ? data : data.toString()))

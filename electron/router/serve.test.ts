@@ -11,7 +11,7 @@ import { refusing } from '#shared/errors/refusals'
 import { type Connect, everyTransport } from '../testing/page-connections'
 import { type PageContext, servePages } from './serve'
 
-/** A few procedures as the contract makes them, so that the transports are shown without an application. */
+/** A small contract, built like the real one, to test the transports without an application. */
 const contract = {
   price: writes('anyone')
     .input(z.strictObject({ priceMinor: amountMinor, note: z.string().optional() }))
@@ -25,7 +25,7 @@ const contract = {
 
 const insideStory = 'ECONNREFUSED 10.0.0.7:2379, password=opera'
 
-/** A router over the contract above, and what it has open. */
+/** A router for the contract above. It counts its open feeds and pages. */
 function terminal() {
   const seen = { openFeeds: 0, openPages: 0, ticksTaken: 0 }
   const build = implement(contract).$context<PageContext>()

@@ -2,19 +2,21 @@ import type { AnyRouter } from '@orpc/server'
 import { RPCHandler } from '@orpc/server/websocket'
 import type { Log } from '../logging/log'
 
-/** The longest message a page may send; the largest true one, forty wanted places, has 6 kB. */
+/** The longest message a page may send. The largest real message, a request for forty places, is 6 kB. */
 export const MESSAGE_BYTES_MAX = 1024 * 1024
 
-/** The way to one page, as far as the router cares: a WebSocket or a MessagePort behind one face. */
+/** The router's connection to one page: a common interface for a WebSocket and a MessagePort. */
 export interface PagePort {
-  /** Resolves when the message has left this process, so that a feed runs no faster than its page reads. Never rejects. */
+  /**
+   * Resolves when the message has left this process, so that a feed runs no faster than its page reads. Never rejects.
+   */
   send(message: string | Uint8Array): Promise<void>
   onMessage(listener: (message: unknown) => void): void
   onClose(listener: () => void): void
   close(): void
 }
 
-/** The router, and what it is to know of a page while the page is connected. */
+/** The router, and the context that it keeps for each connected page. */
 export interface Pages {
   router: AnyRouter
   /** @param drop ends the connection of the page */
@@ -26,8 +28,8 @@ export interface PageContext {
 }
 
 /**
- * Serves the router to any number of pages, whatever they are connected by. A page that sends something that is no
- * message loses its connection; everything else is answered, and every feed ends with its connection.
+ * Serves the router to any number of pages, over any transport. A page that sends an unreadable message loses its
+ * connection. Every other message gets an answer, and every feed ends with its connection.
  */
 export function servePages(pages: Pages, log: Log): (port: PagePort) => void {
   const handler = new RPCHandler(pages.router, {
@@ -40,7 +42,7 @@ export function servePages(pages: Pages, log: Log): (port: PagePort) => void {
   })
   return port => {
     const context = pages.openPage(() => port.close())
-    // The handler knows a connection by this object, and hears of its messages below.
+    // The handler identifies a connection by this object. The code below passes the messages in.
     const peer = { send: (message: string | Uint8Array) => port.send(message), addEventListener() {} }
     const refuse = (error: unknown) => {
       log.warn(
@@ -61,12 +63,12 @@ export function servePages(pages: Pages, log: Log): (port: PagePort) => void {
   }
 }
 
-/** Whether a procedure answers again and again. */
+/** Whether a procedure's output is a stream. */
 export function isFeed(output: unknown): output is AsyncIterable<unknown> {
   return typeof output === 'object' && output !== null && Symbol.asyncIterator in output
 }
 
-/** `feed`, with what breaks it in the log: the page is told no more than that it broke. */
+/** Passes `feed` on and logs its error. The page only learns that the feed failed. */
 async function* watched(
   feed: AsyncIterable<unknown>,
   path: readonly string[],

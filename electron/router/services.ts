@@ -45,7 +45,7 @@ export interface Services {
   warehouse: Warehouse
   cluster: ClusterPanel
   proof: Proof
-  /** Looks at everything that has to be well before the doors open. */
+  /** Runs the checks that should pass before the doors open. */
   readiness(): ReturnType<typeof lookAtAll>
   invitations: Invitations
   welcome(): Welcome
@@ -58,7 +58,7 @@ export interface RouterOptions {
   readonly access: Access
   /** Undefined while the terminal is coming up: most procedures then refuse with `STARTING`. */
   services(): Services | undefined
-  /** Only where this till's own nodes did not start. */
+  /** Defined only if this till's own nodes did not start. */
   rescue(): Rescue | undefined
   /** Ends the terminal and starts it with what is saved in its folder now. Returns at once. */
   startAgain(): void

@@ -1,6 +1,6 @@
 import type { Told } from '../replica'
 
-/** How something stands that is told whole each time: now, and whenever that changes, for as long as somebody listens. */
+/** Yields the whole state now and after each change, until `signal` aborts. */
 export async function* statesOf<T>(
   of: Told<T>,
   signal: AbortSignal | undefined,

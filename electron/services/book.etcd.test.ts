@@ -78,7 +78,7 @@ describe('an administrative step', () => {
     await book.administer(step('first'))
     proxy.dropNextAnswer()
     const done = book.administer(step('a'))
-    // Several copies: the second and later ones are refused, since the first moved the ledger, unheard.
+    // The first copy moved the ledger but its answer was lost, so the later copies are refused.
     await expect.poll(trail, { timeout: 10_000 }).toEqual(['first', 'a'])
     await expect.poll(() => sent, { timeout: 10_000 }).toBeGreaterThan(2)
     await proxy.resume()
@@ -107,7 +107,8 @@ describe('an administrative step', () => {
 
   it('is refused also when the fence after its copies had no answer', async () => {
     await keys.txn({ compare: [], success: [put('a', 'mine')] })
-    // Two copies, refused once more, and then the fence, which moves the ledger unheard.
+    // Lose the answers to two copies. The third is refused; then the fence moves the ledger, and its answer is lost
+    // too.
     const unheard = [1, 2, 4]
     const deaf: Connection = {
       ...keys,

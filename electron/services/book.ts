@@ -47,14 +47,14 @@ export interface Book {
   /** Runs `work` when nothing else that takes numbers is running. A queue is four times faster than a race here. */
   inTurn<T>(work: () => Promise<T>): Promise<T>
   /**
-   * The ledger as it stands. Where the cluster has forgotten something of this terminal, the ledger is moved on before
-   * anything else is written, so that no two customers ever have one number; and in the same step the terminals are asked
-   * to compare their journals with the cluster.
+   * The current ledger. If the cluster has lost writes of this terminal, the ledger is advanced before anything else is
+   * written, so that no number is given twice. The same step asks the terminals to compare their journals with the
+   * cluster.
    */
   latest(): Promise<LedgerSnapshot>
-  /** What the terminal's journal says: it gave these numbers, and its audit trail had come so far. */
+  /** Takes the last numbers and the end of the audit trail from the terminal's journal. */
   goOnAfter(numbers: LastNumbers, mark?: TrailMark): void
-  /** The steps that write `entry` and the moved ledger, and that ledger. `moved` is the ledger with its new numbers. */
+  /** Returns the writes for `entry` and the ledger, and the resulting ledger. `moved` already has the new numbers. */
   record(moved: Ledger, entry: Entry): { ops: Op[]; ledger: Ledger; record: AuditRecord }
   /** Where the trail ends, as long as that is certain. */
   readonly mark: TrailMark | undefined
@@ -63,27 +63,27 @@ export interface Book {
   /** The ledger may have moved without us: it is read again next time. */
   forget(): void
   /**
-   * An administrative step with its audit record, in one transaction, exactly once: a lost answer is settled by
-   * looking whether our record is in the trail, and "no" is told only when no copy of the step can arrive any more.
+   * Carries out an administrative step with its audit record, in one transaction, exactly once. After a lost answer it
+   * looks for the record in the trail. It reports failure only when no copy of the step can still succeed.
    */
   administer(step: AdministrativeStep): Promise<Administered>
-  /** The same, for a caller whose turn it already is: one that also waits for a basket, which is done inside. */
+  /** Like `administer`, for a caller that is already inside `inTurn`, where it may also wait for a basket. */
   administerInTurn(step: AdministrativeStep): Promise<Administered>
   /** Whether a step with this `operationId` was carried out, at whichever terminal. */
   wasAdministered(operationId: string): Promise<boolean>
-  /** Settles when no administrative message that had no answer can be carried out any more. */
+  /** Resolves when no unanswered administrative message can still be carried out. */
   settled(): Promise<void>
-  /** Moves the ledger on, so that nothing that an earlier life of this terminal sent can be carried out any more. */
+  /** Rewrites the ledger, so that no message from an earlier run of this terminal can still be carried out. */
   fenceOff(): Promise<void>
 }
 
 /** `failure`: what is read back when a compare did not hold; its results come flat, in this order. */
 export interface AdministrativeStep {
-  /** Drawn by whoever asks; asked for again with it, it is the same step. */
+  /** Chosen by the caller. A retry with the same id is the same step. */
   operationId?: string | undefined
   compare: readonly Compare[]
   success: readonly Op[]
-  /** More of it, which says the number of the audit record that tells of the step. */
+  /** Further writes that need the number of the step's audit record. */
   recorded?(record: number): readonly Op[]
   failure?: readonly Op[]
   /** What else changes in this terminal's ledger. */
@@ -97,16 +97,16 @@ export type Administered = TxnResult & { repeated?: true }
 interface Planned {
   txn: Txn
   record: AuditRecord
-  /** As the transaction leaves it. */
+  /** The ledger after the transaction. */
   ledger: Ledger
 }
 
-/** Of a terminal that has written nothing yet. */
+/** The ledger of a terminal that has written nothing yet. */
 export const emptyLedger: Ledger = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart }
 
 /** How often an administrative step is sent before its outcome is called unknown. */
 const sendTries = 4
-/** How often it is planned anew: late copies of what had no answer, and fences after them, move the ledger. */
+/** How often a step is replanned. Late copies of unanswered messages, and their fences, move the ledger. */
 const planTries = 12
 
 export function createBook(options: { connection: Connection; terminalId: string; clock: Clock }): Book {
@@ -115,9 +115,9 @@ export function createBook(options: { connection: Connection; terminalId: string
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   let current: LedgerSnapshot | undefined
   let given: LastNumbers = { lastOrder: 0, lastReceipt: 0, lastInvoice: 0 }
-  /** Where the trail surely ended: only this terminal writes it, so a cluster without that record has lost it since. */
+  /** The last confirmed end of the trail. Only this terminal writes the trail, so a missing record means data loss. */
   let reached: TrailMark | undefined
-  /** The ledger's revision on which an administrative message had no answer: a copy may still be carried out on it. */
+  /** The ledger revision that an unanswered administrative message compares. A copy of it may still succeed. */
   let doubtful: number | undefined
 
   const book: Book = {
@@ -184,7 +184,7 @@ export function createBook(options: { connection: Connection; terminalId: string
         if (!(await fence(await book.latest()))) book.forget()
       }),
     async administerInTurn(step) {
-      /** What was sent, and the ledger it compares: each further copy of it is the same, to the letter. */
+      /** The transaction that was sent, and the ledger that it compares. Every retry is identical. */
       let sent: (Planned & { latest: LedgerSnapshot }) | undefined
       let lost: ClusterFailure | undefined
       let unanswered = 0
@@ -192,13 +192,13 @@ export function createBook(options: { connection: Connection; terminalId: string
         try {
           const latest = await book.latest()
           if (sent && sent.latest.modRevision !== latest.modRevision) {
-            // No copy that compares the ledger of before can be carried out any more. Was it one of them that moved the ledger?
+            // The ledger moved, so no earlier copy can still succeed. Check whether one of them moved it.
             const written = await isWritten(sent.record)
             if (written) return { succeeded: true, revision: written.modRevision, results: [] }
             sent = lost = undefined
             unanswered = 0
           }
-          // Nothing is under way here: every copy of the plans before is dead, and none was carried out.
+          // Giving up is safe here: no copy of an earlier plan was carried out, and none still can be.
           if (!sent && ++plans > planTries) throw new ClusterFailure('unavailable', `${key} moves on and on`)
           sent ??= { latest, ...planned(latest, step) }
           const result = await connection.txn(sent.txn)
@@ -250,7 +250,7 @@ export function createBook(options: { connection: Connection; terminalId: string
   }
 
   /**
-   * Moves the ledger on unchanged, so that no copy of an earlier message can be carried out after a "no" is told.
+   * Rewrites the ledger unchanged, so that no copy of an earlier message can succeed after failure is reported.
    * @returns false when the ledger has moved: such a copy may have come first.
    */
   async function fence(latest: LedgerSnapshot): Promise<boolean> {
@@ -263,19 +263,19 @@ export function createBook(options: { connection: Connection; terminalId: string
     return true
   }
 
-  /** Whether the cluster lacks what this terminal wrote last, and with it perhaps more; unless that is known already. */
+  /** Whether the cluster has lost this terminal's last audit record, and perhaps more. False if already handled. */
   async function hasForgotten({ auditHash, forgotten }: Ledger): Promise<boolean> {
     if (!reached || reached.lastAudit === 0) return false
     if (reached.auditHash === auditHash || reached.auditHash === forgotten) return false
     const kv = await connection.get(keyspace.audit.key(terminalId, auditPart(reached.lastAudit)))
     const record = kv && keyspace.audit.decode(kv.value)
-    // One that cannot be read is there all the same.
+    // An unreadable record still counts as present.
     return !record || (record.ok && record.value.hash !== reached.auditHash)
   }
 
   /**
-   * Goes on where the cluster has forgotten something: leaves out the numbers before `numbers`, and asks for the comparison
-   * of the journals. Without an answer, or a step too late: the ledger is read again.
+   * Continues after the cluster has lost data: advances the ledger to `numbers` and asks the terminals to compare their
+   * journals. After a lost answer or a conflict, the ledger is read again.
    * @throws ClusterFailure
    */
   async function goOn(numbers: LastNumbers, { ledger: before, modRevision }: LedgerSnapshot): Promise<void> {

@@ -2,11 +2,11 @@ import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '#shared/errors/refusals'
 
 /**
- * `now` with what somebody changed on a form: the fields in which `wanted` differs from what they had `seen`. So two
- * people edit one thing at once, unless they change the same field of it.
- * @param what whose fields these are, for people
- * @returns nothing when everything is as wanted
- * @throws Refusal `EDITED_MEANWHILE` when somebody else changed one of those fields to something else
+ * Applies a form's changes to `now`: the fields in which `wanted` differs from `seen`. So two people can edit one
+ * record at once, unless they change the same field.
+ * @param what the record's name in a refusal
+ * @returns undefined if nothing needs to change
+ * @throws Refusal `EDITED_MEANWHILE` if somebody else changed one of those fields to another value
  */
 export function withChangedFields<T extends object>(
   what: string,

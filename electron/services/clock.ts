@@ -1,10 +1,10 @@
-/** Time, handed in so that a test can turn it. */
+/** Time, injected so that tests can control it. */
 export interface Clock {
   /** Milliseconds since the epoch: for what people and records see. */
   now(): number
   /** Milliseconds on a clock that never jumps: for deadlines. */
   monotonic(): number
-  /** Calls back after `ms` on the monotonic clock. @returns how to call it off. */
+  /** Calls back after `ms` on the monotonic clock. @returns a function that cancels the timer. */
   after(ms: number, callback: () => void): () => void
 }
 

@@ -6,17 +6,17 @@ import { untilAnswered } from '../cluster/until-answered'
 import { keyspace, type RunningTask } from '../keyspace'
 import type { Log } from '../logging/log'
 
-/** The turn of a till that is silent for this long is over. */
+/** A till that is silent for this long loses its turn. */
 const leaseTtlSeconds = 15
 /** The tills of this process that have the turn. */
 const atIt = new WeakSet<Connection>()
 
 /**
- * Takes the turn to change the cluster, which one till has at a time. A cluster that takes no writes gives none, and has to be
- * mended all the same: then the task begins without. Where a backup takes the cluster's place meanwhile, the turn is taken anew in
- * that one; one that came back with it ends with its lease.
- * @returns how the turn is ended
- * @throws Refusal `CLUSTER_BUSY`, with who does what at another till
+ * Takes the turn to change the cluster, which only one till has at a time. If the cluster takes no writes, the task
+ * begins without the turn, because that cluster still needs repair. After a restore the turn is taken again in the
+ * restored cluster; a turn stored in the backup ends with its lease.
+ * @returns a function that ends the turn
+ * @throws Refusal `CLUSTER_BUSY`, with the other till's task and user
  */
 export async function takeTurn(
   { connection, log }: { connection: Connection; log: Log },
@@ -51,7 +51,7 @@ export async function takeTurn(
       { 'event.action': 'turn-not-taken', err: error },
       'could not reserve the cluster for a task; another till may begin one',
     )
-  /** A task that waits for somebody to start a node outlives many a lease. */
+  /** The lease may expire while a task waits for somebody to start a node. */
   const takeAgain = () => {
     if (!over.signal.aborted) untilAnswered(take, { signal: over.signal, againMs: 2_000 }).catch(warn)
   }

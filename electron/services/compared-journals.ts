@@ -2,12 +2,12 @@ import type { Connection, Txn } from '../cluster/model'
 import { put, unchanged } from '../cluster/txn'
 import { keyspace, prefixEnd } from '../keyspace'
 
-/** As many as one transaction compares beside other keys. */
+/** How many tills one transaction can compare beside its other keys. */
 const tillsAtOnce = 100
 
 /**
- * The steps that ask this terminal to compare its journal with the cluster, and with it every other one that did so last
- * with the same cluster as this one: what that has forgotten of one, it may have forgotten of all.
+ * The writes that ask this terminal to compare its journal with the cluster. They also ask every terminal that last
+ * compared with the same cluster: a cluster that lost one terminal's sales may have lost theirs too.
  */
 export async function askToCompare(
   connection: Connection,

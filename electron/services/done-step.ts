@@ -1,8 +1,8 @@
 import type { Order, Place } from '#shared/domain/order'
 
 /**
- * A sale, or a step on an order, that this till has carried out. A page that asks again for the same step has it told again,
- * so a listener must not act twice. A step that only a restart finds done is not told.
+ * A sale, or a step on an order, that this till has carried out. It is reported again when a page retries the step, so
+ * a listener must not act twice. A step that is only found done at a restart is not reported.
  */
 export interface DoneStep {
   /** The order as it stands after the step. */

@@ -20,7 +20,10 @@ interface Edit<Value> {
   operationId?: string | undefined
 }
 
-/** What becomes of the record. `undefined` as its value removes it. Without an action nothing is written, unless it is `unrecorded`. */
+/**
+ * What becomes of the record. `undefined` as its value removes it. Without an action nothing is written, unless it is
+ * `unrecorded`.
+ */
 export type Change<Value> = { value: Value } & ({ action?: never; unrecorded?: true } | (Action & Besides))
 
 interface Besides {

@@ -16,8 +16,9 @@ export const olderTills = (presences: Iterable<readonly [string, Pick<StoredPres
     .sort()
 
 /**
- * The same connection, but it sends no value above the house's level, and no transaction at all once the house is above this
- * release. So a till that was cut off while the house was raised holds no seat and writes no tombstone when it is back.
+ * The same connection, but it sends no value above the house's level, and no transaction at all once the house is above
+ * this release. So a till that was cut off while the house was raised holds no seat and writes no tombstone when it is
+ * back.
  */
 export function withinLevel(connection: Connection, replica: Replica): Connection {
   const txn: Connection['txn'] = async (sent, options) => {

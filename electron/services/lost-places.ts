@@ -4,18 +4,19 @@ import { claimsOf, keyspace, type StoredLostSale } from '../keyspace'
 import type { ReplicaState } from '../replica'
 
 /*
- * The places of a lost sale are kept from sale until somebody has decided about it. Every release takes their claims for
- * what they are, blocks. They are owned by the sale's record: whoever writes one of them compares and writes that, too.
+ * The places of a lost sale are kept from sale until somebody decides about it. Their claims are blocks, which every
+ * release understands. The sale's record owns them: a transaction that writes one of these claims also compares and
+ * writes the record.
  */
 
-/** Of so many places one part of a transaction takes what is free; 2,000 are forty parts. */
+/** How many places one part of the transaction covers, taking the free ones. 2,000 places make forty parts. */
 const placesInPart = 50
 
 /**
- * Writes the record of a lost sale, and keeps for it those of its places that nobody has. Places that the house does not
- * have any more are left out.
+ * Writes the record of a lost sale, and blocks those of its places that are free. Places that the house does not have
+ * any more are left out.
  * @param record the record as it was read; undefined: there is none
- * @param given places that were kept for it, and are not its own by what is known now
+ * @param given claims that were kept for the sale, but turned out not to belong to it
  */
 export function keepingTxn(
   { houses }: Pick<ReplicaState, 'houses'>,
@@ -51,7 +52,7 @@ export function keepingTxn(
   }
 }
 
-/** The claims that are kept for a lost sale. They stay so for as long as its record is the one that was read. */
+/** The claims that are kept for a lost sale. The result holds as long as the sale's record is unchanged. */
 export async function keptFor(connection: Connection, lost: StoredLostSale): Promise<KeyValue[]> {
   const places = placesOf(lost)
   if (!lost.keepsPlaces || places.length === 0) return []
@@ -79,5 +80,5 @@ export async function freeingTxn(
   }
 }
 
-/** The keys of the claims that it had. */
+/** The keys of the lost order's claims. */
 const placesOf = ({ order }: StoredLostSale) => (order ? [...claimsOf(order).keys()] : [])

@@ -7,8 +7,8 @@ const patienceMs = 60_000
 const againMs = 2_000
 
 /**
- * Writes an audit record of what must not wait for it: it may be done to a cluster that is full, or without a quorum, and
- * then its record follows.
+ * Writes an audit record in the background, with retries. For actions that must also work while the cluster is full or
+ * has no quorum.
  */
 export function recordLater({ book, log }: { book: Book; log: Log }, entry: Entry): void {
   const step = { operationId: newId(), compare: [], success: [], entry }

@@ -2,10 +2,10 @@ import { Refusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../cluster/model'
 import { keyspace } from '../keyspace'
 
-/** A call to the cluster that did not come back with a result, in the words a page understands. */
+/** Turns a failed cluster call into a refusal that a page understands. */
 export function refusalOf(failure: ClusterFailure): Refusal {
   const because = { cause: failure }
-  // A supervisor, or the end of its time, took the basket that hung on it.
+  // A supervisor took the basket on this lease, or the basket expired.
   if (failure.reason === 'lease-not-found') return new Refusal('BASKET_CHANGED', {}, because)
   // Even "no space" may come after the write was applied: what is unknown stays unknown.
   if (failure.kind === 'outcome-unknown') return new Refusal('OUTCOME_UNKNOWN', {}, because)
@@ -24,8 +24,8 @@ export function isUnanswered(error: unknown): error is ClusterFailure {
 }
 
 /**
- * What ended a try, while a copy of an earlier one may still arrive: that this try changed nothing says nothing of what
- * becomes of the whole.
+ * Turns a cluster failure into `outcome-unknown`. Use it while a copy of an earlier try may still arrive: this try
+ * changed nothing, but the earlier one still can.
  */
 export function unknownAfter(error: unknown): unknown {
   if (!(error instanceof ClusterFailure) || error.kind === 'outcome-unknown') return error

@@ -15,8 +15,9 @@ export async function allCodes(connection: Connection, kind: CodeKind) {
 }
 
 /**
- * A voucher's or a gift card's code as it is stored, whatever capitals, spaces and hyphens were typed. Earlier releases issued
- * codes that differ in nothing else: of those only the exact one is found. @returns `typed` where none is found
+ * A voucher's or a gift card's code as it is stored, whatever capitals, spaces and hyphens were typed. Earlier releases
+ * issued codes that differ in nothing else: of those only the exact one is found.
+ * @returns `typed` where none is found
  */
 export async function storedCode(connection: Connection, kind: CodeKind, typed: string): Promise<string> {
   if (await connection.get(kind.key(typed))) return typed

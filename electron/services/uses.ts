@@ -4,7 +4,7 @@ import type { Replica } from '../replica'
 import type { Book } from './book'
 import type { Clock } from './clock'
 
-/** What a terminal that has its place in the cluster hands to its services. */
+/** What an enrolled terminal hands to its services. */
 export interface TerminalParts {
   terminalId: string
   connection: Connection

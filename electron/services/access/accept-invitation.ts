@@ -12,7 +12,8 @@ import { newKeys } from './keys'
 const answersWithinMs = 5_000
 
 /**
- * Goes where a code leads and comes back with what lets this till in there. The key is made here and stays here.
+ * Contacts the computer that the code names and returns this till's credentials for its cluster. The private key is
+ * generated here and is never sent.
  * @throws Refusal `INVITATION_UNUSABLE`
  */
 export async function acceptInvitation(
@@ -37,7 +38,7 @@ export async function acceptInvitation(
   }
 }
 
-/** Who vouches for the computer there, as the code says; before that is sure, nothing secret is sent. */
+/** Fetches the inviter's CA certificate and checks it against the code's fingerprint, before any secret is sent. */
 async function authorityAt({ address, port, fingerprint }: Invitation): Promise<string> {
   const socket = connect({ host: address, port, rejectUnauthorized: false })
   try {

@@ -13,9 +13,9 @@ import { completed } from './kept-credentials'
 import { isKnownTo, type KnownTill } from './known-folder'
 import { refreshed, stayLetIn } from './stay-let-in'
 
-/** What may be told of a cluster that is saved. */
+/** The non-secret details of a saved cluster. */
 interface SavedAccess extends Pick<ClusterAccess, 'endpoints' | 'namespace'> {
-  /** Where, below the data folder, the terminal keeps what it is in that cluster. */
+  /** The subfolder of the data folder that holds the terminal's state for that cluster. */
   folder: string
   username?: string | undefined
 }
@@ -28,7 +28,7 @@ export interface AccessStore {
   secretsKeptBy(): Promise<'system' | 'file'>
 }
 
-/** Whether it was saved, and what was found on the way there. */
+/** Whether the access was saved, and the test result of each node. */
 type Saved = { saved: boolean; nodes: NodeTest[] }
 
 type Reached = ClusterAccess & { namespace: string }
@@ -37,19 +37,19 @@ export type Access = ReturnType<typeof createAccess>
 
 /** Which cluster this terminal uses, now and from its next start on, and how it gets there. */
 export function createAccess(options: {
-  /** How the cluster in use is reached; without endpoints it is the one of this computer, which comes and goes with the terminal. */
+  /** How to reach the cluster in use. No endpoints: the embedded cluster, which starts and stops with the terminal. */
   inUse: Reached
-  /** Where the terminal keeps what it is in the cluster in use. */
+  /** The folder that holds the terminal's state for the cluster in use. */
   folder: string
-  /** Which one that is, as far as this terminal knows. */
+  /** The id of the cluster in use, if this terminal knows it. */
   clusterId(): Promise<string | undefined>
   /** What other tills call this one before it is enrolled: its computer and its data folder. */
   name: string
-  /** What tells its data folder from every other one. */
+  /** The unique id of this till's data folder. */
   folderId(): Promise<string>
-  /** Who it is in the cluster in use; undefined before it was enrolled. */
+  /** This till's identity in the cluster in use; undefined before enrolment. */
   till(): Promise<KnownTill | undefined>
-  /** The code that is open at this very till. */
+  /** The code of this till's own open invitation. */
   ownCode(): string | undefined
   store: AccessStore
   log: Log
@@ -66,17 +66,17 @@ export function createAccess(options: {
     namespace,
     ...(username !== undefined && { username }),
   })
-  /** @param isEdit what is not given stays as it is in use, as far as it may go there */
+  /** @param isEdit fill in missing credentials from the ones in use, if these nodes may receive them */
   const wanted = (access: WantedAccess | undefined, isEdit = false): Reached => {
     if (!access) return inUse
     const { endpoints, namespace, ...given } = access
     return { endpoints, namespace, credentials: isEdit ? completed(access, inUse) : given }
   }
 
-  /** A terminal is somebody else in each cluster, with numbers and unfinished sales of its own. */
+  /** A terminal has a separate identity in each cluster, with its own numbers and unfinished sales. */
   const folderIn = async (id: string, given: Reached, here: string | undefined): Promise<string> => {
     const { namespace, hosts, credentials } = given
-    // Whoever invites it again is known by his authority, also after his cluster was restored as another one.
+    // The CA identifies the same inviter, even if a restore gave its cluster a new id.
     const isSameInviter = hosts && inUse.hosts && credentials?.authority === inUse.credentials?.authority
     if (namespace === inUse.namespace) {
       if (id === here || isSameInviter) return folder
@@ -86,7 +86,7 @@ export function createAccess(options: {
     return `clusters/${createHash('sha256').update(`${id} ${namespace}`).digest('hex').slice(0, 12)}`
   }
 
-  /** Saves it when a node lets this terminal in, and none says that it must not. */
+  /** Saves the access if a node admits this terminal and no node rules it out. */
   const save = async (given: Reached): Promise<Saved> => {
     const nodes = await testConnection(given)
     const id = nodes.find(({ problem }) => !problem)?.clusterId
@@ -105,7 +105,7 @@ export function createAccess(options: {
     return { saved: true, nodes }
   }
 
-  /** The same cluster is reached another way from now on. */
+  /** Switches to new addresses or credentials for the same cluster. */
   const use = async (next: Reached) => {
     await queue.execute(async () => {
       // An admin may have chosen another cluster for the next start.
@@ -139,7 +139,7 @@ export function createAccess(options: {
     save: (access: WantedAccess | undefined, isEdit?: boolean): Promise<Saved> =>
       save(wanted(access, isEdit)),
 
-    /** Has the till that invites let this one in, and saves that. @throws Refusal `INVITATION_UNUSABLE` */
+    /** Accepts an invitation and saves the access that it grants. @throws Refusal `INVITATION_UNUSABLE` */
     async join(code: string): Promise<Saved> {
       if (isDeepStrictEqual(readCode(code), readCode(ownCode() ?? '')))
         throw new Refusal('INVITATION_UNUSABLE', { reason: 'own' })
@@ -147,9 +147,9 @@ export function createAccess(options: {
     },
 
     /**
-     * Looks for the computer that invited this till, and uses it from where it is now.
-     * @param host where somebody says that it is; else wherever it ever was
-     * @returns whether it still lets this till in; undefined where it was not found, or never was one
+     * Looks for the computer that invited this till and switches to its current address.
+     * @param host an address that the user gave, in addition to the remembered ones
+     * @returns whether the inviter still admits this till; undefined if it was not found, or there is no inviter
      */
     async lookForInviter(host?: string): Promise<boolean | undefined> {
       if (!inUse.hosts) return undefined
@@ -164,10 +164,10 @@ export function createAccess(options: {
       return next !== undefined
     },
 
-    /** Tells of another way to the same cluster, as soon as it is to be used. */
+    /** Calls `listener` when the addresses or credentials of the cluster in use change. */
     onMoved: (listener: (access: Reached) => void) => void listeners.add(listener),
 
-    /** Keeps a till that was invited let in, while the terminal runs. */
+    /** Keeps an invited till's access valid while the terminal runs. */
     stay(onShutOut: () => void) {
       const { signal } = closing
       if (inUse.hosts) void stayLetIn({ access: () => inUse, use, onShutOut, signal, log })

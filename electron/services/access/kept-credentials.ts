@@ -2,9 +2,9 @@ import type { WantedAccess } from '#shared/contract/access'
 import type { ClusterAccess, Credentials } from '../../cluster/access/model'
 
 /**
- * What is shown where somebody corrects how the cluster is reached: what he gives, and for the rest what is in use. That was
- * meant for certain nodes and goes to them, and to others for which the same authority vouches: else whoever is at the till could
- * have a password sent to himself.
+ * The credentials to send when a user edits the cluster access: the given ones, completed with the ones in use. The
+ * ones in use go only to the current nodes, or to nodes certified by the same authority. Otherwise anybody at the till
+ * could have the password sent to a server of their own.
  */
 export function completed(
   { endpoints, namespace: _, ...given }: WantedAccess,
@@ -15,6 +15,6 @@ export function completed(
   const isMeantFor = (endpoint: string) =>
     inUse.endpoints.includes(endpoint) || (known !== undefined && endpoint.startsWith('https:'))
   const isKept = authority === known && endpoints.every(isMeantFor)
-  // The authority stands last: one that is given as `undefined` must not have everybody's take its place.
+  // `authority` comes last, so that an `undefined` in `given` cannot replace it with the public authorities.
   return { ...(isKept && inUse.credentials), ...given, authority }
 }

@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto'
 
-/** Keys of this till, PEM. The private one never leaves it: others vouch for the public one. */
+/** Generates this till's key pair, as PEM. The private key never leaves the till; the public key gets certified. */
 export function newKeys(): { publicKey: string; key: string } {
   const { publicKey, privateKey } = generateKeyPairSync('ec', {
     namedCurve: 'P-256',

@@ -2,12 +2,12 @@ import type { ClusterAccess } from '../../cluster/access/model'
 import { keyspace, type StoredTerminal } from '../../keyspace'
 import type { Log } from '../../logging/log'
 
-/** Who a till is in its cluster, and by which data folder. */
+/** A till's id in its cluster, and its data folder. */
 export type KnownTill = Pick<StoredTerminal, 'terminalId' | 'folder' | 'folderId'>
 
 /**
- * Whether a cluster has enrolled this very till, by this very data folder: then it is the house of before, restored at other
- * addresses, and the till is there who it was.
+ * Whether a cluster has enrolled this till with this data folder. If so, the cluster is the same house, restored at
+ * other addresses, and the till keeps its identity.
  * @throws ClusterFailure
  */
 export async function isKnownTo(
@@ -15,7 +15,7 @@ export async function isKnownTo(
   { terminalId, folder, folderId }: KnownTill,
   log: Log,
 ): Promise<boolean> {
-  // Only here: the client is heavy, and a till that starts does not wait for it.
+  // Imported lazily: the client is slow to load, and a starting till should not wait for it.
   const { connect } = await import('../../cluster/connection')
   const connection = connect({ ...access, seed: terminalId, log })
   try {

@@ -26,7 +26,7 @@ it('sells as the user that the shown commands make, who reaches the keys of that
   const namespace = "King's House/"
   const credentials = { username: 'till', password: 'secret' }
 
-  // As they are copied. In a terminal etcdctl asks for the password.
+  // Runs the commands as a user would paste them. The wrapper answers etcdctl's password prompt.
   const answered =
     'etcdctl() { echo secret | command etcdctl "$@" $([ "$1 $2" = "user add" ] && echo --interactive=false); }'
   await runTool('sh', ['-ec', `${answered}\n${roleCommands(namespace, credentials.username)}`], {

@@ -5,7 +5,7 @@ import { askInviter, type InviterQuestion } from '../../cluster/gateway/inviter'
 import type { Log } from '../../logging/log'
 import { newKeys } from './keys'
 
-/** Between two questions that were not kept back, and between two searches for a computer that is nowhere. */
+/** The pause after the inviter has answered, and the pause after a failed search for it. */
 const pauseMs = { answered: 200, searched: 5_000 }
 /** So many addresses and names are remembered. */
 const hostsKept = 20
@@ -34,12 +34,12 @@ export async function refreshed<T extends ClusterAccess>(
 }
 
 /**
- * Keeps a till that was invited let in, until `signal` is aborted: it takes a new certificate in time and whenever an admin
- * wants it, follows the computer that invited it to another address, and hears at once when it was shut out.
+ * Keeps an invited till's access valid until `signal` aborts. The till renews its certificate in time or on an admin's
+ * request, follows the inviter to a new address, and learns at once when it is shut out.
  */
 export async function stayLetIn(options: {
   access(): ClusterAccess
-  /** From now on it is reached like this. */
+  /** Switches to this access. */
   use(access: ClusterAccess): Promise<void>
   onShutOut(): void
   signal: AbortSignal
@@ -55,7 +55,7 @@ export async function stayLetIn(options: {
       wait = true
     } catch (error) {
       if (signal.aborted) return
-      // That no node answers, the till says elsewhere.
+      // Only logged: the till's status already shows that no node answers.
       if (wait)
         log.warn(
           { 'event.action': 'inviter-not-asked', err: error },

@@ -25,15 +25,15 @@ export interface OwnCluster {
 }
 
 export interface ActsOptions extends TerminalParts {
-  /** The etcd that backups are tried out with. */
+  /** The etcd binary that verifies backups. */
   binary(): Promise<EtcdBinary>
-  /** So long the folder of the backups may take for each thing that it is asked. */
+  /** The timeout for each operation on the backup folder. */
   patienceMs?: number
-  /** So long it may take to try one out, which reads it whole. */
+  /** The timeout for verifying a backup, which reads the whole file. */
   checkWithinMs?: number
 }
 
-/** How one of them is carried out: in which folder, and who is told how far it is. */
+/** The context of one backup operation: its user, its folder and its progress callback. */
 export interface Way {
   by: string
   folder: string
@@ -44,7 +44,7 @@ export interface Way {
 type Found = NonNullable<Backup['found']>
 
 /**
- * What is done with backups, each written to the audit trail. They throw BackupFailure, LocalClusterFailure and
+ * The backup operations, each written to the audit trail. They throw BackupFailure, LocalClusterFailure and
  * ClusterFailure.
  */
 export function createActs(options: ActsOptions) {
@@ -54,7 +54,7 @@ export function createActs(options: ActsOptions) {
   async function save({ folder, signal, onStep }: Way): Promise<Backup & Taker> {
     onStep('saving')
     const taker = { terminalId, ownerId: await ownerIdOf(connection, replica) }
-    // As exact as its name says it.
+    // Whole seconds, as in the file name.
     const at = Math.floor(clock.now() / 1_000) * 1_000
     const name = nameOf(at, taker)
     const toSave = { folder, name, taker, access: connection.access, patienceMs }
@@ -68,7 +68,7 @@ export function createActs(options: ActsOptions) {
     const path = join(folder, name)
     const { namespace, credentials } = connection.access
     const toCheck = { path, binary: await binary(), namespace, credentials }
-    // A disk that hangs keeps whoever reads from it, and the next backups would wait behind this one.
+    // A hanging disk blocks the reader, and later backups would queue behind this one.
     const late = AbortSignal.timeout(checkWithinMs)
     const found = await checkBackupAside(toCheck, log, AbortSignal.any([signal, late])).catch(
       (error: unknown) => {
@@ -80,7 +80,7 @@ export function createActs(options: ActsOptions) {
     return noted
   }
 
-  /** Tells every till of a backup that can be relied on. */
+  /** The write that announces a verified backup to every till. */
   function telling(folder: string, { takenAt, bytes }: Backup, { revision, keys, violations }: Found): Op[] {
     const { backup } = keyspace.config
     const verified = { takenAt, terminalId, folder, revision, bytes, keys }
@@ -88,7 +88,7 @@ export function createActs(options: ActsOptions) {
   }
 
   return {
-    /** Takes one and tries it out. Those that have had their time go. */
+    /** Takes a backup, verifies it, and deletes outdated backups. */
     async backUp(way: Way, dayOf: (at: number) => number): Promise<void> {
       const { by, folder } = way
       const backup = await save(way)
@@ -106,15 +106,15 @@ export function createActs(options: ActsOptions) {
           },
         })
       } finally {
-        // Also of what cannot be tried out: else the disk is full of it one day.
+        // Rotate even if verification failed, or unverified backups would fill the disk.
         await whileAnswering(folder, patienceMs, () => rotate(folder, backup, dayOf))
       }
     },
 
-    /** Puts a backup in the place of the cluster, whose data is kept. */
+    /** Replaces the cluster with a backup. The cluster's old data is kept. */
     async restore(way: Way, { dataDir, cluster }: OwnCluster, backup: Backup): Promise<void> {
       const { by, folder, signal, onStep } = way
-      // The way back from a wrong restore. Of a cluster that does not answer any more there is only its data.
+      // Back up first, so that a wrong restore can be undone. If the cluster is down, only its old data is kept.
       await save(way).catch((error: unknown) =>
         log.warn(
           { 'event.action': 'backup-failed', err: error },
@@ -151,13 +151,13 @@ export function createActs(options: ActsOptions) {
       if (cluster.undone !== undefined) throw new BackupFailure('undone', cluster.undone)
     },
 
-    /** Tells a restored cluster what it is to know of that, also where the process that restored it was killed before. */
+    /** Records the restore in the restored cluster, even if the restoring process was killed before it could. */
     finishRestore: (dataDir: string, signal: AbortSignal): Promise<void> =>
       untilAnswered(() => tellRestored(dataDir, book), { signal }),
   }
 }
 
-/** Only this till's own go. */
+/** Deletes outdated backups, but only this till's own. */
 async function rotate(folder: string, taker: Taker, dayOf: (at: number) => number): Promise<void> {
   const own = (await listBackups(folder)).filter(one => isBy(taker, one))
   const taken = own.map(({ name, takenAt, found }) => ({

@@ -1,6 +1,6 @@
 /**
- * The process that writes a backup: its own, since a disk that hangs keeps whoever writes to it, and the application has four
- * threads for all of its files, the journal of the sales among them. It writes one and ends.
+ * Writes one backup and exits. This is a separate process because a hanging disk blocks the writing thread, and the
+ * application has only four threads for all its files, including the sales journal.
  */
 import { join } from 'node:path'
 import { requireRoom } from '../../cluster/backup/room'
@@ -27,7 +27,7 @@ async function save({ folder, name, taker, access, patienceMs }: BackupToSave): 
   try {
     return await whileAnswering(folder, patienceMs, async ({ forFolder, forCluster }) => {
       await openFolder(folder, taker)
-      // As much as the last one, which may have grown since.
+      // Estimate the size from the last backup, with room for growth.
       const last = (await listBackups(folder)).find(({ ownerId }) => ownerId === taker.ownerId)
       await requireRoom(folder, 2 * (last?.bytes ?? 0))
       const cluster: Pick<Connection, 'snapshot'> = {

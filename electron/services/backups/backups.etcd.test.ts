@@ -19,7 +19,7 @@ import { cash, newSale, seats } from '../../testing/terminal'
 const password = 'correct horse'
 const namespace = 'house/'
 
-/** A till that runs the cluster, another one that uses them, and a straight way to the keys. */
+/** A till that runs the cluster, a second till that uses it, and a direct connection to the keys. */
 let dataDir: string
 let north: App
 let south: TestApp
@@ -53,7 +53,7 @@ afterEach(async () => {
   await rm(dataDir, { recursive: true, force: true })
 })
 
-/** What was taken by the reports of the first till, when they have caught up with the cluster. */
+/** The takings in the first till's reports, once the reports have caught up with the cluster. */
 async function takenMinor(): Promise<unknown> {
   const { revision } = await keys.range('', '\0')
   for await (const copy of await chief.reports.state())
@@ -74,7 +74,7 @@ async function stateWith<T>(
   }
   throw new Error('the states ended')
 }
-/** The same of what is missing. */
+/** Like `stateWith`, for the feed of missing sales. */
 async function missingWith(page: TerminalClient, isIt: (missing: MissingSales) => boolean) {
   for await (const missing of await page.backups.missing()) if (isIt(missing)) return missing
   throw new Error('nobody told any more')
@@ -109,7 +109,7 @@ it('backs up, restores while another till is connected, and lists what each till
     task ? undefined : first?.found && first,
   )
   expect(backup.found).toMatchObject({ orders: 2, violations: 0 })
-  // Every till is told of it.
+  // Every till learns of the backup.
   const verified = await stateWith(clerk, ({ lastVerified }) => lastVerified)
   expect(verified).toMatchObject({ takenAt: backup.takenAt, terminalId: 'T01', bytes: backup.bytes })
 
@@ -118,7 +118,7 @@ it('backs up, restores while another till is connected, and lists what each till
   // A customer comes to another till to give a ticket back.
   const returned = String(lost[2]?.orderId)
   await chief.orders.void({ operationId: newId(), orderId: returned, reason: 'Cannot come' })
-  // A till of after the backup, which is off while the cluster is restored.
+  // A till that enrols after the backup and is off during the restore.
   const { name } = backup
   const endpoints = [...(await north.endpoints)]
   const lateDir = await mkdtemp(join(dataDir, 'late-'))
@@ -142,7 +142,7 @@ it('backs up, restores while another till is connected, and lists what each till
   expect(await readdir(String(restored.aside))).toContain('node-1')
 
   await stateWith(clerk, ({ lostSales }) => lostSales.length >= 3)
-  // Whoever sells is told of them, and whom to wait for: places that were sold there look free.
+  // Cashiers see the lost sales, and which till to wait for: the places that it sold look free.
   const told = await missingWith(clerk, ({ sales, tills }) => sales.length === 3 && tills.length === 1)
   expect(told.tills).toEqual([{ terminalId: 'T03', name: 'T03' }])
   expect(await checksOf(clerk)).toMatchObject({
@@ -150,10 +150,10 @@ it('backs up, restores while another till is connected, and lists what each till
     tills: { is: 'mind', names: ['T03'] },
   })
   const faster = await sell(clerk, 7)
-  // An admin says that it will not come back. It does all the same.
+  // An admin gives the till up. It comes back anyway.
   await chief.backups.giveUpTill({ operationId: newId(), terminalId: 'T03' })
   await missingWith(clerk, ({ tills }) => tills.length === 0)
-  // The till that was off says what it had sold when it is started, and is who it was.
+  // The till that was off starts with its old id and reports its sales.
   await using again = await startApp({ endpoints }, { namespace, dataDir: lateDir })
   const listed = await stateWith(clerk, ({ lostSales }) => lostSales.length === 4 && lostSales)
   await missingWith(clerk, ({ tills }) => tills.length === 0)
@@ -164,14 +164,14 @@ it('backs up, restores while another till is connected, and lists what each till
   // The reporting copy begins anew by itself.
   expect(await takenMinor()).toBe(120_00)
 
-  // Selling goes on at all of them, and no number is given a second time. What is missing keeps its places.
+  // All tills go on selling, and no number is given twice. The lost sales keep their places.
   await expect(sell(clerk, 3)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
   const sold = [faster, await sell(chief, 5), await sell(await signedIn(again), 8)]
   expect(sold.map(({ number }) => number)).toEqual(['T02-000004', 'T01-000003', 'T03-000002'])
   const receipts = sold.map(({ payments }) => payments[0]?.receipt)
   expect(receipts).toEqual(['T02-R000004', 'T01-R000005', 'T03-R000002'])
 
-  // What was sold and paid is there again, as it was, unless somebody else has its places by now.
+  // A paid order comes back unchanged, unless somebody else has its places by now.
   const bringBack = async (number: string | undefined) => {
     const sale = listed.find(one => one.number === number)
     if (!sale) throw new Error(`${number} is listed`)
@@ -228,7 +228,7 @@ it('restores when no other till changes the cluster, and none begins to meanwhil
   ).toMatchObject({
     by: 'chief',
   })
-  // Also the turn that came back with the backup is over soon.
+  // The turn that was stored in the backup also expires soon.
   await expect
     .poll(() => clerk.cluster.begin({ task: 'compact' }).then(() => 'begun', String), soon)
     .toBe('begun')

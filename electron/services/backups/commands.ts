@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto'
 import { type MemberToBe, restoreArguments } from '../../cluster/backup/restore-members'
 
-/** What stands for the data folder of a node, which only its machine knows. */
+/** A placeholder: the node's real data folder is not known here. */
 const dataDir = '/var/lib/etcd-restored'
 
 /**
- * How a backup is restored by hand: one command for the machine of each node, for a shell.
- * @param skip so many revisions, so that no till takes it for the cluster of before
+ * The shell commands that restore a backup by hand, one for each node's machine.
+ * @param skip how many revisions to skip, so that no till mistakes the restored cluster for the old one
  */
 export function restoreCommands(
   name: string,

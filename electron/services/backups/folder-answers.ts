@@ -5,26 +5,25 @@ import { BackupFailure } from '../../cluster/backup/failure'
 /** A disk may have to wake up first. */
 const wakesWithinMs = 10_000
 const lookInside = 'require("node:fs").readdirSync(process.argv[1])'
-/** Tells of each part that it has. What is wrong with a file that can be read is for others to find. */
+/** Prints a dot for each chunk that it reads. It does not check the content. */
 const readThrough =
   'require("node:fs").createReadStream(process.argv[1],{highWaterMark:2**20}).on("data",()=>process.stdout.write("."))'
 
 /**
- * A network disk that is gone does not say so: whoever asks it waits, and with it one of the four threads that write every
- * file here, the journal of the sales, too. So a process of its own asks first. What is wrong with a folder that does
- * answer is for others to tell.
+ * Probes a folder from a child process. A lost network disk hangs instead of failing, and would block one of the four
+ * threads that write all files here, including the sales journal. Only a hang is reported, no other error.
  * @throws BackupFailure `silent`
  */
 export const requireAnswer = (folder: string): Promise<void> => askAside(lookInside, folder)
 
 /**
- * The same for a file that is about to be read: the system has it at hand afterwards.
+ * Probes a file in the same way before it is read. This also puts the file in the system's cache.
  * @throws BackupFailure `silent`
  */
 export const requireReadable = (path: string, patienceMs?: number): Promise<void> =>
   askAside(readThrough, path, patienceMs)
 
-/** @param patienceMs until it is done, or tells that it goes on */
+/** @param patienceMs how long to wait for the script to finish or report progress */
 async function askAside(script: string, path: string, patienceMs = wakesWithinMs): Promise<void> {
   const asking = spawn(process.execPath, ['-e', script, path], {
     stdio: ['ignore', 'pipe', 'ignore'],

@@ -8,8 +8,8 @@ import { draftSuffix } from '../../cluster/backup/snapshot-file'
 import { writeWhole } from '../../files/write-whole'
 
 /**
- * `box-office-2026-11-20T18-00-04-T01@5f0c2a91.db`: when, in UTC, by which till, and of which house. Several may share a
- * folder; each only ever removes what is its own.
+ * `box-office-2026-11-20T18-00-04-T01@5f0c2a91.db`: when, in UTC, by which till, and of which house. Several tills may
+ * share a folder; each removes only its own backups.
  */
 const namePattern = /^box-office-(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\d)-([\w.-]+)@([\w.-]+)\.db$/
 
@@ -19,11 +19,11 @@ export interface Taker {
   ownerId: string
 }
 
-/** Whether this very till took it. */
+/** Whether this till took the backup. */
 export const isBy = (taker: Taker, { terminalId, ownerId }: Partial<Pick<Backup, keyof Taker>>) =>
   terminalId === taker.terminalId && ownerId === taker.ownerId
 
-/** What was found in a backup stands beside it, and goes with it wherever it is copied. */
+/** The verification result is stored beside the backup, so that the two can be copied together. */
 const notePath = (path: string) => `${path}.json`
 const note = z.looseObject({
   v: z.literal(1),
@@ -51,7 +51,7 @@ export async function listBackups(folder: string): Promise<Backup[]> {
     throw fileFailure(folder, error)
   })
   const backups: Backup[] = []
-  // One after another: all at once a disk that hangs would hold every thread that files are written with, the journal's, too.
+  // One at a time: in parallel, a hanging disk would block every file thread, and with them the journal.
   for (const name of names) {
     const named = readName(name)
     const file = named && (await stat(join(folder, name)).catch(() => undefined))
@@ -62,7 +62,7 @@ export async function listBackups(folder: string): Promise<Backup[]> {
   return backups.sort((a, b) => (a.takenAt < b.takenAt ? 1 : -1))
 }
 
-/** One that cannot be read says nothing: the backup can be tried out again. */
+/** An unreadable note counts as absent: the backup can be verified again. */
 async function readNote(path: string): Promise<Backup['found']> {
   try {
     const { v: _v, ...found } = note.parse(JSON.parse(await readFile(notePath(path), 'utf8')))
@@ -87,13 +87,13 @@ export async function removeBackup(folder: string, name: string): Promise<void> 
   }
 }
 
-/** Makes the folder itself, not the one it is in: a disk that is not there would be made up on this one. */
+/** Creates the folder but not its parents: the path of an unmounted disk would be created on the local disk. */
 export async function openFolder(folder: string, taker: Taker): Promise<void> {
   try {
     await mkdir(folder, { mode: 0o700 }).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EEXIST') throw error
     })
-    // What this till was still writing when it was killed.
+    // Remove the drafts that this till was writing when it was killed.
     for (const name of await readdir(folder))
       if (name.endsWith(draftSuffix) && isBy(taker, readName(name.slice(0, -draftSuffix.length)) ?? {}))
         await rm(join(folder, name), { force: true })

@@ -23,29 +23,29 @@ import { problemOf } from './problem'
 import { recoverLost } from './recover-lost'
 import { dueAt } from './rotation'
 
-/** Backs the whole cluster up, by itself where that is this till's task, and brings it back. */
+/** Backs up and restores the whole cluster. Backups are automatic if this till is responsible for them. */
 export interface Backups
   extends Told<BackupsState>,
     LostSales,
     Service<'backups', 'lossOf' | 'commands' | 'restore'> {
-  /** What the cluster has forgotten, for everybody who sells. */
+  /** The lost sales, shown to every cashier. */
   readonly missing: Told<MissingSales>
-  /** Resolves when one was taken and tried out, or not: the state says why. */
+  /** Takes and verifies a backup. Also resolves on failure; the state then has the reason. */
   backUp(by: string): Promise<void>
-  /** From now on they are kept there; undefined: where they are unless said. */
+  /** Sets the backup folder; undefined selects the default. */
   keepIn(folder: string | undefined): Promise<void>
-  /** A restore that is replacing the cluster comes to its end first. */
+  /** Waits for a restore that is already replacing the cluster. */
   close(): Promise<void>
 }
 
-/** How often it is looked whether a backup is due. */
+/** How often to check whether a backup is due. */
 const lookEveryMs = 10_000
-/** What did not work is tried again after so long. */
+/** The delay before a failed backup is retried. */
 const againMs = 10 * 60_000
 
 export function createBackups(
   options: ActsOptions & {
-    /** Where they are kept unless said. */
+    /** The backup folder, unless an admin names another. */
     defaultFolder: string
     /** Absent where the cluster runs elsewhere. */
     own: OwnCluster | undefined
@@ -73,10 +73,10 @@ export function createBackups(
     return businessDays(timeZone, businessDayStartsAt)(at).day
   }
   const isForeign = (backup: Backup) => isOfAnotherHouse(backup, knownOwnerId(replica))
-  /** One till does it: the one whose cluster it is, or whose admin named a folder. */
+  /** A till schedules backups only if it runs the cluster, or an admin named a folder for it. */
   const nextAt = () => {
     if (!own && wanted === undefined) return undefined
-    // None of tomorrow, which a clock that was wrong has left: no other one would be taken until then.
+    // Ignore backups that a wrong clock dated in the future: they would delay the next backup until then.
     const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
     const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
     const last = lastOwn && Date.parse(lastOwn.takenAt)
@@ -126,7 +126,7 @@ export function createBackups(
     if (touched.welcome || touched.lostSales || touched.anew) tell()
   })
 
-  /** Does one thing after another, and remembers why the last one came to nothing. */
+  /** Runs tasks one at a time, and remembers why the last one failed. */
   const inTurn = (kind: BackupTask['kind'], by: string, work: (way: Way) => Promise<void>): Promise<void> =>
     queue.execute(async () => {
       const onStep = (step: BackupTask['step'], share?: number) => {
@@ -135,7 +135,7 @@ export function createBackups(
         task = { kind, step, share: percent }
         tell()
       }
-      // Whoever began the restore is to hear of it, however many backups are taken meanwhile.
+      // Later backups must not clear the notice that a restore was undone: the admin has to see it.
       if (kind === 'restore' || problem?.reason !== 'undone') problem = undefined
       try {
         await answering()
@@ -158,7 +158,7 @@ export function createBackups(
       if (!closing.signal.aborted) next()
     })
   }
-  /** Nothing waits for it: a restored cluster may be without a quorum yet, or without space. */
+  /** Runs in the background: a restored cluster may still lack a quorum, or space. */
   const finishRestore = ({ dataDir }: OwnCluster) =>
     void acts.finishRestore(dataDir, closing.signal).catch((error: unknown) => {
       if (!closing.signal.aborted)

@@ -4,8 +4,8 @@ import { absent, put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 
 /**
- * Tells every till of the last good backup in a folder, unless the cluster knows one as new. One that was restored by
- * hand has forgotten the backup that it came from, since that was not finished when it was written.
+ * Announces a folder's last good backup to every till, unless the cluster knows one at least as new. A cluster restored
+ * by hand does not know the backup that it came from, because a backup is recorded after its snapshot.
  * @param own the folder's backups of this house, the newest first
  * @throws ClusterFailure
  */

@@ -4,9 +4,9 @@ import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 
 /**
- * What the cluster has got since a backup was taken: all of it would be gone with a restore. At which revision that was is
- * only known of one that was tried out; of others it is told by the time.
- * @param backup undefined: it is of another house, and has nothing of this one
+ * What a restore would lose: everything the cluster stored after the backup. Compares by revision if the backup was
+ * verified, otherwise by time.
+ * @param backup undefined for another house's backup, which has nothing of this house
  */
 export async function lossSince(connection: Connection, backup: Backup | undefined): Promise<BackupLoss> {
   const { found, takenAt = '' } = backup ?? {}

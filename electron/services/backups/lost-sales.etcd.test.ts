@@ -44,7 +44,7 @@ it('keeps the 2,000 places of a group that was lost, and brings it back with the
   const lostSales = createLostSales({ ...till, terminalId: till.id, clock })
   const step = { operationId: newId(), terminalId: till.id, lostId: sale.orderId }
   await lostSales.bringBack({ username: 'chief' }, step)
-  // Asked for again after a lost answer, it is the same step.
+  // A retry after a lost answer counts as the same step.
   await lostSales.bringBack({ username: 'chief' }, step)
   await expect.poll(taken).toMatchObject({ blocked: 0, sold: 2_000 })
   await keeping.close()

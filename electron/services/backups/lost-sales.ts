@@ -24,7 +24,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
     throw new Refusal('NOT_BROUGHT_BACK', { why, places })
   }
 
-  /** The ticket types it was sold as. Whoever edits the event or an area of it in the same moment writes them. */
+  /** The order's ticket types. A concurrent edit of the event or one of its areas rewrites them. */
   function ticketTypesOf({ lines }: Order) {
     const found = lines.map(({ eventId, areaId, slot, ticketType, priceType }) => {
       const house = replica.state.houses.get(eventId)
@@ -45,7 +45,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       [...order.payments, ...order.refunds].some(({ method }) => method === 'gift' || method === 'voucher')
     if (isCoded) refuse('code')
     if (openCard(order)) refuse('card')
-    // Else its number is still to come there.
+    // The till's ledger must have reached the order's number, or the till would give that number again.
     const kv = await connection.get(keyspace.ledger.key(order.terminalId))
     const lastOrder = kv ? keyspace.ledger.read(kv).lastOrder : 0
     if (lastOrder < Number(/\d+$/.exec(order.number)?.[0])) refuse('till')
@@ -63,7 +63,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       if (!succeeded) throw new Refusal('EDITED_MEANWHILE', { what: lost.number })
     },
 
-    /** Makes the order again as its terminal remembers it, with its number, so that the paper people have is good. */
+    /** Recreates the order as its terminal remembers it, with the same number, so that its tickets stay valid. */
     async bringBack({ username: by }, { operationId, ...step }) {
       if (await book.wasAdministered(operationId)) return
       const { kv, lost } = await found(options, { operationId, ...step })
@@ -90,7 +90,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
           ...[...claims, ...purchasesOf(order)].map(([key, text]) => put(key, text)),
         ],
         recorded(record) {
-          // The records of the steps before are gone with the cluster that had them.
+          // The audit records of the earlier steps were lost with the old cluster.
           const steps = [{ operationId, action, at, by, terminalId, record }]
           const operations = [...order.operations, operationId]
           return [put(orderKey, keyspace.order.encode({ ...order, operations, steps }))]

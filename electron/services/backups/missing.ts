@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { MissingSales } from '#shared/domain/lost-sale'
 import { missingSalesIn, type Replica, type Told, toldState } from '../../replica'
 
-/** Tells whoever sells what the cluster has forgotten, and whose sales may be missing, too. */
+/** Shows cashiers the lost sales, and the tills whose sales may also be missing. */
 export function tellMissing(replica: Replica): Told<MissingSales> & { close(): void } {
   const { set, ...told } = toldState(missingSalesIn(replica))
   const close = replica.onChange(({ anew, lostSales, welcome }) => {

@@ -9,12 +9,12 @@ import { settingOf } from '../../replica'
 
 const setting = keyspace.config.backupOwner
 
-/** As far as it is known here; none before the cluster's first backup. */
+/** The house's id according to the replica; undefined before the cluster's first backup. */
 export function knownOwnerId({ state }: Replica): string | undefined {
   return settingOf(state, 'backupOwner')?.ownerId
 }
 
-/** Which house the cluster is, drawn once. @throws ClusterFailure */
+/** The house's id, generated on first use. @throws ClusterFailure */
 export async function ownerIdOf(connection: Connection, replica: Replica): Promise<string> {
   // A cluster that cannot write any more is backed up all the same.
   const known = knownOwnerId(replica)
@@ -28,7 +28,10 @@ export async function ownerIdOf(connection: Connection, replica: Replica): Promi
 
 const writing = (ownerId: string): Op => put(setting.key(), setting.encode({ ownerId }))
 
-/** What a restored cluster is told: a backup may be of before the house had its id. One of another house has that one's. */
+/**
+ * The write that keeps the house's id after a restore, since the backup may predate the id. Another house's backup
+ * keeps its own id.
+ */
 export function ownerStays(replica: Replica, backup: Backup): Op[] {
   const ownerId = knownOwnerId(replica)
   return ownerId === undefined || isOfAnotherHouse(backup, ownerId) ? [] : [writing(ownerId)]

@@ -3,7 +3,7 @@ import { BackupFailure } from '../../cluster/backup/failure'
 import { LocalClusterFailure } from '../../cluster/local'
 import { ClusterFailure } from '../../cluster/model'
 
-/** What an admin is told of a backup or restore that came to nothing. */
+/** What an admin sees when a backup or restore fails. */
 export function problemOf(error: unknown): { reason: BackupProblem; detail: string } {
   if (error instanceof BackupFailure) return { reason: error.reason, detail: error.message }
   // Only root may copy a cluster that has users.

@@ -6,8 +6,8 @@ import { settingOf } from '../../replica'
 import type { LostSales } from './lost-sales'
 
 /**
- * Where whoever brought the cluster back wanted everything back with it, this terminal recovers what it had sold and the cluster
- * has forgotten. What cannot be recovered, since somebody else has its places, stays listed.
+ * Recovers this terminal's lost sales automatically, if the restore asked for that. A sale whose places somebody else
+ * has by now stays on the list.
  */
 export function recoverLost({
   replica,
@@ -26,7 +26,7 @@ export function recoverLost({
     try {
       await bringBack({ username: terminalId }, { operationId: newId(), terminalId, lostId })
     } catch (error) {
-      // Without an answer it is tried again with the next change.
+      // If there was no answer, retry at the next change.
       if (!isRefusal(error)) tried.delete(lostId)
       log.warn(
         { 'event.action': 'lost-sale-kept', err: error },

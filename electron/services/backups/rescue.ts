@@ -16,19 +16,19 @@ import { listBackups } from './folder'
 import { requireAnswer, requireReadable } from './folder-answers'
 import { restoredStep } from './restored-step'
 
-/** The ways out where a till's own nodes do not start: nobody can sign in then, and no other page works. */
+/** Recovery for a till whose own nodes do not start. Nobody can sign in then, and no other page works. */
 export interface Rescue {
-  /** What the nodes have, whoever knows most first. @throws Refusal `RESCUE_FAILED` */
+  /** The state of each node's data, the most complete first. @throws Refusal `RESCUE_FAILED` */
   nodes(): Promise<NodeCopy[]>
   /** The folder's backups, the newest first, and what this till has sold since. @throws Refusal `RESCUE_FAILED` */
   backups(folder: string | undefined): Promise<{ folder: string; backups: (Backup & { later: number })[] }>
-  /** Makes all nodes anew from the one that knows most and is whole. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
+  /** Rebuilds all nodes from the whole node with the most data. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
   rebuild(): Promise<void>
   /** Makes all nodes anew from a backup. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY`, `NOT_FOUND` */
   restore(folder: string, name: string): Promise<void>
   /** Begins an empty house; the old one is put aside. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
   beginAnew(): Promise<void>
-  /** Nothing of it is under way. @throws Refusal `CLUSTER_BUSY` */
+  /** Checks that no rescue is running. @throws Refusal `CLUSTER_BUSY` */
   leave(): void
   close(): void
 }
@@ -45,7 +45,7 @@ export function createRescue(options: {
   dataDir: string
   defaultFolder: string
   namespace: string
-  /** Who this till is in that cluster, if it ever was anybody. */
+  /** This till's id in that cluster, if it was ever enrolled. */
   terminalId(): Promise<string | undefined>
   /** The last sales of this till, the newest at the end. */
   lastSales(): Promise<SaleMade[]>
@@ -94,7 +94,7 @@ export function createRescue(options: {
     }
   }
 
-  /** It takes the nodes' place when the terminal starts again. */
+  /** Prepares the data that replaces the nodes at the terminal's next start. */
   const prepare = async ({ path, name, takenAt, revision }: Source): Promise<void> => {
     const till = await terminalId()
     await prepareReplacement(path, {
@@ -129,7 +129,7 @@ export function createRescue(options: {
     backups: (folder = defaultFolder) =>
       told(async () => {
         await requireAnswer(folder)
-        // The till's own is made with its first backup; any other one was typed by somebody.
+        // The default folder does not exist before the first backup. A folder that the user typed must exist.
         if (folder !== defaultFolder)
           await stat(folder).catch((error: unknown) => Promise.reject(fileFailure(folder, error)))
         const sales = await lastSales()

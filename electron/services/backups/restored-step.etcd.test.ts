@@ -48,7 +48,7 @@ it('tells the cluster that it was restored at the next start, where the applicat
   const acts = createActs({ ...till, terminalId: till.id, clock: systemClock, log, binary })
   const folder = join(dataDir, 'backups')
   const way = { by: 'chief', folder, signal: new AbortController().signal, onStep: () => {} }
-  // Of before there was anything on sale: nothing else in it says whose cluster it is.
+  // Back up before anything is on sale, so that nothing else in the backup identifies the house.
   await acts.backUp(way, () => 0)
   const [backup] = await listBackups(folder)
   if (!backup) throw new Error('there is a backup')

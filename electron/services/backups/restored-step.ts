@@ -8,7 +8,7 @@ import { put } from '../../cluster/txn'
 import { keyspace, type StoredTerminal } from '../../keyspace'
 import type { Book } from '../book'
 
-/** What a restored cluster is owed, as it stands in the data folder until it was told. */
+/** The step that records a restore. It waits in the data folder until it is written to the cluster. */
 const owedStep = z.object({
   operationId: id,
   success: z.array(z.object({ op: z.literal('put'), key: z.string(), value: z.string() })),
@@ -20,7 +20,10 @@ const owedStep = z.object({
   }),
 })
 
-/** Says in the cluster itself that it was restored, and in its audit trail. @param more is written with it */
+/**
+ * The step that records a restore in the cluster and its audit trail.
+ * @param more further writes for the same transaction
+ */
 export function restoredStep(
   restored: z.infer<typeof restoredCluster>,
   from: { name: string; revision: number },
@@ -41,14 +44,14 @@ export function restoredStep(
 }
 
 /**
- * Tills stand where they stand, whatever the backup knows: no new one gets the number of one that is off, and a key that
- * was revoked stays so.
+ * Keeps a till's current record over the backup's. So a new till never gets the number of a till that is off, and a
+ * revoked key stays revoked.
  */
 export const asTheyAre = (till: StoredTerminal): Op =>
   put(keyspace.terminal.key(till.terminalId), keyspace.terminal.encode(till))
 
 /**
- * Writes the step that a data folder's cluster is owed since its restore, if any, exactly once.
+ * Writes the data folder's pending restore step, if any, to the cluster exactly once.
  * @throws ClusterFailure, LocalClusterFailure
  */
 export const tellRestored = (dataDir: string, book: Book): Promise<void> =>

@@ -1,21 +1,21 @@
 /**
- * So many of the last backups are kept, and beyond them one of each of so many days, and of so many weeks: the last good
- * one, or else the last. And always the last good one of all, however many were taken since of what is broken.
+ * How many recent, daily and weekly backups to keep. A day or week keeps its last good backup, or else its last. The
+ * newest good backup is always kept, however many bad ones follow it.
  */
 const kept = { last: 24, days: 14, weeks: 8 }
 
 const hourMs = 60 * 60_000
-/** An opening is not the moment: whoever starts the till wants to sell. */
+/** No backup this soon after the start: the cashier wants to sell. */
 const openedMs = 15 * 60_000
-/** The last sales of a day are still being made. */
+/** The wait after a business day ends, while its last sales finish. */
 const settledMs = 5 * 60_000
 
 /** Counts business days, such as `businessDays` does. */
 type DayOf = (at: number) => number
 
 /**
- * Which backups have had their time.
- * @param taken when each of them was taken, and whether it was tried out and held every rule
+ * The backups to delete.
+ * @param taken when each backup was taken, and whether it passed verification
  */
 export function outdated<T extends { at: number; isGood: boolean }>(taken: readonly T[], dayOf: DayOf): T[] {
   const newestFirst = [...taken].sort((a, b) => b.at - a.at)
@@ -36,8 +36,8 @@ export function outdated<T extends { at: number; isGood: boolean }>(taken: reado
 }
 
 /**
- * When the next backup is due: an hour after the last one, or when a business day is over before that, but not while the
- * till is being opened.
+ * When the next backup is due: an hour after the last one, or when a business day is over before that, but not while
+ * the till is being opened.
  * @param lastAt when the last one was begun
  */
 export function dueAt(startedAt: number, lastAt: number | undefined, dayOf: DayOf): number {

@@ -10,11 +10,11 @@ export interface BackupToSave {
   name: string
   taker: Taker
   access: Connection['access']
-  /** So long the folder may take for each thing that it is asked. */
+  /** The timeout for each operation on the folder. */
   patienceMs: number
 }
 
-/** What the process tells: how far it is, then the size of the file, or why there is none. */
+/** The process reports its progress, then the file's size or the reason for the failure. */
 export type FromSaver =
   | { share: number }
   | { bytes: number }

@@ -188,7 +188,7 @@ it.skipIf(!mayMount)(
     await backups.keepIn(join(disk.path, 'backups'))
     const hanging = backups.backUp('chief')
     await until(({ task }) => task?.step === 'saving')
-    // It still says what is on it.
+    // The frozen disk still lists its files.
     await disk.whileFrozen(async () => {
       await hanging
       expect(backups.state()).toMatchObject({ task: undefined, problem: { reason: 'silent' } })
@@ -208,7 +208,7 @@ it('gives up trying a backup out that cannot be read in time, and keeps it', asy
   expect(readdirSync(join(home, 'own'))).toEqual([expect.stringMatching(/-T01@.+\.db$/)])
 })
 
-/** A disk of which nothing but its name is there: whoever asks it for anything waits. */
+/** A mounted disk on which every operation hangs. */
 function hangingDisk(): string {
   const path = join(home, 'hanging')
   mkdirSync(path)

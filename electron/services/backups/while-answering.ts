@@ -1,16 +1,16 @@
 import { BackupFailure } from '../../cluster/backup/failure'
 import { ClusterFailure } from '../../cluster/model'
 
-/** How work on a folder says whom it waits for. */
+/** Lets the work report whether it is waiting for the folder or for the cluster. */
 interface Waiting {
   forFolder(): void
   forCluster(): void
 }
 
 /**
- * Does work on a folder, and gives it up when that, or the cluster, keeps it waiting for too long: neither a disk that hangs
- * nor a node that is frozen says so.
- * @param patienceMs for each thing that is asked of them
+ * Runs work on a folder, and gives up if the folder or the cluster takes too long. Neither a hanging disk nor a frozen
+ * node reports an error.
+ * @param patienceMs the timeout for each operation
  * @throws BackupFailure `silent`; ClusterFailure `unavailable`; and whatever `work` throws
  */
 export function whileAnswering<T>(

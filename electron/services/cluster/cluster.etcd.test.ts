@@ -266,7 +266,7 @@ describe('tasks with the cluster', () => {
 })
 
 const trail = {
-  /** The task stands in the audit trail, with who had it done. */
+  /** Expects the task and its user in the audit trail. */
   async has({ connection }: ReturnType<typeof openPanel>, action: string, detail: object) {
     await vi.waitFor(async () => {
       const { kvs } = await connection.range(keyspace.audit.prefix('T01'), 'audit:U')

@@ -5,7 +5,7 @@ import { Diary, type DiaryRecord } from './diary'
 
 const minute = 60_000
 
-/** A till whose time is turned by hand. */
+/** A till with a manual clock. */
 function till() {
   const diary = keptInMemory<DiaryRecord>()
   let now = Date.parse('2026-11-20T22:00:00Z')
@@ -26,7 +26,7 @@ function till() {
       now += minutes * minute
       for (const callback of due.splice(0)) callback()
     },
-    /** Everything that was under way is on disk, and nothing else will be. */
+    /** Lets pending writes finish, then prevents further writes. */
     async cutPower() {
       await new Promise(resolve => setImmediate(resolve))
       due = []

@@ -3,11 +3,11 @@ import type { Log } from '../../logging/log'
 import { type Clock, instantOf } from '../clock'
 import type { Kept } from '../kept'
 
-/** What is kept of it for the next start. */
+/** The diary as it is stored for the next start. */
 export interface DiaryRecord {
   /** The newest first. */
   events: readonly ClusterEvent[]
-  /** Until when this till surely ran. */
+  /** The last time this till was known to be running. */
   aliveAt: string
   isClosed: boolean
 }
@@ -18,11 +18,11 @@ export interface DiaryOptions {
   log: Log
 }
 
-/** An event, when and wherever it stands. */
+/** An event without its time and its position in the diary. */
 export type Happened = Pick<ClusterEvent, 'is' | 'node' | 'closedTill' | 'lastedMs' | 'finding'>
 
 const eventsKept = 200
-/** As exactly as this the next start knows when a power cut was. */
+/** The next start can date a power cut to within this interval. */
 const aliveEveryMs = 60_000
 
 /** What happened to the cluster and to this till, over all its starts. */
@@ -30,7 +30,7 @@ export class Diary {
   #options: DiaryOptions
   #startedAt: string
   #events: readonly ClusterEvent[] = []
-  /** One write after another: a disk that hangs is not asked twice. */
+  /** Writes run one at a time, so that a hanging disk blocks only one. */
   #saved: Promise<void>
   #stop = () => {}
 
@@ -67,7 +67,7 @@ export class Diary {
     this.#events = [{ ...event, id }, ...this.#events].slice(0, eventsKept)
   }
 
-  /** Puts what was kept below what happened since this start. */
+  /** Puts the stored events below the events since this start. */
   #goOn(before: DiaryRecord | undefined): void {
     const since = [...this.#events].reverse()
     this.#events = before?.events ?? []

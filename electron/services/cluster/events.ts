@@ -6,11 +6,11 @@ import type { Happened } from './diary'
 export interface Picture {
   quorum: Quorum
   nodes: readonly ClusterNode[]
-  /** The terminal that ran the nodes, where it was closed. */
+  /** The terminal that ran the nodes, if it was closed. */
   closedTill?: string | undefined
 }
 
-/** A node may only say its name later than it answers. */
+/** Prefers the endpoint, because a node may answer before its name is known. */
 const placeOf = ({ endpoint, name }: Picture['nodes'][number]): string => endpoint ?? name
 
 /** Writes down what changed from one look at the cluster to the next. */
@@ -19,10 +19,10 @@ export class Changes {
   #leader: string | undefined
   /** What was wrong with each node when it last answered. */
   #findings = new Map<string, readonly Finding[]>()
-  /** Since when something is so, by what it is: milliseconds on any clock that never jumps. */
+  /** When each condition began, in milliseconds on a monotonic clock. */
   #since = new Map<string, number>()
 
-  /** @param now on that clock */
+  /** @param now milliseconds on the same monotonic clock */
   since(picture: Picture, now: number): Happened[] {
     const before = this.#before
     this.#before = picture
@@ -58,13 +58,13 @@ export class Changes {
     const happened: Happened[] = []
     if (before.answers && !after.answers) happened.push(this.#begun(node, now, { is: 'node-silent', node }))
     if (!before.answers && after.answers) happened.push(this.#over(node, now, { is: 'node-back', node }))
-    // Of a node that does not answer nothing else is known: what was wrong with it is compared when it is back.
+    // A silent node reports no findings. They are compared when it answers again.
     if (!after.answers) return happened
     const known = this.#findings.get(node) ?? []
     this.#findings.set(node, after.findings)
     for (const finding of after.findings)
       if (!known.some(({ is }) => is === finding.is)) happened.push({ is: 'found', node, finding })
-    // It is well again when the last thing that was wrong with it is over.
+    // A node is mended when its last finding is gone.
     const findings = `${node} findings`
     if (known.length === 0 && after.findings.length > 0) this.#since.set(findings, now)
     if (known.length > 0 && after.findings.length === 0)

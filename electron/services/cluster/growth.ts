@@ -6,7 +6,7 @@ export interface Filling {
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-/** Below it a figure would say more of what was deleted a minute ago than of what is sold in a day. */
+/** Over a shorter time, recent deletions would affect the figure more than daily sales. */
 const seenAtLeastMs = hourMs
 const keptMs = 7 * dayMs
 const apartMs = hourMs / 4
@@ -20,7 +20,7 @@ export function withFilling(before: readonly Filling[], now: Filling): readonly 
   return [...before.filter(({ at }) => at > now.at - keptMs && at < now.at), now]
 }
 
-/** By how much it filled up in a day, of the time since room was last made; unknown before that was an hour. */
+/** The growth per day since room was last made. Unknown during the first hour. */
 export function growthOf(
   kept: readonly Filling[],
   now: Filling,

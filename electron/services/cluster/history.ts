@@ -3,7 +3,7 @@ import type { ClusterNode, NodePoint } from '#shared/contract/cluster'
 const pointEveryMs = 10_000
 const pointsKept = 360
 
-/** The last hour of each node there is, by its name. */
+/** The last hour of measurements for each current node, by name. */
 export class History {
   #points = new Map<string, NodePoint[]>()
   #nextAt = Number.NEGATIVE_INFINITY

@@ -16,7 +16,7 @@ export interface ClusterPanel extends Told<ClusterHealth>, Service<'cluster', 'h
   begin: Tasks['begin']
   callOff: Tasks['callOff']
   clearLeftovers: Tasks['clearLeftovers']
-  /** Somebody looks: the nodes are asked each second until the returned function is called. */
+  /** Polls the nodes every second until the returned function is called. */
   lookClosely(): () => void
   close(): Promise<void>
 }
@@ -25,17 +25,17 @@ export interface ClusterPanelOptions
   extends Omit<TaskOptions, 'onChange'>,
     Pick<SpaceOptions, 'fillings'>,
     Pick<DiaryOptions, 'diary'> {
-  /** How this terminal's guarded writes went, in milliseconds. */
+  /** How long this terminal's guarded writes took, in milliseconds. */
   confirmations: {
     readonly last: { at: number; ms: number } | undefined
     readonly lately: { medianMs: number; slowMs: number; count: number } | undefined
   }
   /** At all tills. */
   openBaskets(): number
-  /** The terminal that ran the nodes, where it was closed. */
+  /** The terminal that ran the nodes, if it was closed. */
   closedTill(): string | undefined
   backups(): { lastVerified?: ClusterHealth['lastBackup']; nextAt?: string | undefined }
-  /** Where the nodes of this application save. */
+  /** Where this application's nodes store their data. */
   dataDir: string
 }
 

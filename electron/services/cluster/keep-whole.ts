@@ -4,8 +4,8 @@ import type { Clock } from '../clock'
 const lookEveryMs = 2_000
 
 /**
- * Has nodes replaced that lost their data, and taken away what a change of the cluster's size left that was cut short: when the
- * terminal starts, and whenever a node loses its data later. What does not work is tried again.
+ * Replaces nodes that lost their data, and cleans up after an interrupted resize of the cluster. Runs when the terminal
+ * starts and whenever a node loses its data. Retries after a failure.
  * @param options.isNeeded whether a node has lost its data
  */
 export function keepWhole(options: {
@@ -26,7 +26,7 @@ export function keepWhole(options: {
         isDue = false
       } catch (error) {
         const why = String(error)
-        // The cluster may not answer yet, or another till may be at it.
+        // The cluster may not answer yet, or another till may have the turn.
         if (isOpen && why !== told)
           log.warn(
             { 'event.action': 'cluster-leftovers-kept', err: error },

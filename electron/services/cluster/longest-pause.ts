@@ -1,8 +1,8 @@
 import type { Connection } from '../../cluster/model'
 
-/** Between two writes, so that the measuring itself is no load. */
+/** The pause between two writes, so that measuring adds no load. */
 const everyMs = 50
-/** A lease that nothing hangs on ends by itself. */
+/** The probe's leases have no keys, and simply expire. */
 const leaseTtlSeconds = 5
 
 /**
@@ -16,7 +16,7 @@ export async function longestPause(
   let longestMs = 0
   let confirmedAt = performance.now()
   while (!signal.aborted) {
-    // To grant a lease takes a quorum and every disk of it, and leaves no key behind.
+    // Granting a lease needs a quorum and its disks, and leaves no key behind.
     const confirmed = await connection.leases.grant(leaseTtlSeconds).then(
       () => true,
       () => false,

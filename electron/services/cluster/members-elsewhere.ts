@@ -8,7 +8,7 @@ import type { TaskOf, Work, WorkOptions } from './work'
 const startedWithinMs = 30 * 60_000
 
 /**
- * Takes in a node that somebody starts on another computer.
+ * Adds a node that somebody starts on another computer.
  * @throws Refusal `NODE_EXISTS`
  */
 export async function addMember(
@@ -30,7 +30,7 @@ export async function addMember(
 }
 
 /**
- * Has the cluster count a node on another computer no more.
+ * Removes a node on another computer from the cluster's members.
  * @throws Refusal `QUORUM_AT_RISK`, `NOT_FOUND`
  */
 export function removeMember(

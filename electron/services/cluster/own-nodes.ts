@@ -6,13 +6,13 @@ import { longestPause } from './longest-pause'
 import { answers, expectOthers, nodeNamed, untilAnswers } from './seen-nodes'
 import type { TaskOf, Work, WorkOptions } from './work'
 
-/** How soon a node that is down in a drill is missed. */
+/** How often a drill checks whether the stopped node is needed. */
 const lookEveryMs = 100
 
 type WithOwnNodes = TaskOf<'stop' | 'start' | 'drill' | 'replace' | 'resize'>
 
 /**
- * What is done with nodes that this application runs.
+ * The tasks for nodes that this application runs.
  * @throws Refusal `QUORUM_AT_RISK`, `NOT_FOUND`
  */
 export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): Work {
@@ -42,7 +42,7 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): Work {
       const { name } = nodeNamed(health, task.node)
       return async step => {
         step({ is: 'starting', node: name })
-        // One that runs and is silent hangs.
+        // A node that runs but does not answer is hung: stop it first.
         if (!answers(nodeNamed(health, name))) nodes.stopNode(name)
         await nodes.startNode(name)
         await untilAnswers(health, name)
@@ -70,9 +70,9 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): Work {
     case 'replace': {
       const nodes = withoutNeeding(task.node)
       return async step => {
-        // First away, then another: beside a dead one, a fourth would raise how many must answer.
+        // Remove before adding: a fourth member beside a dead one would raise the quorum.
         await dismissNode(nodes, care, task.node, step)
-        // Its alarm goes with it: else a cluster that had damaged data takes no writes still.
+        // Clear the node's alarm too, or a cluster that had damaged data still refuses writes.
         await care.disarm()
         await joinNode(nodes, care, step)
         return {}
@@ -89,7 +89,7 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): Work {
   }
 }
 
-/** Waits, but not when another node fails meanwhile and the one that is down is needed. */
+/** Waits for `ms`, or until another node fails and the quorum needs the stopped node. */
 async function whileSpared(health: HealthWatch, ms: number): Promise<void> {
   const overAt = performance.now() + ms
   while (performance.now() < overAt && health.quorum !== 'lost') await pause(lookEveryMs)

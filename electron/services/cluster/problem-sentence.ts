@@ -1,6 +1,6 @@
 import { ClusterFailure } from '../../cluster/model'
 
-/** What an admin is told of a task that failed. What etcd said of it stands in the log. */
+/** What an admin sees when a task fails. etcd's own message is in the log. */
 export function problemSentence(error: unknown): string {
   if (!(error instanceof ClusterFailure)) return error instanceof Error ? error.message : String(error)
   switch (error.reason) {

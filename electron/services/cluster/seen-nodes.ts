@@ -16,7 +16,7 @@ export function nodeNamed(health: HealthWatch, name: string): Node {
 }
 
 /**
- * Expects that the others can do without this one, which still counts, or is counted no more.
+ * Checks that the other nodes have a quorum without this one. `counted` says whether it stays a member.
  * @throws Refusal `QUORUM_AT_RISK`, `NOT_FOUND`
  */
 export function expectOthers(health: HealthWatch, name: string, counted: 'still' | 'no-more' = 'still') {

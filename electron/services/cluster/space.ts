@@ -8,7 +8,7 @@ import { type Filling, growthOf, withFilling } from './growth'
 const lookAtDiskEveryMs = 10_000
 
 export interface SpaceOptions {
-  /** Where this application's nodes save; undefined where others run them. */
+  /** Where this application's nodes store their data; undefined if it does not run the nodes. */
   dataDir: string | undefined
   /** How full the cluster was before this start. */
   fillings: Kept<readonly Filling[]>
@@ -53,11 +53,11 @@ export function watchSpace({ dataDir, fillings, clock, log }: SpaceOptions) {
   return (nodes: readonly ClusterNode[]): Pick<ClusterHealth, 'space' | 'diskFreeBytes'> => {
     void lookAtDisk()
     const usedBytes = Math.max(0, ...nodes.map(node => node.dbInUseBytes ?? 0))
-    // Nobody said how much it is; a database is never empty.
+    // Zero means that no node reported a size: a database is never empty.
     if (usedBytes === 0) return { diskFreeBytes, space: { seenMs: 0 } }
     const limits = nodes.flatMap(node => node.quotaBytes ?? [])
     const fileBytes = Math.max(usedBytes, ...nodes.map(node => node.dbSizeBytes ?? 0))
-    // They all grow on the same disk.
+    // All nodes share the same disk.
     if (diskFreeBytes !== undefined) limits.push(fileBytes + diskFreeBytes / nodes.length)
     const space = { usedBytes, fileBytes, ...(limits.length > 0 && { quotaBytes: Math.min(...limits) }) }
     if (!kept) return { diskFreeBytes, space: { ...space, seenMs: 0 } }

@@ -1,7 +1,7 @@
 import { freeNodeName } from '../../cluster/free-node-name'
 import type { Member } from '../../cluster/model'
 
-/** Where a node's own certificate usually is: whoever types the command knows better. */
+/** The usual paths of a node's certificates. The admin adjusts them in the command. */
 const certificates = [
   'cert-file /etc/etcd/node.crt',
   'key-file /etc/etcd/node.key',
@@ -9,8 +9,8 @@ const certificates = [
 ]
 
 /**
- * How etcd is started as a new member of a cluster that is there.
- * @param quotaBytes of the other nodes, where it is known: the smallest one fills the whole cluster
+ * The command that starts etcd as a new member of an existing cluster.
+ * @param quotaBytes the other nodes' quota, if known: the smallest quota limits the whole cluster
  */
 export function startCommand(peerUrl: string, members: readonly Member[], quotaBytes?: number): string {
   const name = freeNodeName(members)

@@ -21,22 +21,22 @@ export interface TaskOptions extends WorkOptions {
 
 export interface Tasks {
   /**
-   * Begins a task; `onChange` is told how far it is.
+   * Begins a task; `onChange` receives its progress.
    * @throws Refusal `CLUSTER_BUSY`, `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS`
    */
   begin(by: Pick<SessionUser, 'username'>, task: ClusterTask): Promise<void>
   /** Ends the wait for a node that somebody was to start. */
   callOff(): void
   /**
-   * Replaces nodes that lost their data, and takes away what is left of a change of the cluster's size that ended with the
-   * application; nothing where others run the nodes.
+   * Replaces nodes that lost their data, and cleans up after a resize that the application's exit interrupted. Does
+   * nothing if this application does not run the nodes.
    * @throws Refusal `CLUSTER_BUSY`
    * @throws ClusterFailure, LocalClusterFailure
    */
   clearLeftovers(): Promise<void>
 }
 
-/** Has tasks done with the cluster, one at a time in the whole house, each with its record in the audit trail. */
+/** Runs cluster tasks, one at a time in the whole house, and records each in the audit trail. */
 export function createTasks(options: TaskOptions): Tasks {
   const { clock, log, terminalId } = options
   let callOff = () => {}

@@ -7,7 +7,7 @@ import { ClusterFailure, type Connection } from '../../cluster/model'
 import { answers, leads, nodeNamed, untilAnswers } from './seen-nodes'
 import type { TaskOf, Work, WorkOptions } from './work'
 
-/** A node that deletes has less to show for it after so long. */
+/** A node that is still deleting reports a smaller size within this time. */
 const deletesWithinMs = 500
 
 const names = ['make-room', 'compact', 'defragment', 'disarm', 'move-leader'] as const
@@ -27,20 +27,20 @@ export function upkeep(task: Upkeep, { connection, health }: WorkOptions): Work 
     step({ is: 'compacting' })
     const { revision } = await connection.range('', '\0', { countOnly: true })
     await connection.compact(revision).catch((error: unknown) => {
-      // Where nothing could be written for an hour, etcd has done it by itself.
+      // After an hour without writes, etcd has already compacted up to this revision.
       if (!(error instanceof ClusterFailure) || error.reason !== 'compacted') throw error
     })
     await untilDeleted(connection)
     return {}
   }
-  /** One after another, since none of them answers meanwhile; the leader last, when it leads no more. */
+  /** One node at a time, since a node does not answer meanwhile. The leader goes last, after handing over. */
   const defragment: Work = async step => {
     const voters = health.nodes.filter(({ votes }) => votes)
     const isSpare = mayFail(voters.map(node => ({ answers: answers(node) }))).nodes > 0
     const inTurn = health.nodes.filter(answers).sort((a, b) => Number(leads(a)) - Number(leads(b)))
     for (const node of inTurn) {
       if (node.endpoint === undefined) continue
-      // The one before may still be busy, or another one have died meanwhile.
+      // The previous node may still be busy, or another node may have died.
       for (const { name } of inTurn) await untilAnswers(health, name)
       const heir = inTurn.find(other => other !== node && other.votes)?.memberId
       if (leads(node) && heir && isSpare) await care.moveLeader(heir)
@@ -86,7 +86,7 @@ export function upkeep(task: Upkeep, { connection, health }: WorkOptions): Work 
   }
 }
 
-/** The node that was asked has deleted what is forgotten by now; the others do so in their own time. */
+/** Waits until all nodes have deleted the compacted revisions. Only the node that was asked has done so already. */
 async function untilDeleted(connection: Pick<Connection, 'members'>): Promise<void> {
   const usedBytes = async () =>
     (await connection.members()).map(member => (member.answers && member.dbInUseBytes) || 0)
@@ -100,7 +100,10 @@ async function untilDeleted(connection: Pick<Connection, 'members'>): Promise<vo
   }
 }
 
-/** A node that is defragmented answers nobody: beside a silent one that could stop selling, unless a full cluster has already. */
+/**
+ * Requires all nodes to answer. A node is silent while it is defragmented, and a second silent node could stop selling.
+ * A full cluster is exempt, because selling has already stopped.
+ */
 function expectAll({ nodes }: HealthWatch): void {
   const isFull = nodes.some(({ status }) => status?.answers && status.alarms?.includes('NOSPACE'))
   const silent = nodes.find(({ status }) => status?.answers === false)

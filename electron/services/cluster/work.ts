@@ -10,13 +10,13 @@ export interface WorkOptions {
   /** The nodes, where this application runs them. */
   local: LocalCluster | undefined
   runBy: RunBy
-  /** So long a node is down in a drill. */
+  /** How long a node is down in a drill. */
   drillMs?: number
 }
 
 /**
- * Carries a task out, and says what it is at; `calledOff` ends a wait for people.
- * @returns what came of it beside that it is done
+ * Carries out a task and reports each step. `calledOff` ends a wait for a person.
+ * @returns the task's measurements, if any
  */
 export type Work = (
   step: (step: TaskStep) => void,

@@ -6,13 +6,13 @@ import { isUpkeep, upkeep } from './upkeep'
 import type { Work, WorkOptions } from './work'
 
 /**
- * What each task does; it is made before it begins.
+ * Checks a task and returns its work, without starting it.
  * @throws Refusal `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS`
  */
 export async function workOf(task: ClusterTask, options: WorkOptions): Promise<Work> {
   if (isUpkeep(task)) return upkeep(task, options)
   const { runBy } = options
-  // Nodes of a till listen to their own computer alone, and that till keeps the list of them.
+  // An inviting till's nodes listen only on its own computer, and that till keeps the list of them.
   if (runBy === 'inviting-till') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
   switch (task.task) {
     case 'add-member':

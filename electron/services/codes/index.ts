@@ -9,14 +9,14 @@ import { type EditOptions, editRecord, found } from '../edit-record'
 import { allCodes, type CodeKind, storedCode } from '../stored-code'
 
 /**
- * Vouchers and gift cards, as a manager makes them. Selling spends them. A step sent again with its `operationId` is the
- * same step, and answers with what stands now.
+ * Vouchers and gift cards, as a manager makes them. Selling spends them. A step sent again with its `operationId` is
+ * the same step, and answers with the current record.
  */
 export type Codes = Service<'codes'>
 
 export function createCodes(options: EditOptions): Codes {
   const { connection } = options
-  /** Those of a part that can be read: the others are the admin's to look at. */
+  /** Lists one page of codes. Unreadable records are skipped and left to the admin. */
   const listed = async <T>(
     kind: CodeKind & { decode(text: string): Decoded<T> },
     { startsWith, after, limit }: Input<'codes', 'gifts'>,
@@ -92,12 +92,15 @@ export function createCodes(options: EditOptions): Codes {
   }
 }
 
-/** With the fields that say nothing: one that was emptied is a change, too. */
+/** Includes undefined fields, because clearing a field is a change too. */
 function allOf({ name, discount, maxUses, from, until, eventIds }: VoucherSettings) {
   return { name, discount, maxUses, from, until, eventIds }
 }
 
-/** @returns the compare that no code was made since. @throws Refusal `CODE_TAKEN` where one differs only in capitals or hyphens */
+/**
+ * @returns the compare that no code was made since.
+ * @throws Refusal `CODE_TAKEN` where one differs only in capitals or hyphens
+ */
 async function unused(connection: Connection, kind: CodeKind, wanted: string): Promise<Compare[]> {
   const { codes, revision } = await allCodes(connection, kind)
   const meant = joined(wanted)

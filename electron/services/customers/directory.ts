@@ -13,7 +13,7 @@ interface Entry {
 
 /** This terminal's copy of who its customers are. Hashes are dropped as they are read. */
 export interface Directory {
-  /** Settles with the first whole picture. */
+  /** Resolves when all customers have been read. */
   readonly ready: Promise<void>
   readonly size: number
   /** The customers whose name, e-mail, telephone number or username fits what was typed. */
@@ -80,7 +80,10 @@ export function openDirectory({ connection, log }: { connection: Connection; log
   }
 }
 
-/** Whoever's name begins with what was typed comes first, then by name. One letter fits thousands, so only the best are kept. */
+/**
+ * Names that begin with the typed text come first, each group sorted by name. One letter fits thousands, so only the
+ * best are kept.
+ */
 function best(entries: Iterable<Entry>, typed: string, limit: number): BuyerName[] {
   const fits = seeker(typed)
   const first = ` ${typedWords(typed)[0]}`

@@ -20,7 +20,7 @@ export interface Customers extends Service<'customers', 'create'> {
 export function createCustomers(options: { connection: Connection; book: Book; log: Log }): Customers {
   const { connection, book } = options
   let opened: Directory | undefined
-  /** Built when it is first asked for: a till that never looks for anybody keeps nobody. */
+  /** Built on first use, so that a till that never searches keeps no customers in memory. */
   const directory = async () => {
     opened ??= openDirectory(options)
     await opened.ready
@@ -46,7 +46,7 @@ export function createCustomers(options: { connection: Connection; book: Book; l
     async create(by, { username, name, email, phone }) {
       const key = keyspace.user.key(username)
       const person = { username, name, ...(email && { email }), ...(phone && { phone }) }
-      // Customers of other beginnings than a counter have no key for their address: those the directory knows.
+      // Customers who were not created at a counter have no `email:` key, so check the directory too.
       const known = email === undefined ? undefined : (await directory()).withEmail(email)
       if (email !== undefined && known && known.username !== username)
         throw new Refusal('EMAIL_TAKEN', { email, usedBy: known })

@@ -13,11 +13,11 @@ export type RefundEvent = (
   step: { orderId: string; operationId: string; eventId: string },
 ) => Promise<unknown>
 
-/** Carries cancellations to their end: frees baskets, refunds order by order, and says when nothing is left. */
+/** Completes cancellations: frees baskets, refunds order by order, and marks the cancellation as done. */
 export interface Cancellations {
   /** Goes on with every cancellation that is this terminal's, or whose terminal is gone. */
   look(): Promise<void>
-  /** Takes every basket with a place of this event away, with all it holds. */
+  /** Frees every basket that has a place of this event, including its other places. */
   freeBaskets(eventId: string): Promise<void>
   close(): void
 }
@@ -36,7 +36,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
   let closed = false
   let stop = () => {}
 
-  /** Until a picture of all baskets has none with its places: one that moves meanwhile is another one, on another key. */
+  /** Repeats until a scan finds no basket with places of the event: a basket that moves meanwhile gets a new key. */
   const freeBaskets = async (eventId: string) => {
     for (let isLeft = true; isLeft; ) {
       isLeft = false
@@ -58,7 +58,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
         await refundEvent(by, { orderId, eventId, operationId: `${cancellation.operationId}.${orderId}` })
         refunded++
       } catch (error) {
-        // Being paid, or not readable here: it keeps the cancellation open, and is asked again at the next look.
+        // The order is being paid, or is unreadable here. The cancellation stays open and retries it at the next look.
         if (!isRefusal(error)) throw error
         log.info(
           { 'event.action': 'event-refund-waits', 'order.id': orderId, err: error },
@@ -142,7 +142,7 @@ async function finish(options: CancellationsOptions, eventId: string, operationI
   })
 }
 
-/** The orders that have a place of the event. Nothing new comes to them: its ticket types are closed. */
+/** The orders that have a place of the event. No new orders can appear, because its ticket types are closed. */
 async function ordersOf({ connection }: CancellationsOptions, eventId: string): Promise<Set<string>> {
   const orders = new Set<string>()
   for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
@@ -153,7 +153,7 @@ async function ordersOf({ connection }: CancellationsOptions, eventId: string): 
   return orders
 }
 
-/** @returns whether it had places of the event. */
+/** @returns whether the basket had places of the event. */
 async function freeBasket(
   { connection }: CancellationsOptions,
   eventId: string,

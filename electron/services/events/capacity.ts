@@ -12,7 +12,7 @@ import { isToSet, readTypes, rewritten } from './edits'
 /** What becomes of a standing area: its numbers end at `capacity`, and some below that are kept from sale. */
 export interface CapacityPlan {
   capacity: number
-  /** Numbers that are blocked now, and numbers whose block goes. */
+  /** The numbers to block, and the numbers to unblock. */
   withdraw: number[]
   restore: number[]
 }
@@ -22,8 +22,8 @@ const movedAtOnce = 2_000
 const tries = 8
 
 /**
- * How an area comes to have `wanted` places. Its numbers were given out at random, so the highest of them is most often
- * somebody's: the end moves down as far as it can, and what is still too much below it is withdrawn, one number each.
+ * Plans how to resize an area to `wanted` places. Numbers are given out at random, so high numbers are often claimed.
+ * The end moves down as far as it can, and the remaining surplus is withdrawn number by number.
  * @param isClaimed whether somebody has a number; a withdrawn one is nobody's
  * @returns nothing when more than `wanted` are claimed
  */
@@ -42,7 +42,7 @@ export function planCapacity(
     }
   if (claimed > wanted) return undefined
   const capacity = Math.max(end, wanted)
-  // Those past the new end need no block any more; of those before it as many as are too much stay, or come to it.
+  // Numbers past the new end need no block. Below the end, keep or add blocks until they cover the surplus.
   const before = area.withdrawn.filter(slot => slot < capacity).sort((a, b) => a - b)
   const surplus = capacity - wanted
   const kept = before.slice(0, surplus)
@@ -54,9 +54,9 @@ export function planCapacity(
 }
 
 /**
- * Makes a standing area larger or smaller, down to what is claimed of it. In one transaction: nobody wrote a claim of the
- * area since it was looked at, and every ticket type is written, so that a hold that was chosen in the old size looks
- * again. Blocks compare the area itself.
+ * Resizes a standing area, at most down to the number of claimed places. The transaction compares that no claim of the
+ * area was written since it was read. It also rewrites every ticket type, so that a hold chosen for the old size
+ * retries. Blocks compare the area itself.
  * @throws Refusal `NOT_FOUND`, `CAPACITY_CLAIMED`, `LIMIT_EXCEEDED`, `EDITED_MEANWHILE`
  */
 export async function setCapacity(
@@ -75,7 +75,7 @@ export async function setCapacity(
     const places = area.capacity - (area.withdrawn ?? []).length
     if (!isToSet(area.name, { now: places, seen: seenCapacity, wanted })) return area
     const isClaimed = (slot: number) => stateOf(kept.claims, slot) !== slotState.free
-    // One whose block somebody took away by hand is no withdrawn number any more.
+    // A number whose block was removed by hand is no longer withdrawn.
     const withdrawn = (area.withdrawn ?? []).filter(slot => stateOf(kept.claims, slot) === slotState.blocked)
     const plan = planCapacity({ capacity: area.capacity, withdrawn }, wanted, isClaimed)
     if (!plan) {

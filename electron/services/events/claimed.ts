@@ -24,7 +24,7 @@ export async function claimedOf(connection: Connection, eventId: string, type: s
   for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
     for (const kv of kvs) {
       const decoded = keyspace.claim.decode(kv.value)
-      // One that nobody can read may be of any type.
+      // An unreadable claim may be of any type.
       if (!decoded.ok || ('ticketType' in decoded.value && decoded.value.ticketType === type)) claimed++
     }
   return claimed

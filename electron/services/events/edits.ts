@@ -6,17 +6,17 @@ import { keyspace, prefixEnd } from '../../keyspace'
 import type { Actor } from '../book'
 import { type Change, type EditOptions, editRecord, found } from '../edit-record'
 
-/** An event's ticket types as they were read, with what says in a transaction that they are the same now. */
+/** An event's ticket types as they were read, and the compares that they are unchanged. */
 export interface ReadTypes {
   kvs: KeyValue[]
   unchanged: readonly Compare[]
 }
 
 /**
- * Every hold compares the ticket types it sells. An edit that no hold may go past, of the event or of an area's size,
- * therefore writes all of them, and compares that none was made or edited meanwhile: all at once, since a transaction
- * carries 128 compares. One that was removed is not among those any more; whoever removes one writes the event, which is
- * compared, too: else it would be written back.
+ * Every hold compares the ticket types that it sells. So an edit that must stop concurrent holds (of the event, or of
+ * an area's size) rewrites all ticket types. One range compare checks that none was added or edited, since a
+ * transaction has only 128 compares. A range compare misses a removed type, which would then be written back. So a
+ * removal also writes the event, and the event is compared too.
  * @throws Refusal `LIMIT_EXCEEDED` where there are more than one transaction can write
  */
 export async function readTypes(connection: Connection, eventId: string): Promise<ReadTypes> {
@@ -31,13 +31,12 @@ export async function readTypes(connection: Connection, eventId: string): Promis
   return { kvs, unchanged: [unchanged(eventKey, event?.modRevision ?? 0), sameTypes] }
 }
 
-/** Writes ticket types again as they are, so that every hold that compares them looks anew. */
+/** Writes ticket types again as they are, so that every hold that compares them retries. */
 export const rewritten = ({ kvs }: ReadTypes): Op[] => kvs.map(kv => put(kv.key, kv.value))
 
 /**
- * Whether a value is still to be set. It is not where it is as `wanted`: the same step came before, or somebody else
- * wants the same.
- * @throws Refusal `EDITED_MEANWHILE` when it is not any more what whoever sets it has `seen`
+ * Whether a value still has to be set. False if it already equals `wanted`, after a retry or somebody else's edit.
+ * @throws Refusal `EDITED_MEANWHILE` if the value is no longer the one that the user has `seen`
  */
 export function isToSet<T>(what: string, { now, seen, wanted }: { now: T; seen: T; wanted: T }): boolean {
   if (now === wanted) return false
@@ -57,7 +56,7 @@ export function editType(
 }
 
 /**
- * Edits an event, and writes its ticket types so that no hold goes past the edit. Those of a cancelled event are closed.
+ * Edits an event and rewrites its ticket types, so that no hold misses the edit. Cancelling closes them.
  * @throws Refusal `NOT_FOUND`, and as `editRecord` does
  */
 export function editEvent(

@@ -39,7 +39,7 @@ async function refusedWith(code: RefusalCode, work: Promise<unknown>): Promise<u
   return error.data
 }
 
-/** Ticket types beside those of the small house, as wordy as they may be. */
+/** Adds ticket types with the longest allowed texts to the small house. */
 const openTicketTypes = async (count: number) => {
   const text = (type: string) =>
     keyspace.ticketType.encode({
@@ -85,7 +85,7 @@ describe('two managers at once', () => {
     expect(
       await refusedWith('EDITED_MEANWHILE', south.events.setPrice(by, { ...adult, priceMinor: 50_00 })),
     ).toEqual({ what: 'Hall seat, Adult' })
-    // Asked for again, after its answer was lost, it is done.
+    // A retry after a lost answer succeeds.
     await north.events.setPrice(by, { ...adult, priceMinor: 45_00 })
     expect(await south.events.setPrice(by, { ...adult, seenMinor: 45_00, priceMinor: 50_00 })).toMatchObject({
       prices: [{ priceMinor: 50_00 }, {}],
@@ -120,7 +120,7 @@ describe('two managers at once', () => {
   })
 })
 
-/** A manager who sees the floor as it is gives it another size. */
+/** Resizes the floor as a manager who sees its current size. */
 async function resize(till: TestTerminal, capacity: number) {
   await till.caughtUp()
   const area = keyspace.area.read((await house.keys.get(keyspace.area.key(eventId, areaId))) ?? never())
@@ -196,7 +196,7 @@ describe('the size of a standing area', () => {
         return send(...message)
       })
     }
-    // Two of the two hundred, or of the hundred: one of them at least is past the new end.
+    // Whichever two places the till draws from the old size, at least one is past the new end.
     shrinkFirst(1)
     await refusedWith('SOLD_OUT', sellStanding(south, 2))
     await resize(north, 100)
@@ -249,7 +249,7 @@ describe('what is on sale', () => {
     }
     const past = new Date(Date.now() - 60_000).toISOString()
     const future = new Date(Date.now() + 60_000).toISOString()
-    // Without waiting for the other till's picture: what it believes is compared.
+    // No need to wait for the other till's replica: the transaction compares what that till has seen.
     await north.events.setSalesWindow(by, { eventId, from: null, until: past })
     expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'ended' })
     await north.events.setSalesWindow(by, { eventId, from: null, until: null })

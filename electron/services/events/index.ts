@@ -13,7 +13,7 @@ import { createEventParts } from './parts'
 
 type ReadFromReplica = 'feed' | 'house' | 'search' | 'list' | 'choices'
 
-/** Making events, and edits to what is on sale, made while selling goes on: no hold goes past one. */
+/** Creates and edits events while selling goes on. No hold can miss an edit. */
 export interface Events extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
   readonly cancellations: Cancellations
   close(): void
@@ -96,9 +96,9 @@ export function createEvents(options: EventsOptions): Events {
     setCapacity: (by, step) => setCapacity({ connection, replica, book }, by, step),
 
     /**
-     * Stops an event for good. Every hold compares the ticket types it sells, which this closes in the same step; what
-     * was held before is freed after, so no basket with its tickets can be paid any more. Its orders are then refunded one
-     * by one, by this terminal or by another; a second call makes it this terminal's.
+     * Stops an event for good. The same step closes its ticket types, which every hold compares. Existing holds are
+     * freed next, so no basket with its tickets can be paid. This terminal or another then refunds the orders one by
+     * one. A second call makes this terminal responsible for the refunds.
      */
     async cancel(by, { eventId }) {
       const cancelled = await editEvent(options, by, eventId, value => {
@@ -115,7 +115,7 @@ export function createEvents(options: EventsOptions): Events {
       })
       await cancellations.freeBaskets(eventId)
       const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
-      // The orders take their time, and nobody has to wait for them here.
+      // The refunds take time, so they run in the background.
       replica
         .reached(kv.modRevision)
         .then(() => cancellations.look())

@@ -3,7 +3,7 @@ import { isListed } from '#shared/domain/event'
 import type { Section } from '#shared/domain/venue'
 import { eventRow, type ReplicaState, settingOf, venueOf } from '../../replica'
 
-/** Drafts, the next first, or what is over, the latest first: a part of it. */
+/** One page of drafts (the next first) or of past events (the latest first). */
 export function listEvents(
   state: ReplicaState,
   { which, offset, limit }: { which: 'drafts' | 'over'; offset: number; limit: number },

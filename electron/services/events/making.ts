@@ -55,7 +55,9 @@ export async function createEvent(options: MakingOptions, by: Actor, step: NewEv
   })
 }
 
-/** @throws Refusal `IN_THE_PAST`, `STILL_CLAIMED` for another currency, `EDITED_MEANWHILE`, `NOT_ON_SALE` once cancelled */
+/**
+ * @throws Refusal `IN_THE_PAST`, `STILL_CLAIMED` for another currency, `EDITED_MEANWHILE`, `NOT_ON_SALE` once cancelled
+ */
 export function editDetails(
   options: MakingOptions,
   by: Actor,
@@ -83,8 +85,8 @@ export function editDetails(
 }
 
 /**
- * Takes away an event of which nobody has a place. A hold that was chosen before compares a ticket type that is gone.
- * One that is gone already is as wanted.
+ * Removes an event without claims. A concurrent hold fails, because its ticket type is gone. Does nothing if the event
+ * is already removed.
  * @throws Refusal `STILL_CLAIMED`, `EDITED_MEANWHILE`
  */
 export async function removeEvent(options: MakingOptions, by: Actor, eventId: string): Promise<void> {
@@ -103,7 +105,7 @@ export async function removeEvent(options: MakingOptions, by: Actor, eventId: st
   })
 }
 
-/** The page that asked looks at it next. What was done is done, also where the picture is late. */
+/** Waits for the replica, since the page shows the result next. A late replica does not make the step fail. */
 async function shown(replica: Replica, revision: number): Promise<void> {
   try {
     await replica.reached(revision)
@@ -112,7 +114,7 @@ async function shown(replica: Replica, revision: number): Promise<void> {
   }
 }
 
-/** An area as it is stored; of a seated one also its section, and what says in a transaction that it is still that. */
+/** An area as it is stored. A seated area comes with its section and the compare that the section is unchanged. */
 export interface MadeArea {
   area: Area
   section?: Section
@@ -146,7 +148,7 @@ export function ticketTypeOf(eventId: string, wanted: NewTicketType, rank: numbe
   return { eventId, ...rest, ...(note && { note }), limits, rank, state: 'on-sale' }
 }
 
-/** @throws Refusal `NOT_FOUND` when a ticket type sells what is in none of these areas */
+/** @throws Refusal `NOT_FOUND` when a ticket type sells places that none of these areas has */
 export function requireSells({ sells }: TicketType, areas: readonly MadeArea[]): void {
   if (sells.by === 'area') {
     const { areaId } = sells

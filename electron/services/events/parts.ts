@@ -12,7 +12,7 @@ import { claimedOf, nothingClaimed, requireNothingClaimed } from './claimed'
 import { editType, eventEdit, isToSet, readTypes, rewritten } from './edits'
 import { areaOf, type MadeArea, type MakingOptions, requireSells, ticketTypeOf } from './making'
 
-/** What an event is made of, part by part, while it is on sale. To remove a part that is gone already does nothing. */
+/** Edits an event's parts while it is on sale. Removing a part that is already gone does nothing. */
 export const createEventParts = (options: MakingOptions) => ({
   ...areaEdits(options),
   ...ticketTypeEdits(options),
@@ -45,7 +45,7 @@ function areaEdits(options: MakingOptions): Service<'events', `${'add' | 'rename
         return { value: { ...area, name }, action: 'area-renamed', detail: { from: area.name, to: name } }
       }),
 
-    /** A hold that was chosen while it was there compares a ticket type that this writes; a block compares the area. */
+    /** A concurrent hold compares a ticket type that this rewrites. A concurrent block compares the area. */
     async removeArea(by, { eventId, areaId }) {
       await editRecord(options, areaEdit(by, eventId, areaId), async area => {
         if (!area) return { value: undefined }
@@ -139,8 +139,8 @@ function ticketTypeRemoval(options: MakingOptions): Service<'events', 'removeTic
   const { connection, book } = options
   return {
     /**
-     * Closed first: after that nothing is held of it, so what its claims say stays true until it is gone.
-     * @throws Refusal `STILL_CLAIMED`, and then it is sold as before
+     * Closes the ticket type first, so that no new hold appears between counting its claims and removing it.
+     * @throws Refusal `STILL_CLAIMED`; the ticket type then returns to its previous state
      */
     async removeTicketType(by, { eventId, type }) {
       const key = keyspace.ticketType.key(eventId, type)
@@ -172,7 +172,7 @@ function ticketTypeRemoval(options: MakingOptions): Service<'events', 'removeTic
       const event = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
       const { succeeded } = await book.administer({
         compare: [unchanged(key, closed.modRevision), unchanged(event.key, event.modRevision)],
-        // The event as it is, for whoever read its ticket types before.
+        // Rewrite the event unchanged, so that an edit that has already read the ticket types retries.
         success: [remove(key), put(event.key, event.value)],
         entry: { actor: by.username, action: 'ticket-type-removed', subject: key, detail: { name } },
       })
@@ -232,7 +232,7 @@ async function areasOf({ connection }: MakingOptions, { eventId }: Event): Promi
   )
 }
 
-/** @throws Refusal `NOT_ON_SALE` for a cancelled one: nothing is added to it any more */
+/** @throws Refusal `NOT_ON_SALE` for a cancelled event: nothing is added to it any more */
 async function openEvent(
   { connection }: MakingOptions,
   eventId: string,

@@ -34,7 +34,7 @@ beforeEach(async () => {
   south = await house.start('T02')
 })
 
-/** Seats 0 and 1 of what is cancelled, and the first `others` of the other event. */
+/** Seats 0 and 1 of the cancelled event, and the first `others` of the other event. */
 const holdBoth = async (others = 1) => {
   const sale = newSale()
   const wanted = [
@@ -96,7 +96,7 @@ describe('an order for two events, of which one is cancelled', () => {
     const order = await stored(sale.orderId)
     expect(order).toMatchObject({ status: 'sold', totalMinor: totalMinor / 2 })
     expect(await keysOf('claim:')).toEqual([`claim:${evening}:stalls:000000`])
-    // What the two tickets cost after the discount; the gift card has its part at once, the rest nobody has yet.
+    // The two tickets' price after the discount. The gift card is credited at once; the rest is still due.
     expect(order.refunds).toMatchObject([
       { method: 'gift', amountMinor: 15_00, receipt: expect.any(String), lines: [{}, {}] },
       { method: 'card', amountMinor: 25_00, status: 'due', lines: [] },

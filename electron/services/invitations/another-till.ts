@@ -1,13 +1,13 @@
 import { defaultNamespace } from '../../keyspace'
 
-/** This application as it is started here: packaged, or from its folder. */
+/** The command that starts this application, packaged or from its folder. */
 const program = () =>
   process.versions.electron && !process.defaultApp ? quoted(process.execPath) : 'npm start --'
 
-/** For any shell. */
+/** Quotes an argument for any shell. */
 const quoted = (text: string) => (/^[\w@%+=:,./\\-]+$/.test(text) ? text : `"${text}"`)
 
-/** What starts one more till on this computer: with a data folder of its own, on the nodes of this one. */
+/** The command that starts another till on this computer, with its own data folder and this till's nodes. */
 export function anotherTill(
   dataDir: string,
   { endpoints, namespace }: { endpoints: readonly string[]; namespace: string },

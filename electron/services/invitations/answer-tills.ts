@@ -7,19 +7,19 @@ import { whereabouts } from './own-addresses'
 import { withCertificate } from './tills'
 import type { Vouching } from './vouching'
 
-/** What a till has under way when it takes a new certificate into use may end with the old one. */
+/** After a till switches to a new certificate, its running calls get this long to finish on the old one. */
 const lastWordsMs = 10_000
 
-/** Tells the tills that were let in how they stand, and gives them new certificates. */
+/** Answers the status requests of invited tills, and gives them new certificates. */
 export function answerTills(options: {
   invited: Invited
   vouch: Vouching
   inTurn<T>(work: () => Promise<T>): Promise<T>
-  /** Settles when who is invited has changed, or `signal` is aborted. */
+  /** Resolves when the invited tills change, or `signal` aborts. */
   changed(signal: AbortSignal): Promise<void>
-  /** Where nodes are reached at an address now. */
+  /** The nodes' current ports at an address. */
   portsAt(address: string): readonly number[]
-  /** Some certificate is not good any more. */
+  /** Called when a certificate is no longer accepted. */
   onRetired(): void
   clock: Clock
   log: Log
@@ -35,7 +35,7 @@ export function answerTills(options: {
   }
 
   return {
-    /** A certificate is good until the one after it was seen. */
+    /** A certificate stays valid until the till has presented the next one. */
     retireBefore(shown: string): void {
       if (!isNewest(invited.tillWith(shown), shown)) return
       inTurn(async () => {
@@ -52,8 +52,8 @@ export function answerTills(options: {
     },
 
     /**
-     * @param address of this computer, where the till found it
-     * @returns undefined where it is not let in any more
+     * @param address the address at which the till reached this computer
+     * @returns undefined if the till is no longer admitted
      */
     async status(
       address: string,
@@ -71,7 +71,7 @@ export function answerTills(options: {
           await invited.change(till.id, { isToRenew: false, ...withCertificate([shown], certificate) })
           log.info({ 'event.action': 'till-renewed', folder: till.folder }, 'gave a till a new certificate')
         }
-        // It may have found this computer at another address than before.
+        // The till may have found this computer at another address than before.
         if (till.address !== address) await invited.change(till.id, { address })
         return {
           ...whereabouts(address, portsAt(address)),

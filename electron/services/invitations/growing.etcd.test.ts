@@ -47,7 +47,7 @@ it('sells on by nodes that came after the invitation, when the first one dies', 
     return await acceptInvitation(await invite(first.page), { folder: 'bar:/till', folderId: 'bar' })
   })()
   expect(access.endpoints).toHaveLength(1)
-  // As it was written when ports were drawn for the nodes of that moment only.
+  // Imitate an older file, which had ports only for the nodes that existed then.
   const path = join(dataDir, 'invited.json')
   const record = JSON.parse(await readFile(path, 'utf8'))
   await writeFile(path, JSON.stringify({ ...record, ports: record.ports.slice(0, 2) }))
@@ -70,7 +70,7 @@ it('sells on by nodes that came after the invitation, when the first one dies', 
   await carryOut(first.page, { task: 'resize', nodes: 3 })
   await expect.poll(waysOfSecond, { timeout: 20_000 }).toBe(3)
   await untilAnswering(first.page, 3)
-  // Commands find the nodes of now.
+  // Commands find the current nodes.
   const published = async () => (await readRunning(dataDir))?.endpoints?.length
   await expect.poll(published, { timeout: 20_000 }).toBe(3)
   await carryOut(first.page, { task: 'stop', node: 'node-1' })

@@ -25,7 +25,7 @@ const clock = {
   },
 }
 
-/** Everything that was to be done by now is begun. */
+/** Fires all timers that are due. */
 const wake = () => {
   for (const timer of timers) if (timer.at <= passedMs && timers.delete(timer)) timer.callback()
 }

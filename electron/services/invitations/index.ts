@@ -25,19 +25,19 @@ export interface Invitations
   close(): Promise<void>
 }
 
-/** Whoever is cut off asks why: that is answered before nobody is listened for any more. */
+/** A till that is cut off asks why. Keep listening this long to answer it. */
 const farewellMs = 2_000
 
 interface InvitationsOptions extends Uses<'terminalId' | 'replica' | 'book' | 'clock' | 'log'> {
   /** The nodes' endpoints, where this application runs them. */
   nodes: (() => readonly string[]) | undefined
-  /** This terminal's. */
+  /** This terminal's data folder. */
   dataDir: string
   store: Kept<InvitedRecord>
   namespace: string
 }
 
-/** Lets tills on other computers use the nodes of this one. Only where somebody was invited is anything listened on. */
+/** Lets tills on other computers use this computer's nodes. Listens only where a till was invited. */
 export function createInvitations(options: InvitationsOptions): Invitations {
   const { nodes, dataDir, store, namespace, terminalId, replica, clock, log } = options
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)

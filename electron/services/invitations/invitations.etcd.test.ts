@@ -21,7 +21,7 @@ import { acceptInvitation } from '../access/accept-invitation'
 
 const namespace = 'ticketcd/'
 const who = { username: 'ines', password: 'a long password' }
-/** Of this computer like the usual one, and yet another: what listens at the one is not heard at the other. */
+/** A second loopback address. A server on 127.0.0.1 cannot be reached at it. */
 const address = '127.0.0.2'
 
 /** The first state in which `found` finds something. */
@@ -82,7 +82,7 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
   expect((await stat(join(dataDir, 'invited.json'))).mode & 0o077).toBe(0)
   expect(await readFile(join(dataDir, 'invited.json'), 'utf8')).toContain('"tills"')
 
-  // The first computer has another address since: whoever is at the till says which, and needs no new code.
+  // The first computer's address has changed. The user types the new address and needs no new code.
   const saved = join(other, 'access.json')
   await writeFile(saved, (await readFile(saved, 'utf8')).replaceAll(address, '127.0.0.9'))
   await using second = await beginApp(other)
@@ -101,10 +101,10 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
     { state: 'sale', terminalId: 'T02' },
   ])
 
-  // It is told the node's measurements, too.
+  // The invited till gets the node's measurements too.
   for await (const { nodes } of await second.page.cluster.health()) if (nodes[0]?.quotaBytes) break
 
-  // What is done with the nodes themselves is done where they run.
+  // Only the till that runs the nodes may change them.
   const elsewhere = { code: 'NOT_OWN_CLUSTER', data: { runBy: 'inviting-till' } }
   const removing = second.page.cluster.begin({ task: 'remove-member', node: 'node-1' })
   await expect(removing).rejects.toMatchObject(elsewhere)
@@ -120,7 +120,7 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
     first.page,
     ({ tills }) => tills.find(till => till.terminalId === 'T02' && till.running)?.invited,
   )
-  // A new certificate is taken into use while it sells, and the one before is refused from then on.
+  // The till switches to a new certificate while it sells. The old certificate is then refused.
   const before = await accessInUse(other, { endpoints: [] })
   let isRenewed = false
   const sellingOn = (async () => {
@@ -150,11 +150,11 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
   // Nobody is invited any more.
   for (const port of ports) await expect.poll(() => listensAt(port), { timeout: 5_000 }).toBe(false)
   const [refused] = await holding
-  // What was on its way when the connection ended is not known there; that nothing came of it, the next line shows.
+  // The till cannot know the outcome of the hold that was cut off. The next line shows that it held nothing.
   expect(['NO_QUORUM', 'OUTCOME_UNKNOWN']).toContain(isDefinedError(refused) && refused.code)
   await first.page.selling.hold({ ...newSale(), wanted: seats(4) })
 
-  // Whoever is at it may enter another code, and it is who it was.
+  // Anybody at the till may enter a new code, and the till keeps its id.
   expect(await second.page.access.join({ code: await invite(first.page) })).toMatchObject({ saved: true })
   await second.page.access.startAgain()
   const signIn = async () => (await safe(second.page.session.signIn(who))).isSuccess
@@ -171,7 +171,7 @@ it('lets in two tills on computers of one name, each beside the other', async ()
     const { folderId } = keptIn(join(folder, dataDir))
     const till = async () => ({ folder: 'till:/home/till/box-office', folderId: await folderId() })
     await acceptInvitation(await invite(first.page), await till())
-    // Whoever comes again is who it was.
+    // A till that joins again keeps its identity.
     return acceptInvitation(await invite(first.page), await till())
   }
   const problemOf = async (access: ClusterAccess) =>
@@ -208,7 +208,7 @@ it('opens to nobody but whoever has the code, and says why not', async () => {
 
   const own = await invite(first.page)
   expect(await reasonOf(first.page.access.join({ code: own }))).toBe('own')
-  // Somebody who connects and says nothing keeps nobody from closing.
+  // An idle connection does not prevent closing.
   const { port } = invitation
   const silent = connect({ host: address, port }).on('error', () => {})
   await once(silent, 'connect')
@@ -216,7 +216,7 @@ it('opens to nobody but whoever has the code, and says why not', async () => {
   const [elsewhere] = await safe(first.page.invitations.invite({ address: '203.0.113.7' }))
   expect(isDefinedError(elsewhere) && elsewhere.code).toBe('ADDRESS_UNUSABLE')
 
-  // Where there are users, not everybody at the till may move it.
+  // Once there are users, changing the till's cluster needs a sign-in.
   await first.page.session.signOut()
   expect(await reasonOf(first.page.access.join({ code: 'ABCDE' }))).toBe('NOT_SIGNED_IN')
   expect(await reasonOf(first.page.access.startAgain())).toBe('NOT_SIGNED_IN')

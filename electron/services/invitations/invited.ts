@@ -6,7 +6,7 @@ import { tillWith, withChanged } from './tills'
 
 export type Invited = ReturnType<typeof keepInvited>
 
-/** Who may use the nodes of this computer from another one: written down before it counts. */
+/** The tills on other computers that may use this computer's nodes. A change is saved before it takes effect. */
 export function keepInvited(store: Kept<InvitedRecord>, onChange: () => void) {
   let record: InvitedRecord | undefined
   const write = async (next: InvitedRecord) => {
@@ -30,7 +30,7 @@ export function keepInvited(store: Kept<InvitedRecord>, onChange: () => void) {
       if (ports !== record.ports) await write({ ...record, ports })
     },
     write,
-    /** Whose certificate has this fingerprint. */
+    /** The till whose certificate has this fingerprint. */
     tillWith: (fingerprint: string): InvitedTill | undefined => tillWith(record, fingerprint),
     /** @throws Refusal `NOT_FOUND` */
     async change(id: string, changes: Partial<InvitedTill>): Promise<InvitedTill> {

@@ -8,14 +8,14 @@ import { withAllPorts } from './ports'
 import { withTill } from './tills'
 import type { Vouching } from './vouching'
 
-/** Invites one till at a time. What it does is to be called in turn. */
+/** Invites one till at a time. Call its methods inside `inTurn`. */
 export function createInviting(options: {
   invited: Invited
   namespace: string
   inTurn(work: () => Promise<void>): Promise<void>
-  /** Another address is invited to, or one less. */
+  /** Called when the addresses with an invitation change. */
   onChange(): Promise<void>
-  /** Where nodes are reached at an address now. */
+  /** The nodes' current ports at an address. */
   portsAt(address: string): readonly number[]
   note: Note
   vouch: Vouching
@@ -31,7 +31,7 @@ export function createInviting(options: {
     return record
   }
 
-  /** @param how undefined: somebody wants it so */
+  /** @param how undefined if the invitation is ended on purpose */
   const end = async (how?: InvitationsState['ended']) => {
     if (!open) return
     const { close } = open
@@ -47,7 +47,7 @@ export function createInviting(options: {
       ...(ended && { ended }),
     }),
 
-    /** Opens an invitation in the place of one that is open. @throws Refusal `ADDRESS_UNUSABLE` */
+    /** Opens an invitation, replacing any open one. @throws Refusal `ADDRESS_UNUSABLE` */
     async invite(by: string, address: string): Promise<void> {
       await end()
       const record = invited.record() ?? (await firstRecord())
@@ -62,7 +62,7 @@ export function createInviting(options: {
             await invited.write(withTill(invited.record() ?? record, till))
             note(by, { action: 'till-joined', detail: { folder: till.folder, address } })
           }),
-        // By then another one may be open.
+        // Another invitation may be open by the time this runs.
         onEnd: how =>
           void inTurn(async () => {
             if (open === invitation) await end(how)

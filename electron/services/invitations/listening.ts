@@ -12,14 +12,14 @@ export function createListening(options: {
   /** The addresses that somebody was invited to. */
   invitedTo(): readonly string[]
   inTurn(work: () => Promise<void>): Promise<void>
-  /** The addresses of this computer were looked at. */
+  /** Called after each check of this computer's addresses. */
   onLook(): void
   clock: Clock
   log: Log
 }) {
   const { open, invitedTo, inTurn, onLook, clock, log } = options
   const gateways = new Map<string, Gateway>()
-  /** Told once each. */
+  /** The addresses that fail, so that each is logged once. */
   const failing = new Set<string>()
   let stopWaiting = () => {}
 
@@ -39,7 +39,7 @@ export function createListening(options: {
     }
   }
 
-  /** Listens wherever somebody was invited to; where this computer has lost such an address, at all that it has now. */
+  /** Listens at every address that a till was invited to. If one is gone, listens at all current addresses. */
   const listen = async () => {
     const addresses = invitedTo()
     const isLost = addresses.some(address => !isOwnAddress(address))
@@ -61,13 +61,13 @@ export function createListening(options: {
   }
 
   return {
-    /** To be called in turn. */
+    /** Call it inside `inTurn`. */
     listen,
-    /** Looks only then who is still invited. */
+    /** Runs `listen` after a delay, for the tills that are still invited then. */
     listenIn,
-    /** Where nodes are reached at this address now. */
+    /** The nodes' current ports at this address. */
     portsAt: (address: string): readonly number[] => gateways.get(address)?.ports ?? [],
-    /** Ends every connection of whoever may not enter any more. */
+    /** Closes the connections of tills that are no longer admitted. */
     cutOffUninvited() {
       for (const gateway of gateways.values()) gateway.cutOffUninvited()
     },

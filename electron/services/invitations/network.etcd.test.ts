@@ -46,13 +46,13 @@ it.skipIf(!mayMakeNetworks())(
       await second.call('selling.hold', { ...sale, wanted: seats(1) })
       await second.call('selling.commit', { ...sale, payments })
 
-      // Nobody there answers what a name stands for.
+      // That network has no name server.
       const strange = { endpoints: ['http://nodes.example:2379'], namespace: 'house/' }
       expect(await second.call('access.test', { access: strange })).toMatchObject({
         nodes: [{ problem: { code: 'name-unanswered' } }],
       })
 
-      // Each node has a way of its own.
+      // Each node has its own port.
       await first.page.cluster.begin({ task: 'stop', node: 'node-1' })
       for await (const { nodes } of await first.page.cluster.health())
         if (nodes.some(({ answers }) => !answers)) break

@@ -6,7 +6,7 @@ import { recordLater } from '../record-later'
 
 export type Note = ReturnType<typeof noteIn>
 
-/** Who comes in does not wait for its audit trail, and who goes even less. */
+/** Logs a change of access and audits it in the background: admitting or removing a till must not wait. */
 export function noteIn({ book, terminalId, log }: { book: Book; terminalId: string; log: Log }) {
   return (by: string, done: Action): void => {
     log.info(

@@ -19,16 +19,16 @@ export interface OpenInvitation {
 }
 
 /**
- * Waits at an address of this computer for one till, which is told the code.
+ * Waits at an address of this computer for one till, which must know the code.
  * @throws Refusal `ADDRESS_UNUSABLE`
  */
 export async function openInvitation(options: {
   address: string
   record: InvitedRecord
   namespace: string
-  /** Where the nodes are reached at this address now. */
+  /** The nodes' current ports at this address. */
   nodePorts(): readonly number[]
-  /** Writes down who came. @throws when the invitation was withdrawn meanwhile */
+  /** Stores the till that joined. @throws when the invitation was withdrawn meanwhile */
   letIn(till: NewTill): Promise<void>
   onEnd(how: ArrivalEnd): void
   vouch: Vouching

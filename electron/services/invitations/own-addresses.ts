@@ -2,7 +2,7 @@ import { isIPv4 } from 'node:net'
 import { hostname, networkInterfaces } from 'node:os'
 import type { Whereabouts } from '../../cluster/gateway/inviter'
 
-/** Where other computers may reach this one. An address that it gave itself, for want of a network, leads nowhere. */
+/** The addresses at which other computers may reach this one. Self-assigned (link-local) addresses are useless. */
 export function ownAddresses(): string[] {
   return Object.values(networkInterfaces())
     .flatMap(addresses => addresses ?? [])
@@ -10,20 +10,20 @@ export function ownAddresses(): string[] {
     .map(({ address }) => address)
 }
 
-/** Whether this computer has the address now. The whole 127.0.0.0/8 is its own, though its networks name one of it. */
+/** Whether this computer has the address now. It has all of 127.0.0.0/8, though its interfaces list one address. */
 export const isOwnAddress = (address: string): boolean =>
   address.startsWith('127.') || ownAddresses().includes(address)
 
-/** What this computer is called on its network, where a router, the system or multicast DNS tells others. */
+/** This computer's names, which a router, the system or multicast DNS may resolve for others. */
 function ownNames(): string[] {
   const name = hostname()
   return [...new Set([name, `${name.split('.')[0]}.local`])]
 }
 
 /**
- * What a till is told of where this computer is.
- * @param address where it was found
- * @param ports where it listens for its nodes
+ * The endpoints and host names that an invited till gets.
+ * @param address the address at which the till reached this computer
+ * @param ports the ports that lead to the nodes
  */
 export const whereabouts = (address: string, ports: readonly number[]): Whereabouts => ({
   endpoints: ports.map(port => `https://${address}:${port}`),

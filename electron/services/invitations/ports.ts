@@ -1,11 +1,11 @@
 import { drawPorts } from '../../cluster/local'
 
-/** For as many nodes as a cluster of this application may ever have, and one for tills that only come to be let in. */
+/** One port for each node of the largest embedded cluster, and one for accepting invitations. */
 const portCount = 5 + 1
 
 /**
  * All ports of an inviting computer. They are drawn once, since tills on other computers know them.
- * @param known those that were drawn by now; itself where none is missing
+ * @param known the ports drawn so far; the same array is returned if none is missing
  */
 export async function withAllPorts(known: number[] = []): Promise<number[]> {
   if (known.length >= portCount) return known

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import type { InvitedRecord, InvitedTill } from '../../cluster/gateway/invited-record'
 
-/** One that comes with a new certificate. */
+/** A till that joins, with its new certificate. */
 export type NewTill = Pick<InvitedTill, 'id' | 'folder' | 'address' | 'since'> & { certificate: string }
 
 /** The record with a till that was let in, perhaps not for the first time. */
@@ -12,7 +12,7 @@ export function withTill(record: InvitedRecord, { certificate, ...till }: NewTil
   return { ...record, tills: [...others, next] }
 }
 
-/** What changes of a till that gets another certificate. */
+/** The fields of a till that change when it gets a new certificate. */
 export function withCertificate(before: readonly string[], certificate: string) {
   const { fingerprint256, validTo } = new X509Certificate(certificate)
   return { fingerprints: [...before, fingerprint256], until: new Date(validTo).toISOString() }

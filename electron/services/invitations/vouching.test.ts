@@ -19,7 +19,7 @@ it('renews a certificate each month, which is good for a year', async () => {
   if (!till) throw new Error('it was let in')
   expect(Date.parse(till.until) - Date.now()).toBeGreaterThan(364 * dayMs)
   expect([0, 29, 31].map(days => inDays(days).isDue(till, shown))).toEqual([false, false, true])
-  // Also when an admin wants it, and where the one before is still shown.
+  // Renewal is also due on an admin's request, and while the till still presents the previous certificate.
   expect(vouch.isDue({ ...till, isToRenew: true }, shown)).toBe(true)
   expect(vouch.isDue({ ...till, fingerprints: [shown, 'a newer one'] }, shown)).toBe(true)
 })

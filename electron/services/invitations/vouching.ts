@@ -3,9 +3,9 @@ import type { InvitedRecord, InvitedTill } from '../../cluster/gateway/invited-r
 import type { Clock } from '../clock'
 
 const dayMs = 86_400_000
-/** The authority and what this computer shows outlive the computer. */
+/** The authority and this computer's certificate outlive the computer. */
 const lifelongMs = 20 * 365 * dayMs
-/** A till that is switched on once a month can stay off for eleven: longer than any summer break. */
+/** Certificates are renewed monthly, so a till can stay off for eleven months: longer than any summer break. */
 const tillValidMs = 365 * dayMs
 const renewedAfterMs = 30 * dayMs
 /** A clock on another computer may be behind. */
@@ -13,7 +13,7 @@ const behindMs = dayMs
 
 export type Vouching = ReturnType<typeof vouching>
 
-/** Everything that is vouched for where tills are invited, and for how long. */
+/** Issues all certificates for invitations, and sets their lifetimes. */
 export function vouching(clock: Clock) {
   const validFor = (ms: number) => ({
     from: new Date(clock.now() - behindMs),
@@ -22,7 +22,7 @@ export function vouching(clock: Clock) {
   return {
     newAuthority: (): Promise<KeyPair> => makeAuthority('TickETCD Box Office', validFor(lifelongMs)),
 
-    /** What this computer shows at one of its addresses, the authority behind it. */
+    /** This computer's certificate for one of its addresses, followed by the authority's. */
     async forComputer({ authority }: InvitedRecord, address: string): Promise<KeyPair> {
       const { certificate, key } = await makeNodeCertificate(authority, [address], validFor(lifelongMs))
       return { certificate: certificate + authority.certificate, key }
@@ -34,7 +34,7 @@ export function vouching(clock: Clock) {
       return certifyTill(authority, publicKey, computer.slice(0, 64), validFor(tillValidMs))
     },
 
-    /** Whether a till that shows this certificate is to have another one. */
+    /** Whether a till that presents this certificate needs a new one. */
     isDue: ({ isToRenew, fingerprints, until }: InvitedTill, shown: string): boolean =>
       isToRenew === true ||
       fingerprints.at(-1) !== shown ||

@@ -97,7 +97,7 @@ describe('an order is found', () => {
       const rows = await find(made[n - 1] ?? '')
       expect(rows).toMatchObject([{ number: made[n - 1], matched: 'number' }])
     }
-    // What that record gave is not taken for what the next one tells of.
+    // That record's number is not mistaken for the next record's order.
     expect(await numbersFor(made[19] ?? '')).toEqual([])
   })
 
@@ -166,7 +166,7 @@ describe('an order is found', () => {
     await north.caughtUp()
     const both = [waiting.number, paid.number]
     expect(await numbersFor('murphy')).toEqual(both)
-    // What a till has looked through once it does not read again, and finds what was made since.
+    // The till does not reread old records, and still finds newer orders.
     const last = await keep(3)
     await north.caughtUp()
     expect(await numbersFor('murph')).toEqual([last.number, ...both])

@@ -11,7 +11,7 @@ import { orderRow } from './rows'
 import { type SeatsFound, seatsNamed } from './seats'
 import { type Made, type NumberKind, numberText, ordersMadeBefore, recordThatGave, trailEnds } from './trail'
 
-/** Who buys here: looked up by other services, handed in where a terminal is wired. */
+/** Looks up buyers. Another service provides this when the terminal is wired. */
 export interface Buyers {
   find(text: string, limit: number): Promise<BuyerNames>
   named(usernames: Iterable<string>): Promise<Map<string, BuyerNames[number]>>
@@ -23,7 +23,7 @@ export interface FindOptions extends Uses<'connection' | 'replica' | 'terminalId
 }
 
 const pageSize = 20
-/** People of a name whose purchases are looked at, and how many purchases of each. */
+/** How many matching buyers are searched, and how many purchases of each. */
 const buyersAtMost = 10
 const purchasesAtMost = 500
 /** Reservations and invoices that are looked through for a name, however long ago they were made. */
@@ -36,15 +36,15 @@ interface Candidate {
 }
 
 /**
- * Finds orders by what a person says, types or scans. Nothing is kept for it at a terminal and no key is written for it:
- * a claim names its order, a buyer's purchases stand under their name, a number is found in the trail of the terminal
- * that gave it (see `recordThatGave`), and the last orders are the end of those trails.
+ * Finds orders by what a person says, types or scans, without a search index in the cluster. A claim names its order,
+ * purchases are stored under their buyer, a number is in the trail of the terminal that gave it (see `recordThatGave`),
+ * and the last orders are at the ends of the trails.
  */
 export function createOrderSearch(options: FindOptions): (asked: FindOrders) => Promise<FoundOrders> {
   const { replica, clock, buyers } = options
   const keptNames = createKeptNames(options)
 
-  /** Kept for somebody who is no customer, and perhaps paid since; what still waits for them comes first. */
+  /** Reservations and invoices made under a name, without a customer record. Unpaid ones come first. */
   const byNameKept = async (text: string): Promise<Candidate[]> => {
     const { reservations } = replica.state
     const found = await keptNames.find(text, [...reservations.keys()].slice(-keptAtMost))
@@ -214,7 +214,7 @@ async function byNumber(
       const record = await recordThatGave(connection, id, kind, n, last)
       const kv = record && (await connection.get(record.subject))
       const order = kv && keyspace.order.decode(kv.value)
-      // The record that gave it may be one that nobody can read, and this the next that has it.
+      // If the record that gave the number is unreadable, this may be the next record's order.
       if (!kv || !order?.ok || !hasNumber(order.value, numberText(id, kind, n))) return []
       return [{ orderKey: kv.key, matched: kind === 'order' ? 'number' : kind }]
     }),

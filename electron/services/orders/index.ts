@@ -5,7 +5,7 @@ import { createOrderViews, type ViewOptions } from './view'
 
 export { readOrder } from './read'
 
-/** Orders that were made, to be found and looked at. What is done with them is selling's. */
+/** Finds and shows orders. The selling service changes them. */
 export interface Orders {
   find(asked: FindOrders): Promise<FoundOrders>
   /** One order, live. @throws Refusal `NOT_FOUND` */

@@ -9,19 +9,19 @@ const recordsAtMost = 5_000
 const readAtOnce = 32
 
 /**
- * Under which names orders were kept, for people who are no customers: reservations and invoices, also those that were
- * paid since. They are few among the records of a trail, which is read once, and from then on only where it went on.
+ * The names on reservations and invoices, paid or not, of people without a customer record. Few records of a trail are
+ * of this kind. Each trail is read once; after that, only its new records are read.
  */
 export interface KeptNames {
   /**
    * The orders whose name or telephone number fits `text`, the one that was made last first.
-   * @param others keys of orders that are surely kept, however long ago they were made
+   * @param others keys of known reservations and invoices, however long ago they were made
    */
   find(text: string, others: readonly string[]): Promise<string[]>
 }
 
 export function createKeptNames({ connection }: { connection: Connection }): KeptNames {
-  /** By the order's key, the name as it is searched: it stays what it was when the order was made. */
+  /** The searchable name, by order key. It never changes after the order is made. */
   const names = new Map<string, string>()
   /** The last record of each terminal that was looked at. */
   const seen = new Map<string, number>()

@@ -35,7 +35,7 @@ describe('what a cashier types to find an order', () => {
   it('takes a number for nothing else', () => {
     expect(readingsOf('123')).toHaveLength(1)
     expect(readingsOf('T03-000123')).toHaveLength(1)
-    // Somebody's username may look a little like one.
+    // Somebody's username may look a little like an order number.
     expect(readingsOf('c-1').map(({ by }) => by)).toContain('buyer')
   })
 

@@ -16,7 +16,7 @@ const seatForm = /^(row\s+)?([a-z]{1,3}|\d{1,3})(\s*,?\s*seat\s+|[\s,/-]+|)(\d{1
 
 const kinds: Record<string, NumberKind> = { '': 'order', r: 'receipt', i: 'invoice' }
 
-/** Every way `text` can be understood, the most certain one first. Which of them is meant, what is there says. */
+/** Every way to understand `text`, the most certain first. The stored orders decide which one applies. */
 export function readingsOf(text: string): Reading[] {
   const asked = text.trim()
   if (idForm.test(asked)) return [{ by: 'id', orderId: asked.toLowerCase() }]
@@ -40,7 +40,7 @@ export function readingsOf(text: string): Reading[] {
   return readings
 }
 
-/** A row of figures needs something between it and the seat: `123` is no row 12. */
+/** A numeric row needs a separator before the seat: `123` is not row 12. */
 function isSeat([, rowWord, row = '', between = '']: RegExpExecArray): boolean {
   return /\D/.test(row) || between !== '' || rowWord !== undefined
     ? !(/^\d+$/.test(row) && between === '')

@@ -32,7 +32,7 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
 function eventsOf(order: Order): OrderRow['events'] {
   const kept = keptLines(order)
   const events = new Map<string, OrderRow['events'][number]>()
-  // Of an order that keeps nothing any more: what it was about.
+  // If the order has no tickets left, show the tickets that it had.
   for (const line of kept.length > 0 ? kept : order.lines) {
     const { eventId, eventName, eventStart, areaName, placeLabel } = line
     const event = events.get(eventId) ?? { eventId, eventName, eventStart, areaName, places: [], tickets: 0 }

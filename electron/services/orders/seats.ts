@@ -7,10 +7,10 @@ import { type ReplicaState, stateOf } from '../../replica'
 
 /** How many events are looked through for a seat: those that are on, the nearest first. */
 const eventsAtMost = 40
-/** A customer comes back for an evening that is over; not for one of last season. */
+/** Customers ask about recent events, but not about last season's. */
 const lookBackMs = 30 * 86_400_000
 
-/** Seats of this name, of the events that the words name: those that are an order's, and what the others are. */
+/** The seats with this name in the matching events: those that belong to an order, and the state of the others. */
 export interface SeatsFound {
   sold: Place[]
   notSold: SeatNotSold[]
@@ -60,7 +60,7 @@ function eventsFor(state: ReplicaState, words: readonly string[], nowMs: number)
   )
   const distance = ({ start }: { start: string }) => {
     const ahead = Date.parse(start) - nowMs
-    // What is over comes after what is still ahead.
+    // Past events come after upcoming ones.
     return ahead >= 0 ? ahead : lookBackMs * 100 - ahead
   }
   return events

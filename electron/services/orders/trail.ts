@@ -3,7 +3,7 @@ import type { Connection } from '../../cluster/model'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
 
-/** Numbers that a terminal gives, each its own row. */
+/** The kinds of number that a terminal gives. Each has its own sequence. */
 export type NumberKind = 'order' | 'receipt' | 'invoice'
 
 const letters: Record<NumberKind, string> = { order: '', receipt: 'R', invoice: 'I' }
@@ -44,12 +44,13 @@ export async function recordAt(
   return decoded?.ok ? decoded.value : undefined
 }
 
-/** Records that are looked at side by side: so many rounds fewer than by halving, for little more of etcd's time. */
+/** Records read in parallel. This takes far fewer rounds than bisection, for little more of etcd's time. */
 const lookedAtOnce = 15
 
 /**
- * The record of the step that gave number `n`, or, where nobody can read that, perhaps the next one: a record keeps the last numbers its terminal had given, and they never
- * fall, so each round looks at fifteen records spread over what is left. Five rounds for 100,000 records.
+ * Finds the record of the step that gave number `n`; if that is unreadable, perhaps the next record. Each record stores
+ * its terminal's last numbers, which never decrease. So each round reads fifteen records spread over the remaining
+ * range: five rounds for 100,000 records.
  * @param last the number of the terminal's last record
  */
 export async function recordThatGave(
@@ -68,7 +69,7 @@ export async function recordThatGave(
     )
     const [before, behind] = [from, to]
     for (const record of looked) {
-      // One that cannot be read, or says no numbers, hides what it gave and nothing else.
+      // A record that is unreadable or has no numbers hides only the numbers that it gave.
       if (!record?.numbers) continue
       if ((record.numbers[kind] ?? 0) < n) from = record.n + 1
       else {
@@ -82,14 +83,14 @@ export async function recordThatGave(
   return found?.numbers?.[kind] === n ? found : undefined
 }
 
-/** At most `count` numbers between `from` and `to`, both among what they part: every one of them where there are few. */
+/** At most `count` numbers spread evenly from `from` to `to` inclusive; all of them if the range is small. */
 function spread(from: number, to: number, count: number): number[] {
   const size = to - from + 1
   if (size <= count) return Array.from({ length: size }, (_, k) => from + k)
   return Array.from({ length: count }, (_, k) => from + Math.floor(((k + 1) * size) / (count + 1)))
 }
 
-/** An order that a record tells the making of. */
+/** The creation of an order, as found in an audit record. */
 export interface Made {
   orderKey: string
   at: string
@@ -97,7 +98,7 @@ export interface Made {
   n: number
 }
 
-/** The orders made at a terminal, the last one first, from before record `n` on; read as they are asked for. */
+/** Lazily reads the orders that a terminal made before record `n`, the newest first. */
 export async function* ordersMadeBefore(
   connection: Connection,
   terminalId: string,
@@ -122,7 +123,7 @@ const mayKeep = new RegExp(`"action":"(${[...keeping].join('|')})"`)
 /** How many records are read at once where most of them are passed over. */
 const lookedThroughAtOnce = 1_000
 
-/** The keys of orders that a terminal made to be kept for somebody, by its records from `from` to `last`. */
+/** The order keys of the reservations and invoices in a terminal's records `from` to `last`. */
 export async function ordersKeptBetween(
   connection: Connection,
   terminalId: string,
@@ -136,7 +137,7 @@ export async function ordersKeptBetween(
       keyspace.audit.key(terminalId, auditPart(Math.min(at + lookedThroughAtOnce, last + 1))),
     )
     for (const kv of kvs) {
-      // Most records are looked at no further.
+      // Skip most records without parsing them.
       if (!mayKeep.test(kv.value)) continue
       const record = keyspace.audit.decode(kv.value)
       if (record.ok && keeping.has(record.value.action)) kept.push(record.value.subject)
@@ -146,8 +147,8 @@ export async function ordersKeptBetween(
 }
 
 /**
- * A reservation that is collected is a sale, too; but that is a step on an order, which has an id. So has the step that makes an
- * order again which the cluster had lost.
+ * Whether a record created its order. Collecting a reservation is also recorded as a sale, but has an `operationId`.
+ * Bringing back a lost order has one too, and does count as a creation.
  */
 function isCreation({ action, detail, subject }: AuditRecord): boolean {
   const isMaking = creations.has(action) && detail.operationId === undefined

@@ -112,7 +112,7 @@ export function createOrderViews({ connection, replica, buyers, limits, log }: V
   }
 }
 
-/** Whose yes a step had, as its audit record says. */
+/** Who approved a step, according to its audit record. */
 const approverIn = (detail: Record<string, unknown> = {}) =>
   typeof detail.approvedBy === 'string' ? [detail.approvedBy] : []
 

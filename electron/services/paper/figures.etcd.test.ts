@@ -32,7 +32,7 @@ async function charge(till: PrintingTill, charges: Charges) {
     compare: [],
     success: [put(selling.key(), selling.encode({ holdTtlMs: 60_000, ...charges }))],
   })
-  // The list of events tells only of events; the till has seen the settings before this one.
+  // Settings do not show in the list of events. Once the till has seen this later edit, it has seen them too.
   await editEvent(till, { name: newId() })
 }
 

@@ -30,34 +30,34 @@ export interface Paper
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PaperDesk, PaperDesk>
   /**
-   * Prints the tickets and the receipt of a sale or a step, as the settings say, and opens the drawer for cash. Nobody waits
-   * for it, and the same step is never printed again.
+   * Prints the tickets and the receipt of a sale or a step, as the settings say, and opens the drawer for cash. Nobody
+   * waits for it, and the same step is never printed again.
    */
   after(done: DoneStep): void
-  /** A sale that was found made after this terminal had stopped in the middle of it: whether to print it is asked. */
+  /** Asks the cashier whether to print an interrupted sale that a restart found completed. */
   recovered(order: Order): Promise<void>
   /** Prints tickets whose issue was raised; nothing without a printer. */
   reprinted(order: Order, places: Place[]): Promise<{ jobId?: string }>
-  /** Asks the printer how it is. */
+  /** Queries the printer's status. */
   look(): Promise<PrinterView>
   /** @throws Refusal `NO_PRINTER` */
   testPage(): void
-  /** Makes what this terminal signs good at the door. Call it before anything is printed. @throws ClusterFailure */
+  /** Lists this terminal's public key for the door. Call it before printing. @throws ClusterFailure */
   listTicketKey(): Promise<void>
   close(): Promise<void>
 }
 
 export interface PaperOptions extends TerminalParts {
   dataDir: string
-  /** What tickets are signed with. */
+  /** The private key that signs tickets. */
   ticketKey: Kept<string>
   readOrder(orderId: string): Promise<Order>
 }
 
-/** How many of the last sales and steps are remembered that needed nothing but the drawer. */
+/** How many recent sales and steps are remembered, so that one without a print job opens the drawer only once. */
 const rememberedDrawers = 1_000
 
-/** Opens the print journal and the printer's settings. What an earlier life left unprinted is asked about. */
+/** Opens the print journal and the printer's settings. The cashier is asked about an earlier run's unfinished jobs. */
 export async function createPaper(options: PaperOptions): Promise<Paper> {
   const { replica, dataDir, clock, book, readOrder, log } = options
   const ticketKey = await openTerminalKey(options)
@@ -88,7 +88,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     if (!settings.current) throw new Refusal('NO_PRINTER', {})
     return settings.current
   }
-  /** Whether a paper of this very issue is out, may be, or is about to be. */
+  /** Whether this issue of the ticket was printed, may have been printed, or is queued. */
   const isPrinted = ({ orderId }: Order, line: TicketLine): boolean =>
     [...journal.jobs.values()].some(({ job, sent, dismissed }) => {
       if (job.orderId !== orderId) return false
@@ -135,7 +135,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     })
   }
 
-  // The first ticket of the day need not wait for the letters.
+  // Preload the fonts, so that the first ticket of the day does not wait.
   if (settings.current) void loadCanvas().catch(() => {})
 
   return {
@@ -173,7 +173,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     },
     async reprinted(order, places) {
       if (!settings.current) return {}
-      // The same reprint asked for again is the same one: its issue is on paper, or about to be.
+      // A retried reprint prints nothing: its issue is already printed or queued.
       const lines = documents.ticketsOf(order, places).filter(line => !isPrinted(order, line))
       if (lines.length === 0) return {}
       const job = jobOf(options, order, lines, { receipt: false })

@@ -68,7 +68,7 @@ describe('the print journal', () => {
     const after = await openPrintJournal(path(), quietLog, now)
     expect([...after.jobs.keys()]).toEqual(['half', 'new'])
     expect((await stat(path())).size).toBeLessThan(long / 1.8)
-    // It goes on in the new file, and says the same of what is left.
+    // The journal continues in the new file, and the remaining jobs keep their state.
     await after.sent('new', 2)
     await after.close()
     const last = await openPrintJournal(path(), quietLog, now)

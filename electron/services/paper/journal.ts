@@ -3,7 +3,7 @@ import { cutTornLine, linesOf, openJournalFile } from '../../files/journal-file'
 import { writeWhole } from '../../files/write-whole'
 import type { Log } from '../../logging/log'
 
-/** What was to be printed of an order: its pieces of paper are the tickets of these places, then its receipt. */
+/** A print job for an order. Its pieces of paper are the tickets for these places, then the receipt. */
 export interface StoredJob {
   jobId: string
   orderId: string
@@ -27,22 +27,22 @@ type Line =
   | { t: 'sent' | 'confirmed'; jobId: string; pieces: number }
   | { t: 'dismissed'; jobId: string }
 
-/** How many of the last jobs are remembered: what was printed here already. */
+/** How many recent jobs are remembered, to know what this terminal has already printed. */
 const rememberedJobs = 5_000
-/** For how long one that is done is remembered, in milliseconds: 90 days. */
+/** How long a finished job is remembered: 90 days. */
 const rememberedMs = 90 * 86_400_000
 
 /**
- * The terminal's own memory of what it printed. A piece of paper is written down, on disk, before its first byte leaves:
- * after a crash the terminal knows which may have come out, and asks a person instead of printing them again.
+ * The terminal's own memory of what it printed. A piece of paper is written down, on disk, before its first byte
+ * leaves: after a crash the terminal knows which may have come out, and asks a person instead of printing them again.
  */
 export interface PrintJournal {
   readonly jobs: ReadonlyMap<string, JobRecord>
   /** Resolves when the job is safely on disk. */
   pending(job: StoredJob): Promise<void>
-  /** Resolves when it is safely on disk that so many pieces may be out. */
+  /** Records that this many pieces may have been printed. Resolves when that is safely on disk. */
   sent(jobId: string, pieces: number): Promise<void>
-  /** Written at once; safely on disk with the next of the others. */
+  /** Written at once; reaches the disk a moment later. */
   confirmed(jobId: string, pieces: number): void
   dismissed(jobId: string): Promise<void>
   close(): Promise<void>
@@ -50,12 +50,12 @@ export interface PrintJournal {
 
 export const piecesOf = ({ places, receipt }: StoredJob) => places.length + (receipt ? 1 : 0)
 
-/** Nobody has to be asked about it any more. */
+/** Whether the job is fully printed or dismissed. */
 export const isDone = ({ job, printed, dismissed }: JobRecord) => dismissed || printed >= piecesOf(job)
 
 /**
- * Opens (or makes) the journal at `path`. A line torn by a crash is cut off: what it was about was not sent. Jobs that
- * are done and long past go out of the file; what is not done stays in it, however old it is.
+ * Opens (or creates) the journal at `path`. A line torn by a crash is cut off; its piece was never sent. Old finished
+ * jobs are removed from the file. Unfinished jobs stay, however old they are.
  * @param now milliseconds since the epoch
  */
 export async function openPrintJournal(path: string, log: Log, now: number): Promise<PrintJournal> {

@@ -25,7 +25,7 @@ async function inProcess({ namespace, dataDir }: PrintingTill) {
   return startAppProcess({ dataDir, namespace, endpoints })
 }
 
-/** Sells seats 4, 5 and 6 in a process, and kills it when the printer has got `until` where it should. */
+/** Sells seats 4, 5 and 6 in a process, and kills the process when `got` resolves. */
 async function killedAfter(till: PrintingTill, mood: Mood, got: (printer: FakePrinter) => Promise<void>) {
   await till.app.app.close()
   await till.printer.become(mood)
@@ -60,7 +60,7 @@ describe('a terminal that is killed', () => {
     await using _ = app
     const desk = await until(page, () => true)
     expect(desk.jobs).toMatchObject([{ number: order.number, state: 'failed', sent: 0, printed: 0 }])
-    // Another sale prints its own ticket, and wakes nothing.
+    // Another sale prints its own ticket, and does not resume the old job.
     await sellSeats(page, 9)
     await until(page, now => now.jobs.some(({ state }) => state === 'printed'))
     expect(numbers(till.printer)).toEqual(['A 10'])

@@ -7,7 +7,7 @@ import { isDone, type JobRecord, type PrintJournal, piecesOf, type StoredJob } f
 import { PrinterOff } from './printer/line'
 import { askPrinter, printOn } from './printer/print'
 
-/** Puts a piece of a job on paper; nothing where it is not to be printed any more. */
+/** Renders a piece of a job. Empty if the piece should no longer be printed. */
 export type Render = (job: StoredJob, piece: number, order?: Order) => Promise<Uint8Array>
 
 /** What waits to be printed at this terminal, and what became of it. */
@@ -16,19 +16,19 @@ export interface Spool {
   readonly paperLow: boolean
   /** The jobs that are not done, and the last ones that are; the newest first. */
   jobs(): PaperJob[]
-  /** Prints a new job; `order` as it is, where that is known already. Resolves when the job is on disk. */
+  /** Prints a new job. Pass the current `order` if it is known. Resolves when the job is on disk. */
   add(job: StoredJob, how: { kick: boolean; order?: Order }): Promise<void>
-  /** Takes a job in that is only printed when somebody says so. */
+  /** Adds a job that is printed only when the cashier confirms it. */
   ask(job: StoredJob): Promise<void>
-  /** Opens the drawer, or says that the printer is not there. */
+  /** Opens the drawer. Returns false if the printer is unreachable. */
   kick(): Promise<boolean>
-  /** Asks the printer how it is, unless it is printing: then it says so by itself. */
+  /** Queries the printer's status, unless a job is running and already reports it. */
   look(): Promise<void>
-  /** Prints something that nobody has to be asked about later. */
+  /** Prints a piece without recording it in the journal. */
   once(piece: () => Promise<Uint8Array>): Promise<void>
-  /** Prints what of a job is not surely printed. @throws Refusal `NOT_FOUND` */
+  /** Prints the job's unconfirmed pieces. @throws Refusal `NOT_FOUND` */
   retry(jobId: string): Promise<void>
-  /** Nobody wants the rest of it. @throws Refusal `NOT_FOUND` */
+  /** Drops the rest of the job. @throws Refusal `NOT_FOUND` */
   dismiss(jobId: string): Promise<void>
   close(): Promise<void>
 }
@@ -54,11 +54,11 @@ export function createSpool(options: {
   const closing = new AbortController()
   let printer: PrinterView['state'] = 'unknown'
   let paperLow = false
-  /** One piece of paper after another: of two jobs at once the printer would take one, or mix them. */
+  /** Jobs run one at a time. Given two at once, the printer would take only one, or mix them. */
   let last: Promise<void> = Promise.resolve()
   let queued = 0
 
-  // What an earlier life of this terminal did not finish is asked about, and never printed by itself.
+  // Unfinished jobs of an earlier run are never printed automatically: the cashier decides.
   for (const record of journal.jobs.values())
     if (!isDone(record))
       works.set(record.job.jobId, { state: record.sent > record.printed ? 'unsure' : 'failed' })
@@ -182,7 +182,7 @@ export function createSpool(options: {
       const record = journal.jobs.get(job.jobId)
       if (!record) return
       works.set(job.jobId, { state: 'waiting' })
-      // Behind another job the drawer would wait for a new roll.
+      // Skip the queue: behind another job, the drawer might have to wait for a new roll.
       const aside = kicks && queued > 0
       if (aside) void kick()
       void inTurn(() => run(record, kicks && !aside, order))

@@ -5,13 +5,13 @@ import { hasValidTickets } from '#shared/domain/order-states'
 
 /** What a step that was carried out on an order means for paper and drawer. */
 export interface StepPaper {
-  /** The order became sold by it: its papers are those of a sale. */
+  /** The step made the order `sold`, so it prints the papers of a sale. */
   isSale: boolean
-  /** Tickets that there was no paper of before. */
+  /** The tickets that are new with this step. */
   lines: TicketLine[]
   /** Money went in or out: it has a receipt. */
   hasReceipt: boolean
-  /** Cash did, so that the drawer has to open. */
+  /** Cash went in or out, so the drawer must open. */
   movesCash: boolean
 }
 
@@ -25,7 +25,7 @@ export function stepPaper(order: Order, operationId: string): StepPaper {
   const refunds = order.refunds.filter(
     refund =>
       refund.status !== 'due' &&
-      // What was due is paid back by a later step, which left its time on it.
+      // A due refund is paid by a later step, and carries that step's time.
       (refund.dueSince
         ? isAction(mark?.action, 'paid-back') && refund.at === mark.at
         : refund.operationId === operationId),

@@ -5,9 +5,9 @@ import type { Log } from '../../logging/log'
 import { type Replica, takenIn } from '../../replica'
 
 /**
- * Tells every proof what this terminal shows at the revision at which it asks. An answer that comes too late fails with
- * the lease of its question.
- * @returns how to stop it
+ * Answers every proof with what this terminal shows at the revision of the question. A late answer fails, because the
+ * question's lease has ended.
+ * @returns a function that stops answering
  */
 export function answerProofs(options: {
   connection: Pick<Connection, 'txn'>
@@ -18,7 +18,7 @@ export function answerProofs(options: {
   const { connection, replica, terminalId, log } = options
   return replica.onChange(({ proofs }) => {
     for (const [proofId, leaseId] of proofs) {
-      // Taken here and now: the next change may come before the answer leaves.
+      // Capture the state now: it may change before the answer is sent.
       const answer = keyspace.shown.encode({ proofId, terminalId, taken: takenIn(replica.state) })
       const success = [put(keyspace.shown.key(proofId, terminalId), answer, { leaseId })]
       connection.txn({ compare: [], success }).catch((error: unknown) => {

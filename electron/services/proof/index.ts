@@ -10,7 +10,7 @@ import type { Kept } from '../kept'
 export interface Proof extends Told<ProofState> {
   /** Begins a proof, unless one is under way. */
   begin(): void
-  /** Gives up the one that is under way; the last result stays. */
+  /** Cancels the running proof. The last result stays. */
   cancel(): Promise<void>
   close(): Promise<void>
 }
@@ -62,7 +62,7 @@ export function createProof(options: {
         script: 'prover',
         source: join(import.meta.dirname, '../../audit'),
         log,
-        // What one says that was given up is not heard.
+        // Ignore messages from a cancelled prover.
         onMessage: message => void (begun === prover && take(message)),
         onEnd(how) {
           log.warn({ 'event.action': 'proof-ended' }, `The process of the proof ${how}`)

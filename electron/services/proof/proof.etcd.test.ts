@@ -80,7 +80,7 @@ it('can be given up, which leaves the last result', async () => {
   proof.begin()
   await proof.cancel()
   expect(proof.state()).toEqual({ result })
-  // The next start of this till still knows it.
+  // The result survives a restart of the till.
   await proof.close()
   proof = start()
   expect(await until(state => state.result !== undefined)).toEqual({ result })

@@ -5,14 +5,14 @@ import type { Connection } from '../../cluster/model'
 import type { Clock } from '../clock'
 import type { Checks, Found } from '.'
 
-/** A cashier does not feel a confirmation that takes less. */
+/** A cashier does not notice a faster confirmation. */
 const slowMs = 250
-/** With one backup a day there is always a younger one. */
+/** With daily backups, the newest is never this old. */
 const oldBackupMs = 26 * 3_600_000
-/** How much of its space the cluster may have used before somebody should make room, and before it may not last tonight. */
+/** Shares of the cluster's space. Above `much`, somebody should make room. Above `most`, it may run out tonight. */
 const usedShare = { much: 0.8, most: troubleAt.quotaShare }
 
-/** How the cluster is, and how this terminal sees it. */
+/** Checks the cluster's health and this terminal's view of it. */
 export function clusterChecks(options: {
   connection: Pick<Connection, 'range'>
   status(): TerminalStatus
@@ -23,7 +23,7 @@ export function clusterChecks(options: {
   const isStopped = () => stoppedPhases.includes(status().phase)
   return {
     async selling() {
-      // The last heartbeat may be some seconds old: only a majority can answer this.
+      // The last heartbeat may be seconds old, so make a read that needs a majority.
       if (!isStopped()) await connection.range('', '\0', { limit: 1 })
       const { phase, confirmMs: figure = 0 } = status()
       if (isStopped()) return { is: 'not-ready', state: phase }
@@ -36,7 +36,7 @@ export function clusterChecks(options: {
       if (silent.length === 0 && unasked.length > 0) return { ...about(unasked), state: 'no-address' }
       return { ...about(silent), figure: nodes.length }
     },
-    /** By what etcd's own alerts call slow, of the last five minutes. */
+    /** Applies the thresholds of etcd's own alerts to the last five minutes. */
     disks() {
       const known = health().nodes.filter(({ fsyncMs }) => fsyncMs !== undefined)
       if (known.length === 0) return { is: 'ready', state: 'unknown' }
@@ -54,7 +54,7 @@ export function clusterChecks(options: {
       return { is, figure }
     },
     picture() {
-      // Without a quorum nobody knows what it should show.
+      // Without a quorum, there is no way to tell whether the replica is current.
       if (status().phase === 'no-quorum') return { is: 'unanswered' }
       return { is: status().phase === 'stale' ? 'not-ready' : 'ready' }
     },
@@ -72,7 +72,7 @@ export function clusterChecks(options: {
   }
 }
 
-/** Those that are not as they should be; without any, all is well. */
+/** A warning that names the items in `wrong`, or `ready` if there are none. */
 const about = (wrong: readonly { name: string }[]): Found => ({
   is: wrong.length > 0 ? 'mind' : 'ready',
   names: wrong.map(({ name }) => name),

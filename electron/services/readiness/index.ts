@@ -5,13 +5,13 @@ import { type Clock, instantOf } from '../clock'
 /** What one check found out. */
 export type Found = Pick<ReadinessFinding, 'is' | 'figure' | 'names' | 'state'>
 
-/** Every check there is: whoever knows a domain gives its own. */
+/** All checks. Each domain supplies its own. */
 export type Checks = Record<ReadinessCheck, () => Found | Promise<Found>>
 
-/** Whoever asks has an answer within three seconds. */
+/** Ensures that the user has an answer within three seconds. */
 const withinMs = 2_500
 
-/** Runs all checks side by side. One that takes too long, or breaks, keeps no other from being told. */
+/** Runs all checks in parallel. A slow or failing check does not hold back the other results. */
 export async function lookAtAll(
   checks: Checks,
   { clock, log }: { clock: Clock; log: Log },

@@ -8,12 +8,12 @@ const gigabyte = 1_000_000_000
 /** An embedded node's data may grow to 4 GB, and a full disk stops it. */
 const wanted = { enough: 5 * gigabyte, least: gigabyte }
 
-/** How this computer is, and what hangs on it. */
+/** Checks this computer and its devices. */
 export function tillChecks(till: {
   dataDir: string
   printer(): Promise<PrinterView>
   cardDevice(): CardDeviceKind | undefined
-  /** Undefined while nobody has asked for a report: opening the copy takes a while, and is nothing for now. */
+  /** Undefined until somebody asks for a report: opening the reporting copy is too slow for this check. */
   reports(): WarehouseState | undefined
 }): Pick<Checks, 'disk' | 'printer' | 'cards' | 'reports'> {
   return {

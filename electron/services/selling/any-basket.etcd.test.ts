@@ -13,8 +13,8 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { newSale, type TestTerminal } from '../../testing/terminal'
 
 /*
- * Whatever is in a basket, in whichever way it is paid, and whatever happens to its order: no transaction is larger than
- * etcd takes. A walk that is drawn from a seed goes through everything that builds one; etcd is the judge.
+ * No transaction may exceed etcd's limits, whatever the basket, the payment or the later steps. A seeded random walk
+ * exercises all code that builds transactions, against a real etcd.
  */
 
 const evening = 'evening'
@@ -23,7 +23,7 @@ const matinee = 'matinee'
 const fair = 'fair'
 /** More kinds of tickets than one step may have. */
 const stalls = Array.from({ length: 24 }, (_, n) => `stall-${n + 1}`)
-/** Nothing of it is sold but what was blocked. */
+/** In this area, only blocked places are sold. */
 const kept = 'kept'
 const codes = Array.from({ length: 12 }, (_, n) => `CODE-${n + 1}`)
 const priceMinor = 10_00
@@ -78,7 +78,7 @@ async function openEverything() {
   })
 }
 
-/** A terminal, and the shape of each of its transactions that etcd did not take for one. */
+/** Starts a terminal and collects the shape of each transaction that etcd rejects as malformed. */
 async function startJudged(): Promise<{ till: TestTerminal; malformed: string[] }> {
   const malformed: string[] = []
   const judged = (): Connection => {
@@ -287,7 +287,7 @@ it.each([1, 2, fresh])(
         await walker.take(name)
         done++
       } catch (error) {
-        // To be sold out, or asked for more than one step takes, is an answer in words.
+        // A refusal, such as sold out or too many places, is a valid answer.
         if (!isRefusal(error)) faults.push(`${name}: ${String(error)}`)
       }
     }

@@ -40,7 +40,7 @@ const refusalOf = async (work: Promise<unknown>) => {
   return isRefusal(error) ? { code: error.code, data: error.data } : error
 }
 
-/** Every claim and order, to the letter. */
+/** The exact content of every claim and order. */
 const everything = async () =>
   (
     await Promise.all(
@@ -148,7 +148,7 @@ it.each([
   const kv = await house.keys.get(keyspace.event.key(eventId))
   const event = kv && keyspace.event.read(kv)
   if (!event) throw new Error('no event')
-  /** On sale since half an hour ago, for as long again. */
+  /** On sale from half an hour ago until half an hour from now. */
   const instant = (ms: number) => new Date(Date.now() + ms).toISOString()
   const changed = { ...event, salesFrom: instant(-hourMs / 2), salesUntil: instant(hourMs / 2) }
   await house.keys.txn({
@@ -167,7 +167,7 @@ it.each([
   expect(await refusalOf(taken)).toMatchObject({ code: 'SEAT_TAKEN' })
   await off.selling.commit(off.seller, { ...sale, payments: cash(80_00) })
   const other = await sold(north, 2)
-  // Minutes after a sale are minutes at every till.
+  // Every till agrees on how long ago the sale was.
   const takenBack = (till: TestTerminal, { orderId }: { orderId: string }) =>
     till.selling.void(till.seller, { orderId, operationId: newId() })
   expect(await takenBack(north, sale)).toMatchObject({ status: 'void' })

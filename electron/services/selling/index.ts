@@ -27,16 +27,13 @@ export type { Seller } from './seller'
 
 /** Everything a terminal does to sell. Refusals and cluster failures are thrown; the router puts them into words. */
 export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderChanges {
-  /**
-   * Takes places into a basket. What is only reserved for somebody whose time is over is let go for it, and told to
-   * `onReleased`.
-   */
+  /** Takes places into a basket. Releases overdue reservations if needed, and reports each to `onReleased`. */
   hold(
     seller: Seller,
     input: HoldInput,
     onReleased?: (released: Released) => void,
   ): ReturnType<Holding['hold']>
-  /** Has `listener` told of every sale and step from now on, before the page gets its answer. It must not throw. */
+  /** Calls `listener` after every sale and step, before the page gets its answer. The listener must not throw. */
   onDone(listener: (done: DoneStep) => void): void
   prepare(input: { orderId: string }): void
   overduePlaces: Service<'selling'>['overdue']
@@ -46,17 +43,17 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   readonly baskets: Baskets
   view(basket: OpenBasket): Till['baskets'][number]
   /**
-   * Settles what an earlier life of this terminal left open: each sale that was begun is found or buried, and places
-   * it still holds are freed. Call it before anything is sold, and again when it fails: until it is done nothing new is
-   * held or sold, which would be taken for something that was left.
+   * Settles what an earlier run of this terminal left open: each begun sale is found or gets a tombstone, and leftover
+   * holds are freed. Call it before selling, and again if it fails. Until it succeeds nothing is held or sold, because
+   * new work would be mistaken for a leftover.
    * @throws ClusterFailure
    */
   recover(): Promise<void>
-  /** The sales that a start found made, until the next customer is served. */
+  /** The sales that recovery found completed. Cleared when the next customer is served. */
   recovered(): readonly SaleReceipt[]
-  /** A cashier has read what became of these sales and steps, which this terminal had stopped in the middle of. */
+  /** Records that a cashier has read the outcome of these interrupted sales and steps. */
   told(ids: readonly string[]): void
-  /** Whether this terminal had stopped in the middle of it: the feed tells it, until `told`. */
+  /** Whether a restart interrupted this sale or step. The feed reports it until `told` is called. */
   wasCutShort(id: string): boolean
   close(): Promise<void>
 }
@@ -79,12 +76,12 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
   const epoch = randomUUID()
   let changes = 0
   const publish = () => till.publish(++changes, now())
-  /** Why the earlier life is not settled yet, where that was tried. */
+  /** Why the last recovery failed, if it did. */
   let unsettled: ClusterFailure | undefined
   const requireSettled = () => {
     if (!unsettled) return
     const { message, reason } = unsettled
-    // Nothing was sent of what is asked for now, whatever became of what was sent then.
+    // Nothing was sent for this request, whatever happened to the recovery's messages.
     throw new ClusterFailure('unavailable', message, reason, { cause: unsettled })
   }
   const leases = createHoldLeases({ ...options, requireSettled })
@@ -99,7 +96,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
     for (const listener of listeners) listener(done)
   }
   const onMade = (order: Order) => {
-    // With the next customer served, nobody asks any more what became of the one before the restart.
+    // Once the next customer is served, the notices from before the restart are no longer needed.
     told([...journal.untold.keys()])
     onDone({ order })
   }

@@ -14,7 +14,7 @@ const house = houseForEachTest()
 let proxy: FaultProxy
 /** Behind the proxy. */
 let north: TestTerminal
-/** With a line of its own. */
+/** Connected directly. */
 let south: TestTerminal
 
 beforeEach(async () => {
@@ -97,7 +97,7 @@ describe('a message that is still under way', () => {
     const sale = await heldSale(0)
     proxy.stall('requests')
     const late = codeOf(north.selling.commit(north.seller, sale))
-    // Another life of the same terminal settles it while the message of the first is still in the line.
+    // A second run of the same terminal settles the sale while the first run's message is still in flight.
     const sameTerminal = await house.start('T01')
     expect(await sameTerminal.selling.settle(sale.orderId)).toBeUndefined()
     await proxy.resume()
@@ -132,7 +132,7 @@ describe('a drop whose answer was lost', () => {
 
 describe('a hold whose answer was lost', () => {
   it('is sent again and stands once', async () => {
-    // The lease it hangs on is there already.
+    // Hold a seat first, so that the lease already exists.
     await north.selling.hold(north.seller, { ...newSale(), wanted: seats(6) })
     const sale = newSale()
     proxy.dropNextAnswer()
@@ -188,7 +188,7 @@ describe('a sale tried again another way', () => {
       north.selling.commit(north.seller, { ...second, payments: cash(hall.adultMinor) }),
     )
     const [made] = await orders()
-    // Whatever is told is true for good: there is the sale, or a tombstone where it would be.
+    // The reported outcome is final: either the order exists, or its tombstone does.
     if (refused === 'ORDER_ABANDONED') expect(made?.status).toBe('abandoned')
     else {
       expect(made?.status).toBe('sold')
@@ -218,7 +218,7 @@ it('does not end the lease under a window that opens a basket, when another wind
   await delay(2_000)
   await proxy.resume()
   const [, told] = await Promise.all(opening)
-  // What it was told about its seat stays true.
+  // The answer that the till got about its seat stays true.
   await north.caughtUp()
   if (told === 'it worked') expect(await claimOf(2)).toMatchObject({ basketId: second.basketId })
   else

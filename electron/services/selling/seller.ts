@@ -7,13 +7,13 @@ export interface Seller {
   name: string
 }
 
-/** Who carries out a step that may take a yes, and whose yes they have to it: their own, where their role is enough. */
+/** The user who carries out a step, and who approved it. Managers and admins approve their own steps. */
 export interface Approved extends Seller {
   approvedBy: string | undefined
 }
 
 /**
- * What stands in the audit record of a step about whoever said yes to it; nothing where it takes none.
+ * The approver for a step's audit record; empty if the step needs no approval.
  * @throws Refusal `APPROVAL_NEEDED`
  */
 export function approvalOf({ approvedBy }: Approved, step: StepName, given: Given): { approvedBy?: string } {

@@ -8,11 +8,10 @@ import { isUnanswered } from '../refusing'
 const pauseMs = 100
 
 /**
- * Sends the very same transaction until there is an answer, for at most `forMs`. Whoever sends must know that every
- * copy without an answer may still be carried out: `onUnanswered` is told of each. A cluster that is full says the same
- * each time, so it is asked once.
- * @throws ClusterFailure `outcome-unknown` when no copy was answered in time; any other kind only when no copy is
- * left without an answer.
+ * Sends the same transaction until it is answered, for at most `forMs`. Every unanswered copy may still be carried out,
+ * so `onUnanswered` is called for each. A full cluster always gives the same answer, so it gets no retry.
+ * @throws ClusterFailure `outcome-unknown` when no copy was answered in time; any other kind only when no copy is left
+ * without an answer.
  */
 export async function sendUntilAnswered(
   connection: Connection,

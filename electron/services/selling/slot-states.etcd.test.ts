@@ -22,7 +22,7 @@ interface Model {
   conditions: SlotCondition[]
 }
 
-/** The two tills, and whose basket and order each slot was last in: names that may long be over. */
+/** The two tills, and each slot's last basket and order, which may have ended long ago. */
 interface Real {
   keys: Connection
   tills: [TestTerminal, TestTerminal]
@@ -44,7 +44,7 @@ const range = (slot: number) => ({
 
 type Deed = (real: Real, slot: number, till: number) => Promise<unknown>
 
-/** How a step is taken for one slot. Each takes ids of its own, so that none is an earlier one asked for again. */
+/** How each step is taken on one slot. Each uses new ids, so that it never counts as a retry. */
 const deeds: Record<Exclude<SlotStepName, 'exchangeOut' | 'exchangeIn' | 'swap'>, Deed> = {
   async hold({ tills, last }, slot, till) {
     const ids = { basketId: newId(), orderId: newId() }
@@ -138,7 +138,7 @@ const deeds: Record<Exclude<SlotStepName, 'exchangeOut' | 'exchangeIn' | 'swap'>
   },
 }
 
-/** What the device says of the card that pays a slot of this condition; there is none to name of another one. */
+/** The device's answer for the card of a slot in condition `of`. In any other condition there is no card to name. */
 function lastWord(outcome: 'charged' | 'not-charged', of: SlotCondition): Deed {
   return (real, slot, till) =>
     onOrder(real, slot, till, async ({ selling, seller }, step) => {

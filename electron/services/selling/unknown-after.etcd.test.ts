@@ -43,7 +43,7 @@ const behindTheLine: TestCluster['connection'] = (...wanted) => {
       if (line === 'down') return notTaken()
       const result = await connection.txn(...call)
       if (line === 'whole') return result
-      // So long that nobody sends it again.
+      // Move the clock past the time for resending.
       aheadMs += 60_000
       throw new ClusterFailure('outcome-unknown', 'the answer is lost')
     },

@@ -10,9 +10,9 @@ import type { Approved } from './seller'
 const { eventId, hall } = smallHouse
 const house = houseForEachTest()
 let till: TestTerminal
-/** With nobody's yes. */
+/** Without approval. */
 let cashier: Approved
-/** The same with a supervisor's. */
+/** The same cashier with a supervisor's approval. */
 let approved: Approved
 
 beforeEach(async () => {

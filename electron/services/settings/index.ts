@@ -19,7 +19,7 @@ export interface Settings extends Service<'settings'>, Service<'backups', 'giveU
   setBackupFolder: Service<'backups'>['setFolder']
 }
 
-/** What stands for what nobody has set: as the parts of selling read it, which each know their own. */
+/** The values for settings that nobody has set. Each part of selling supplies its own default. */
 export type SellingDefaults = Pick<
   SellingSettings,
   'holdTtlMs' | 'maxExtensions' | 'asideTtlMs' | 'freeToAll' | 'voidWithinMs' | 'correctWithinMs'
@@ -33,7 +33,7 @@ type StoredSelling = ReturnType<typeof config.selling.read>
 type StoredChoice = ReturnType<typeof config.venue.read>
 
 interface SettingsOptions extends Uses<'connection' | 'replica' | 'book' | 'terminalId'> {
-  /** As they are in force at this till. */
+  /** The values in force at this till. */
   inForce(): SellingDefaults
 }
 
@@ -92,7 +92,7 @@ export function createSettings(options: SettingsOptions): Settings {
       await editRecord(options, edit, async venue => {
         const chosen = await chosenHouse(options)
         const now = venue && houseOf(venue, chosen.choice, replica.state)
-        // The same was asked for before, and its answer lost.
+        // A retry after a lost answer.
         if (isDeepStrictEqual(now, wanted)) return { value: venue }
         // Somebody set the house up meanwhile, or took it away.
         if ((now === undefined) !== (seen === undefined) || chosen.venueId !== venueId)
@@ -150,7 +150,7 @@ function houseOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaS
   return { name, city, address, taxNumber, bankAccount, paperNote, accent, currency, timeZone }
 }
 
-/** Where nobody said it: what the events of the house are priced in. */
+/** The default currency: the one that the house's events use. */
 function currencyOf({ houses }: ReplicaState): string {
   for (const { event } of houses.values()) if (event) return event.value.currency
   return 'EUR'

@@ -9,8 +9,9 @@ import { olderTills, readLevel } from '../house-level'
 const { presence, terminal, ledger, config } = keyspace
 
 /**
- * Raises the house to this release's level in one transaction. It writes every till's record at the new `v`, which ends the start
- * of an older till before that settles anything; and every ledger, which refuses the sales of one that was only cut off.
+ * Raises the house to this release's level in one transaction. It writes every till's record at the new `v`, which
+ * stops an older till's start before that till settles anything. It also writes every ledger, which refuses the sales
+ * of an older till that was only cut off.
  * @throws Refusal `OLDER_TILLS`, `EDITED_MEANWHILE`
  */
 export function raiseLevel(options: EditOptions, by: Actor): Promise<void> {

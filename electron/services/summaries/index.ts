@@ -14,18 +14,18 @@ export interface Written {
 
 /** Writes a workbook of each business day that is over into this till's folder, if it has one. */
 export interface Summaries extends Told<SummariesState> {
-  /** From now on they are written there; undefined: nowhere. */
+  /** Sets the folder for summaries; undefined turns them off. */
   writeTo(folder: string | undefined): void
   /** Looks once, now; resolves when all that is due is written or cannot be. The timer does it by itself. */
   look(): Promise<void>
   close(): void
 }
 
-/** How often it is looked whether there is something to write. */
+/** How often to check whether a summary is due. */
 const lookEveryMs = 2_000
-/** What did not work is tried again after so long. */
+/** The delay before a failed summary is retried. */
 const againMs = 60_000
-/** So long after its end a day is told: a till whose clock is behind may have sold until then. */
+/** The wait after a day ends: a till whose clock is behind may still be selling on that day. */
 const settledMs = 5 * 60_000
 
 interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {
@@ -130,7 +130,7 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
   }
 }
 
-/** So many days are caught up with at most. */
+/** At most this many missed days are written afterwards. */
 const mostMissed = 31
 
 /**

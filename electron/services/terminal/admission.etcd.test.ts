@@ -18,7 +18,7 @@ const until = inDays(30)
 
 const admin = () => ({ operationId: newId(), username: 'ines', name: 'Ines', password: 'a long password' })
 
-/** A whole terminal, and the way to wait until its pages are told something. */
+/** A complete terminal, with a helper that waits for a status on its pages. */
 async function startTill(endpoint: string, credentials: Credentials) {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-app-'))
   const app = createApp({ dataDir, endpoints: [endpoint], credentials, log: quietLog, version: '0.0.0-test' })
@@ -26,7 +26,7 @@ async function startTill(endpoint: string, credentials: Credentials) {
   return {
     ready: app.ready,
     page,
-    /** @returns after how many milliseconds it was told */
+    /** @returns the milliseconds until the status appeared */
     async told(is: (status: TerminalStatus) => boolean): Promise<number> {
       const begun = performance.now()
       for await (const { value } of await page.system.status({}))

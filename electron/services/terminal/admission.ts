@@ -8,13 +8,13 @@ import type { StatusBoard } from './status'
 const againAfterMs = 1_000
 
 /**
- * Resolves when a cluster outside this computer lets this terminal in. Until then every page is told what stands in the
- * way at each node, and it is tried again: most of it is mended at the other end.
+ * Resolves when an external cluster admits this terminal. Until then it shows each node's problem on every page, and
+ * retries: most problems are fixed at the other end.
  */
 export async function untilAdmitted(options: {
-  /** How it is reached now: somebody may mend that meanwhile. */
+  /** The current access, which a user may correct between tries. */
   access(): ClusterAccess & { namespace: string }
-  /** Looks where the computer is that invited this terminal. @returns `false` where it shut this terminal out */
+  /** Looks for the computer that invited this terminal. @returns `false` if it has shut this terminal out */
   lookForInviter(): Promise<boolean | undefined>
   status: StatusBoard
   log: Log
@@ -34,13 +34,13 @@ export async function untilAdmitted(options: {
     told = problems
     const before: boolean | undefined = letsIn
     letsIn = await lookForInviter()
-    // News are told and tried at once.
+    // If anything changed, report it and retry at once.
     if (letsIn !== before || access() !== tried) continue
     await pause(againAfterMs, undefined, { signal })
   }
 }
 
-/** What it means at a computer that invited this till, where each node has a port of its own. */
+/** Interprets a node's test for an inviting computer, where each node has its own port. */
 function atInviter({ problem, ...test }: NodeTest, isShutOut: boolean): NodeTest {
   const endpoint = `https://${new URL(test.endpoint).hostname}`
   const code = isShutOut ? 'shut-out' : problem?.code === 'port-closed' ? 'waits-for-nobody' : undefined

@@ -1,7 +1,7 @@
 import type { TerminalStatus } from '#shared/contract/system'
 import type { ReplicaState } from '../../replica'
 
-/** A clock that differs by less is as right as a heartbeat can tell. */
+/** A heartbeat cannot reliably show a smaller clock difference. */
 const toleratedMs = 5_000
 
 /** How far a terminal's clock is ahead of this one's, in whole seconds; below zero: it is behind. */
@@ -13,8 +13,8 @@ export interface Ahead {
 const byTerminal = (a: Ahead, b: Ahead) => (a.terminalId < b.terminalId ? -1 : 1)
 
 /**
- * Which terminals' clocks differ from this one's. A heartbeat says what its clock showed when it was sent, so it is to be
- * looked at as it comes in.
+ * Which terminals' clocks differ from this one's. A heartbeat says what its clock showed when it was sent, so call this
+ * as soon as it arrives.
  * @param changed the terminals whose heartbeat came in just now
  */
 export function differencesAfter(
@@ -34,9 +34,9 @@ export function differencesAfter(
 }
 
 /**
- * Which clocks are wrong: those that are not as the middle one of all. Where there are two middle ones that differ, as with
- * two terminals, nobody can tell, and only the differences are told.
- * @param differing those that differ from this one's; the others that run agree with it
+ * Which clocks are wrong: those that differ from the median. If the two middle clocks disagree, as with two terminals,
+ * nobody can tell, and only the differences are reported.
+ * @param differing the clocks that differ from this terminal's; all other running terminals agree with it
  */
 export function deviationsOf(
   differing: readonly Ahead[],

@@ -1,26 +1,26 @@
 import type { Clock } from '../clock'
 import type { Beat } from './presence'
 
-/** For how long a confirmation counts in what the admin is told of them. */
+/** How long a confirmation counts in the admin's statistics. */
 const keptMs = 15 * 60_000
-/** How many of the last ones make the figure on every screen. */
+/** How many recent confirmations make the figure on every screen. */
 const latest = 15
 
 /** How long the cluster took to confirm this terminal's guarded writes. */
 export interface Confirmations {
   add(beat: Beat): void
-  /** The last one, at milliseconds since the epoch. */
+  /** The last confirmation. `at` is in milliseconds since the epoch. */
   readonly last: { at: number; ms: number } | undefined
-  /** The middle one of the last ones, in milliseconds. */
+  /** The median of the latest confirmations, in milliseconds. */
   readonly nowMs: number | undefined
-  /** Of the last fifteen minutes: the middle one, and what 99 in 100 stayed below. */
+  /** The median and the 99th percentile of the last fifteen minutes. */
   readonly lately: { medianMs: number; slowMs: number; count: number } | undefined
 }
 
 export function createConfirmations(clock: Pick<Clock, 'now' | 'monotonic'>): Confirmations {
   const confirmed: { at: number; ms: number }[] = []
   let last: Confirmations['last']
-  /** Also while none comes in: old ones say nothing of now. */
+  /** Drops old confirmations even when no new ones arrive, because they say nothing about the present. */
   const recent = () => {
     const oldest = clock.monotonic() - keptMs
     while (confirmed[0] && confirmed[0].at < oldest) confirmed.shift()

@@ -12,7 +12,7 @@ import { keepPresence } from './presence'
 
 const house = houseForEachTest()
 
-/** Twenty seconds of patience are one here. */
+/** This clock makes the twenty-second wait take one second. */
 const hasty = { ...clock, monotonic: () => 20 * clock.monotonic() }
 
 it('gives two tills that enrol at once two numbers, also on computers of one name', async () => {

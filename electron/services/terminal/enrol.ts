@@ -8,12 +8,12 @@ import type { Kept } from '../kept'
 import { isUnanswered } from '../refusing'
 import type { Uses } from '../uses'
 
-/** This terminal cannot be what its folder says it is. The message is for the person at the machine. */
+/** This terminal cannot use the identity in its folder. The message is for the person at the machine. */
 export class EnrolmentFailure extends Error {
   override readonly name = 'EnrolmentFailure'
 }
 
-/** A data folder: host and path, and what tells it from that of another computer with the same name. */
+/** A data folder: host and path, and an id that distinguishes computers with the same name. */
 type DataFolder = Pick<StoredTerminal, 'folder' | 'folderId'>
 
 /** Where a terminal keeps its own id. */
@@ -55,8 +55,9 @@ interface StayEnrolledOptions extends Uses<'connection' | 'replica' | 'terminalI
 }
 
 /**
- * Enrols a running terminal again, as it was, when the cluster was restored from a backup of before its first day: its
- * number would else be given to the next one. @returns how to stop it
+ * Enrols a running terminal again, unchanged, after a restore from a backup older than its enrolment. Otherwise the
+ * next new terminal would get its number.
+ * @returns a function that stops this
  */
 export function stayEnrolled(options: StayEnrolledOptions): () => void {
   const { connection, replica, terminalId, folder, clock, log } = options
@@ -106,25 +107,25 @@ async function ensureEnrolled(connection: Connection, terminal: StoredTerminal):
     if (succeeded) return true
   } catch (error) {
     if (!isUnanswered(error)) throw error
-    // The key itself tells whether it was ours that was written. Where nothing was, a full cluster has no other number either.
+    // The key shows whether our write succeeded. If it is absent, a full cluster would refuse any other number too.
     if (needsMending(error) && (await isOurs()) === undefined) throw error
   }
   return (await isOurs()) ?? false
 }
 
-/** How long the sign of an earlier life of another folder under our id may still stand. */
+/** How long another folder's leftover presence key under our id may take to expire. */
 const patienceMs = 20_000
 const againMs = 250
 
-/** Of a folder's terminal: the one that runs, and the last one, whose sign may still stand. */
+/** The ids of this folder's current run and of its previous run, whose presence key may still exist. */
 interface Lives {
   now: string
   last: string | undefined
 }
 
 /**
- * Waits until no other folder's sign stands under this terminal's id.
- * @returns this very folder's from before, where it still stands
+ * Waits until no other folder has a presence key under this terminal's id.
+ * @returns this folder's own earlier presence key, if it still exists
  * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
  */
 export async function untilNobodyElse(
@@ -149,8 +150,8 @@ export async function untilNobodyElse(
 }
 
 /**
- * Puts up the sign that this terminal runs; only where there is none, or where it is this very folder's from before.
- * @returns the revision it stands at.
+ * Writes this terminal's presence key, if the key is absent or is this folder's own from before.
+ * @returns the key's revision
  * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
  */
 export async function claimPresence(

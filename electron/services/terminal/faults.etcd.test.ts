@@ -18,7 +18,7 @@ import { createStatusBoard } from './status'
 
 type Phase = TerminalStatus['phase']
 
-/** A till that sells on this cluster, and says how it is as its screens do. */
+/** A till that sells on this cluster and reports the status that its screens would show. */
 async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
@@ -46,7 +46,7 @@ async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
   const sold: string[] = []
   return {
     shown,
-    /** One ticket, asked for again under the same id until it is told what became of it. */
+    /** Sells one ticket, retrying under the same id until the outcome is known. */
     async sell() {
       const { adultMinor } = smallHouse.floor
       const sale = {

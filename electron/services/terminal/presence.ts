@@ -10,9 +10,9 @@ import { claimPresence, untilNobodyElse } from './enrol'
 
 /** A till that is silent for this long is taken for gone. */
 const leaseTtlSeconds = 15
-/** Every beat is a guarded write through the whole cluster, and what keeps everybody's watch from looking dead. */
+/** Every beat is a guarded write through the whole cluster. It also shows every till that its watch is alive. */
 const beatEveryMs = 2_000
-/** Sooner after one that was not confirmed: it decides what the till says of selling. */
+/** Retry sooner after an unconfirmed beat, because the beat decides the till's selling status. */
 const beatAgainMs = 500
 
 /** What the last beat said. */
@@ -26,9 +26,9 @@ export interface Presence {
 
 interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'log'> {
   folder: string
-  /** Which start of this folder's terminal this is: the same, however often it is tried again. */
+  /** The id of this run of the terminal. It stays the same across retries. */
   life?: string
-  /** And which was the last. */
+  /** The id of the previous run. */
   lastLife: Kept<string>
   /** This application runs the nodes. */
   runsNodes?: boolean
@@ -63,7 +63,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
       const claim = { ...who, leaseId: kept.leaseId }
       revision = await claimPresence(connection, claim, lives, clock)
     } catch (error) {
-      // Renewed on, it would keep up for ever a sign whose answer was lost.
+      // Stop renewing the lease, or a presence key whose answer was lost would stay for ever.
       void kept.close()
       throw error
     }
@@ -82,7 +82,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
           compare: [unchanged(key, revision)],
           success: [put(key, value, { leaseId })],
         })
-        // A beat whose answer was lost moved it, or the lease ended: stand up again, which checks whose it is.
+        // An unanswered beat moved the key, or the lease ended. Claim the key again, which checks its owner.
         if (result.succeeded) revision = result.revision
         else await stand()
       }
@@ -109,7 +109,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
   }
 
   await stand().catch(async (error: unknown) => {
-    // Only a till that runs shows an admin what is wrong with the cluster, and mends it.
+    // Start anyway: an admin needs a running till to see and repair the cluster's problem.
     if (!needsMending(error)) throw error
     await untilNobodyElse(connection, { terminalId, folder }, lives, clock)
     onBeat({ confirmed: false, failure: error })

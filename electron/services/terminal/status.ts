@@ -8,13 +8,13 @@ import { type Ahead, deviationsOf, differencesAfter } from './clock-deviations'
 import { type Confirmations, createConfirmations } from './confirmations'
 import type { Beat } from './presence'
 
-/** A picture in which this terminal's own heartbeat has not been seen for this long is stale. */
+/** The replica is stale when it has not shown this terminal's own heartbeat for this long. */
 const staleAfterMs = 10_000
 const lookEveryMs = 1_000
 
 type Failing = Extract<Beat, { confirmed: false }>
 
-/** How this terminal is, as every window shows it. */
+/** This terminal's status, as every window shows it. */
 export interface StatusBoard {
   readonly feed: Feed<TerminalStatus, TerminalStatus>
   readonly current: TerminalStatus
@@ -22,17 +22,17 @@ export interface StatusBoard {
   starting(doing: string): void
   /** Its own nodes do not start, for this reason; somebody has to decide what is done. */
   notStarted(why: string): void
-  /** No node lets this terminal in, for what stands at each of them; without any it was shut out, and stays so. */
+  /** No node admits this terminal; `nodes` has each node's reason. Without `nodes`, it was shut out and stays so. */
   keptOut(nodes?: TerminalStatus['nodes']): void
   beat(beat: Beat): void
   /**
-   * Whether the application may end, now that its last window was closed. Where others sell by its nodes that is asked
-   * first, by its pages: then false, and true when the window that asks is closed, too.
+   * Whether the application may exit now that its last window is closed. If other tills sell on its nodes, a page asks
+   * the user first: this returns false, and then true once the asking window is closed too.
    */
   mayClose(): boolean
   stayOpen(): void
   readonly confirmations: Confirmations
-  /** From now on the cluster is looked at. */
+  /** Starts following the cluster's state. */
   attach(source: { health: HealthWatch; replica: Replica; terminalId: string }): void
   close(): void
 }
@@ -53,7 +53,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   const feed = new Feed<TerminalStatus, TerminalStatus>(() => ({ epoch, revision: changes, value: status }))
   const confirmations = createConfirmations(clock)
   const stops: (() => void)[] = []
-  /** The last beat, where the cluster did not take it, and how many were not taken one after another. */
+  /** The last beat, if it failed, and the number of failures in a row. */
   let failing: (Failing & { times: number }) | undefined
   let differing: readonly Ahead[] = []
   let wasLost = false
@@ -143,7 +143,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
           phase,
           starting: undefined,
           ...(confirmMs !== undefined && { confirmMs: Math.round(confirmMs) }),
-          // A healthy picture is not dated anew every second: nothing on the screen would change.
+          // Do not update a fresh replica's revision every second: nothing on the screen would change.
           revision: isFresh ? status.revision : replica.state.revision,
           syncedAt: isFresh ? undefined : (status.syncedAt ?? syncedAt),
           unreadable: replica.state.unreadable.size,
@@ -152,7 +152,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
       }
       stops.push(
         health.onChange(() => {
-          // What a write met while there was no quorum says nothing any more; the next one will.
+          // A write that failed without a quorum says nothing once the quorum is back. The next write decides.
           if (health.quorum === 'lost') wasLost = true
           else if (wasLost && health.quorum === 'there') {
             wasLost = false
@@ -183,13 +183,13 @@ function phaseOf(
   if (failing?.failure.reason === 'no-space') return 'full'
   if (failing?.failure.reason === 'corrupt') return 'corrupt'
   if (failing?.failure.kind === 'refused') return 'refused'
-  // Each answer that was lost may have been that of a node which died: the others take the next write.
+  // Each lost answer may be due to one dead node. The other nodes take the next write.
   if (quorum === 'electing' || (failing && failing.times <= Math.max(1, silent))) return 'electing'
   if (failing) return 'no-quorum'
   return stale ? 'stale' : 'selling'
 }
 
-/** One that cannot be asked from here, or has no vote, is none of those on whose answer selling depends. */
+/** Leaves out a node that has no vote or cannot be asked from here: selling does not depend on its answer. */
 function nodeOf({ name, endpoint, votes, status, findings }: Node): TerminalStatus['nodes'] {
   if (endpoint === undefined || !status || !votes) return []
   if (!status.answers) return [{ name, endpoint, answers: false, leader: false, problem: status.problem }]
@@ -197,7 +197,7 @@ function nodeOf({ name, endpoint, votes, status, findings }: Node): TerminalStat
   return [{ name, endpoint, answers: true, leader, version, findings: [...findings] }]
 }
 
-/** Which terminal's application runs the nodes, as its heartbeats say; the last one they know, where it signed off. */
+/** The terminal that runs the nodes, according to the heartbeats. If it has signed off, the last known one. */
 function nodesAtAfter(
   before: TerminalStatus['nodesAt'],
   presences: ReplicaState['presences'],

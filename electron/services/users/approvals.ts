@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { StepName } from '#shared/domain/yes'
 import type { Clock } from '../clock'
 
-/** Long enough to be asked for again after a lost answer, too short to be kept for the next customer. */
+/** Long enough for a retry after a lost answer, too short to keep for the next customer. */
 const approvalTtlMs = 5 * 60_000
 
 interface Approver {
@@ -15,18 +15,18 @@ interface Given {
   to: StepName
   about: string
   until: number
-  /** The step that came with it. */
+  /** The step that used this approval. */
   operationId?: string
 }
 
 /** A supervisor's yes to one thing, given at somebody else's till. */
 export interface Approvals {
-  /** @param about what it is given for: an order's id, a basket's. @returns what the page sends with what it asks for */
-  grant(by: Approver, to: StepName, about: string): string
   /**
-   * Who said yes to this, if somebody did. A yes is for one step: the first that comes with it, and that one again after
-   * a lost answer.
+   * @param about the id of the order or basket that is approved
+   * @returns the token that the page sends with its request
    */
+  grant(by: Approver, to: StepName, about: string): string
+  /** Who approved this step, if anybody. An approval covers the first step that uses it, and that step's retries. */
   whoApproved(
     approval: string,
     step: { for: StepName; about: string; operationId: string },

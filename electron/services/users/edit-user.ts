@@ -7,8 +7,8 @@ import type { Actor } from '../book'
 import { type Change, type EditOptions, editRecord, found } from '../edit-record'
 
 /**
- * What a transaction compares so that it is only carried out while `by` is an admin who can sign in. Whoever changes the rights
- * of others sends it, and nobody changes their own: so one admin always remains, whatever two tills ask for at once.
+ * The compare that `by` is still an active admin. Every change of another user's rights includes it, and nobody can
+ * change their own rights. So one admin always remains, whatever two tills request at once.
  * @throws Refusal `ACCOUNT_DISABLED`, `FORBIDDEN`
  */
 export async function whileAdmin(connection: Connection, by: Actor): Promise<Compare> {
@@ -21,11 +21,11 @@ export async function whileAdmin(connection: Connection, by: Actor): Promise<Com
 }
 
 export interface UserEdit {
-  /** Asked for again with it, it is the same step. */
+  /** A retry with the same id is the same step. */
   operationId?: string | undefined
   username: string
   by: Actor
-  /** It is carried out only while `by` is an admin. */
+  /** The edit is carried out only while `by` is an admin. */
   asAdmin?: boolean
   change(user: User): Change<User>
 }

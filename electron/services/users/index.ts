@@ -14,7 +14,7 @@ import { createSessions, type Sessions } from './sessions'
 import { createSignInPauses } from './sign-in-pauses'
 import { changeStaff } from './staff'
 
-/** `operationId`: asked for again with it, it is the same user. */
+/** A retry with the same `operationId` creates no second user. */
 export interface NewUser {
   operationId: string
   username: string
@@ -23,16 +23,19 @@ export interface NewUser {
   password: string
 }
 
-/** Who may use this terminal, and who does. */
+/** The users who may use this terminal, and their sessions. */
 export interface Users
   extends Pick<Sessions, 'whoIs' | 'standing' | 'signOut'>,
     Service<'users', 'create' | 'change', SessionUser> {
   /** @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED` */
   signIn(username: string, password: string): Promise<{ token: string; user: SessionUser }>
   list(): UserSummary[]
-  /** Whether whoever sits here is who signed in. @throws Refusal `PASSWORD_WRONG`, `SIGN_IN_PAUSED` */
+  /** Checks the signed-in user's password again. @throws Refusal `PASSWORD_WRONG`, `SIGN_IN_PAUSED` */
   confirm(user: SessionUser, password: string): Promise<void>
-  /** One's own, from the session that goes on with it; every other one ends. @throws Refusal as `confirm`, `EDITED_MEANWHILE` */
+  /**
+   * Changes the user's own password. This session continues; the user's other sessions end.
+   * @throws Refusal as `confirm`, `EDITED_MEANWHILE`
+   */
   changePassword(
     token: string,
     user: SessionUser,
@@ -47,7 +50,7 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
   const sessions = createSessions(replica)
   const pauses = createSignInPauses(clock)
 
-  /** Whoever it is, if this is their password. Guesses are slowed down. @throws Refusal `SIGN_IN_PAUSED` */
+  /** Returns the user if the password is right. Slows down guessing. @throws Refusal `SIGN_IN_PAUSED` */
   const recognised = async (username: string, password: string) => {
     pauses.check(username)
     const found = await read(options, username)
@@ -93,7 +96,7 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
     },
 
     async changePassword(token, { username }, { operationId, present, password }) {
-      // Its answer was lost, and the present password is the new one.
+      // A retry after a lost answer: the password has already changed.
       if (await book.wasAdministered(operationId)) return
       const found = await recognised(username, present)
       if (!found) throw new Refusal('PASSWORD_WRONG', {})
@@ -118,13 +121,13 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
       const { username, role } = value
       const { succeeded, repeated, revision } = await book.administer({
         operationId: user.operationId,
-        // Nobody at all.
+        // No user exists yet.
         compare: [{ key: everybody, rangeEnd: prefixEnd(everybody), target: 'create', is: '=', revision: 0 }],
         success: [put(key, keyspace.user.encode(value))],
         entry: { actor: username, action: 'first-admin', subject: key, detail: { role } },
       })
       if (!succeeded) throw new Refusal('ALREADY_SET_UP', {})
-      // The id alone says nothing about who asks.
+      // A repeated `operationId` does not prove who is asking, so check the password.
       return repeated ? users.signIn(username, user.password) : sessions.open(value, revision)
     },
   }
@@ -135,7 +138,7 @@ async function read({ connection }: Uses<'connection' | 'replica' | 'book' | 'cl
   const key = keyspace.user.key(username)
   const kv = await connection.get(key).catch((error: unknown) => {
     if (!(error instanceof ClusterFailure) || error.kind !== 'unavailable') throw error
-    // Whoever can help is to get in when the cluster is what is broken. Nothing can be written then.
+    // An admin must be able to sign in to repair a broken cluster. Nothing can be written meanwhile.
     return connection.getOld(key)
   })
   return kv && { user: keyspace.user.read(kv), revision: kv.modRevision }

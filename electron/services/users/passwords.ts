@@ -13,7 +13,7 @@ export function hashPassword(password: string, salt?: Uint8Array): Promise<strin
 
 let nobody: Promise<string> | undefined
 
-/** Whether the password fits. Takes as long when there is nobody to compare with, so that it tells nothing of who exists. */
+/** Whether the password is right. Takes as long for an unknown user, so that timing does not reveal who exists. */
 export async function passwordFits(passwordHash: string | undefined, password: string): Promise<boolean> {
   nobody ??= hashPassword('nobody has this password')
   const fits = await verify(passwordHash ?? (await nobody), password.normalize('NFC'))

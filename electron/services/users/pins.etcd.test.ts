@@ -81,7 +81,7 @@ describe('a PIN', () => {
     expect(await guess(here, '0000')).toBe('PIN_LOCKED')
     expect(await guess(there, '4711')).toBe('PIN_LOCKED')
     expect(await records()).toEqual(['pin-set', 'pin-last-try'])
-    // Whoever's till it was typed at, and not the one whose PIN it is.
+    // The actor is the user at the till, not the PIN's owner.
     expect(await actors()).toEqual(['ines', 'mira'])
 
     await there.set(admin, { username: 'ines', pin: '9999' })

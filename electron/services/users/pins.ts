@@ -8,18 +8,18 @@ import { type Change, editRecord, found } from '../edit-record'
 import { editUser } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 
-/** Wrong PINs in a row, at whichever terminals, after which only a new PIN opens it again. */
+/** This many wrong tries in a row, at any terminals, lock a PIN until a new one is set. */
 export const wrongPinsAtMost = 5
 
 /** The short numbers with which supervisors say yes at somebody else's till. */
 export interface Pins {
-  /** A new PIN, for oneself or, by an admin, for anybody who may give approvals; it opens one that was locked. */
+  /** Sets and unlocks a PIN: the user's own or, for an admin, that of anybody who may give approvals. */
   set(
     by: SessionUser,
     input: { operationId?: string | undefined; username: string; pin: string },
   ): Promise<void>
   /**
-   * Who this PIN belongs to, when it fits. `asking` is whoever's till it is typed at.
+   * Returns the PIN's owner if the PIN is right. `asking` is the user at the till.
    * @throws Refusal `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`, or `FORBIDDEN` for somebody who may not give approvals
    */
   check(asking: Actor, username: string, pin: string): Promise<{ username: string; name: string }>
@@ -37,13 +37,13 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
       },
     )
 
-  /** Counts a try before the PIN is looked at: of many guesses at once, at many tills, no more than five are. */
+  /** Counts a try before checking the PIN, so that at most five concurrent guesses from any tills are checked. */
   const counted = (user: User): Change<User> => {
     if (!user.pinHash) throw new Refusal('PIN_NOT_SET', { name: user.name })
     const wrong = user.wrongPins ?? 0
     if (wrong >= wrongPinsAtMost) throw new Refusal('PIN_LOCKED', { name: user.name })
     const value = { ...user, wrongPins: wrong + 1 }
-    // The try that may lock it is a matter of record, whichever way it ends.
+    // The try that may lock the PIN is audited, whether or not it succeeds.
     return value.wrongPins === wrongPinsAtMost
       ? { value, action: 'pin-last-try', detail: { wrong } }
       : { value, unrecorded: true }

@@ -4,22 +4,22 @@ import type { SessionEnd, SessionUser, Standing } from '#shared/contract/session
 import { passwordMark, type User } from '../../keyspace'
 import { type Replica, type Told, toldState } from '../../replica'
 
-/** Who is signed in at this terminal. A session follows its user: it has their present role, and ends when they may not go on. */
+/** Who is signed in at this terminal. A session has its user's current role, and ends when the user loses access. */
 export interface Sessions {
-  /** @param revision of the cluster, at which the user was as given */
+  /** @param revision the cluster revision at which `user` was read */
   open(user: User, revision: number): { token: string; user: SessionUser }
   whoIs(token: string): SessionUser | undefined
-  /** How it stands, until it is over; undefined when there is none. */
+  /** The session's state, until it ends; undefined if there is no such session. */
   standing(token: string): Told<Standing> | undefined
-  /** This one goes on when its user gets the password of this hash. */
+  /** Lets this session continue when its user's password changes to this hash. */
   outlive(token: string, passwordHash: string): void
   signOut(token: string): void
 }
 
 interface Session {
-  /** The picture tells of its user from this revision on. */
+  /** The replica's data about the user applies from this revision on. */
   since: number
-  /** Marks of the passwords it is good for. */
+  /** Marks of the passwords for which the session is valid. */
   passwords: Set<string>
   told: ReturnType<typeof toldState<Standing>>
 }
@@ -37,7 +37,7 @@ export function createSessions(replica: Replica): Sessions {
     if (before.is === 'over' || replica.state.revision < since) return
     const { username, role } = before.user
     const now = replica.state.staff.get(username)
-    // Of customers there is no picture, and they may do nothing at a till.
+    // The replica has no customers, and they may do nothing at a till.
     if (!now && role === 'customer') return
     if (now?.state !== 'active') return end(token, 'disabled')
     if (!passwords.has(replica.state.passwords.get(username) ?? '')) return end(token, 'password-changed')

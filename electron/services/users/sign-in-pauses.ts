@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/errors/refusals'
 import type { Clock } from '../clock'
 
-/** So many wrong passwords in a row are a slip of the hand; after them each further one doubles the pause. */
+/** Pauses begin at this many wrong passwords in a row. Each further wrong password doubles the pause. */
 const freeTries = 5
 const firstPauseMs = 5_000
 const longestPauseMs = 300_000

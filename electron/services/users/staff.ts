@@ -11,7 +11,8 @@ import { hashPassword } from './passwords'
 
 /**
  * An admin changes the name, the rights or the password of somebody who works here.
- * @throws Refusal `OWN_ACCOUNT` for one's own rights and password, `NOT_FOUND`, `EDITED_MEANWHILE`, `ACCOUNT_DISABLED`, `FORBIDDEN`
+ * @throws Refusal `OWN_ACCOUNT` for one's own rights and password, `NOT_FOUND`, `EDITED_MEANWHILE`, `ACCOUNT_DISABLED`,
+ * `FORBIDDEN`
  */
 export async function changeStaff(
   options: { connection: Connection; book: Book },

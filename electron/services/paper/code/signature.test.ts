@@ -50,7 +50,7 @@ describe('a signed ticket', () => {
     const signedAt = (instant: string) =>
       verifyTicket(createSigner('T01', northKey, at(instant)).sign(ticket), () => keys)
     expect(signedAt('2026-11-21T19:00:01Z').outcome).toBe('revoked')
-    // The thief's clock says what the thief wants: that is never called genuine.
+    // A thief can backdate a ticket, so an earlier date never makes it genuine.
     for (const before of ['2026-11-21T18:59:00Z', '2020-01-01T00:00:00Z'])
       expect(signedAt(before)).toMatchObject({ outcome: 'ask', ticket, revokedAt })
     expect(verifyTicket(after.sign(ticket), () => keys).outcome).toBe('genuine')

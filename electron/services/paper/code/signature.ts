@@ -54,20 +54,19 @@ export type Verified =
   | { outcome: 'unknown-terminal'; terminalId: string }
   /** Signed after its key was revoked. */
   | { outcome: 'revoked'; terminalId: string }
-  /** Its key was revoked, and it says that it was signed before: ask the order whether it has this ticket. */
+  /** Dated before its key was revoked: check whether the order has this ticket. */
   | { outcome: 'ask'; ticket: TicketCode; revokedAt: string }
-  /** A byte of it is not what the terminal signed. */
+  /** The code differs from what the terminal signed. */
   | { outcome: 'changed'; terminalId: string }
 
 /**
- * Looks at a code with nothing but the list of terminals' public keys: no network, no cluster.
+ * Verifies a code with only the terminals' public keys: no network, no cluster.
  *
- * What that can know when a key was revoked, because its computer was stolen: a code that says it was signed after that
- * moment was signed by nobody who should have. One that says it was signed before may be a customer's, or the thief's:
- * the time in it is the signer's word, and who has the key can sign any. So neither is called genuine. A door that can
- * ask looks whether the order has this place at this issue, which a thief cannot make true; one that cannot ask leaves
- * it to a person. Another terminal makes such a ticket good again by a reprint. A list of keys that is older than the
- * revocation does not know of it: doors renew it before they open.
+ * A code signed with a revoked (stolen) key is never called genuine. If it is dated after the revocation, it is
+ * invalid. If it is dated before, it may be a customer's or the thief's, because the signer chooses the date. An online
+ * door then checks that the order has this place at this issue, which a thief cannot fake. An offline door leaves the
+ * decision to a person. A reprint at another terminal makes the ticket valid again. An old list of keys lacks the
+ * revocation, so doors renew their list before they open.
  */
 export function verifyTicket(text: string, keysOf: (terminalId: string) => readonly TicketKey[]): Verified {
   const read = readTicketCode(text)
@@ -80,7 +79,7 @@ export function verifyTicket(text: string, keysOf: (terminalId: string) => reado
   if (!signer) return { outcome: 'changed', terminalId }
   const { revokedAt } = signer
   if (revokedAt === undefined) return { outcome: 'genuine', ticket }
-  // A code knows seconds: what was signed in the very second of it was signed before, or is asked about.
+  // A code's time has whole seconds. A code from the second of the revocation counts as signed before it.
   return Math.floor(Date.parse(revokedAt) / 1_000) < Date.parse(ticket.issuedAt) / 1_000
     ? { outcome: 'revoked', terminalId }
     : { outcome: 'ask', ticket, revokedAt }

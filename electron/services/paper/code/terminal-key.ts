@@ -12,7 +12,7 @@ export interface TerminalKey {
   /** @throws Refusal `TICKET_KEY_REVOKED` */
   signer(): Signer
   /**
-   * Lists the public key in the terminal's permanent record, where it does not stand yet: the door goes by that.
+   * Adds the public key to the terminal's permanent record, if it is missing. The door relies on that list.
    * @throws ClusterFailure
    */
   list(): Promise<void>
@@ -43,7 +43,7 @@ export async function openTerminalKey(options: Options): Promise<TerminalKey> {
         throw new Refusal('TICKET_KEY_REVOKED', {})
       return signer
     },
-    // Not a key after one that was revoked.
+    // A key that follows a revoked key is not listed.
     async list() {
       await editTill(options, { username: terminalId }, { terminalId }, till =>
         isListed(till, signer.publicKey) || isRevoked(till, signer.publicKey)
@@ -71,7 +71,7 @@ export async function openTerminalKey(options: Options): Promise<TerminalKey> {
 const isListed = ({ ticketKeys = [] }: StoredTerminal, publicKey: string) =>
   ticketKeys.some(each => each.publicKey === publicKey)
 
-/** Whether a key was revoked; or is none that was given out, after one that was. */
+/** Whether the key is revoked, or is unlisted while the last listed key is revoked. */
 function isRevoked(terminal: StoredTerminal | undefined, publicKey: string): boolean {
   const listed = terminal?.ticketKeys ?? []
   const own = listed.find(each => each.publicKey === publicKey) ?? listed.at(-1)
@@ -88,7 +88,7 @@ async function ownSigner({ terminalId, ticketKey, clock, log }: Options): Promis
     const kept = await ticketKey.read()
     if (kept) return createSigner(terminalId, kept, clock)
   } catch (error) {
-    // What it signed stays good: its public key stays in the list.
+    // Tickets signed with the old key stay valid: its public key stays in the list.
     log.warn(
       { 'event.action': 'ticket-key-unreadable', err: error },
       'could not read the ticket key; creating a new one',

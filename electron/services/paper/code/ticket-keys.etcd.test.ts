@@ -28,7 +28,7 @@ it('of a stolen computer is revoked from another till, and lets nobody in that i
   await using stolen = await startPrintingTill()
   const before = await sellSeats(stolen.page, 3)
   await until(stolen.page, jobIs('printed'))
-  // A second later, so that its papers tell before from after.
+  // Wait, so that the ticket's date is clearly before the revocation.
   await expect
     .poll(() => Date.now() - Date.parse(before.order.startedAt), { timeout: 5_000 })
     .toBeGreaterThan(2_000)
@@ -57,14 +57,14 @@ it('of a stolen computer is revoked from another till, and lets nobody in that i
       .poll(async () => (await till.paper.ticketKeys({})).terminals[0]?.keys[0])
       .toMatchObject({ publicKey, reason, revokedBy: admin.username })
 
-  // The paper from before: its signature is right, and whether it is a customer's only its order knows.
+  // The earlier ticket has a correct signature, but only its order can show that it is a customer's.
   const door = await doorOf(stolen.namespace)
   expect(door(stolen.printer.sheets[0]?.code)).toMatchObject({
     outcome: 'ask',
     ticket: { slot: 3, orderId: before.order.orderId },
   })
 
-  // The till itself sells on, and puts no dead ticket on paper: not by itself, not as a document.
+  // The till goes on selling, but makes no invalid ticket, neither on the printer nor as a PDF.
   const sold = await sellSeats(stolen.page, 5)
   const failed = await until(stolen.page, jobIs('failed'))
   expect(failed.jobs[0]).toMatchObject({ number: sold.order.number, problem: 'key-revoked' })
@@ -74,7 +74,7 @@ it('of a stolen computer is revoked from another till, and lets nobody in that i
   // Another till can.
   expect((await page.paper.pdf(document)).fileName).toContain(sold.order.number)
 
-  // An admin at that till draws it a new key; what waited is printed, and good.
+  // An admin at that till creates a new key. The waiting ticket is then printed, and is valid.
   await stolen.page.paper.renewTicketKey({ operationId: newId() })
   await stolen.page.paper.retry({ jobId: failed.jobs[0]?.jobId ?? '' })
   await stolen.printer.printed(2)

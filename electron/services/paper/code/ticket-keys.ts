@@ -18,8 +18,9 @@ export function ticketKeysOf(state: ReplicaState, ownId: string): TicketKeysOf[]
 }
 
 /**
- * Revokes a key of any terminal, its reason in the audit trail: what it signs from now on lets nobody in, and a terminal
- * whose newest key it was signs no more (terminal-key.ts). A key that is revoked stays as it was.
+ * Revokes a key of any terminal and records the reason in the audit trail. Tickets signed with it from now on let
+ * nobody in. If it is the terminal's newest key, the terminal stops signing (terminal-key.ts). Revoking a key again
+ * changes nothing.
  * @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE`
  */
 export async function revokeTicketKey(

@@ -26,7 +26,7 @@ export interface Item {
   amount: string
 }
 
-/** What stands on a receipt or an invoice, as text. */
+/** The text of a receipt or an invoice. */
 export interface AccountPaper {
   house: PaperHouse
   /** The house's tax number and bank account, a line each. */
@@ -40,7 +40,7 @@ export interface AccountPaper {
   /** Tickets, discounts and fees; none where the total is the tickets alone. */
   sums: Sum[]
   total: Sum
-  /** What is in the total. */
+  /** The taxes included in the total. */
   taxes: Sum[]
   /** How it was paid, given back, or is still to be paid. */
   settlement: Sum[]
@@ -186,7 +186,7 @@ function settlementOf({ payments, refunds, currency, status, totalMinor }: Order
 const refundName = (method: Payment['method'], isDue: boolean) =>
   (isDue ? text.refundDue : text.refunded)(methodWords[method])
 
-/** A gift card's code is money: no more of it than tells two cards apart. */
+/** A gift card's code is money, so print only enough of it to tell two cards apart. */
 function paymentName({ method, cardLastFour, reference }: Payment): string {
   const tail = method === 'gift' ? reference?.slice(-4) : cardLastFour
   if (method === 'transfer' && reference) return `${methodWords[method]} ${reference}`

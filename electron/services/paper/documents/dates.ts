@@ -1,7 +1,7 @@
 /** English with the day before the month and a 24-hour clock, as on the screens. */
 const locale = 'en-GB'
 
-/** Making one takes longer than drawing a ticket. */
+/** Cached, because creating a formatter takes longer than drawing a ticket. */
 const formats = new Map<string, Intl.DateTimeFormat>()
 
 function told(instant: string, timeZone: string, options: Intl.DateTimeFormatOptions): string {

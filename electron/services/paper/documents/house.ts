@@ -1,13 +1,13 @@
 import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 
-/** What stands on every paper of this house. */
+/** The house's details, printed on every paper. */
 export interface PaperHouse {
   name: string
-  /** Street and town, where the house says them. */
+  /** Street and town, if set. */
   address?: string | undefined
   taxNumber?: string | undefined
   bankAccount?: string | undefined
-  /** An IANA zone: the one times are told in. */
+  /** The IANA zone of printed times. */
   timeZone: string
   /** The colour of the house, such as `#1f4fd6`. */
   accent: string

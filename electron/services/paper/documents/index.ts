@@ -18,10 +18,10 @@ import { type TicketPaper, ticketPaper } from './ticket'
 export interface Documents {
   /** The tickets of an order that are asked for. @throws Refusal `NOT_ITS_TICKETS`, `ORDER_IS` unless it is sold */
   ticketsOf(order: Order, places?: readonly Place[]): TicketLine[]
-  /** A piece of paper of a job, for the roll; nothing where the ticket was given back or issued anew since. */
+  /** Renders one piece of a job for the roll. Empty if the ticket has since been given back or reissued. */
   piece(job: StoredJob, piece: number, order: Order, widthMm: WidthMm): Promise<Uint8Array>
   testPage(widthMm: WidthMm): Promise<Uint8Array>
-  /** @throws Refusal `NOT_FOUND` for an invoice that there is not, and as `ticketsOf` */
+  /** @throws Refusal `NOT_FOUND` for a missing invoice, and as `ticketsOf` */
   pdf(what: {
     orderId: string
     what: DocumentKind

@@ -1,7 +1,7 @@
 import type { Order } from '#shared/domain/order'
 import { hasValidTickets, orderStates } from '#shared/domain/order-states'
 
-/** Every word that stands on paper beside what the house, the order and the customer say. */
+/** All fixed wording on papers. */
 export const paperText = {
   row: 'Row',
   seat: 'Seat',

@@ -8,7 +8,7 @@ import type { PaperHouse } from './house'
 import { seatOf } from './places'
 import { paperText } from './text'
 
-/** What stands on one ticket, as text. How it looks is its printer's matter. */
+/** The text of one ticket. The roll and the PDF each have their own layout. */
 export interface TicketPaper {
   house: PaperHouse
   eventName: string
@@ -21,7 +21,7 @@ export interface TicketPaper {
   /** When the doors open, where the event says so. */
   doors: string | undefined
   areaName: string
-  /** In large letters; without one the area is. */
+  /** Printed in large letters. Without a seat, the area is printed large instead. */
   seat: { row: string; seat: string } | undefined
   /** A place that is neither a row's seat nor just the area: in large letters, too. */
   placeLabel: string
@@ -56,7 +56,7 @@ const onTicket: Record<
   currency: 'own-place',
 }
 
-/** The ticket of one line of an order. `signer` is the terminal's that prints it. */
+/** The ticket of one line of an order. `signer` belongs to the printing terminal. */
 export function ticketPaper(
   order: Pick<Order, 'orderId' | 'number' | 'currency'>,
   line: TicketLine,

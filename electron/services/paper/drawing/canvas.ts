@@ -18,12 +18,12 @@ const files = [
   ),
 ]
 const familyOf = (n: number) => `Paper ${n}`
-/** Where none of ours has a letter, the system's fonts are asked: those of Chinese, for instance. */
+/** System fonts supply the letters that our fonts lack, such as Chinese. */
 const families = `${files.map((_, n) => `'${familyOf(n)}'`).join(', ')}, sans-serif`
 
 let loaded: Promise<CanvasLibrary> | undefined
 
-/** The library that draws, with the letters of our own: loaded once, when something is first drawn. */
+/** Loads the drawing library and our fonts once, on first use. */
 export function loadCanvas(): Promise<CanvasLibrary> {
   loaded ??= load()
   return loaded
@@ -31,7 +31,7 @@ export function loadCanvas(): Promise<CanvasLibrary> {
 
 async function load(): Promise<CanvasLibrary> {
   const library = await import('@napi-rs/canvas')
-  // Read, not named: in a packaged application they stand in an archive, which only Node can look into.
+  // Pass bytes, not paths: in a packaged application the fonts are in an archive that only Node can read.
   const fonts = await Promise.all(files.map(file => readFile(resolve(file))))
   for (const [n, font] of fonts.entries()) library.GlobalFonts.register(font, familyOf(n))
   return library
@@ -42,6 +42,6 @@ export type Weight = 400 | 500 | 600 | 700 | 800
 /** Writes in this weight and size (in the sheet's units) from now on. */
 export function useFont(sheet: Sheet, weight: Weight, size: number): void {
   sheet.font = `${size}px ${families}`
-  // The library asks a variable font for another weight by this alone; by the other way it smears the regular one.
+  // Only this setting selects a variable font's weight. A weight in `font` just smears the regular face.
   sheet.fontVariationSettings = `"wght" ${weight}`
 }

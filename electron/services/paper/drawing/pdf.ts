@@ -5,7 +5,7 @@ import { accountPage, drawAccount } from './account-page'
 import { loadCanvas } from './canvas'
 import { drawCut, drawTicket, ticketPage } from './ticket-page'
 
-/** How many tickets are drawn before the terminal sees to something else: a few milliseconds' work. */
+/** How many tickets are drawn before the terminal yields to other work: a few milliseconds' work. */
 const pagesAtOnce = 3
 /** A ticket is a third of A4. */
 const ticketsOnSheet = 3

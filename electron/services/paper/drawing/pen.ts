@@ -14,18 +14,18 @@ export interface Style {
   size: number
   weight?: Weight
   color?: string
-  /** `start`, unless said: the side on which the text's own letters begin. */
+  /** The default is `start`: the side on which the text's script begins. */
   align?: 'start' | 'left' | 'right' | 'center'
   /** Between letters, in the sheet's units. */
   spacing?: number
 }
 
-/** Writes on a sheet: every text is fitted into a width, and runs the way its letters do. */
+/** Writes on a sheet. Every text is fitted into a width and follows its script's direction. */
 export interface Pen {
   readonly sheet: Sheet
-  /** One line with its foot at `y`. @returns how wide it is. */
+  /** One line with its baseline at `y`. @returns how wide it is. */
   line(text: string, x: number, y: number, width: number, style: Style): number
-  /** At most `most` lines, `lead` apart, the first with its foot at `y`. @returns the foot of the last. */
+  /** At most `most` lines, `lead` apart, the first with its baseline at `y`. @returns the last baseline. */
   lines(
     text: string,
     at: { x: number; y: number; width: number; most: number; lead: number },
@@ -35,7 +35,7 @@ export interface Pen {
   measure(text: string, style: Style): number
   box(x: number, y: number, width: number, height: number, color: string, radius?: number): void
   rule(x: number, y: number, width: number, color?: string): void
-  /** A QR code with medium correction, as `size` as its whole edge without its quiet zone. */
+  /** A QR code with medium error correction. `size` is its edge length without the quiet zone. */
   code(text: string, x: number, y: number, size: number): void
 }
 
@@ -85,14 +85,14 @@ export function createPen(sheet: Sheet): Pen {
         .map(row => row.slice(1, -1))
       const module = size / rows.length
       sheet.fillStyle = ink.strong
-      // Each run by itself: as one path it takes twice as long, and twice the room in a document.
+      // Draw each run separately: a single path takes twice the time, and twice the space in a document.
       for (const [row, modules] of rows.entries())
         for (let from = 0; from < modules.length; from++) {
           if (!modules[from]) continue
           const start = from
           while (modules[from + 1]) from++
           const width = (from - start + 1) * module
-          // A little higher than it is: nothing shines through between two rows.
+          // Slightly too tall, so that no gap shows between rows.
           sheet.fillRect(x + start * module, y + row * module, width, module * 1.06)
         }
     },

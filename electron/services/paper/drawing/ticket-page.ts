@@ -6,7 +6,7 @@ import { createPen, ink, type Pen } from './pen'
 /** A third of A4, in points: it goes into a long envelope, and onto a telephone. */
 export const ticketPage = { width: 595.28, height: 280.63 }
 
-/** The house's own colour, with its name up along it. */
+/** The width of the band in the house's colour, which carries the house's name. */
 const band = 40
 const left = 62
 /** Where the stub with the code begins. */

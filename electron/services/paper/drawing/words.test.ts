@@ -3,7 +3,7 @@ import { directionOf, fitted, plain, wrapped } from './words'
 
 const family = '👨‍👩‍👧‍👦'
 const graphemes = new Intl.Segmenter('en', { granularity: 'grapheme' })
-/** As a printer counts that takes one column for each letter. */
+/** Measures like a printer that uses one column for each letter. */
 const columns = (text: string) => [...graphemes.segment(text)].length
 
 describe('a name that does not fit', () => {

@@ -1,18 +1,18 @@
 const graphemes = new Intl.Segmenter('en', { granularity: 'grapheme' })
 
-/** More than this of a text fits on no paper: the rest is not even measured. */
+/** No paper fits a longer text, so the rest is not even measured. */
 const mostUnits = 1_000
 const ellipsis = '…'
 
 /** How wide a text is, in whatever the paper counts: dots, points, columns. */
 export type Measure = (text: string) => number
 
-/** A name as it may stand on paper: in one line, without what would steer a printer. */
+/** Makes a text safe to print: one line, without control characters. */
 export function plain(text: string): string {
   return text.replace(/[\p{Cc}\p{Zl}\p{Zp}\s]+/gu, ' ').trim()
 }
 
-/** The letters of a text as people count them, and as they may be cut: an emoji of a whole family is one. */
+/** Splits a text into graphemes, between which it may be cut. A family emoji is one grapheme. */
 function lettersOf(text: string): string[] {
   const letters = Array.from(graphemes.segment(text.slice(0, mostUnits)), ({ segment }) => segment)
   // The cut through a very long text may have gone through its last letter.

@@ -3,13 +3,13 @@ import { open } from 'node:fs/promises'
 import { connect } from 'node:net'
 import type { PrinterAddress } from '#shared/domain/printer'
 
-/** The way to a printer, open. */
+/** An open connection to a printer. */
 export interface Line {
   /** Settles when the bytes have left this computer. */
   send(bytes: Uint8Array): Promise<void>
   /** Whether anything can come back: a device file is only written. */
   readonly answers: boolean
-  /** Says what comes back, byte by byte. */
+  /** Calls `listener` with each byte from the printer. */
   onByte(listener: (byte: number) => void): void
   /** Rejects when the line breaks; never resolves. */
   readonly broken: Promise<never>
@@ -68,7 +68,7 @@ function networkLine({ host, port }: Extract<PrinterAddress, { kind: 'network' }
           }),
         close: () =>
           new Promise(done => {
-            // A printer that does not hang up in its turn is left.
+            // Drop the connection if the printer does not close its side.
             socket.setTimeout(hangUpWithinMs, () => socket.destroy())
             socket.resume()
             socket.end(() => done())
@@ -80,7 +80,7 @@ function networkLine({ host, port }: Extract<PrinterAddress, { kind: 'network' }
 }
 
 async function deviceLine({ path }: Extract<PrinterAddress, { kind: 'device' }>): Promise<Line> {
-  // Only what is there: a file must not be made where a printer was pulled out.
+  // Open without creating: an unplugged printer's device must not be replaced by a plain file.
   const file = await open(path, constants.O_WRONLY).catch((cause: unknown) => {
     throw new PrinterOff(`no printer at ${path}`, { cause })
   })

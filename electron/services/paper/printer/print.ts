@@ -4,34 +4,32 @@ import { drawerKick } from '../roll/papers'
 import { type Line, openLine } from './line'
 import { askPrinted, askStatus, isPrintedByte, isStatusByte, type PrinterStatus, statusOf } from './status'
 
-/** What is told of a printer while it works. */
+/** A printer's status during a job. */
 export type PrinterNews =
   | PrinterStatus
-  /** It has taken a paper and does not say that it is printed. */
+  /** The printer accepted a piece but has not confirmed printing it. */
   | { problem: 'slow'; paperLow: boolean }
 
 export interface PrintHooks {
-  /** Called before the first byte of a piece of paper leaves: what is not written down then may not be sent. */
+  /** Called before the first byte of a piece leaves. A piece must not be sent unless this has recorded it. */
   sending(piece: number): Promise<void>
   /** So many pieces are out of the printer, as far as can be known. */
   printed(pieces: number): void
   news(news: PrinterNews): void
 }
 
-/** How long a printer has for its first word; one that is silent then is printed on without asking. */
+/** How long to wait for a printer's first answer. A silent printer gets the job without status checks. */
 const firstWordMs = 700
 /** How often a printer that does not print is asked why. */
 const askAgainMs = 1_000
-/** After so long without a word that a piece is printed, the printer is called slow. */
+/** A printer that confirms no piece for this long is reported as slow. */
 const slowAfterMs = 3_000
-/** Pieces on their way at one time: so few are in doubt when something breaks. */
+/** How many pieces may be unconfirmed at once. Only these are in doubt after a failure. */
 const onTheWay = 2
 
 /**
- * Prints pieces of paper, one after another, on the printer at `address`; the drawer's kick is the first thing sent.
- * A printer that answers is waited for, also while somebody puts in a new roll; what is sent to one that does not is
- * printed as far as can be known.
- *
+ * Prints pieces of paper one after another on the printer at `address`. The drawer's kick is sent first. Waits for a
+ * printer that answers, even during a roll change. If the printer never answers, sent pieces count as printed.
  * @throws PrinterOff when it is not there, or hangs up; the signal's reason when that aborts
  */
 export async function printOn(
@@ -58,8 +56,8 @@ export async function printOn(
 }
 
 /**
- * Asks the printer at `address` how it is.
- * @returns nothing of one that is there and does not say
+ * Queries the status of the printer at `address`.
+ * @returns undefined if the printer is reachable but does not answer
  * @throws PrinterOff
  */
 export async function askPrinter(address: PrinterAddress): Promise<PrinterStatus | undefined> {
@@ -95,9 +93,9 @@ async function printPieces(
 interface Heard {
   printed: number
   status: PrinterStatus | undefined
-  /** Asks how it is; the answer comes into `status`. */
+  /** Requests the status; the answer is stored in `status`. */
   ask(): Promise<void>
-  /** Settles with the printer's next word, or after `ms`. */
+  /** Resolves at the printer's next answer, or after `ms`. */
   word(ms: number): Promise<void>
 }
 
@@ -134,7 +132,7 @@ function listen(line: Line): Heard {
   return heard
 }
 
-/** How the printer says it is; nothing when it does not answer. */
+/** The printer's status; undefined if it does not answer. */
 async function answerOf(printer: Heard): Promise<PrinterStatus | undefined> {
   printer.status = undefined
   await printer.ask()
@@ -156,7 +154,7 @@ async function untilWell(printer: Heard, hooks: PrintHooks, signal: AbortSignal)
   }
 }
 
-/** Waits until so many pieces are printed, and tells meanwhile what keeps the printer from it. */
+/** Waits until this many pieces are printed, and reports the printer's problems meanwhile. */
 async function untilPrinted(
   printer: Heard,
   pieces: number,

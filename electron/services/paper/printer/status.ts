@@ -1,4 +1,4 @@
-/** How a printer is, as far as it says so itself. */
+/** The status that a printer reports. */
 export interface PrinterStatus {
   /** Why it does not print, or nothing when it does. */
   problem?: 'out-of-paper' | 'cover-open' | 'fault'

@@ -43,7 +43,7 @@ export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<
   return roll.cut()
 }
 
-/** The largest letters in which each fits its half: a seat is never shortened. */
+/** The largest size at which row and seat each fit half the width. A seat is never shortened. */
 function largest({ row, seat }: { row: string; seat: string }, widthMm: WidthMm): 1 | 2 | 3 | 4 {
   const half = rollWidth[widthMm].columns / 2
   return ([4, 3, 2] as const).find(size => Math.max(row.length, seat.length) * size < half) ?? 1
@@ -79,7 +79,7 @@ export async function rollAccount(paper: AccountPaper, widthMm: WidthMm): Promis
   return roll.cut()
 }
 
-/** What a manager looks at to see whether a printer is set up well. */
+/** The test page with which a manager checks a printer's setup. */
 export async function rollTest(house: { name: string }, widthMm: WidthMm): Promise<Uint8Array> {
   const roll = createRoll(widthMm)
   await roll.text(house.name, { bold: true, align: 'center' })

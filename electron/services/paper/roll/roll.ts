@@ -5,7 +5,9 @@ import { fitted, plain, wrapped } from '../drawing/words'
 
 export type WidthMm = 58 | 80
 
-/** What fits across the paper: letters of the printer's own font, and its dots (8 to the millimetre, margins left out). */
+/**
+ * What fits across the paper: letters of the printer's own font, and its dots (8 to the millimetre, margins left out).
+ */
 export const rollWidth = {
   58: { columns: 32, dots: 384, codeModule: 6 },
   80: { columns: 48, dots: 576, codeModule: 7 },
@@ -27,10 +29,10 @@ const isOwn = (text: string) => [...text].every(letter => ownLetters.has(letter)
 /** One line, with the minus that every printer has. */
 const ownForm = (text: string) => plain(text).replaceAll('−', '-')
 const lettersIn = (text: string) => text.length
-/** Of one line of the printer's letters. */
+/** The height of one line in the printer's own font. */
 const lineDots = 30
 
-/** A value, and what it is. */
+/** A value and its label. */
 export interface Field {
   name: string
   value: string
@@ -41,7 +43,7 @@ export interface Field {
  * line with any other letter goes as a picture of itself.
  */
 export interface Roll {
-  /** At most `most` lines (one, unless said) of a text. */
+  /** Prints a text on at most `most` lines (default: one). */
   text(text: string, style?: RollStyle, most?: number): Promise<void>
   /** A line in white on black, all across the paper. */
   banner(text: string): Promise<void>
@@ -118,7 +120,7 @@ export function createRoll(widthMm: WidthMm): Roll {
       const half = Math.floor(columns / size / 2)
       const [one, other] = [ownForm(left.value), ownForm(right.value)]
       if (!isOwn(one + other)) return pictureOf([left, right], size)
-      // Too long for its half, each has a line of its own.
+      // If a value is too long for its half, each field gets its own line.
       if (Math.max(one.length, other.length) >= half) {
         for (const { name, value } of [left, right])
           await roll.text(`${name} ${value}`, { size, bold: true, align: 'center' }, 3)

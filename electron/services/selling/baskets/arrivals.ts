@@ -40,8 +40,8 @@ export function watchArrivals(options: WatchArrivalsOptions): { close(): void } 
 }
 
 /**
- * Takes a basket of this terminal that stands in the cluster under its care, with the time its lease leaves it. Call
- * it in the basket's turn.
+ * Adopts a basket that the cluster has for this terminal, with the time left on its lease. Call it in the basket's
+ * turn.
  */
 export async function adopt(
   options: {

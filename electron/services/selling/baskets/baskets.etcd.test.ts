@@ -108,7 +108,7 @@ describe('a basket put aside', () => {
     expect(await house.keys.get(basket.key)).toBeUndefined()
     expect(await tillOf(north)).toEqual([])
 
-    // The old lease takes nothing along.
+    // Revoking the old lease deletes nothing.
     await house.keys.leases.revoke(basket.leaseId)
     const name = { terminalId: 'T01', basketId: aside.stored.basketId }
     const recall = (till: TestTerminal, sale = newSale()) =>
@@ -268,7 +268,7 @@ describe('a supervisor', () => {
     })
     await baskets.free(chief, { terminalId: 'T01', basketId: b.basketId, places: [place(1)] })
     expect(await claimOf(1)).toBeUndefined()
-    // What is left hangs where it hung.
+    // The remaining basket and claim keep their lease.
     expect((await house.keys.get(b.basket.key))?.leaseId).toBe(b.basket.leaseId)
     expect((await claimOf(2))?.leaseId).toBe(b.basket.leaseId)
     await baskets.free(chief, { terminalId: 'T01', basketId: b.basketId })

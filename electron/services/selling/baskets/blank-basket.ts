@@ -5,7 +5,7 @@ import type { Seller } from '../seller'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBasket } from './open-baskets'
 
-/** Makes baskets that are not in the cluster yet: what the first step on one opens it with, on a lease for it. */
+/** Makes empty baskets, each with a lease. The first step on a basket writes it to the cluster. */
 export function blankBaskets(options: {
   terminalId: string
   clock: Clock
@@ -27,7 +27,7 @@ export function blankBaskets(options: {
         openedAt: instantOf(clock),
         openUntil: new Date(clock.now() + ttl).toISOString(),
         stepId: newId(),
-        // Replaced by the first place's.
+        // Replaced by the first place's currency.
         currency: 'XXX',
         lines: [],
         extensions: 0,

@@ -15,7 +15,7 @@ it('holds on another lease when the one for new baskets is over', async () => {
   const second = await till.selling.hold(till.seller, { ...newSale(), wanted: seats(2) })
   expect(second.leaseId).not.toBe(leaseId)
   expect(second.stored.lines).toMatchObject([{ slot: 2 }])
-  // What hung on it is over, and is not opened again by asking for more.
+  // The basket on the dead lease has ended, and another hold does not reopen it.
   const more = till.selling.hold(till.seller, { ...first, wanted: seats(3) })
   await expect(more).rejects.toMatchObject({ code: 'HOLD_EXPIRED' })
 })

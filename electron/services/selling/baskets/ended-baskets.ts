@@ -4,19 +4,19 @@ import { Refusal } from '#shared/errors/refusals'
 import type { BasketEndDetail, Replica } from '../../../replica'
 import { holdExpired } from '../places/conflicts'
 
-/** `gone`: it was there and is not any more, and nothing here ended it. */
+/** `gone`: the basket disappeared, and this terminal did not end it. */
 export type EndReason = 'sold' | 'released' | 'expired' | 'gone' | 'moved'
 
 interface End {
   why: EndReason
   key: string
   lines: readonly TicketLine[]
-  /** Where a move of ours took it. */
+  /** The basket's new id, if this terminal moved it. */
   movedTo?: string | undefined
   by?: BasketEndDetail | undefined
 }
 
-/** The baskets of this terminal that are over, and what is said to somebody who still asks for one. */
+/** This terminal's ended baskets, and the refusal for a request that still names one. */
 export interface EndedBaskets {
   has(basketId: string): boolean
   remember(basketId: string, end: End): void
@@ -41,7 +41,7 @@ export function createEndedBaskets(replica: Replica): EndedBaskets {
     refusal(basketId) {
       const end = over.get(basketId)
       if (end?.why === 'sold' || end?.why === 'released') return new Refusal('BASKET_CHANGED', {})
-      // The audit record of whoever took it may have come after the answer that it is gone.
+      // The audit record that says who took the basket may arrive after the answer that it is gone.
       const by = end && (end.by ?? replica.state.basketEnds.get(end.key))
       if (by) return new Refusal('BASKET_TAKEN', by)
       const lines = end?.lines ?? []

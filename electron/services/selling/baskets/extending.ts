@@ -14,14 +14,13 @@ import { dropTxn } from './transactions'
 /** Giving a basket more time. */
 export interface Extending {
   /**
-   * Gives it the whole hold time again. Basket and claims stay on their lease, which is renewed; only when a message
-   * on that lease had no answer, and so it must not be renewed, do they move to another one: the basket then has the
-   * id `newBasketId`.
+   * Gives the basket the full hold time again by renewing its lease. A lease with an unanswered message must not be
+   * renewed: the basket and its claims then move to a new lease, under `newBasketId`.
    */
   extend(seller: Seller, input: { basketId: string; newBasketId: string }): Promise<OpenBasket>
 }
 
-/** How often the basket was given more time, with this time. @throws Refusal when it is enough. */
+/** The basket's number of extensions, including this one. @throws Refusal above the house's limit */
 export function oneMore(replica: Replica, stored: { extensions?: number | undefined }): number {
   const { maxExtensions } = holdLimits(replica)
   const extensions = (stored.extensions ?? 0) + 1
@@ -47,7 +46,7 @@ export function createExtending(options: ExtendingOptions): Extending {
       throw baskets.moved(basket, await connection.get(basket.key))
     })
     if (leftMs === undefined) return undefined
-    // The house may have changed its hold time since the lease was granted, which cannot be given more.
+    // The house's hold time may have changed since the lease was granted, but a lease's TTL is fixed.
     const forMs = Math.min(leftMs, holdTtlMs())
     const deadline = clock.monotonic() + forMs
     const { modRevision: basketRevision, leaseId } = basket

@@ -14,7 +14,7 @@ import type { Seller } from '../seller'
 import type { HoldingInTurn } from './holding'
 import type { OpenBasket, OpenBaskets } from './open-baskets'
 
-/** As many as one transaction can compare one by one, and a few over for basket and ticket types. */
+/** One compare for each place. This leaves a few compares for the basket and the ticket types. */
 const placesPerStep = 100
 
 export interface HeldGroup {
@@ -35,7 +35,7 @@ export interface Groups {
   holdGroup(seller: Seller, input: GroupWanted): Promise<HeldGroup>
 }
 
-/** What stands in the way of a step, but not of the ones before it. */
+/** Refusals that stop one step but leave the earlier steps valid. */
 const shortages: readonly RefusalCode[] = ['SEAT_TAKEN', 'SOLD_OUT']
 
 export function createGroups(options: {
@@ -46,7 +46,7 @@ export function createGroups(options: {
 }): Groups {
   const { connection, replica, baskets, holding } = options
 
-  /** The free places of each area of the events, by a count that is true of the whole cluster. */
+  /** The free places of each area of the events, counted by the cluster. */
   const placesLeft = async (eventIds: ReadonlySet<string>): Promise<PlacesLeft[]> => {
     const areas = [...eventIds].flatMap(eventId =>
       [...(replica.state.houses.get(eventId)?.areas.values() ?? [])].flatMap(({ area }) => area?.value ?? []),
@@ -60,7 +60,7 @@ export function createGroups(options: {
     )
   }
 
-  /** How many of a standing part there can be. */
+  /** How many places a standing part can get. */
   const roomFor = (part: GroupPart & { pick: 'any' }, left: readonly PlacesLeft[]): number => {
     const sells = replica.state.houses.get(part.eventId)?.ticketTypes.get(part.ticketType)?.value.sells
     if (sells?.by !== 'area') return part.count
@@ -79,7 +79,7 @@ export function createGroups(options: {
           throw new Refusal('LIMIT_EXCEEDED', { name: 'one basket', limit: largestGroup })
         const events = new Set(parts.map(part => part.eventId))
         const keysBefore = new Set(before.map(claimKey))
-        // Of those before, too, a supervisor may have freed some meanwhile.
+        // Compare keys, not counts: a supervisor may also have freed places that the basket had before.
         const heldOfGroup = () =>
           (baskets.get(basketId)?.stored.lines ?? []).filter(line => !keysBefore.has(claimKey(line)))
         const heldNow = () => heldOfGroup().length
@@ -100,7 +100,7 @@ export function createGroups(options: {
           before.length + asked,
         )
         const basket = baskets.get(basketId)
-        // A supervisor may have freed some of it before this terminal had the answer that it is held.
+        // A supervisor may have freed some of the places before the hold's answer arrived.
         const whole = !failure && heldNow() === asked
         if (basket && whole) return { basket, missing: 0, left: [], taken: [] }
         if (basket && ifNotAll === 'let-go') await holding.dropNow(basket, heldOfGroup())
@@ -136,10 +136,10 @@ export function createGroups(options: {
 
 /** What the claims of a group may take of the 1.5 MiB of a request, beside its order. */
 const claimBytesAtMost = 1_200_000
-/** Of a claim beside its ids: the words between them, two more ids, and how the request frames it. */
+/** A claim's overhead beyond its ids: the text between them, two more ids, and the request's framing. */
 const claimBytesBeside = 400
 
-/** Ids may be so long that the sale of the whole group would be more than etcd takes: better known before the hold. */
+/** With long ids, the group's sale could exceed etcd's request size. Refuses such a group before the hold. */
 function refuseTooLong(parts: readonly GroupPart[]): void {
   const bytesOf = (part: GroupPart) => {
     const { eventId, ticketType, priceType } = part
@@ -156,7 +156,7 @@ const isShortage = (refusal: Refusal) => shortages.includes(refusal.code)
 
 const sizeOf = (part: GroupPart) => (part.pick === 'any' ? part.count : part.slots.length)
 
-/** The parts as steps that one transaction can take each. */
+/** Splits the parts into steps that each fit one transaction. */
 function* stepsOf(parts: readonly GroupPart[]): Generator<Wanted[]> {
   let step: Wanted[] = []
   let room = placesPerStep

@@ -12,39 +12,44 @@ const beyondHoldMs = 120_000
 /** How often a revocation without an answer is asked for again. */
 const revokeTries = 2
 
-/** Hands out the lease a new basket hangs on. */
+/** Provides the leases for baskets. */
 export interface HoldLeases {
   /**
-   * A lease with its full time before it. One is used again as long as every message on it was answered. It is in use
-   * from now on: another window's opening may end in doubt before this one has its answer. Whoever opens calls `closed`
-   * once the opening is over, whatever became of it.
+   * A lease with its full time left. A lease is reused as long as every message on it was answered. It counts as in use
+   * at once, because another window's opening may end in doubt before this one is answered. The caller must call
+   * `closed` when the opening ends, whatever the outcome.
    */
   forNewBasket(): Promise<string>
-  /** A message on it had no answer: no further basket is put on it. */
+  /** A message on the lease had no answer, so no further basket uses it. */
   distrust(leaseId: string): void
-  /** It is over, as an answer said: no further basket is opened on it. */
+  /** The cluster reported the lease as ended, so no further basket uses it. */
   over(leaseId: string): void
   opened(leaseId: string): void
   /**
-   * A lease for one basket alone that is to stand for `forMs`: what a move puts it on. Nobody here revokes it before a
-   * basket was opened on it, since the move may be carried out late.
+   * A separate lease for a moved basket that should last `forMs`. This terminal does not revoke it before a basket was
+   * opened on it, since the move may be carried out late.
    */
   forMovedBasket(forMs: number): Promise<string>
   /**
-   * Sets a lease back to its full time. @returns how long a basket on it may stand from now on; nothing when a message
-   * on it had no answer: such a lease is not renewed, lest what comes late lives on with it.
-   * @throws ClusterFailure with the reason `lease-not-found` when it is over.
+   * Resets a lease to its full time.
+   * @returns how long a basket on it may now last. Undefined if a message on it had no answer: renewing such a lease
+   * would also keep a late write alive.
+   * @throws ClusterFailure `lease-not-found` if the lease has ended
    */
   renew(leaseId: string): Promise<number | undefined>
-  /** How long a basket on it may stand from now on; not above zero when the lease is over. */
+  /** How much longer a basket on the lease may last; zero or less if the lease has ended. */
   leftMs(leaseId: string): Promise<number>
-  /** No message on it can have been carried out: it is of no use to anybody. */
+  /** Revokes a lease that no basket needs. */
   revoke(leaseId: string): void
-  /** A basket on it, or the opening of one, is over. A distrusted lease without baskets is revoked, and takes what came late with it. */
+  /**
+   * A basket or an opening on the lease has ended. A distrusted lease without baskets is revoked, which deletes any
+   * late writes.
+   */
   closed(leaseId: string): void
   /**
-   * Resolves once nothing that comes late can hold a place on it: it was always answered, or is revoked. At once, too,
-   * when other baskets hang on it, which end with it: what comes late is taken off it when the watch shows it.
+   * Resolves once no late message can hold a place on the lease: every message was answered, or the lease is revoked.
+   * Also resolves at once if other baskets use the lease, since revoking would end them. A late hold is then removed
+   * when the watch shows it.
    * @throws ClusterFailure when it could not be revoked
    */
   harmless(leaseId: string): Promise<void>
@@ -87,7 +92,7 @@ export function createHoldLeases(options: HoldLeasesOptions): HoldLeases {
   const revoke = (leaseId: string): Promise<void> => {
     const revoked = revokeSurely(leaseId)
     revoked.catch((error: unknown) => {
-      // It runs out by itself; until then its places stay on hold.
+      // The lease runs out by itself; until then its places stay on hold.
       log.warn(
         { 'event.action': 'lease-revoke-failed', err: error },
         'could not end a lease; it will end by itself',
@@ -96,7 +101,7 @@ export function createHoldLeases(options: HoldLeasesOptions): HoldLeases {
     return revoked
   }
 
-  /** A lease that is revoked twice is revoked. */
+  /** Revoking twice is harmless, so retries are safe. */
   const revokeSurely = (leaseId: string) =>
     again.execute(async () => {
       try {

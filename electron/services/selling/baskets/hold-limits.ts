@@ -5,13 +5,13 @@ const defaultHoldTtlMs = 10 * 60_000
 const defaultAsideTtlMs = 2 * 3_600_000
 const defaultMaxExtensions = 4
 
-/** How long and how often this house lets baskets be held: what `config:selling` says, or what stands for it. */
+/** How long and how often this house lets baskets be held: what `config:selling` says, or the defaults. */
 export interface HoldLimits {
   /** How long a basket holds its places. */
   holdTtlMs: number
   /** The longest time a basket may be put aside for. */
   asideTtlMs: number
-  /** How often one may be given more time by its own till. */
+  /** How often a basket's own till may extend it. */
   maxExtensions: number
 }
 

@@ -19,7 +19,7 @@ import type { HoldLeases } from './hold-lease'
 import type { OpenBasket, OpenBaskets } from './open-baskets'
 import { dropTxn } from './transactions'
 
-/** How often a hold is drawn anew when others were faster, or looked at anew when a ticket type was edited. */
+/** How often a hold is tried when other tills were faster or a ticket type was edited. */
 const conflictTries = 8
 
 export interface HoldInput {
@@ -41,21 +41,21 @@ export interface Holding {
   /** @param input.instead places of the basket that are given back in the same step, or taken again */
   hold(seller: Seller, input: HoldInput): Promise<OpenBasket>
   /**
-   * Makes tickets of places that are held tickets of another kind, at today's price; the places stay held.
-   * @throws Refusal `BASKET_CHANGED` when the basket has not all of them any more, `NOT_ON_SALE`, `LIMIT_EXCEEDED`,
-   * and `NOT_FOUND` where that ticket is not sold for one of them
+   * Changes held tickets to another kind, at today's price. The places stay held.
+   * @throws Refusal `BASKET_CHANGED` when the basket has not all of them any more, `NOT_ON_SALE`, `LIMIT_EXCEEDED`, and
+   * `NOT_FOUND` where that ticket is not sold for one of them
    */
   retype(input: RetypeInput): Promise<OpenBasket>
   /** @returns the basket as it is then, or undefined when that was its last place. */
   drop(basketId: string, places: readonly Place[]): Promise<OpenBasket | undefined>
   /**
-   * Lets go of all it has, as it is by then; one that is over already is let go.
-   * @throws Refusal when somebody else has it now, or it is still open
+   * Frees all places that the basket has by then. An ended basket counts as released.
+   * @throws Refusal if somebody else has the basket now, or it is still open
    */
   release(basketId: string): Promise<void>
 }
 
-/** The same for a caller whose turn with the basket it is: one that takes several steps. */
+/** Like `Holding`, for a caller that already has the basket's turn and takes several steps. */
 export interface HoldingInTurn {
   holdNow: Holding['hold']
   dropNow(basket: OpenBasket, places: readonly Place[]): Promise<OpenBasket | undefined>
@@ -74,7 +74,7 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
   const blank = blankBaskets({ terminalId, clock, leases, holdTtlMs })
   const spread = createSpread()
 
-  /** One try. @returns whether the places are held; when not, another look may do better. */
+  /** One try. @returns whether the places are held; if not, a retry may succeed. */
   const tryHold = async (basket: OpenBasket, wish: Wish, avoid: Place[]): Promise<boolean> => {
     const { wanted, instead: named = [] } = wish
     const before = basket.stored.lines
@@ -111,8 +111,8 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
     const [seen, ...read] = readBack(result.results)
     if (seen && (seen.modRevision !== basketRevision || basketRevision === 0)) {
       const refusal = baskets.moved(basket, seen)
-      // An earlier copy of this very step may be what moved it. Nothing but our opening makes a basket of this id, so
-      // one that is there was opened, whoever changed it since: what is told is what it says.
+      // An earlier copy of this step may have changed the basket. Only our opening creates this id, so if the basket
+      // exists, the opening succeeded. Report the basket as stored, even if somebody has changed it since.
       const isOpened = basketRevision === 0 && basket.modRevision > 0
       if (isOpened || basket.stored.stepId === next.stepId) return true
       throw refusal
@@ -120,16 +120,16 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
     if (!seen && basketRevision > 0) throw baskets.moved(basket, undefined)
     if (unanswered) await makeHarmless(options, basket)
     const taken = takenPlaces(step.asked, read.slice(ticketTypes.length))
-    // Another try finds other places for those nobody named.
+    // A retry can replace taken places, unless the cashier named them.
     const asked = taken.filter(place => wanted.some(want => want.pick === 'slot' && isSamePlace(want, place)))
     if (asked.length > 0 || (taken.length > 0 && !choice.random)) throw new Refusal('SEAT_TAKEN', { taken })
     avoid.push(...taken)
-    // Chosen anew from what is known by then: who was faster, and how a ticket type was edited.
+    // Let the replica catch up, so that the retry sees the taken places and the edited ticket types.
     await replica.reached(Math.max(0, ...read.map(kv => kv?.modRevision ?? 0)))
     return false
   }
 
-  /** "Sold out" is said only by a picture that has what the cluster counts. */
+  /** Reports "sold out" only after checking the replica against the cluster's count of claims. */
   const tryOrLookAgain = async (
     basket: OpenBasket,
     wish: Wish,
@@ -155,8 +155,8 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
     try {
       return await holdOnce(seller, input)
     } catch (error) {
-      // The lease for new baskets was over already, as after a long time without a quorum: nothing was opened, and no
-      // copy can open it any more. There is another one by now.
+      // The lease for new baskets had already ended, for example after a long time without a quorum. Nothing was
+      // opened, and no copy can open it now. Retry on a new lease.
       if (!isLeaseOver(error) || baskets.get(input.basketId)) throw error
       return holdOnce(seller, input)
     }
@@ -172,7 +172,7 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
       await holdInto(basket, wish)
       if (!known) baskets.add(basket)
     } catch (error) {
-      // The opening had no answer. Its id is not used again: the lease is let die with what may still come.
+      // The opening had no answer. Retire the basket's id; any late write ends with the lease.
       if (!known && isUnanswered(error)) baskets.spend(basketId)
       if (isLeaseOver(error)) leases.over(basket.leaseId)
       throw error
@@ -232,10 +232,10 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
   }
 }
 
-/** The step was refused, but an earlier copy of it may still arrive: no word to the cashier before that is dead. */
+/** The step was refused, but an earlier copy may still arrive. Rules that out before the cashier gets an answer. */
 async function makeHarmless({ baskets }: HoldingOptions, basket: OpenBasket) {
   if (basket.modRevision > 0) return baskets.makeCertain(basket)
-  // There is no basket to fence. Its id is not used again, and its lease takes along what may still come.
+  // There is no basket to fence. Its id is not used again, and any late write ends with its lease.
   baskets.spend(basket.stored.basketId)
   throw new Refusal('OUTCOME_UNKNOWN', {})
 }

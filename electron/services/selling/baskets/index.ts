@@ -10,7 +10,7 @@ import { createSupervision, type Supervision } from './supervision'
 
 /** What happens to baskets beside taking places into them and selling them. */
 export interface Baskets extends Extending, PassingOn, Supervision, Groups, StandingFeeds {
-  /** Frees or keeps what an earlier life of this terminal left. Call it once, before anything is sold. */
+  /** Frees or keeps the baskets of this terminal's earlier run. Call it once, before anything is sold. */
   takeLeftovers(): Promise<void>
 }
 

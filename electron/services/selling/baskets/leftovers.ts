@@ -13,10 +13,10 @@ interface TakeLeftoversOptions extends Uses<'connection' | 'terminalId' | 'clock
 }
 
 /**
- * What is left of baskets from before a restart: nobody stands at the window for them any more, so they are freed, those
- * that this terminal had fetched from another one among them. One that is put aside stands for a customer who comes
- * back, and one that was handed over may have come just now: those are kept, with the time they have left. A message of
- * the earlier life may still be under way and open a freed one once more: its lease is revoked too.
+ * Frees the baskets from before a restart, including those fetched from another terminal: their customers have left.
+ * Two kinds are kept, with their remaining time: a basket put aside, whose customer will return, and a basket handed
+ * over, which may just have arrived. A freed basket's lease is revoked too, because a late message of the earlier run
+ * could reopen the basket.
  */
 export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void> {
   const { connection, terminalId, leases, log, baskets } = options
@@ -25,7 +25,7 @@ export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void
   for await (const { kvs } of connection.pages(keyspace.basket.prefix(terminalId))) {
     for (const kv of kvs) {
       const decoded = keyspace.basket.decode(kv.value)
-      // One that cannot be read, or that a newer build wrote, ends with its lease.
+      // A basket that cannot be read, or that a newer build wrote, ends with its lease.
       if (!decoded.ok || decoded.readOnly) {
         if (kv.leaseId !== undefined) kept.add(kv.leaseId)
         continue
@@ -38,7 +38,7 @@ export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void
         continue
       }
       await baskets.inTurn(basketId, async () => {
-        // The picture may have shown it already, and it was taken for one that came just now.
+        // The replica may have shown the basket already, so that it was adopted as a new arrival.
         const adopted = baskets.get(basketId)
         if (adopted)
           await baskets.letGo(adopted, 'released').catch((error: unknown) => {

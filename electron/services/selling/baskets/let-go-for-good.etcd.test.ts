@@ -5,7 +5,7 @@ import { openSmallHouse } from '../../../testing/house'
 import { newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 
-/** A terminal one of whose openings has a copy that is still under way, and whose revocations take their time. */
+/** A terminal with slow revocations, and with a copy of one opening still in flight. */
 async function withLateOpening(basketId: string, losing: { revocations: number }) {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()

@@ -168,7 +168,7 @@ describe('a till that was not connected while its basket was taken', () => {
     await takenOver(south, kept.basketId)
     const { basketId, orderId } = await takenOver(south, sold.basketId)
     await south.selling.commit(chief, { basketId, orderId, payments: cash(hall.adultMinor) })
-    // What it missed is not to be had any more: it has to take a new picture.
+    // Compact the revisions that the till missed, so that it needs a new snapshot.
     const { revision } = await house.keys.range('', '\0', { limit: 1 })
     await house.keys.compact(revision)
     await proxy.resume()

@@ -12,7 +12,7 @@ const house = houseForEachTest()
 let proxy: FaultProxy
 /** Behind the proxy. */
 let north: TestTerminal
-/** With a line of its own. */
+/** Connected directly. */
 let south: TestTerminal
 
 beforeEach(async () => {
@@ -85,7 +85,7 @@ describe('the answer to a move', () => {
     }
     expect(await codeOf(north.selling.baskets.recall(north.seller, input))).toBe('outcome-unknown')
     await proxy.resume()
-    // The same again is the same move, and finds it done.
+    // A retry is the same move, and finds it done.
     await expect
       .poll(() => codeOf(north.selling.baskets.recall(north.seller, input)), { timeout: 10_000 })
       .toBe('it worked')
@@ -129,7 +129,7 @@ describe('an extension whose lease had a message without an answer', () => {
     expect(longer.stored).toMatchObject({ basketId: newBasketId, extensions: 1 })
     expect(longer.leaseId).not.toBe(basket.leaseId)
     expect(longer.stored.lines).toHaveLength(2)
-    // Five clicks are one.
+    // Repeated clicks extend the basket only once.
     expect(await north.selling.baskets.extend(north.seller, { basketId, newBasketId })).toBe(longer)
     expect((await claimOf(2))?.leaseId).toBe(longer.leaseId)
   }, 20_000)
@@ -140,7 +140,7 @@ describe('a supervisor’s freeing whose answer was dropped', () => {
     const { basketId } = await held(south, 0, 1)
     await north.caughtUp()
     proxy.dropNextAnswer()
-    // The read of the basket is answered by nobody either, and asked again.
+    // The read of the basket gets no answer either, and is retried.
     const freed = north.selling.baskets.free(chief, { terminalId: 'T02', basketId })
     await new Promise(resolve => setTimeout(resolve, 300))
     await proxy.resume()

@@ -16,9 +16,9 @@ export interface Found {
 }
 
 /**
- * Makes one basket another: the old key goes, and every claim is written again on the new one's lease. Both are
- * compared, so no message about the old basket is carried out after it, and no copy of this one twice. Reads back when
- * refused: the old one, the new one.
+ * Moves a basket: deletes the old key and rewrites every claim on the new basket's lease. Both baskets are compared, so
+ * no later message about the old basket succeeds, and the move happens only once. Reads back when refused: the old
+ * basket, the new basket.
  */
 export function moveStep(from: Found, to: StoredBasket, leaseId: string): BasketStep {
   const key = keyspace.basket.key(to.terminalId, to.basketId)
@@ -36,8 +36,8 @@ export function moveStep(from: Found, to: StoredBasket, leaseId: string): Basket
 }
 
 /**
- * Frees places of a basket that is somebody else's: it keeps its lease, and goes with its last place. Reads back when
- * refused: the basket.
+ * Frees places of somebody else's basket. The basket keeps its lease, and is deleted with its last place. Reads back
+ * when refused: the basket.
  */
 export function freeStep(from: Found, kept: StoredBasket, freed: readonly Place[]): BasketStep {
   const owner: Op =
@@ -51,7 +51,7 @@ export function freeStep(from: Found, kept: StoredBasket, freed: readonly Place[
   }
 }
 
-/** For the audit record of a move or a freeing: the name of who did it, as long as tills may run that cannot look it up. */
+/** Adds the user's name to the audit record of a move or a freeing, for older tills that cannot look it up. */
 export const nameForOlderTills = ({ state }: Replica, { name }: { name: string }) => ({
   byName: houseLevel(state) < levels.trailWithoutNames ? name : undefined,
 })

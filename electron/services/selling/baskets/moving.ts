@@ -20,17 +20,17 @@ export interface Destination {
   change: Partial<Pick<StoredBasket, 'seller' | 'sellerName' | 'orderId' | 'aside' | 'extensions'>>
 }
 
-/** Makes baskets other baskets: on a new key and a new lease, with all their claims, in one transaction. */
+/** Moves a basket with all its claims to a new key and a new lease, in one transaction. */
 export interface Moves {
   /**
    * Moves the basket wherever it is; the same move asked for again is done once.
    * @param newBasketId never used before
-   * @returns the new one when it is this terminal's.
+   * @returns the new basket, if it is this terminal's.
    */
   move(
     from: { terminalId: string; basketId: string },
     newBasketId: string,
-    /** Looks at the basket as it is. @throws Refusal when it may not be moved so. */
+    /** Chooses the destination from the current basket. @throws Refusal if the move is not allowed */
     decide: (stored: StoredBasket) => Destination,
   ): Promise<OpenBasket | undefined>
   /** Runs `work` with the basket as the cluster has it, in the basket's turn if it is this terminal's. */
@@ -57,7 +57,7 @@ export function createMoves(options: MovesOptions): Moves {
     throw takenBy(key) ?? new Refusal('NOT_FOUND', { what: 'basket', id: from.basketId })
   }
 
-  /** Carries the move out. @throws Refusal when nothing was moved, and no copy of it can be any more. */
+  /** Carries the move out. @throws Refusal if nothing was moved and no copy of the move can still succeed. */
   const carryOut = async (
     found: Found,
     own: OpenBasket | undefined,
@@ -114,7 +114,7 @@ export function createMoves(options: MovesOptions): Moves {
     } catch (error) {
       if (isUnanswered(error)) {
         if (own) own.inDoubt = true
-        // It certainly was not carried out, so nothing will ever hang on the new lease.
+        // The move certainly failed, so nothing will ever use the new lease.
       } else if (error instanceof ClusterFailure) leases.revoke(leaseId)
       throw error
     }

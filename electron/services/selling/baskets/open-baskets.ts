@@ -32,11 +32,11 @@ export interface OpenBasket {
 export interface OpenBaskets {
   get(basketId: string): OpenBasket | undefined
   add(basket: OpenBasket): void
-  /** Gives it time until `deadline` on the monotonic clock; what it hangs on lives longer. */
+  /** Extends the basket until `deadline` on the monotonic clock. Its lease lasts longer than that. */
   extendTo(basket: OpenBasket, deadline: number): void
   /** Runs `work` when nothing else changes this basket. */
   inTurn<T>(basketId: string, work: () => Promise<T>): Promise<T>
-  /** As `inTurn`, with the basket as it surely is. @throws Refusal when it is over. */
+  /** Like `inTurn`, but first makes the basket's state certain. @throws Refusal if the basket has ended */
   withBasket<T>(basketId: string, work: (basket: OpenBasket) => Promise<T>): Promise<T>
   /** After this no earlier message about the basket can change it, and we know what it is. */
   makeCertain(basket: OpenBasket): Promise<void>
@@ -44,27 +44,27 @@ export interface OpenBaskets {
   send(basket: OpenBasket, txn: Txn): Promise<{ result: TxnResult; unanswered: boolean }>
   /** The step was carried out at `revision`; the basket is now `stored`. */
   changed(basket: OpenBasket, stored: StoredBasket, revision: number): void
-  /** What the cluster says of the basket (nothing: it is gone), taken as the truth. @returns the refusal that says it. */
+  /** Adopts the cluster's version of the basket (undefined: it is gone). @returns the refusal that reports this */
   moved(basket: OpenBasket, kv: KeyValue | undefined): Refusal
-  /** A group has grown as far as it does. */
+  /** A group has stopped growing. */
   settled(basketId: string): void
   ended(basket: OpenBasket, why: EndReason): void
-  /** A move of ours made it another one, here or at another terminal. */
+  /** This terminal moved the basket to a new id, here or at another terminal. */
   movedAway(basket: OpenBasket, newBasketId: string, by: BasketEndDetail): void
-  /** What the basket of this id became by a move of ours. */
+  /** The basket's new id, if this terminal moved it. */
   movedTo(basketId: string): string | undefined
   /**
-   * Frees all it has, as it is by then.
+   * Frees all places that the basket has by then.
    * @throws Refusal `BASKET_TAKEN` or `HOLD_EXPIRED` when somebody else has it now; `BASKET_CHANGED` when it is still
    * open, since others were faster each time
    */
   letGo(basket: OpenBasket, why: EndReason): Promise<void>
-  /** An id that must not be used (again). */
+  /** Marks a basket id as no longer usable. */
   spend(basketId: string): void
-  /** @throws Refusal when this id had its basket. */
+  /** @throws Refusal if this id is no longer usable */
   refuseSpent(basketId: string): void
   isSpent(basketId: string): boolean
-  /** What the page shows: those put aside stand in the list of all terminals instead. */
+  /** The baskets that the page shows. Baskets put aside are in the list for all terminals instead. */
   list(): Basket[]
   view(basket: OpenBasket): Basket
   close(): void
@@ -72,7 +72,7 @@ export interface OpenBaskets {
 
 /** How long a change of a basket without an answer is sent again. */
 const resendForMs = 4_000
-/** How often a basket is let go of anew because somebody else changed it at the same moment. */
+/** How often to try freeing a basket that somebody else keeps changing. */
 const letGoTries = 8
 
 interface OpenBasketsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
@@ -165,7 +165,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
     movedTo: over.movedTo,
 
     async letGo(basket, why) {
-      // Somebody else may have taken places out of it meanwhile: then what is left of it is let go.
+      // Somebody else may have taken places out of the basket meanwhile. Then free the rest.
       for (let tries = 0; tries < letGoTries; tries++) {
         const { stored, modRevision: basketRevision, leaseId } = basket
         const emptied = { ...stored, lines: [] }
@@ -179,7 +179,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
           if (open.has(stored.basketId)) continue
           if (isElsewhere(refusal, unanswered)) throw refusal
         }
-        // A late copy of its opening would find its places free: nobody is told that they are before that is dead.
+        // A late copy of the opening could hold the places again. Rule that out before reporting them free.
         return leases.harmless(leaseId)
       }
       throw new Refusal('BASKET_CHANGED', {})
@@ -238,7 +238,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
     )
   }
 
-  /** The cluster's lease would do it two minutes later. */
+  /** Frees the basket at its deadline. The lease would do so only two minutes later. */
   function letGoAt(deadline: number, basketId: string, basket: OpenBasket) {
     baskets
       .withBasket(basketId, async current => {
@@ -255,8 +255,8 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       })
   }
 
-  // A supervisor on another till, a lease that ran out, a cancelled event: the picture says that a basket is another
-  // one now, and its queue goes and looks.
+  // A supervisor at another till, an expired lease or a cancelled event can change a basket. When the replica shows
+  // such a change, the basket is checked in its turn.
   const stopWatching = replica.onChange(touched => {
     if (touched.edited.size > 0 && open.size > 0) onChange()
     if (!touched.baskets.has(terminalId)) return
@@ -290,7 +290,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
   return baskets
 }
 
-/** A basket that is over for us appears: a message that nobody waited for any more was carried out after all. */
+/** Removes an ended basket that reappeared because a late message was carried out. */
 function removeLate(
   { connection, log }: OpenBasketsOptions,
   key: string,
@@ -313,8 +313,8 @@ function removeLate(
 }
 
 /**
- * Whether a basket that is gone went on at somebody else's, as far as is known. One that was freed is free; one that is
- * gone after a message without an answer was let go by that.
+ * Whether a vanished basket went to somebody else, as far as is known. A freed basket did not. If our own message had
+ * no answer, that message is assumed to have freed the basket.
  */
 function isElsewhere(refusal: Refusal, unanswered: boolean): boolean {
   if (isRefusal(refusal, 'BASKET_TAKEN')) return refusal.data.how !== 'freed'

@@ -35,7 +35,7 @@ it('shows a basket that was opened without an answer and changed by a supervisor
   await north.selling.hold(north.seller, { ...newSale(), wanted: seats(5) })
 
   const held = await north.selling.hold(north.seller, { basketId, orderId, wanted: seats(1, 2) })
-  // What is told is what the basket says, not what was asked.
+  // The answer is the stored basket, not the request.
   expect(held.stored).toMatchObject({ basketId, lines: [{ slot: 1 }] })
   for await (const { value } of north.selling.till.follow(undefined, undefined)) {
     expect(value.baskets).toMatchObject([{ lines: [{ slot: 5 }] }, { basketId, lines: [{ slot: 1 }] }])

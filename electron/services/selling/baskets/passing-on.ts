@@ -9,17 +9,17 @@ import type { OpenBasket } from './open-baskets'
 
 /** What a cashier does with a basket that is not to be sold here and now. The page draws `newBasketId`. */
 export interface PassingOn {
-  /** Keeps it for somebody who comes back, for `forMs` or as long as the house allows. */
+  /** Keeps the basket for somebody who comes back, for `forMs` or as long as the house allows. */
   putAside(
     seller: Seller,
     input: { basketId: string; newBasketId: string; customerName: string; forMs?: number | undefined },
   ): Promise<OpenBasket>
-  /** Takes one that was put aside, here or at any other terminal, to be sold here. */
+  /** Takes a basket that was put aside, here or at any other terminal, to be sold here. */
   recall(
     seller: Seller,
     input: { terminalId: string; basketId: string; newBasketId: string; orderId: string },
   ): Promise<OpenBasket>
-  /** Gives it to another terminal that is running, which shows it at once. */
+  /** Gives the basket to another terminal that is running, which shows it at once. */
   handOver(
     seller: Seller,
     input: { basketId: string; newBasketId: string; toTerminalId: string },
@@ -70,14 +70,14 @@ export function createPassingOn(options: {
         by: seller,
         terminalId: toTerminalId,
         forMs: holdTtlMs(),
-        // The sale there is another one: its page draws the order's id.
+        // The other till makes a separate sale, under a new order id.
         change: { extensions: oneMore(replica, stored), orderId: newId() },
       }))
     },
   }
 }
 
-/** The same move asked for twice, with its basket over since. */
+/** Refuses a retried move whose basket has ended since. */
 export function orChanged(basket: OpenBasket | undefined): OpenBasket {
   if (!basket) throw new Refusal('BASKET_CHANGED', {})
   return basket

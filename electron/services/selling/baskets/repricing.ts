@@ -9,11 +9,11 @@ import { type Approved, approvalOf } from '../seller'
 import type { OpenBasket, OpenBaskets } from './open-baskets'
 
 export interface RepriceInput {
-  /** Left in the basket as its mark: asked for again with it, it is the same step. */
+  /** Stored in the basket. A retry with the same id is the same step. */
   operationId: string
   basketId: string
   places: readonly Place[]
-  /** What each of them costs from now on, 0 for a comp; nothing: what it is listed at. */
+  /** The new price of each ticket: 0 for a comp, undefined for the listed price. */
   priceMinor?: number | undefined
   reason: string
 }

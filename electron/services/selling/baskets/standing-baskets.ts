@@ -6,7 +6,7 @@ import { Feed, houseCharges, type Replica, type ReplicaState } from '../../../re
 
 type StandingFeed = Feed<StandingBaskets, StandingBaskets>
 
-/** The baskets of all terminals as this one's picture has them, with the terminals that run. */
+/** The baskets of all terminals according to the replica, and the running terminals. */
 export interface StandingFeeds {
   /** Those put aside. */
   readonly aside: StandingFeed
@@ -27,7 +27,7 @@ export function createStandingFeeds(replica: Replica): StandingFeeds {
   let presentBefore = ''
 
   const close = replica.onChange((touched, revision) => {
-    // Every till beats every few seconds; only one that came or went is news.
+    // Heartbeats arrive every few seconds. Only a till that starts or stops is a change.
     const present = touched.presences.size > 0 ? presentTerminals(replica.state).join() : presentBefore
     if (touched.baskets.size === 0 && present === presentBefore) return
     presentBefore = present

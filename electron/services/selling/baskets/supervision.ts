@@ -15,16 +15,16 @@ interface BasketName {
   basketId: string
 }
 
-/** What a supervisor does with the basket of any terminal, one that is dead among them; each step is audited. */
+/** What a supervisor does with the basket of any terminal, even a dead one; each step is audited. */
 export interface Supervision {
-  /** Frees these of its places, or all of them. */
+  /** Frees the given places of the basket, or all of them. */
   free(supervisor: Seller, input: BasketName & { places?: readonly Place[] | undefined }): Promise<void>
-  /** Takes it to this terminal. */
+  /** Takes the basket to this terminal. */
   takeOver(
     supervisor: Seller,
     input: BasketName & { newBasketId: string; orderId: string },
   ): Promise<OpenBasket>
-  /** Gives it to another terminal that is running. */
+  /** Gives the basket to another terminal that is running. */
   reassign(
     supervisor: Seller,
     input: BasketName & { newBasketId: string; toTerminalId: string },

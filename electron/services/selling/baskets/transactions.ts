@@ -31,7 +31,7 @@ export function dropTxn(step: {
   })
 }
 
-/** Rewrites a basket unchanged: every earlier message about it is dead after that. */
+/** Rewrites a basket unchanged, so that no earlier message about it can still succeed. */
 export function fenceTxn(basket: StoredBasket, basketRevision: number, leaseId: string): Txn {
   return dropTxn({ basket, basketRevision, dropped: [], leaseId })
 }

@@ -16,7 +16,7 @@ import type { AdministrativeStep } from '../../book'
 export type Block = Claim & { state: 'block' }
 export type Guarded = Omit<AdministrativeStep, 'entry'>
 
-/** Beside the ledger and the areas; two thousand claims still fit into two levels beside so many. */
+/** How many runs of slots are compared, beside the ledger and the areas. 2,000 claims then still fit in two levels. */
 const comparedRuns = 90
 /** How many areas one step may touch. */
 export const areasAtOnce = 10
@@ -52,8 +52,9 @@ export function blockStep(step: {
 }
 
 /**
- * That no claim is on any of `places`. In more runs than a transaction has compares for, it is that nobody wrote a claim
- * between the first and the last place of an area since `seenAt`, when they were free: stricter, and as certain.
+ * Compares that none of `places` has a claim. If there are too many runs for one transaction, it compares instead that
+ * no claim between an area's first and last place was written since `seenAt`, when the places were free. That is
+ * stricter, and just as safe.
  */
 function nobodyHas(
   eventId: string,

@@ -42,13 +42,13 @@ export interface DueBlock {
  */
 export interface Blocks extends Service<'blocks', 'block' | 'change' | 'unblock'> {
   /**
-   * Frees blocks whose time is over, at most a hundred of an event, if all of them still are the ones that were seen.
-   * @returns how many.
+   * Frees up to a hundred expired blocks of an event, if all are unchanged.
+   * @returns how many were freed
    */
   releaseDue(due: readonly DueBlock[]): Promise<number>
 }
 
-/** How often a step is looked at anew because somebody else was faster. */
+/** How often a step is tried when somebody else was faster. */
 const tries = 8
 
 type BlocksOptions = Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'>
@@ -135,8 +135,8 @@ export function createBlocks(options: BlocksOptions): Blocks {
 }
 
 /**
- * Does a step on blocked places part by part. A part whose blocks are not there (any more) is done when `wasDone`
- * says that this very part did it.
+ * Carries out a step on blocked places part by part. A part whose blocks are missing counts as done if `wasDone` says
+ * that an earlier try of this part did it.
  */
 async function inParts(
   options: BlocksOptions,
@@ -166,7 +166,7 @@ async function inParts(
     open.push(one)
     notBlocked.push(...others)
   }
-  /** Says what stays done of the parts before, and what of the others nobody else has. */
+  /** The refusal lists the places that earlier parts completed, and the remaining places that nobody else has. */
   const refuse = (taken: readonly Place[]) => {
     const isDone = new Set([...done, ...taken].map(claimKey))
     const left = places.filter(place => !isDone.has(claimKey(place)))
@@ -191,7 +191,7 @@ async function inParts(
   return { count: places.length }
 }
 
-/** @returns the blocks on `places`, or the places that have none which may be lifted by itself. */
+/** @returns the liftable blocks on `places`, and the places without one */
 async function lookAt(
   { connection }: BlocksOptions,
   places: readonly Place[],
@@ -248,7 +248,7 @@ function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonl
   return { places, areas, seenAt: shownFree ? replica.state.revision : 0 }
 }
 
-/** `{ hall: '0–19 25' }`: short enough for a record that nobody sorts through. */
+/** A compact form for the audit record: `{ hall: '0–19 25' }`. */
 function shortly(places: readonly Place[]): Record<string, string> {
   const byArea: Record<string, string> = {}
   for (const { areaId, first, last } of rangesOf(places)) {

@@ -25,7 +25,7 @@ export interface UnblockIntoBasket {
 
 export type WantedBlock = Omit<Wanted & { pick: 'slot' }, 'pick'>
 
-/** How often it is looked at anew because a block or a ticket type was edited at the same moment. */
+/** How often the step is tried when a block or a ticket type is edited concurrently. */
 const tries = 5
 
 interface UnblockIntoBasketOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'> {
@@ -40,7 +40,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
   const blank = blankBaskets(options)
 
   return {
-    // The ledger's turn first, then the basket's: as a sale takes them.
+    // Take the ledger's turn first, then the basket's, in the same order as a sale.
     unblockIntoBasket: (by, { operationId, basketId, orderId, wanted }) =>
       book.inTurn(() =>
         baskets.inTurn(basketId, async () => {
@@ -57,7 +57,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
           } catch (error) {
             if (isUnanswered(error)) {
               leases.distrust(basket.leaseId)
-              // A basket that may or may not be there is not opened again under this name: its lease is let die.
+              // A basket that may or may not exist is never reopened under this id. Its lease is left to end.
               if (known) known.inDoubt = true
               else baskets.spend(basketId)
             }
@@ -71,7 +71,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
   }
 }
 
-/** One try. @returns whether the basket has the places; when not, another look may do better. */
+/** One try. @returns whether the basket has the places; if not, a retry may succeed. */
 async function tryOnce(
   options: UnblockIntoBasketOptions,
   by: Seller,

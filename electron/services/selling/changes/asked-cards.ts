@@ -7,9 +7,9 @@ import { requireStatus } from './refunds'
 import { paymentsOf } from './tenders'
 
 /**
- * A card that is asked for what an exchange costs more. It stands in the order before the device is asked, so that no
- * crash forgets a charge: it ends with the exchange that it pays, or with the device's last word.
- * @throws Refusal `ORDER_IS` while another card of it waits for its word
+ * Adds a pending card payment for an exchange's extra cost. The order stores it before the device is asked, so that no
+ * crash forgets a charge. The exchange or the device's final answer ends it.
+ * @throws Refusal `ORDER_IS` while another card of the order is pending
  */
 export function askCardPlan(step: {
   operationId: string
@@ -33,7 +33,7 @@ export function askCardPlan(step: {
   }
 }
 
-/** The payments of an order without the card that was asked for what `paid` now pays. */
+/** The order's payments, without the pending card if `paid` now covers it. */
 export function withoutAsked(
   order: Order,
   paid: readonly Pick<Payment, 'method' | 'amountMinor'>[],
@@ -45,7 +45,7 @@ export function withoutAsked(
   return isPaid ? order.payments.filter(payment => payment !== asked) : order.payments
 }
 
-/** The ledger of a terminal once `order` stands so: with it among those whose card this terminal asks for, or not. */
+/** Adds `order` to, or removes it from, the ledger's list of orders that wait for this terminal's card device. */
 export function withAsked(ledger: Ledger, terminalId: string, order: Order): Ledger {
   const { asked = [] } = ledger
   const waits = openCard(order)?.askedAt === terminalId

@@ -17,11 +17,10 @@ import { type RefundMethod, wayBack } from './tenders'
 const reason = 'The event was cancelled'
 
 /**
- * What a cancelled event means for one order: its tickets come back, and what was paid for them goes back the way it
- * came, those of other events stay. Nobody stands at a counter with the customer: gift cards are credited at once, any
- * other money is due until somebody gives it back. A reservation for nothing else is let go; one for other events too is
- * for those alone from then on.
- * @throws Refusal `ORDER_IS` while a device has not had its last word on the order, or where it keeps no such ticket
+ * Applies a cancelled event to one order. The event's tickets are refunded the way they were paid; tickets for other
+ * events stay. The customer is not at a counter, so only gift cards are credited at once. Other money is due until
+ * somebody pays it back. A reservation keeps its other events, or is released if it has none.
+ * @throws Refusal `ORDER_IS` while the order waits for a card device, or if it has no ticket for the event
  */
 export function cancelledEventPlan(
   connection: Connection,
@@ -76,7 +75,7 @@ export function cancelledEventPlan(
   }
 }
 
-/** `dueMinor` in parts, each the way a payment came that has not gone back yet; one part of nothing for a free ticket. */
+/** Splits `dueMinor` over the payments that are not yet refunded. A free ticket gives one part of zero. */
 function waysBack(order: Order, dueMinor: number): { to: RefundMethod; amountMinor: number }[] {
   const returned = new Map<string, number>()
   const wayOf = (method: string, reference: string | undefined) =>
@@ -100,7 +99,7 @@ function waysBack(order: Order, dueMinor: number): { to: RefundMethod; amountMin
     returned.set(way, (returned.get(way) ?? 0) - goneMinor)
     take(wayBack(payment), amountMinor - goneMinor)
   }
-  // What went back another way than it came leaves a rest that no payment stands for.
+  // An earlier refund by another method can leave a remainder that matches no payment.
   take({ method: 'cash' }, leftMinor)
   return parts.length > 0 ? parts : [{ to: { method: 'cash' }, amountMinor: 0 }]
 }

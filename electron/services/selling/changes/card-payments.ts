@@ -9,20 +9,20 @@ import { requireStatus } from './refunds'
 import { paymentsOf, requirePaid, type Tender } from './tenders'
 
 /*
- * Cards outside the drawer. Each is a payment of its own, pending until its device has had its last word; they are asked
- * one after another, and the order is `paying` until none is left. Its places are its own all along.
+ * Cards outside the drawer. Each card is a separate payment, pending until its device gives a final answer (its "last
+ * word"). The cards are asked one at a time. The order is `paying` until none is left, and keeps its places.
  */
 
-/** What a device did, by its own word or that of a supervisor who looked, and how it is known. */
+/** The outcome of a card payment, reported by the device or by a supervisor who checked the device. */
 export type LastWord = {
-  /** Which card it is about: a word that comes late says nothing about the next one. */
+  /** Names the card, so that a late answer is not applied to the next card. */
   paymentId: string
   outcome: 'charged' | 'not-charged' | 'refund-due'
   reference?: string | undefined
   cardLastFour?: string | undefined
 } & ({ by: 'device' } | { by: 'supervisor'; reason: string })
 
-/** The card that is asked for now. @throws Refusal `ORDER_IS` when that is another one by now, or none. */
+/** The order's open card. @throws Refusal `ORDER_IS` unless that card is `paymentId` */
 function requireOpen(order: Order, paymentId: string): Payment {
   const card = openCard(order)
   if (card?.paymentId !== paymentId)
@@ -31,8 +31,8 @@ function requireOpen(order: Order, paymentId: string): Payment {
 }
 
 /**
- * An order with these payments: it waits on while a card among them has no last word, and is sold with that of the last.
- * Only then cash and gift cards beside them are taken.
+ * The order with these payments: `paying` while a card is pending, otherwise `sold`. Cash and gift card payments are
+ * captured only when it is sold.
  */
 export function waitingOrSold(
   order: Order,
@@ -58,7 +58,7 @@ const captured = (payment: Payment, numbers: StepNumbers): Payment => ({
   at: numbers.at,
 })
 
-/** A step on an order that is paid with it or, while `or` says so, waits on. */
+/** A step that is recorded as a sale if the order is now paid, otherwise as the action `or`. */
 export function paidOr(
   or: 'payment-begun' | 'card-charged' | 'card-replaced',
   order: Order,
@@ -123,8 +123,8 @@ export function settlePaymentPlan(
 }
 
 /**
- * Pays another way what one card was to pay, after its device took nothing: in cash, off a gift card, with another card,
- * which is asked next. Between the device's no and the customer's next try nobody else can have the places.
+ * Replaces a card that was not charged with cash, a gift card, or another card, which is asked next. The order keeps
+ * its places between the device's refusal and the customer's next try.
  * @throws Refusal `PAYMENT_WRONG` unless that is exactly what the card was to pay
  */
 export function payInsteadPlan(
@@ -152,7 +152,7 @@ export function payInsteadPlan(
   }
 }
 
-/** What gift cards pay of an order that is not sold yet, as credits. */
+/** The pending gift card payments of an unsold order, as credits. */
 const pendingGifts = ({ payments }: Order) =>
   payments.flatMap(({ method, status, reference, amountMinor }) =>
     method === 'gift' && status === 'pending' ? [{ code: reference ?? '', byMinor: amountMinor }] : [],

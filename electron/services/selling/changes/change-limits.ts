@@ -4,7 +4,7 @@ import { settingOf } from '../../../replica'
 
 const minuteMs = 60_000
 
-/** How long after a sale this house lets what be done: what `config:selling` says, or what stands for it. */
+/** How long after a sale each change is allowed: from `config:selling`, or the defaults. */
 export interface ChangeLimits {
   /** An order may be voided: a slip of the finger, not a change of mind. */
   voidWithinMs: number
@@ -12,7 +12,7 @@ export interface ChangeLimits {
   correctWithinMs: number
 }
 
-/** How long ago an instant that stands in an order was, in milliseconds. */
+/** The age of a timestamp in an order, in milliseconds. */
 export type AgoMs = (order: Order, at: string) => number
 
 export function changeLimits(replica: Replica): ChangeLimits {

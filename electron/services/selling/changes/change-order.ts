@@ -20,16 +20,16 @@ export interface StepId {
   operationId: string
 }
 
-/** Carries out steps on orders that are there, each exactly once. */
+/** Carries out steps on existing orders, each exactly once. */
 export interface OrderChanger {
   /**
-   * @throws Refusal what `plan` throws; `NOT_FOUND`; `APPROVAL_NEEDED` where nobody said yes to what takes one;
+   * @throws Refusal what `plan` throws; `NOT_FOUND`; `APPROVAL_NEEDED` if a required approval is missing;
    * `EDITED_MEANWHILE` when others were always faster.
    */
   change(by: Approved, step: StepId, plan: PlanStep): Promise<Order>
   /**
-   * As `change`, for a step that needs something else to stand still: `prepare` gets what carries the step out, and is
-   * not run at all where it was carried out before.
+   * Like `change`, for a step that must first lock something else. `prepare` receives the function that carries out the
+   * step. It is not called if the step is already done.
    */
   changeAfter(step: StepId, prepare: (work: Work) => Promise<Order>): Promise<Order>
   /** The order after the step, or undefined once the step can never be carried out. */
@@ -48,15 +48,15 @@ interface OrderChangerOptions extends TerminalParts {
 }
 
 /**
- * Each transaction compares the order's revision and writes the order with the step's id in it. So of all copies of a
- * step one at most is carried out, and the id in the order says whether one was. "Not done" is told only when no copy
- * is out, when the order or the ledger has moved past every copy, or after the order was rewritten as it is: the fence.
+ * Each transaction compares the order's revision and writes the step's id into the order. So at most one copy of a step
+ * succeeds, and the order shows whether one did. "Not done" is reported only when no copy is in flight, when the order
+ * or the ledger has moved past every copy, or after a fence, which rewrites the order unchanged.
  */
 export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
   const { book, journal } = options
   const running = new Map<string, Promise<Order>>()
 
-  /** The same step asked for again, while it is carried out or after, is the same step. */
+  /** A retry, during or after the step, is the same step. */
   const changeAfter: OrderChanger['changeAfter'] = (step, prepare) => {
     const already = running.get(step.operationId)
     if (already) return already
@@ -70,14 +70,14 @@ export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
         try {
           return await prepare((by, plan) => once(options, by, step, plan, before))
         } catch (error) {
-          // Refused before anything was sent, while a copy of an earlier try may still arrive: see to it first.
+          // This try was refused before sending, but a copy of an earlier try may still arrive. Fence it first.
           if (!(error instanceof Refusal) || !journal.openSteps.has(step.operationId)) throw error
           const made = await fence(options, step)
           if (made) return made
           throw error
         }
       })
-      // One whose messages were all answered has its end in the journal by now.
+      // If all its messages were answered, the journal has closed the step by now.
       .catch((error: unknown) =>
         Promise.reject(journal.openSteps.has(step.operationId) ? unknownAfter(error) : error),
       )
@@ -95,7 +95,7 @@ export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
           return await fence(options, step)
         } catch (error) {
           if (!isRefusal(error, 'NOT_FOUND')) throw error
-          // Every copy of the step compares an order that is there.
+          // The order does not exist, so no copy of the step can succeed.
           await noteEnd(options, step, undefined)
           return undefined
         }
@@ -113,11 +113,11 @@ async function once(
   const { journal, book, connection, clock, log } = options
   const { orderId, operationId } = step
   let before = asRead
-  // A copy of an earlier try, perhaps of an earlier life of this terminal, may still arrive.
+  // A copy of an earlier try, perhaps of an earlier run of this terminal, may still arrive.
   let doubtful = journal.openSteps.has(operationId)
   let begun = doubtful
 
-  /** Says no, once that is certain. */
+  /** Throws the refusal, once no copy of the step can still succeed. */
   const deny = async (refusal: unknown): Promise<Order> => {
     const made = doubtful ? await fence(options, step) : undefined
     if (made) return made
@@ -162,12 +162,12 @@ async function once(
       const ledgerMoved = (ledgerKv?.modRevision ?? 0) !== latest.modRevision
       before = { kv: orderKv, order: now }
       if (orderMoved || ledgerMoved) {
-        // Every copy so far compares what has moved.
+        // Every copy so far compares an outdated revision.
         doubtful = false
         continue
       }
-      // Another key moved, and with it the copies of this very plan died, unless it may come back to what it was: a key
-      // that was absent may be absent again. Those of an earlier plan may not have died.
+      // Another key changed, so no copy of this plan can succeed, unless the key was absent: it may become absent
+      // again. Copies of an earlier plan may still succeed.
       if (next.others.some((other, n) => other.modRevision > 0 && isMoved(other, others[n])))
         doubtful = doubtfulBefore
       const refusal = next.others
@@ -184,7 +184,7 @@ async function once(
   }
 }
 
-/** Rewrites the order as it is: no copy of the step can be carried out after that. Or finds it done. */
+/** Rewrites the order unchanged, so that no copy of the step can succeed. Returns the order if the step was done. */
 async function fence(options: OrderChangerOptions, step: StepId): Promise<Order | undefined> {
   const { connection, clock } = options
   for (let tries = 0; tries < planTries; tries++) {
@@ -205,7 +205,7 @@ async function fence(options: OrderChangerOptions, step: StepId): Promise<Order 
   throw new Refusal('EDITED_MEANWHILE', { what: step.orderId })
 }
 
-/** What the cluster says stands, written down here or not: the next start settles a step without an end. */
+/** A failed journal write does not change the outcome: the next start settles any step left open. */
 async function noteEnd(
   options: OrderChangerOptions,
   { operationId, orderId }: StepId,
@@ -244,5 +244,5 @@ async function stored({ connection }: OrderChangerOptions, orderId: string): Pro
   return { kv, order }
 }
 
-/** Whether a key is not as it was read. */
+/** Whether a key has changed since it was read. */
 const isMoved = ({ modRevision }: Other, now: KeyValue | undefined) => (now?.modRevision ?? 0) !== modRevision

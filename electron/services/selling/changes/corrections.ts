@@ -36,8 +36,8 @@ export function correctPaymentPlan(
 }
 
 /**
- * Cash that was handed over in another sum than the one typed: what was paid stays, the change is another one.
- * @throws Refusal `PAYMENT_WRONG` for less than it paid
+ * Corrects a mistyped amount of cash received. The amount paid stays; the change is recalculated.
+ * @throws Refusal `PAYMENT_WRONG` if the cash is less than the amount paid
  */
 export function correctTenderedPlan(
   step: Correction & { tenderedMinor: number; reason?: string | undefined },

@@ -14,16 +14,16 @@ import { withHigherIssue, withNewPaper } from './reissue'
 import { paymentsOf, type RefundMethod, requirePaid, type Tender } from './tenders'
 
 /**
- * How many tickets one order may exchange in all. It keeps what was exchanged, and has to fit beside its claims into the
- * 1.5 MiB that etcd takes in one request.
+ * How many tickets one order may exchange in all. It keeps what was exchanged, and has to fit beside its claims into
+ * the 1.5 MiB that etcd takes in one request.
  */
 const exchangedAtMost = 10_000
 
 /**
- * Tickets against others, which a basket of this terminal holds: an exchange, a reseat where they cost the same, an
+ * Exchanges tickets for others that a basket of this terminal holds: an exchange, a reseat where they cost the same, an
  * upgrade where they cost more. The difference is paid or given back in the same transaction.
- * @throws Refusal `LIMIT_EXCEEDED` for an order that was exchanged so often that it cannot keep one more;
- * `REFUND_TOO_HIGH` where less than the difference is left of what was taken, since more was given back before
+ * @throws Refusal `LIMIT_EXCEEDED` if the order has no room for another exchange; `REFUND_TOO_HIGH` if earlier refunds
+ * have left less money than the difference
  */
 export function exchangePlan(
   connection: Connection,
@@ -140,7 +140,7 @@ function withPlaceOf(order: Order, mine: TicketLine, theirs: TicketLine): Order 
   const { areaId, slot, areaName, placeLabel } = theirs
   const at = order.lines.findLastIndex(line => isSamePlace(line, mine))
   const moved = withHigherIssue(order, { ...mine, areaId, slot, areaName, placeLabel })
-  // Where it gave that very place back before, the later of the two lines is the one it keeps.
+  // If the order gave this place back before, the later of its two lines is the valid one.
   const lines = order.lines.some(line => isSamePlace(line, theirs))
     ? [...order.lines.toSpliced(at, 1), moved]
     : order.lines.with(at, moved)

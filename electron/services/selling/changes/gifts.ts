@@ -6,8 +6,8 @@ import type { Other } from './order-step'
 import type { Tender } from './tenders'
 
 /**
- * What moves the balances of gift cards in a step's transaction: each card is compared as it was read, so that of two
- * tills that spend the last of it one wins, and the other looks again.
+ * The gift card balance changes for a step's transaction. Each card's revision is compared, so if two tills spend the
+ * same balance, one wins and the other retries.
  * @param moved code and minor units of each movement, below zero for what is spent
  * @throws Refusal `GIFT_TOO_LOW` where there is no such card, another currency on it, or less than is spent
  */

@@ -29,16 +29,16 @@ type ServedOtherwise = 'get' | 'find' | 'view' | 'openInvoices' | 'releaseReserv
 /** Everything that can happen to an order after it was made. Each is one transaction, carried out once. */
 export interface OrderChanges
   extends Service<'orders', Exclude<ProcedureName<'orders'>, ServedOtherwise>, Approved> {
-  /** Gives back everything that an order has of a cancelled event. Whoever cancelled it has said yes to that. */
+  /** Refunds an order's tickets for a cancelled event. Cancelling the event counts as the approval. */
   refundEvent(by: Seller, step: StepId & { eventId: string }): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
-  /** What is on invoices that are not paid. */
+  /** The unpaid invoices. */
   openInvoices(): Promise<OpenInvoice[]>
   /** Raises the issue of tickets that are printed again. */
   reissue(by: Approved, step: StepId & { places: readonly Place[] }): Promise<Order>
-  /** What became of a step, as a certainty: the order after it, or undefined once it can never be carried out. */
+  /** A step's definite outcome: the order after it, or undefined once it can never be carried out. */
   settleStep(step: StepId): Promise<Order | undefined>
-  /** Settles the steps that an earlier life of this terminal left open. */
+  /** Settles the steps that an earlier run of this terminal left open. */
   recoverSteps(): Promise<void>
 }
 

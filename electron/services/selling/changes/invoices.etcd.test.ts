@@ -61,7 +61,7 @@ describe('an invoice', () => {
       action: 'invoice-issued',
       detail: { invoice: 'T01-I000001', totalMinor: 80_00 },
     })
-    // The next one has the next number, whatever is sold in between; a second click has the same.
+    // The next invoice has the next number, whatever is sold in between; a second click has the same.
     await issue([2])
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(3) })

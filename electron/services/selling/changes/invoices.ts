@@ -12,12 +12,12 @@ import { requireStatus } from './refunds'
 /** How many orders are read at the same time to find those on an invoice. */
 const readAtOnce = 32
 
-/** What is kept as a reservation ends by itself, or by a cashier; what is on an invoice does neither. @throws Refusal `INVOICED` */
+/** A reservation can expire or be released by a cashier. An invoiced order cannot. @throws Refusal `INVOICED` */
 export function requireNoInvoice({ number, invoice }: Order): void {
   if (invoice) throw new Refusal('INVOICED', { number, invoice: invoice.number })
 }
 
-/** Calls an invoice off that was not paid: its places are free again, its number stays given. */
+/** Cancels an unpaid invoice. Its places become free, and its number is not reused. */
 export function cancelInvoicePlan(by: Seller, step: { reason: string }): PlanStep {
   const { reason } = step
   return (order, { at }) => {
@@ -33,10 +33,7 @@ export function cancelInvoicePlan(by: Seller, step: { reason: string }): PlanSte
   }
 }
 
-/**
- * The invoices that are not paid, the one that was due first at the head. Of all orders only those are read that this
- * terminal knows to be kept without an end.
- */
+/** The unpaid invoices, the earliest due first. Reads only the reservations without a known end in the replica. */
 export async function openInvoices({
   connection,
   replica,

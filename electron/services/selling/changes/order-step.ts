@@ -6,14 +6,14 @@ import type { KeyValue, Op } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'
 import { claimsOf, keyspace, purchasesOf } from '../../../keyspace'
 
-/** What a step on an order makes of it. Its places and its buyer's index follow from the order; see `opsOf`. */
+/** The result of a step on an order. The claims and the buyer's index follow from the order; see `opsOf`. */
 export type OrderStep = Action<StepName & OrderActionName> & {
   order: Order
-  /** Whether it comes after the time in which it takes nobody's yes. */
+  /** Whether the period in which the step needs no approval has passed. */
   isLate?: boolean
-  /** Nobody stands at a counter for it: where it is cut short, no cashier has to know. */
+  /** No customer is at a counter, so no cashier needs to know if the step is interrupted. */
   isUnattended?: boolean
-  /** Other keys that have to stand as they were read, and what is done to them. */
+  /** Other keys that must be unchanged, and the writes to them. */
   others?: Other[]
 }
 
@@ -23,7 +23,7 @@ export interface Other {
   /** The revision it was read at; 0 when it was not there. */
   modRevision: number
   ops: Op[]
-  /** What it means that the key was another one; nothing: look again, and plan anew. */
+  /** The refusal if the key has changed. Undefined: read again and replan. */
   refused?(now: KeyValue | undefined): Refusal | undefined
 }
 
@@ -31,19 +31,16 @@ export interface Other {
 export interface StepNumbers {
   /** When the step is made. */
   at: string
-  /** The receipt of the money that moves in this step: the same each time it is asked for, and given only then. */
+  /** The receipt number for this step's money. The first call allocates it; later calls return the same number. */
   receipt(): string
-  /** How this step stands in each order that it changes; `change` writes it into the one it is asked of. */
+  /** The step's entry for each order that it changes. `change` adds it to the main order itself. */
   mark(action: OrderActionName): StoredStep
 }
 
-/** Looks at the order as it stands and says what becomes of it. @throws Refusal when nothing may. */
+/** Plans a step from the current order. @throws Refusal if the step is not allowed */
 export type PlanStep = (order: Order, numbers: StepNumbers) => OrderStep | Promise<OrderStep>
 
-/**
- * What turns the claims and purchases of one order into those of the same order later: only what differs is written.
- * The order's own key is not among them.
- */
+/** The writes for the claims and purchases that differ between `before` and `after`, without the order's own key. */
 export function opsOf(before: Order, after: Order): Op[] {
   return [
     ...difference(claimsOf(before), claimsOf(after)),

@@ -8,7 +8,7 @@ import { giftMoves } from './gifts'
 import type { OrderStep, PlanStep, StepNumbers } from './order-step'
 import { type RefundMethod, wayBack } from './tenders'
 
-/** @throws Refusal `ORDER_IS` unless the order stands in one of `allowed`. */
+/** @throws Refusal `ORDER_IS` unless the order's status is in `allowed`. */
 export function requireStatus(order: Order, ...allowed: Order['status'][]): void {
   if (!allowed.includes(order.status))
     throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
@@ -26,7 +26,7 @@ export function requireKept(order: Order, places: readonly Place[]): TicketLine[
 }
 
 /**
- * An exchange gives money back for tickets that are left: what others cost may be more than is left of the money.
+ * Limits a refund to the money left. After an exchange paid money back, that may be less than the tickets cost.
  * @throws Refusal `REFUND_TOO_HIGH`
  */
 export function requireLeft(order: Order, askedMinor: number, worthMinor = askedMinor): void {

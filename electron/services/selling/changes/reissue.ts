@@ -5,15 +5,15 @@ import { claimKey } from '../../../keyspace'
 import type { PlanStep } from './order-step'
 import { requireKept, requireStatus } from './refunds'
 
-/** What a ticket's code has room for. */
+/** The highest issue that fits in a ticket's code. */
 const lastIssue = 255
 
-/** Every ticket that the order has or had, but for what a swap took. */
+/** Every ticket that the order has or had, except those swapped away. */
 const everyLine = ({ lines, exchanges = [] }: Order) => [...lines, ...exchanges.flatMap(({ from }) => from)]
 
 /**
- * An issue above every paper that the order ever printed, for whatever place: of two papers for one place the door takes
- * the later.
+ * An issue above every paper that the order ever printed, for whatever place: of two papers for one place the door
+ * takes the later.
  * @throws Refusal `LIMIT_EXCEEDED`
  */
 function nextIssue(order: Order): number {
@@ -24,16 +24,16 @@ function nextIssue(order: Order): number {
 }
 
 /**
- * A ticket on a place that the order may have had before, with a paper above all others of it.
+ * Gives a ticket an issue above all others of the order, which may have had the place before.
  * @throws Refusal `LIMIT_EXCEEDED`
  */
 export function withHigherIssue(order: Order, line: TicketLine): TicketLine {
   return { ...line, issue: nextIssue(order) }
 }
 
-/** Tickets that come into an order: the first issue, unless a paper of it for that place may be out. */
+/** New tickets of an order get the first issue, unless the order may already have printed one for that place. */
 export function withNewPaper(order: Order, lines: readonly TicketLine[]): TicketLine[] {
-  // What it had before a swap is not among its lines any more.
+  // A place that was swapped away is no longer among the order's lines.
   const wasSwapped = order.steps?.some(({ action }) => isAction(action, 'swap')) ?? false
   const had = new Set(everyLine(order).map(claimKey))
   const mayBeOut = (line: TicketLine) => wasSwapped || had.has(claimKey(line))

@@ -9,8 +9,8 @@ import { requireStatus } from './refunds'
 import { paymentsOf, requirePaid, type Tender } from './tenders'
 
 /**
- * A reservation, or an invoice, that is paid and picked up, at whichever terminal. With a card among the payments it waits
- * for the device first, and neither ends nor is let go meanwhile.
+ * Pays and collects a reservation or an invoice, at any terminal. With a card among the payments, the order first waits
+ * for the device, and can neither expire nor be released meanwhile.
  */
 export function collectPlan(
   connection: Connection,
@@ -29,7 +29,7 @@ export function collectPlan(
   }
 }
 
-/** A reservation that is kept longer. @throws Refusal `IN_THE_PAST` */
+/** Extends a reservation. @throws Refusal `IN_THE_PAST` */
 export function extendPlan(step: { until: string; nowMs: number }): PlanStep {
   return order => {
     requireStatus(order, 'reserved')
@@ -43,12 +43,12 @@ export function extendPlan(step: { until: string; nowMs: number }): PlanStep {
   }
 }
 
-/** Why a reservation is let go: somebody says so, or the end that it was seen to have is over. */
+/** Why a reservation is released: a user asked for it, or it expired at `until`. */
 export type ReleaseReason = { why: 'let-go' } | { why: 'expired'; until: string }
 
 /**
- * A reservation that nobody collects; its places are free again.
- * @throws Refusal `EDITED_MEANWHILE` when it was given another end than the one that is over
+ * Releases a reservation and frees its places.
+ * @throws Refusal `EDITED_MEANWHILE` if an expired reservation has been given a new end
  */
 export function releasePlan(step: ReleaseReason): PlanStep {
   return order => {
@@ -64,7 +64,7 @@ export function releasePlan(step: ReleaseReason): PlanStep {
   }
 }
 
-/** What is due back has gone back: what was charged for an order that was let go, what a cancelled event cost. */
+/** Records that due money was paid back: the charges of a released order, or the refund for a cancelled event. */
 export function paidBackPlan(by: Seller): PlanStep {
   return (order, numbers) => {
     const charged = order.payments.filter(({ status }) => status === 'refund-due')

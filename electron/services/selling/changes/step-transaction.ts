@@ -101,7 +101,7 @@ function entryOf(
   { order, action, detail }: OrderStep,
   more: { operationId: string; approvedBy?: string },
 ): Entry {
-  // The detail stays that of its action: the compiler cannot follow that through a spread.
+  // The detail still matches its action, but the compiler loses that through a spread.
   const done = { action, detail: { number: order.number, ...detail, ...more } } as Action
   return { actor: by.username, subject: orderKey(order.orderId), ...done }
 }

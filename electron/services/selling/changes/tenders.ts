@@ -3,7 +3,7 @@ import type { collectTender, refundMethod } from '#shared/contract/tender'
 import type { Payment } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 
-/** How a customer pays a part. `amountMinor` is what it settles; more cash than that is handed over, and given back. */
+/** One part of a payment. `amountMinor` is the amount settled; any extra cash is returned as change. */
 export type Tender = z.infer<typeof collectTender>
 
 /** How money is given back. A gift card is credited. */
@@ -15,7 +15,10 @@ export function wayBack({ method, reference }: Payment): RefundMethod {
   return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
 }
 
-/** @throws Refusal `PAYMENT_WRONG` unless the tenders settle exactly `dueMinor`. Whether cash is enough, `withCashRounded` says. */
+/**
+ * @throws Refusal `PAYMENT_WRONG` unless the tenders settle exactly `dueMinor`. `withCashRounded` checks that the cash
+ * is enough.
+ */
 export function requirePaid(tenders: readonly Tender[], dueMinor: number, currency: string): void {
   const paidMinor = tenders.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
   if (paidMinor !== dueMinor) throw new Refusal('PAYMENT_WRONG', { dueMinor, paidMinor, currency })

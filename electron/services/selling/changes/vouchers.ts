@@ -8,16 +8,15 @@ import { keyspace } from '../../../keyspace'
 import { storedCode } from '../../stored-code'
 import type { Other } from './order-step'
 
-/** What vouchers take off some tickets, and what counts their uses in the same transaction. */
+/** The vouchers' discounts, and the writes that count their uses in the same transaction. */
 export interface Discounted {
   discounts: Order['discounts']
   others: Other[]
 }
 
 /**
- * Reads the vouchers and says what they take off, one after another in the order given, each of what the tickets that it
- * is for cost by then. Each is compared as it was read,
- * so that of two tills that use it for the last time one wins, and the other looks again.
+ * Reads the vouchers and applies them in the given order, each to the remaining price of its tickets. Each voucher's
+ * revision is compared, so if two tills take its last use, one wins and the other retries.
  * @throws Refusal `VOUCHER_UNUSABLE`
  */
 export async function discounted(
@@ -58,7 +57,7 @@ export async function vouchersFreed(connection: Connection, before: Order, after
     freed.map(async code => {
       const key = keyspace.voucher.key(code)
       const kv = await connection.get(key)
-      // A voucher that was removed has no uses to give back; that it stays away is compared.
+      // A removed voucher has no uses to give back. Compare that it is still absent.
       if (!kv) return { key, modRevision: 0, ops: [] }
       return counted(kv, keyspace.voucher.edit(kv), -1)
     }),

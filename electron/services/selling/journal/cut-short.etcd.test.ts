@@ -9,8 +9,8 @@ import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 /*
- * A terminal dies while a sale, or a step on an order, is on its way to the cluster. What it tells when it starts again is
- * all that its cashier ever hears of it.
+ * A terminal dies while a sale, or a step on an order, is on its way to the cluster. The cashier learns the outcome
+ * only from the terminal's report after the restart.
  */
 
 const house = houseForEachTest()
@@ -55,7 +55,7 @@ async function dieIn(work: () => Promise<unknown>, is: 'lost' | 'unanswered'): P
 
 const startAgain = () => house.start('T01', { dataDir: till.dataDir })
 
-/** What its windows are told. */
+/** The state that the terminal sends to its windows. */
 async function told({ selling }: TestTerminal): Promise<Till> {
   for await (const { value } of selling.till.follow(undefined, undefined)) return value
   throw new Error('the feed ended')

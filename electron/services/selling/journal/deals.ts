@@ -14,8 +14,8 @@ export function dealOfSale(
 }
 
 /**
- * What changes hands when a step makes `after` of an order.
- * @returns nothing where no money does
+ * What changes hands when a step turns `before` into `after`.
+ * @returns undefined if no money moves
  */
 export function dealOfStep(before: Order, after: Order, action: string): Deal | undefined {
   const { number, currency } = before

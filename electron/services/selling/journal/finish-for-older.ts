@@ -5,8 +5,8 @@ import type { Replica } from '../../../replica'
 import { freeingTxn, keepingTxn } from '../../lost-places'
 
 /**
- * Terminals of release 0.1.0 list what is missing without keeping its places, and free none when somebody has decided.
- * Whoever sees such a record does that for them; of several terminals one is first.
+ * Terminals of release 0.1.0 list lost sales without blocking their places, and do not free the places after a
+ * decision. Any newer terminal that sees such a record finishes the job; the first one wins.
  */
 export async function finishForOlder(connection: Connection, replica: Replica): Promise<void> {
   for (const [key, shown] of replica.state.lostSales) {

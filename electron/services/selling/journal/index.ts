@@ -18,29 +18,29 @@ export const journalName = 'journal.ndjson'
 
 /**
  * The terminal's own memory of its sales, one JSON line each, beside the cluster's. An id is on disk before its first
- * message leaves, so that a crash in between is settled at the next start; an order that was acknowledged is on disk
- * before it prints, so that a restored cluster can be told what it lost.
+ * message leaves, so that a crash in between is settled at the next start. An acknowledged order is written before it
+ * prints, and flushed a moment later, so that the sales that a restored cluster has lost can be found.
  */
 export interface Journal {
   /** Sales that were begun and have no end, by `orderId`: what a restart has to settle. */
   readonly open: ReadonlyMap<string, Begun>
   /** Steps on orders that were begun and have no end, by `operationId`. */
   readonly openSteps: ReadonlyMap<string, BegunStep>
-  /** What an earlier life had begun and a later one found the end of, by the same ids, until a cashier was told. */
+  /** Interrupted sales and steps that a later run settled, by the same ids, until a cashier has read the outcome. */
   readonly untold: ReadonlyMap<string, Untold>
-  /** The ids of all that was ever untold: every window has told of it, or does. */
+  /** Every id that was ever in `untold`. Every window has shown its outcome, or is showing it. */
   readonly cutShort: ReadonlySet<string>
   /** The last orders that were made here, by id. */
   readonly sold: ReadonlyMap<string, Order>
-  /** The last numbers that a terminal gave, as far as they stand here. */
+  /** A terminal's last numbers, according to this journal. */
   lastNumbersOf(terminalId: string): LastNumbers
-  /** How far the terminal's audit trail had come with the last sale or step that says so. */
+  /** The end of the terminal's audit trail, from the last sale or step that recorded it. */
   readonly lastMark: TrailMark | undefined
-  /** Ids that were written ahead, and whose sale has not begun. After a power cut it may have: its line may be lost. */
+  /** Ids written ahead that have no `begin` line. A power cut may have lost that line, so the sale may exist. */
   readonly ahead: ReadonlySet<string>
   /** Puts the id of a window's next sale on disk while the customer still chooses, so that `begin` need not wait. */
   writeAhead(orderId: string): void
-  /** No sale was made under the ids that an earlier life wrote ahead, but for these: they are open now. */
+  /** Clears the ids that an earlier run wrote ahead. Those in `made` have an order, and become open sales. */
   settleAhead(made: readonly Begun[]): void
   /** Resolves when the sale's id is safely on disk. */
   begin(sale: Begun): Promise<void>
@@ -53,7 +53,7 @@ export interface Journal {
   beginStep(step: BegunStep): Promise<void>
   /** How the step ended: the order after it, or nothing when it can never be carried out. */
   endedStep(operationId: string, order: Order | undefined, mark?: TrailMark): Promise<void>
-  /** A cashier knows what became of these. */
+  /** Records that a cashier has read the outcome of these sales and steps. */
   told(ids: readonly string[]): void
   close(): Promise<void>
 }
@@ -63,7 +63,7 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
   const memory = createJournalMemory()
   await cutTornLine(path, log)
   for await (const line of linesOf<Line>(path, log)) memory.take(line)
-  // The terminal may have died between writing this down and showing it.
+  // The terminal may have died between recording its last sale and showing it.
   const latest = memory.latest === undefined ? undefined : memory.sold.get(memory.latest)
   if (latest && !openCard(latest))
     memory.untold.set(latest.orderId, { orderId: latest.orderId, at: latest.startedAt, isDone: true })
@@ -74,10 +74,10 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
     file.append(line)
     memory.take(line)
   }
-  /** Of an order that waits for a card the cashier is asked, which tells it. */
+  /** An order that waits for a card needs no notice: the cashier is asked about it anyway. */
   const untoldOf = (id: string, order?: Order) =>
     leftOpen.delete(id) && !(order && openCard(order)) ? { untold: true } : {}
-  /** Of each id that this life wrote ahead: whether it has reached the disk. */
+  /** For each id that this run wrote ahead: whether it has reached the disk. */
   const flushes = new Map<string, Promise<boolean>>()
   return {
     ...memory,
@@ -121,7 +121,7 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
       await file.sync()
     },
     async endedStep(operationId, order, mark) {
-      // Of a step that moved no money nobody waits to hear.
+      // A step that moves no money needs no notice.
       const untold = memory.openSteps.get(operationId)?.deal && untoldOf(operationId, order)
       append(
         order
@@ -133,7 +133,7 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
       if (ids.length > 0) append({ t: 'told', ids })
     },
     async close() {
-      // Whoever closes the till has seen its last sale.
+      // A cashier who closes the till has seen its last sale.
       if (memory.latest !== undefined && !memory.untold.has(memory.latest))
         append({ t: 'told', ids: [memory.latest] })
       if (memory.ahead.size > 0 && [...memory.ahead].every(id => flushes.has(id))) append({ t: 'none-ahead' })

@@ -3,7 +3,7 @@ import { keepNewest } from '#shared/domain/keep-newest'
 import type { Order } from '#shared/domain/order'
 import type { LastNumbers, TrailMark } from '../../book'
 
-/** `untold` stands at the end of what an earlier life had begun: its windows went before they could tell anybody. */
+/** `untold` marks the end of a sale or step from an earlier run, whose windows closed before showing the outcome. */
 export type Line =
   | { t: 'ahead'; orderId: string }
   | { t: 'none-ahead' }
@@ -15,10 +15,10 @@ export type Line =
   | { t: 'step-not-done'; operationId: string; untold?: boolean }
   | { t: 'told'; ids: readonly string[] }
 
-/** How a sale ended that was not made: buried in the cluster, or refused with no message left unanswered. */
+/** How a failed sale ended: with a tombstone, or refused with every message answered. */
 export type NotSold = 'tombstone' | 'refused'
 
-/** A sale that was begun, and when. Release 0.1.0 wrote down no `deal`; of a step there is none where no money moves. */
+/** A begun sale. `deal` is absent in lines of release 0.1.0, and for steps that move no money. */
 export interface Begun {
   orderId: string
   at: string
@@ -30,16 +30,16 @@ export interface BegunStep extends Begun {
   operationId: string
 }
 
-/** What an earlier life of the terminal had begun, and whether it was done. */
+/** A sale or step that an earlier run began, and whether it was carried out. */
 export type Untold = (Begun | BegunStep) & { isDone: boolean }
 
 /** How many of the last sales are kept in memory, for a page that sends one again. */
 export const rememberedSales = 1_000
 
-/** A window has one id ahead. Of more windows than this, or of customers who left, the oldest id is forgotten. */
+/** Each window has one id ahead. With more windows than this, or unused ids, the oldest id is dropped. */
 const mostAhead = 8
 
-/** What the lines of a journal say together, one after another. */
+/** The state built by applying a journal's lines in order. */
 export function createJournalMemory() {
   const ahead = new Set<string>()
   const open = new Map<string, Begun>()
@@ -47,7 +47,7 @@ export function createJournalMemory() {
   const untold = new Map<string, Untold>()
   const cutShort = new Set<string>()
   const sold = new Map<string, Order>()
-  /** The highest number after each text that numbers begin with, such as `T01-R`. */
+  /** The highest number for each prefix, such as `T01-R`. */
   const lastNumbers = new Map<string, number>()
   let lastMark: TrailMark | undefined
   /** The sale that was made last, while nothing was begun after it. */
@@ -115,7 +115,7 @@ export function createJournalMemory() {
         }
         case 'step-done':
           end(openSteps, line.operationId, line)
-          // As it is by now: what another window asks for late was made all the same.
+          // Keep the order current: a late retry from another window must still find the sale.
           if (sold.has(line.order.orderId)) sold.set(line.order.orderId, line.order)
           break
         case 'step-not-done':

@@ -145,7 +145,7 @@ describe('what an earlier life was in the middle of', () => {
     const first = await openJournal(path, quietLog)
     await first.begin({ orderId: 'a', at: '' })
     await first.ended('a', order('a'))
-    // It dies: nothing more is written.
+    // The terminal dies: nothing more is written.
     const second = await openJournal(path, quietLog)
     expect([...second.untold.keys()]).toEqual(['a'])
     await second.begin({ orderId: 'b', at: '' })

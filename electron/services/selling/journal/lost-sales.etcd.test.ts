@@ -17,7 +17,7 @@ import { keepLostSales } from './lost-sales'
 const house = houseForEachTest()
 
 const terminalKey = (terminalId: string) => keyspace.terminal.key(terminalId)
-/** As a terminal stands in the cluster that has run there. */
+/** Writes the records that these terminals would have after running in the cluster. */
 async function enrol(...ids: string[]) {
   const tills = ids.map(terminalId =>
     keyspace.terminal.encode({
@@ -67,7 +67,7 @@ it('keeps the places of what the cluster has forgotten, at a terminal that runs 
   const order = await sell(till, 1, 2)
   await forget()
   await Promise.all([till.caughtUp(), other.caughtUp()])
-  // Somebody else was faster with one of them.
+  // Another till sells one of the lost seats first.
   await sell(other, 2)
   const next = await sell(till, 3)
   expect(next.number).toBe('T01-000003')
@@ -80,7 +80,7 @@ it('keeps the places of what the cluster has forgotten, at a terminal that runs 
     code: 'SEAT_TAKEN',
     data: { taken: [{ reason: 'kept for T01-000002, a sale that is missing' }] },
   })
-  // The one that is off may have lost sales, too: it is waited for.
+  // The till that is off may have lost sales too, so the others wait for it.
   expect(await comparedWith('T02')).toBe('')
   await keeping.close()
 })
@@ -143,7 +143,7 @@ it('keeps the places of what a terminal of an older release lists, and frees the
       compare: [],
       success: [put(keyspace.lost.key('T01', order.orderId), keyspace.lost.encode(value))],
     })
-  // It writes back what it read, with one field more.
+  // The older till writes back what it read, with one field more.
   const settled = { at: new Date().toISOString(), by: 'ada' }
   await write({ ...lost, settled })
   await expect.poll(() => claimOn(1)).toBeUndefined()

@@ -8,7 +8,7 @@ import { finishForOlder } from './finish-for-older'
 import { missingSales } from './missing-sales'
 
 const againMs = 5_000
-/** A watch that goes on does not always see that the cluster went back under it: the ledger does. */
+/** A running watch can miss that the cluster was rolled back. The ledger shows it, so read that regularly. */
 const lookEveryMs = 60_000
 
 interface KeepLostSalesOptions extends TerminalParts {
@@ -18,10 +18,10 @@ interface KeepLostSalesOptions extends TerminalParts {
 }
 
 /**
- * A cluster may forget what it had confirmed: it was restored from a backup, or its nodes lost data. The book notices it by
- * this terminal's ledger, another cluster by its id. Then everything that the terminal's journal has as done is looked for;
- * what is missing is written into the cluster for people to decide about, and its places are kept from sale until then.
- * When that is done the terminal says so in its permanent record: as long as it does not, others know whom to wait for.
+ * A cluster can lose confirmed writes, through a restore or data loss on its nodes. This terminal notices by its
+ * ledger, or by a new cluster id. It then looks up every completed sale and step of its journal. It records the missing
+ * ones in the cluster and blocks their places until somebody decides about them. Finally it notes the comparison in its
+ * permanent record; until then, other terminals know that they are waiting for it.
  */
 export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise<void> } {
   const { connection, replica, terminalId, book, clock, journalPath, seen, log } = options
@@ -32,7 +32,7 @@ export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise
   /** A cluster that knows nothing of what was sold here, and so may be another house's. */
   let stranger: string | undefined
 
-  /** Which cluster this terminal says it has compared; undefined while it has no record there. */
+  /** The cluster id that this terminal last compared its journal with; undefined while the terminal has no record. */
   const compared = () => {
     const own = replica.state.terminals.get(terminalId)
     return own && (own.comparedWith ?? '')
@@ -41,7 +41,7 @@ export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise
   const wasRestored = () => replica.state.settings.has(keyspace.config.restored.key())
 
   async function compare(): Promise<void> {
-    // Where the cluster has forgotten something, whoever reads the ledger anew asks for the comparison.
+    // Rereading the ledger requests the comparison if the cluster has lost data.
     await book.inTurn(() => {
       book.forget()
       return book.latest()
@@ -75,7 +75,7 @@ export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise
       compare: [unchanged(ownKey, kv.modRevision)],
       success: [put(ownKey, done)],
     })
-    // It may have been asked to compare again meanwhile.
+    // The terminal may have been asked to compare again meanwhile.
     if (!succeeded) await compare()
   }
 
@@ -99,7 +99,7 @@ export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise
     const now = compared()
     const isAsked = now !== last && now !== replica.epoch
     last = now
-    // That it was restored, and so is this house's, is said in it a moment after it answers again.
+    // The record of a restore, which proves that the cluster is ours, arrives just after the cluster is back.
     if (anew || isAsked || (stranger !== undefined && wasRestored())) {
       stranger = undefined
       begin(compare)

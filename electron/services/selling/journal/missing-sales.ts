@@ -5,15 +5,16 @@ import type { Connection } from '../../../cluster/model'
 import { keyspace, type StoredLostSale } from '../../../keyspace'
 import { type Done, doneIn } from './index'
 
-/** So many orders are asked for at a time. */
+/** How many orders are read at a time. */
 const batch = 50
-/** So many places are named. */
+/** How many places a lost sale's summary names. */
 const namedPlaces = 12
 
 /**
  * Looks in the cluster for everything that the journal at `path` has as done.
  * @param options.isOurs whether the cluster is surely this house's: else it must know an order, or an event of one
- * @returns what it does not know; undefined where it knows nothing at all, and so may be another house's
+ * @returns the missing sales and steps; undefined if the cluster knows nothing of this journal, and so may be another
+ * house's
  */
 export async function missingSales(options: {
   connection: Connection
@@ -25,9 +26,9 @@ export async function missingSales(options: {
 }): Promise<StoredLostSale[] | undefined> {
   const { connection, path, terminalId, hasEvent, signal } = options
   let knowsUs = false
-  /** As the last line about each leaves it: what was sold and given back is nobody's any more. */
+  /** The missing orders, each as its last journal line has it, so that returned tickets claim no place. */
   const orders = new Map<string, Order>()
-  /** Those that are there without a step that was carried out on them; the last step says how the order was by then. */
+  /** The missing steps of orders that exist. Only the last step carries the order's state. */
   const steps = new Map<string, StoredLostSale[]>()
   const look = async (all: readonly Done[]) => {
     const kvs = await Promise.all(all.map(({ order }) => connection.get(keyspace.order.key(order.orderId))))
@@ -36,7 +37,7 @@ export async function missingSales(options: {
       const known = kv && keyspace.order.read(kv)
       if (!known || known.status === 'abandoned') {
         orders.set(order.orderId, order)
-        // A backup of before this terminal's first sale has none of its orders.
+        // A backup from before this terminal's first sale has none of its orders.
         knowsUs ||= order.lines.some(({ eventId }) => hasEvent(eventId))
         continue
       }
@@ -56,7 +57,7 @@ export async function missingSales(options: {
   }
   await look(next)
   const missing = [...[...orders.values()].map(lostOrder), ...[...steps.values()].flat()]
-  // Asked last: it may have been told only now.
+  // Call `isOurs` last: the restore may only just have been recorded.
   return knowsUs || missing.length === 0 || options.isOurs() ? missing : undefined
 }
 
@@ -68,7 +69,7 @@ const lostOrder = (order: Order): StoredLostSale => ({
   ...summaryOf(order, keptLines(order)),
 })
 
-/** A step is missing in an order that is there. */
+/** The record of a step that is missing from an existing order. */
 function lostStep(order: Order, operationId: string, terminalId: string): StoredLostSale {
   const step = order.steps?.find(one => one.operationId === operationId)
   return {
@@ -96,7 +97,7 @@ function summaryOf(order: Order, lines: readonly TicketLine[]) {
   }
 }
 
-/** What a customer paid and has not got back in the hand, or is to pay. */
+/** The amount that the customer owes, or has paid and not yet received back. */
 function atStakeMinor({ status, totalMinor, payments, refunds }: Order): number {
   if (orderStates[status].owes) return totalMinor
   const sum = (all: readonly { amountMinor: number }[]) => all.reduce((sum, one) => sum + one.amountMinor, 0)

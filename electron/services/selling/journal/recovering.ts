@@ -8,8 +8,8 @@ import type { Journal } from '.'
 import type { Begun } from './journal-memory'
 
 /**
- * Settles one order of an earlier life. One that this build cannot read, because a newer one wrote it or because it is
- * damaged, stays open for the next start: the till sells, and the screens of the admin name the key.
+ * Settles one order of an earlier run. An order that this build cannot read, because a newer one wrote it or because it
+ * is damaged, stays open for the next start: the till sells, and the screens of the admin name the key.
  */
 export async function unlessIllegible(log: Log, orderId: string, settle: () => Promise<void>): Promise<void> {
   try {
@@ -24,8 +24,8 @@ export async function unlessIllegible(log: Log, orderId: string, settle: () => P
 }
 
 /**
- * Finds the sales that were made under ids written ahead, and whose own lines a power cut has taken. The ledger moves first, so
- * an order that is absent then stays absent. That takes no tombstone, and a window that still has such an id sells under it.
+ * Finds sales made under ids written ahead, whose journal lines a power cut lost. The ledger is fenced first, so no
+ * late message can create an absent order. No tombstone is needed, and a window can still use such an id.
  */
 export async function findSalesAhead(
   journal: Journal,

@@ -2,7 +2,7 @@ import type { Till } from '#shared/contract/selling'
 import { receiptOf } from '../sales'
 import type { Journal } from './index'
 
-/** What the windows of this till tell of its earlier life: sales that were made, and everything else it was in the middle of. */
+/** The notices about this till's earlier run: completed sales, and all other interrupted sales and steps. */
 export function untoldIn({ untold, sold }: Journal): Pick<Till, 'recovered' | 'cutShort'> {
   const told: Pick<Till, 'recovered' | 'cutShort'> = { recovered: [], cutShort: [] }
   for (const [id, { orderId, at, deal, isDone }] of untold) {

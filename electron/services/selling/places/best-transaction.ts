@@ -17,18 +17,18 @@ export interface OneOf {
 }
 
 /**
- * Takes the first of `alternatives` that is free: the others stand in one another's else branches. The outer
- * transaction compares what must hold whichever is taken: `compare`, and the places that all of them have. As many
- * alternatives are offered as one transaction carries.
- * Reads back when refused: the keys `reads`, then the claims of `asked`, in this order.
+ * Takes the first of `alternatives` that is free: each is in the else branch of the one before. The outer transaction
+ * compares what must hold whichever is taken: `compare`, and the places that all of them have. As many alternatives are
+ * offered as one transaction carries. Reads back when refused: the keys `reads`, then the claims of `asked`, in this
+ * order.
  */
 export function oneOf(step: {
   alternatives: readonly (readonly TicketLine[])[]
   compare: readonly Compare[]
   reads: readonly string[]
-  /** Places that need not be free, as their owner, which `compare` holds, is asking. */
+  /** Places that need not be free, because the caller owns them. `compare` must cover their owner. */
   mine?: readonly Place[]
-  /** What is written where the set `index` is taken: as many operations for each, beside those for `mine`. */
+  /** The writes if set `index` is taken. Every set needs the same number of them, apart from those for `mine`. */
   write(lines: readonly TicketLine[], index: number): readonly Op[]
 }): OneOf {
   const { compare, reads, write, mine = [] } = step
@@ -67,14 +67,14 @@ export function oneOf(step: {
     readBack(asked),
   )
   return {
-    // Where the outer one fails nobody looked at the alternatives: whether they are free is not why it was refused.
+    // If the outer compare fails, the alternatives were never checked, so they did not cause the refusal.
     txn: { compare: [...compare, ...free(common)], success: chain, failure: readBack(common) },
     asked,
     taken: branchTaken,
   }
 }
 
-/** The outer `succeeded` says that what must hold does; which alternative was free, the nested ones say. */
+/** The outer `succeeded` confirms only the shared compares. The nested results say which alternative was free. */
 function branchTaken({ succeeded, results }: TxnResult): number | undefined {
   if (!succeeded) return undefined
   let [branch] = results
@@ -86,9 +86,9 @@ function branchTaken({ succeeded, results }: TxnResult): number | undefined {
 }
 
 /**
- * How many alternatives one transaction carries: each stands a level deeper, and of each level the longest list counts. The last
- * one also reads back everything that was asked for.
- * @param size.places of each alternative those that not all have; some may ask for one new place, and others for many
+ * How many alternatives fit in one transaction. Each nests one level deeper, and each level's longest list counts
+ * towards the limit. The last level also reads back every requested place.
+ * @param size.places for each alternative, the number of places that not all share; it may be one or many
  */
 function offerable(size: { compares: number; reads: number; writes: number; places: number[] }): number {
   let used = Math.max(size.compares, size.reads)
@@ -110,11 +110,11 @@ export interface HoldOneOf extends Pick<OneOf, 'txn' | 'asked'> {
 
 /**
  * Adds the first of `alternatives` that is free to a basket, opening it when `basketRevision` is 0. The places of
- * `instead` need not be free, since the basket has them: what of them is not taken again is given back in the same step.
- * Reads back when refused: basket, ticket types, claims of `asked`, in this order.
+ * `instead` need not be free, since the basket has them: those not taken again are freed in the same step. Reads back
+ * when refused: basket, ticket types, claims of `asked`, in this order.
  */
 export function holdOneOf(step: {
-  /** As it is to be, but for its lines. */
+  /** The basket to write, apart from its lines. */
   basket: StoredBasket
   basketRevision: number
   already: readonly TicketLine[]
@@ -156,7 +156,7 @@ export function holdOneOf(step: {
 const without = (lines: readonly TicketLine[], others: readonly Place[]) =>
   lines.filter(line => !others.some(other => isSamePlace(other, line)))
 
-/** The tickets of a basket: those that only become others stay where they stand, new ones follow. */
+/** Orders a basket's tickets: retyped tickets keep their position, and new tickets go last. */
 function arranged(
   before: readonly TicketLine[],
   instead: readonly TicketLine[],

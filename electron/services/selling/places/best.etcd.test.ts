@@ -47,7 +47,7 @@ async function start(number: number, endpoints?: string[]): Promise<TestTerminal
 
 const keyOf = (slot: number) => keyspace.claim.key(eventId, hallTicket.areaId, slotPart(slot))
 
-/** Takes seats without anybody's till. */
+/** Blocks seats directly, without a till. */
 const claim = (...slots: number[]) =>
   keys.txn({
     compare: [],
@@ -160,7 +160,7 @@ describe('asking for the best', () => {
     const others = [0, 1, 2].filter(slot => slot !== first)
     await claim(...others)
     await till.caughtUp()
-    // The places come back; what tells of it is late.
+    // The places become free, but the watch reports it late.
     proxy.delayAnswers(100)
     await keys.txn({ compare: [], success: others.map(slot => remove(keyOf(slot))) })
     expect(slotsOf(await holdBest(till, 2)).sort()).toEqual(others)
@@ -209,7 +209,7 @@ describe('asking for the best', () => {
 })
 
 describe('the best seats, taken by somebody in the moment they are asked for', () => {
-  /** A till whose first transaction that writes a key `of` meets seats that were taken on its way. */
+  /** A till whose seats are taken just before its first transaction that writes a key `of` arrives. */
   const startBehind = async (of: string) => {
     const seen = { asked: 0, stolen: [] as number[] }
     const behind = (): Connection => {
@@ -332,7 +332,7 @@ describe('one transaction with several sets of places', () => {
     await claim(0, 3)
     const { txn, held, stored } = await step(pairs(0, 2))
     const result = await keys.txn(txn)
-    // The outer one says only that what must hold does.
+    // The outer result confirms only the shared compares.
     expect(result.succeeded).toBe(true)
     expect(held(result)).toBeUndefined()
     expect(await stored()).toBeUndefined()

@@ -23,19 +23,18 @@ export interface FoundPlace {
   kind?: SeatKind
 }
 
-/** From so many groups the first is drawn at most. */
+/** The first choice is drawn from at most this many groups. */
 const widestSpread = 64
-/** How many groups one request offers the cluster, one after another: each costs it bytes. */
+/** How many alternative groups one request offers. Each makes the request larger. */
 const offered = 5
-/** The same when hardly any are left, and every till wants those. */
+/** How many it offers when few seats are left and every till wants them. */
 const offeredAtLast = 16
 
 /**
- * The seats that may be given for a wish, one group after another, the one to try first at the head: tills that all
- * wanted the very best would all meet there, so it is drawn from the `few` best, and the others follow in case somebody
- * was faster.
+ * The groups of seats for a wish, in the order to try them. Tills that all chose the very best would collide, so the
+ * first group is drawn from the `few` best. The others follow in case somebody was faster.
  * @param taken places not to give, beside those the replica knows to be taken
- * @param own places that may be given although they are taken: whoever asks has them
+ * @param own places that may be given although they are taken: the caller holds them
  * @throws Refusal `NOT_FOUND` where no numbered seats are sold, `SOLD_OUT` with what is left and where
  */
 export function bestPlaces(
@@ -59,8 +58,8 @@ export function bestPlaces(
 }
 
 /**
- * First any of the `few` best that is about as good as the best, then each time any of twice as many: tills that went
- * down one list would meet at each of its steps.
+ * Draws the first group from those of the `few` best that are about as good as the best, and each further group from
+ * twice as many. Tills that followed the same list would collide at every step.
  */
 function inTurn(
   ranked: readonly BestGroup[],
@@ -80,7 +79,7 @@ function inTurn(
   return chosen
 }
 
-/** One of `groups`, or none of none. */
+/** A list with one random group; empty if `groups` is empty. */
 function drawn(groups: readonly BestGroup[], random: () => number): BestGroup[] {
   const at = Math.floor(random() * groups.length)
   return groups.slice(at, at + 1)
@@ -146,11 +145,11 @@ function soldOut(
   })
 }
 
-/** How widely a till spreads its wishes for the best: the more it meets others, the wider. */
+/** How widely a till spreads its choice of best seats. More collisions make the spread wider. */
 export interface Spread {
   /** From how many groups the first is drawn. */
   readonly few: number
-  /** What became of a request: its first group was free, or somebody had been faster. */
+  /** Records whether another till had already taken a request's first group. */
   met(others: boolean): void
 }
 

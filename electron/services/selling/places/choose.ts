@@ -19,7 +19,7 @@ import { bestPlaces, type FoundPlace } from './best'
 import { freeToAll } from './free-to-all'
 import { placeAt } from './places'
 
-/** What was asked for, made concrete: tickets with their prices, and the ticket types whose revisions hold that. */
+/** A request made concrete: priced tickets, and the ticket types whose revisions guarantee those prices. */
 export interface Choice {
   lines: TicketLine[]
   ticketTypes: Versioned<TicketType>[]
@@ -31,10 +31,10 @@ export interface Choice {
 }
 
 /**
- * Turns what a cashier asked for into tickets, from what this terminal knows. Nothing here is certain: the
- * transaction compares every ticket type and every slot.
+ * Turns what a cashier asked for into tickets, from what this terminal knows. Nothing here is certain: the transaction
+ * compares every ticket type and every slot.
  * @param taken places not to draw, beside those the replica knows to be taken
- * @param own places that may be drawn although they are taken: whoever asks has them
+ * @param own places that may be drawn although they are taken: the caller holds them
  * @param few from how many of the best groups one is drawn (8)
  * @throws Refusal `NOT_FOUND`, `NOT_ON_SALE`, `SOLD_OUT`, `LIMIT_EXCEEDED`, `ONE_CURRENCY`
  */
@@ -56,7 +56,7 @@ export function choose(
   const free = freeToAll(state)
   /** What each wish for the best may get, one group after another. */
   const best: TicketLine[][][] = []
-  // The best of what the other wishes leave.
+  // Wishes for the best seats go last, and choose from what the other wishes leave.
   for (const want of [...wanted].sort((a, b) => Number(a.pick === 'best') - Number(b.pick === 'best'))) {
     const { house, event, type } = find(state, want)
     const reason = whyNotOnSale(event, type.value, options.nowMs)
@@ -84,7 +84,7 @@ export function choose(
   for (const type of ticketTypes.values()) withinLimit(type.value, all)
   if (lines.length > 100 || ticketTypes.size > 20)
     throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: 100 })
-  // More could be held, and not be sold: its sale is one transaction.
+  // A larger basket could be held but not sold, because a sale is one transaction.
   if (all.length > largestGroup)
     throw new Refusal('LIMIT_EXCEEDED', { name: 'one basket', limit: largestGroup })
   const [currency, other] = currencies
@@ -99,9 +99,9 @@ export function choose(
 }
 
 /**
- * What several wishes for the best may get together: the first group of each, then the next of each, and so on, where
- * those do not meet.
- * @param lines all that the first choice is made of
+ * Combines several wishes for best seats: the first group of each, then the second of each, and so on, if the groups do
+ * not overlap.
+ * @param lines all tickets of the first choice
  */
 function together(lines: readonly TicketLine[], best: readonly TicketLine[][][]): TicketLine[][] {
   const firsts = new Set(best.flatMap(groups => groups[0] ?? []))
@@ -119,7 +119,7 @@ function together(lines: readonly TicketLine[], best: readonly TicketLine[][][])
   return offers.filter(offer => offer.length === lines.length)
 }
 
-/** A place asked for twice in one step would be one key written twice, which etcd takes for a mistake of ours. */
+/** Refuses a place that is requested twice in one step: etcd rejects a transaction that writes a key twice. */
 function once(lines: readonly TicketLine[], line: TicketLine): TicketLine {
   const { eventId, areaId, slot, placeLabel } = line
   if (lines.some(other => other.slot === slot && other.areaId === areaId && other.eventId === eventId))
@@ -176,7 +176,7 @@ function anySlots(
   return drawn.map(slot => ({ area, slot, placeLabel: area.name }))
 }
 
-/** A free place of a house that is half sold is found in two throws on average: only a fuller one is read whole. */
+/** In a half-sold area, two random draws find a free place on average. Only a fuller area needs a complete scan. */
 const throwsPerPlace = 8
 
 function draw(

@@ -19,15 +19,15 @@ export async function readClaims(
   return places.map(place => found.get(claimKey(place)))
 }
 
-/** The block that a claim is, or undefined when it is another one or cannot be read. */
+/** The claim as a block; undefined if it is another kind of claim, or unreadable. */
 export function blockIn(kv: KeyValue): Block | undefined {
   const decoded = keyspace.claim.decode(kv.value)
   return decoded.ok && decoded.value.state === 'block' ? decoded.value : undefined
 }
 
 /**
- * Whether a claim is a block that may be lifted. A withdrawn number comes back with the area's size, and what is kept for a
- * lost sale when somebody decides about that: not by itself.
+ * Whether a claim is a block that may be lifted directly. Only a resize frees a withdrawn number, and only a decision
+ * about a lost sale frees that sale's places.
  */
 export function isLiftable(kv: KeyValue): boolean {
   const block = blockIn(kv)

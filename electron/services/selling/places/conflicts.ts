@@ -6,7 +6,7 @@ import { flattened } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { type ReplicaState, stateOf } from '../../../replica'
 
-/** What a refused transaction read, one entry an asked key. */
+/** What a refused transaction read back, one entry for each key. */
 export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[] {
   return flattened(results).map(result => (result.op === 'get' ? result.kvs[0] : undefined))
 }
@@ -31,8 +31,8 @@ export function takenPlaces(
 }
 
 /**
- * The refusal of a hold that is over, saying what of it could be held again as far as this terminal sees.
- * @param why `gone`: not its time ended it, and who did is not known here
+ * The refusal for an ended hold. It lists the places that the replica shows as still free.
+ * @param why `gone`: the hold did not expire, and this terminal does not know who ended it
  */
 export function holdExpired(
   state: ReplicaState,

@@ -1,10 +1,10 @@
 import type { ReplicaState } from '../../../replica'
 import { settingOf } from '../../../replica'
 
-/** Free tickets that every house gives to whoever they fit. */
+/** The default price types whose free tickets go to everybody who qualifies. */
 const usually = ['Carer', 'Child', 'Infant']
 
-/** Names of the price types whose free tickets are no gift: what `config:selling` says, or what stands for it. */
+/** Names of the price types whose free tickets are not comps: from `config:selling`, or the defaults. */
 export function freeToAll({ settings }: Pick<ReplicaState, 'settings'>): string[] {
   return settingOf({ settings }, 'selling')?.freeToAll ?? usually
 }

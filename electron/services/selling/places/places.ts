@@ -3,7 +3,7 @@ import type { SeatKind, Section } from '#shared/domain/venue'
 import { keyspace } from '../../../keyspace'
 import type { HouseState, ReplicaState } from '../../../replica'
 
-/** A slot that is there. `zone`: the price zone of a seat; none in general admission. */
+/** An existing slot. `zone`: the price zone of a seat; none in general admission. */
 export interface PlaceFound {
   area: Area
   zone: string | undefined

@@ -13,7 +13,7 @@ beforeAll(async () => {
   cluster = await workerCluster()
 })
 
-/** A connection whose watch tells everything a little later. */
+/** A connection whose watch delivers everything a little later. */
 const lateWatch: TestCluster['connection'] = (...wanted) => {
   const connection = cluster.connection(...wanted)
   return {

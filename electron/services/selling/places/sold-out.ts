@@ -4,12 +4,12 @@ import { keyspace } from '../../../keyspace'
 import type { Replica } from '../../../replica'
 import type { Clock } from '../../clock'
 
-/** How long the picture is given to catch up with what the cluster counts. */
+/** How long the replica gets to catch up with the cluster's count. */
 const catchUpMs = 250
 
 /**
- * Whether this terminal's picture may be believed when it says that too little is left: it has as many claims of the
- * events as the cluster counts now. If it has not, this settles after its next change, or shortly.
+ * Whether the replica's "sold out" can be trusted: it has as many claims for the events as the cluster counts now. If
+ * not, this resolves after the replica's next change, or after a short wait.
  */
 export async function isPictureWhole(
   { connection, replica, clock }: { connection: Connection; replica: Replica; clock: Clock },
@@ -19,7 +19,7 @@ export async function isPictureWhole(
   try {
     for (const eventId of new Set(wanted.map(want => want.eventId))) {
       const prefix = keyspace.claim.prefix(eventId)
-      // As it was when it was believed: while the count is under way it may move on.
+      // Count the replica's claims first: they may change while the cluster is counting.
       const shown = claimsShown(replica, eventId)
       const { count } = await connection.range(prefix, `${prefix}~`, { countOnly: true })
       if (count === shown) continue

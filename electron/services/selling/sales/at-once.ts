@@ -16,7 +16,7 @@ import type { OrderMaker } from './make-order'
 import { type Making, sellAtOnceTxn } from './order-transactions'
 import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
 
-/** How often a house that seems sold out is looked at anew. */
+/** How often a sale is tried while the house seems sold out. */
 const soldOutTries = 8
 
 /** Finds, claims and sells places in one transaction, without a basket. */
@@ -68,7 +68,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
             if (doubtful || (taken.length > 0 && !choice.random))
               return { refusal: new Refusal('SEAT_TAKEN', { taken }), copiesAreDead: false }
             avoid.push(...taken)
-            // A ticket type may have been edited: look at it as it is now before anything is told.
+            // A ticket type may have been edited. Let the replica catch up before answering.
             const edits = read.slice(0, ticketTypes.length).map(type => type?.modRevision ?? 0)
             await replica.reached(Math.max(0, ...edits))
             return undefined
@@ -84,7 +84,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
   }
 }
 
-/** "Sold out" is said only by a picture that has what the cluster counts. */
+/** Reports "sold out" only after checking the replica against the cluster's count of claims. */
 async function unlessSoldOut(
   options: SalesOptions,
   wanted: Wanted[],
@@ -101,8 +101,8 @@ async function unlessSoldOut(
 }
 
 /**
- * A sale without a basket compares each of its places, its ticket types and gift cards, the order and the ledger, all in
- * one transaction. What is too much for it can be held first.
+ * A sale without a basket compares each of its places, its ticket types and gift cards, the order and the ledger, all
+ * in one transaction. A larger sale must hold its places first.
  */
 function requireOneStep(
   lines: readonly unknown[],

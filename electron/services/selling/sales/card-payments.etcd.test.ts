@@ -63,7 +63,7 @@ it('keeps the places of a declined card for its customer, who then pays cash', a
     ],
   })
   expect(await claims()).toEqual(['sale'])
-  // The same step again is the same step.
+  // A retry changes nothing.
   expect(await north.selling.payInstead(north.seller, asked)).toMatchObject({
     operations: [asked.operationId],
   })
@@ -152,7 +152,7 @@ describe('two friends who pay half by card each', () => {
       ],
     })
     expect((await auditKeyspace(house.keys)).violations).toEqual([])
-    // A word about the first card that comes late, from another window, charges nothing on the second.
+    // A late answer about the first card, from another window, charges nothing on the second.
     await expect(
       south.selling.settlePayment(south.seller, { ...first, operationId: newId() }),
     ).rejects.toMatchObject({ code: 'ORDER_IS' })

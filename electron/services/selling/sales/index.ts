@@ -13,14 +13,14 @@ import { createOrderMaker } from './make-order'
 import { commitTxn, type Making } from './order-transactions'
 import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
 
-/** Turning places into orders. Tickets that are given away take a yes: @throws Refusal `APPROVAL_NEEDED` */
+/** Turns places into orders. @throws Refusal `APPROVAL_NEEDED` for comps without a supervisor's yes */
 export interface Sales
   extends Service<
     'selling',
     'commit' | 'quote' | 'reserve' | 'invoice' | 'beginPayment' | 'sellAtOnce',
     Approved
   > {
-  /** What became of an order, as a certainty: the order, or undefined once it can never be made. */
+  /** A sale's definite outcome: the order, or undefined once it can never be made. */
   settle(orderId: string): Promise<SaleReceipt | undefined>
 }
 
@@ -64,7 +64,7 @@ export function createSales(options: SalesOptions): Sales {
               plan: page =>
                 commitTxn(book, page, saleOf(options, seller, orderId, { ...what, ...beside }), basket),
               async refused([basketKv]) {
-                // Order and ledger stand as they were. If the basket moved, every copy of this try died with it.
+                // The order and the ledger are unchanged. If the basket changed, no copy of this try can still succeed.
                 if ((basketKv?.modRevision ?? 0) !== basket.modRevision)
                   return { refusal: baskets.moved(basket, basketKv), copiesAreDead: true }
                 beside = await besides()
@@ -126,7 +126,7 @@ function isOf(order: Order, lines: readonly Place[]): boolean {
   return lines.every(line => made.some(other => isSamePlace(other, line)))
 }
 
-/** What the cashier is told of an order: what it says, and the change. */
+/** The order and the change to give, for the cashier. */
 export function receiptOf(order: Order): SaleReceipt {
   const changeMinor = order.payments.reduce(
     (sum, p) => sum + (p.tenderedMinor ?? p.amountMinor) - p.amountMinor,

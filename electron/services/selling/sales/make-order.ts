@@ -15,11 +15,11 @@ import { type SaleTxn, tombstoneTxn } from './order-transactions'
 
 /** One way of making an order: its transaction on the latest ledger, and what its refusal means. */
 export interface Plan {
-  /** What it is about, for the cashier who finds it cut short. */
+  /** What changes hands. The cashier sees this if the sale is interrupted. */
   deal: Deal
   plan(latest: LedgerSnapshot): SaleTxn | Promise<SaleTxn>
   /**
-   * Looks at what the refused transaction read after order and ledger. Nothing: plan again.
+   * Looks at what the refused transaction read after order and ledger. Returns undefined to plan again.
    * `copiesAreDead`: the refusal itself proves that no earlier copy can be carried out any more.
    * @param doubtful whether an earlier copy had no answer
    */
@@ -31,8 +31,8 @@ export interface Plan {
 
 export interface OrderMaker {
   /**
-   * The same order asked for again, while it is made or after, is the same sale.
-   * @throws Refusal `ORDER_EXISTS` when it was made, and `isSame` says that it is not what is asked for now
+   * A retry with the same order id, during or after the sale, is the same sale.
+   * @throws Refusal `ORDER_EXISTS` if the order exists and `isSame` says that it differs from this request
    */
   once(orderId: string, make: () => Promise<Order>, isSame: (order: Order) => boolean): Promise<Order>
   /** Makes the order. `plan` is called for each try; what it throws ends the sale. */
@@ -48,14 +48,14 @@ const planTries = 12
 
 interface OrderMakerOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'book' | 'log'> {
   journal: Journal
-  /** Called before an order is made. @throws ClusterFailure when none may be yet */
+  /** Called before an order is made. @throws ClusterFailure while recovery is unfinished */
   requireSettled(): void
 }
 
 /**
- * Makes orders so that each is made at most once and none is lost. Its three rules: an id is in the journal before
- * its first message; a message without an answer may be carried out at any time; so "not made" is told only when no
- * message is out, or when what was compared has moved, or after a tombstone.
+ * Makes orders so that each is made at most once and none is lost. Its three rules: an id is in the journal before its
+ * first message; a message without an answer may be carried out at any time; so "not made" is reported only when no
+ * message is in flight, when a compared key has changed, or after a tombstone.
  */
 export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
   const { connection, terminalId, clock, book, journal, requireSettled, log } = options
@@ -80,7 +80,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
   ): Promise<Order | undefined> => {
     const latest = await book.latest()
     const planned = await plan(latest)
-    // Whatever happens to it, what is known of the ledger is not to be trusted unless the answer says so.
+    // The transaction may move the ledger, so distrust the cached ledger until an answer confirms it.
     book.forget()
     const result = await send(orderId, planned.txn)
     const made = planned.made(result)
@@ -123,7 +123,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     return undefined
   }
 
-  /** `make` may say no before it sends anything. A copy of an earlier try may still arrive then: see to it first. */
+  /** `make` may refuse before sending, while a copy of an earlier try can still arrive. Writes a tombstone then. */
   const orCertainly = async (orderId: string, make: () => Promise<Order>): Promise<Order> => {
     try {
       return await make()
@@ -149,7 +149,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
           requireSettled()
           return orCertainly(orderId, make)
         })
-        // One whose messages were all answered has its end in the journal by now.
+        // If all its messages were answered, the journal has closed the sale by now.
         .catch((error: unknown) => Promise.reject(journal.open.has(orderId) ? unknownAfter(error) : error))
         .finally(() => running.delete(orderId))
       running.set(orderId, sale)
@@ -176,7 +176,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
           throw error
         }
         if (!(error instanceof Refusal)) throw error
-        // A definite no, while an earlier copy may still arrive: it becomes one only with a tombstone.
+        // This try was refused, but an earlier copy may still arrive. Only a tombstone makes the refusal final.
         return (await bury(orderId)) ?? notMade(orderId, error)
       }
     },
@@ -200,7 +200,7 @@ async function begun(
   return order && order.status !== 'abandoned' ? order : undefined
 }
 
-/** What the cluster says stands, written down here or not: the next start settles an id without an end. */
+/** A failed journal write does not change the outcome: the next start settles any id left open. */
 async function noteEnd(options: OrderMakerOptions, orderId: string, how: Order | NotSold) {
   const { journal, book, log } = options
   try {

@@ -3,12 +3,12 @@ import { openCard } from '#shared/domain/order-rules'
 import { keyspace } from '../../../keyspace'
 import type { Uses } from '../../uses'
 
-/** Orders that wait for the last word on a card which this terminal's device is asked for. */
+/** Orders that wait for the final answer of this terminal's card device. */
 export interface OpenPayments {
   list(): Order[]
-  /** How an order stands after a step that this terminal carried out. */
+  /** Updates the list after this terminal carried out a step on the order. */
   note(order: Order): void
-  /** Finds those of an earlier life: the ledger names them, and the cluster says how they stand by now. */
+  /** Finds the open payments of an earlier run. The ledger names the orders; the cluster has their current state. */
   find(): Promise<void>
   close(): void
 }
@@ -20,7 +20,7 @@ interface OpenPaymentsOptions extends Uses<'connection' | 'replica' | 'book' | '
   onChange: () => void
 }
 
-/** @param onChange called when the list is another one */
+/** @param onChange called when the list changes */
 export function createOpenPayments(options: OpenPaymentsOptions): OpenPayments {
   const { connection, replica, book, terminalId, onChange } = options
   const open = new Map<string, Order>()
@@ -42,11 +42,11 @@ export function createOpenPayments(options: OpenPaymentsOptions): OpenPayments {
     if (order && open.has(orderId) && keep(order)) onChange()
   }
 
-  // A supervisor elsewhere may have given the word, or another till exchanged the order.
+  // A supervisor elsewhere may have settled the payment, or another till exchanged the order.
   const stopWatching = replica.onChange(({ anew, orders }) => {
     for (const orderId of open.keys())
       if (anew || orders.has(keyspace.order.key(orderId)))
-        // One that cannot be had now is asked about, and what the order says then counts.
+        // If the read fails, the cashier is still asked, and the order's state at that time decides.
         lookAgain(orderId).catch(() => {})
   })
 

@@ -21,8 +21,8 @@ import { type OneOf, oneOf } from '../places/best-transaction'
  */
 
 /**
- * What makes lines an order: `sold` is paid at once; `reserved` waits until its time for whoever comes, or on an invoice
- * for its money; `paying` waits for the last word of a device, and never frees its places.
+ * The kind of order to make. `sold` is paid at once. `reserved` waits for its customer until a set time, or for an
+ * invoice's payment. `paying` waits for a card device's final answer, and never frees its places by itself.
  */
 export type Making =
   | { status: 'sold'; payments: readonly Tender[] }
@@ -40,7 +40,7 @@ export interface Sale {
   terminalId: string
   seller: string
   sellerName: string
-  /** Who said yes to the tickets that are given away with it. */
+  /** Who approved the sale's comps. */
   approvedBy?: string | undefined
   buyer?: string | undefined
   startedAt: string
@@ -49,7 +49,7 @@ export interface Sale {
   lines: readonly TicketLine[]
   making: Making
   discounts: Order['discounts']
-  /** What the house puts on its tickets. */
+  /** The house's fee, tax and cash rounding. */
   charges: Charges
   /** Keys beside order, ledger and basket that the transaction compares and writes: gift cards, vouchers. */
   others: readonly Other[]
@@ -143,7 +143,7 @@ function saleOps(
 /** A transaction that makes an order. */
 export interface SaleTxn {
   txn: Txn
-  /** What it made, with the ledger after it, by its answer; nothing when it was refused. */
+  /** The order and the new ledger, given the transaction's result; undefined if it was refused. */
   made(result: TxnResult): { order: Order; ledger: Ledger } | undefined
 }
 
@@ -169,12 +169,12 @@ export function commitTxn(
   return { txn, made: ({ succeeded }) => (succeeded ? made : undefined) }
 }
 
-/** A sale of free places, with every one it asks for and which of its alternatives an answer took. */
+/** A sale of free places. Also gives the requested places, and the alternative that a result took. */
 export type SellOneOf = SaleTxn & Pick<OneOf, 'asked' | 'taken'>
 
 /**
- * Sells the first of `alternatives` that is free in one step; all cost the same. Reads back when refused: order, ledger,
- * ticket types, others, claims of `asked`, in this order.
+ * Sells the first of `alternatives` that is free in one step; all cost the same. Reads back when refused: order,
+ * ledger, ticket types, others, claims of `asked`, in this order.
  */
 export function sellAtOnceTxn(
   book: Book,
@@ -204,7 +204,7 @@ export function sellAtOnceTxn(
   return { txn, asked, taken, made: result => sales[taken(result) ?? -1]?.() }
 }
 
-/** As many alternatives are worked out as a transaction carries, each once. */
+/** Ensures that only the alternatives that fit the transaction are computed, each once. */
 function memoized<T>(make: () => T): () => T {
   let made: { value: T } | undefined
   return () => {

@@ -16,7 +16,7 @@ export interface SalesOptions extends TerminalParts {
   journal: Journal
   baskets: OpenBaskets
   random: () => number
-  /** Called before an order is made. @throws ClusterFailure when none may be yet */
+  /** Called before an order is made. @throws ClusterFailure while recovery is unfinished */
   requireSettled(): void
   onMade(order: Order): void
 }
@@ -41,17 +41,17 @@ export function saleOf(
   }
 }
 
-/** A till whose clock is off sells what the others do, for as long as they do. */
+/** The house's time, so that a till with a wrong clock sells during the same period as the others. */
 export const houseNow = ({ replica, clock }: SalesOptions) =>
   houseClockMs(replica.state.presences, clock.now())
 
-/** What these tickets cost with what the house puts on them now. */
+/** What these tickets cost with the house's current fee and tax. */
 export const priced = ({ replica }: SalesOptions, tickets: Priced & { currency: string }) => {
   const charges = houseCharges(replica.state)
   const { fees, taxes } = charged(tickets, charges)
   return { charges, fees, taxes, totalMinor: owedMinor({ ...tickets, fees }) }
 }
 
-/** A gift card beside a device's payment is taken at once: nobody else spends it until the device's last word. */
+/** A gift card is debited at once, so that nobody else spends it while a card payment is pending. */
 export const spend = ({ connection }: SalesOptions, making: Making, currency: string) =>
   making.status === 'reserved' ? Promise.resolve([]) : giftsSpent(connection, making.payments, currency)

@@ -27,7 +27,7 @@ const start = (id: string, aheadMs = 0) =>
     clock: { ...systemClock, now: () => Date.now() + passedMs + aheadMs },
   })
 
-/** The event is in a week: so long after it nobody sells it any more. */
+/** The event is in a week, so after this time it is no longer on sale. */
 const eventOverMs = 8 * 24 * hourMs
 
 const fromNow = (ms: number) => new Date(Date.now() + passedMs + ms).toISOString()

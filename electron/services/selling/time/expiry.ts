@@ -7,8 +7,8 @@ import { slowestClockMs } from './house-clock'
 import type { Overdue } from './overdue'
 
 /**
- * Lets go of what nobody can want any more: blocks whose time is over, and reservations for events that are. Any other
- * reservation is kept until a till needs its places (`overdue.ts`).
+ * Frees expired blocks, and overdue reservations for past events. Any other reservation is kept until a till needs its
+ * places (`overdue.ts`).
  */
 export interface Expiry {
   /** Looks once, now. The timer does it again and again by itself. */
@@ -28,8 +28,8 @@ interface KeepTimeOptions extends Uses<'replica' | 'clock' | 'terminalId' | 'log
 }
 
 /**
- * Any terminal may let go of what has ended, and only one does: `selling` compares the revision of the block or the order,
- * and refuses when it is another one by now.
+ * Any terminal may free an expired block or reservation, and only one succeeds: `selling` compares the revision of the
+ * block or the order, and refuses if it has changed.
  */
 export function keepTime(options: KeepTimeOptions): Expiry {
   const { replica, clock, random, terminalId, selling, log } = options
@@ -40,7 +40,7 @@ export function keepTime(options: KeepTimeOptions): Expiry {
     try {
       await work()
     } catch (error) {
-      // Somebody else was faster, or it is another one by now; the next look sees it as it is.
+      // Another till was faster, or the record has changed. The next look sees its current state.
       if (!isRefusal(error) && !(error instanceof ClusterFailure)) throw error
       log.debug(
         { 'event.action': 'expiry-not-done', err: error },
@@ -56,7 +56,7 @@ export function keepTime(options: KeepTimeOptions): Expiry {
     if (blocks.length > 0)
       await attempt(() => selling.blocks.releaseDue(blocks.map(([key, block]) => ({ key, ...block }))))
     await attempt(async () => {
-      // Of events that nobody sells any more: until then somebody may still come for it.
+      // Release only reservations for events that are no longer on sale. Until then the customer may still come.
       for (const order of await selling.overdue.list())
         if (order.lines.every(({ eventStart }) => !isListed({ start: eventStart }, nowMs)))
           await selling.overdue.release({ username: terminalId, name: terminalId }, order)

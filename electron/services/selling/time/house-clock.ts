@@ -2,9 +2,9 @@ import type { Order } from '#shared/domain/order'
 import type { ReplicaState } from '../../../replica'
 
 /**
- * What time it is in this house, in milliseconds since the epoch: the middle one of the clocks that the running
- * terminals show in their heartbeats (of two, the one that is behind), so that a single till whose clock is off neither
- * opens a sale early, nor ends one, nor stops selling. Where nobody beats, this terminal's own clock.
+ * The house's time, in milliseconds since the epoch: the median of the clocks in the running terminals' heartbeats (of
+ * two, the earlier). So one till with a wrong clock cannot open a sale early, end it, or stop selling. Without
+ * heartbeats, this terminal's clock is used.
  */
 export function houseClockMs(presences: ReplicaState['presences'], nowMs: number): number {
   const clocks = [...presences.values()].map(({ clock }) => Date.parse(clock)).sort((a, b) => a - b)
@@ -12,8 +12,8 @@ export function houseClockMs(presences: ReplicaState['presences'], nowMs: number
 }
 
 /**
- * How long ago, in milliseconds, something was written into an order `at` an instant: by the clock that wrote it, which
- * may be off. Where that terminal does not run any more, by the house's.
+ * The age of the order's timestamp `at`, in milliseconds. Uses the clock of the terminal that wrote it, since that
+ * clock may be wrong; or the house's clock, if that terminal is not running.
  */
 export function agoMs(
   { terminalId: madeAt, steps = [] }: Pick<Order, 'terminalId' | 'steps'>,
@@ -33,8 +33,8 @@ export function agoMs(
 }
 
 /**
- * The time that it is on every clock: this terminal's and those of all live ones, as their last heartbeats said. What
- * ended before that has ended for everybody, so a clock that is wrong may make something late, and never early.
+ * The earliest time among this terminal's clock and the last heartbeats of all live terminals. Anything that ended
+ * before it has ended for everybody, so a wrong clock can make an expiry late, but never early.
  */
 export function slowestClockMs(presences: ReplicaState['presences'], nowMs: number): number {
   let slowest = nowMs

@@ -26,7 +26,7 @@ async function reserve(till: TestTerminal, customerName: string, wanted: Wanted[
   return { orderId: sale.orderId, until, customerName }
 }
 
-/** Holds it, and says whose reservations were let go for it. */
+/** Holds the places, and returns whose reservations were released for them. */
 async function hold(till: TestTerminal, wanted: Wanted[]) {
   const released: Released[] = []
   await till.caughtUp()
@@ -49,7 +49,7 @@ it('keeps a seat for who reserved it until its time is over, and then until some
   expect(await hold(south, seats(3))).toEqual({ held: 'SEAT_TAKEN', released: [] })
 
   passedMs = 2 * hourMs
-  // Others are free: nobody needs hers.
+  // Other seats are free, so the reservation stays.
   expect(await hold(south, best(2))).toEqual({ held: 2, released: [] })
   const released: Released[] = []
   await south.selling.hold(south.seller, { ...newSale(), wanted: seats(3) }, own => released.push(own))
@@ -73,7 +73,7 @@ it('lets no more go than the last places that are asked for, the one that ended 
   await reserve(north, 'Brennan', standing(2))
   passedMs = 2 * hourMs
   expect(await hold(north, standing(2))).toEqual({ held: 2, released: [] })
-  // Not even all of them would do: nobody loses anything for it.
+  // Releasing every reservation would not be enough, so none is released.
   expect(await hold(north, standing(5))).toEqual({ held: 'SOLD_OUT', released: [] })
   expect(await hold(north, standing(1))).toEqual({ held: 1, released: ['Adeyemi'] })
   expect(await hold(north, standing(3))).toEqual({ held: 3, released: ['Brennan'] })

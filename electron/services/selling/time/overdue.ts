@@ -14,13 +14,13 @@ import { slowestClockMs } from './house-clock'
 export type OverdueOrder = Order & { reservedUntil: string }
 
 export interface Overdue {
-  /** Those whose time is over on every clock, the one that ended first at the head. */
+  /** The reservations that are overdue on every clock, the earliest end first. */
   list(): Promise<OverdueOrder[]>
-  /** Lets one go. @returns whether it was still there to be let go */
+  /** Releases a reservation. @returns whether it could still be released */
   release(by: Seller, order: OverdueOrder): Promise<boolean>
   /**
-   * Runs `hold`. Where that fails only for want of places that overdue reservations have, those are let go, each is told,
-   * and it runs again.
+   * Runs `hold`. If it fails only because overdue reservations have the places, releases those reservations, reports
+   * each to `onReleased`, and retries.
    */
   makingRoom<T>(
     by: Seller,
@@ -30,7 +30,7 @@ export interface Overdue {
   ): Promise<T>
 }
 
-/** So often others may be faster with the places that were let go. */
+/** How often to try when other tills take the released places first. */
 const triesAtMost = 3
 const readAtOnce = 20
 
@@ -54,7 +54,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
     const nowMs = slowestClockMs(presences, clock.now())
     for (const key of read.keys()) if (!reservations.has(key)) read.delete(key)
     const isOver = (until: string) => Date.parse(until) <= nowMs
-    // Of some only their claims are known, and so no end.
+    // For some reservations the replica knows only the claims, and not the end.
     const perhaps = [...reservations].filter(([, known]) => !known || isOver(known.until))
     const unread = perhaps.filter(
       ([key, known]) => read.get(key)?.modRevision !== known?.modRevision || !read.has(key),
@@ -88,7 +88,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
     }
   }
 
-  /** Whose places a hold that was refused needs; none where they would not be enough, or others stand in its way, too. */
+  /** The overdue reservations that a refused hold needs. Empty if they are not enough, or other claims block it too. */
   const neededBy = async (wanted: readonly Wanted[], refusal: unknown): Promise<OverdueOrder[]> => {
     if (isRefusal(refusal, 'SEAT_TAKEN')) {
       const { taken } = refusal.data
@@ -135,7 +135,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
   }
 }
 
-/** Whether a place would do for a wish of which there are too few; undefined where that is for several kinds. */
+/** A test for whether a place suits the sold-out wish; undefined if the wish has several kinds of ticket. */
 function placesWanted(
   { state }: Replica,
   wanted: readonly Wanted[],
@@ -166,7 +166,7 @@ function countOf(wanted: readonly Wanted[], { data }: Refusal<'SOLD_OUT'>): numb
   }, 0)
 }
 
-/** The places that these reservations keep at one event, each with whose it is and since when it is over. */
+/** These reservations' places at one event, each with the customer's name and the reservation's end. */
 export const placesAt = (eventId: string, overdue: Awaited<ReturnType<Overdue['list']>>): OverduePlace[] =>
   overdue.flatMap(({ lines, customerName: name, reservedUntil: until }) =>
     lines

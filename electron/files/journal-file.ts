@@ -1,4 +1,4 @@
-import { createReadStream, existsSync, writeSync } from 'node:fs'
+import { createReadStream, existsSync, writeFileSync } from 'node:fs'
 import { open, truncate } from 'node:fs/promises'
 import { createInterface } from 'node:readline'
 import type { Log } from '../logging/log'
@@ -33,7 +33,8 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
     append(line) {
       const text = `${torn ? '\n' : ''}${JSON.stringify(line)}\n`
       torn = true
-      writeSync(file.fd, text)
+      // Unlike `writeSync`, this throws if a nearly full disk takes only a part of the line.
+      writeFileSync(file.fd, text)
       torn = false
       // A disk that fails is reported by the next flush that somebody waits for.
       due ??= setTimeout(() => sync().catch(() => {}), syncAfterMs).unref()

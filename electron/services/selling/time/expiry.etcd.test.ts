@@ -106,6 +106,18 @@ describe('what has an end', () => {
     expect([north.replica.state.timedBlocks.size, north.replica.state.reservations.size]).toEqual([0, 0])
   })
 
+  it('stays reserved while its festival still runs', async () => {
+    const [kv] = await house.all(keyspace.event.key(eventId))
+    if (!kv) throw new Error('the small house has an event')
+    const festival = { ...keyspace.event.read(kv), end: fromNow(2 * eventOverMs) }
+    await house.keys.txn({ compare: [], success: [put(kv.key, keyspace.event.encode(festival))] })
+    await using north = await start('T01')
+    await reserve(north, fromNow(hourMs), 3)
+    passedMs = eventOverMs
+    await look(north)
+    expect(await claimOf(3)).toBe('reservation')
+  })
+
   it('is released by the timer, without anybody asking', async () => {
     await using north = await start('T01')
     await block(north, fromNow(200))

@@ -50,7 +50,7 @@ export function keepTime(options: KeepTimeOptions): Expiry {
   }
 
   const look = async () => {
-    const { timedBlocks, presences } = replica.state
+    const { timedBlocks, presences, houses } = replica.state
     const nowMs = slowestClockMs(presences, clock.now())
     const blocks = [...timedBlocks].filter(([, { releaseAt }]) => Date.parse(releaseAt) <= nowMs)
     if (blocks.length > 0)
@@ -58,7 +58,12 @@ export function keepTime(options: KeepTimeOptions): Expiry {
     await attempt(async () => {
       // Release only reservations for events that are no longer on sale. Until then the customer may still come.
       for (const order of await selling.overdue.list())
-        if (order.lines.every(({ eventStart }) => !isListed({ start: eventStart }, nowMs)))
+        if (
+          order.lines.every(
+            ({ eventId, eventStart }) =>
+              !isListed(houses.get(eventId)?.event?.value ?? { start: eventStart }, nowMs),
+          )
+        )
           await selling.overdue.release({ username: terminalId, name: terminalId }, order)
     })
   }

@@ -2,7 +2,7 @@ import type { House } from '#shared/contract/events'
 import type { EventChoices } from '#shared/contract/make-events'
 import { placeCount } from '#shared/domain/event'
 import { detailsOf, type EventField } from '#shared/domain/event-details'
-import { instantAt } from '#shared/domain/local-time'
+import { instantAt, isSkipped } from '#shared/domain/local-time'
 import { amountText } from '#shared/domain/money'
 import { byField, fieldKinds } from './field-kinds'
 
@@ -137,6 +137,8 @@ export function daysOf({ start, end }: EventDraft['details'], timeZone: string):
   )
     .filter(day => day <= end)
     // Where clocks go forward at midnight, the day begins at one.
-    .flatMap(day => instantAt(`${day}T00:00`, timeZone) ?? instantAt(`${day}T01:00`, timeZone) ?? [])
+    .flatMap(
+      day => instantAt(`${day}T${isSkipped(`${day}T00:00`, timeZone) ? '01' : '00'}:00`, timeZone) ?? [],
+    )
   return days.length > 1 ? days.map(ms => new Date(ms).toISOString()) : []
 }

@@ -5,6 +5,7 @@
 const mayImport = {
   'electron/logging': [],
   'electron/files': [],
+  'electron/installation': [],
   'electron/own-process': [],
   'electron/cluster': ['electron/files', 'electron/own-process'],
   'electron/keyspace': ['electron/cluster/model.ts'],
@@ -16,6 +17,7 @@ const mayImport = {
     'electron/audit',
     'electron/cluster',
     'electron/files',
+    'electron/installation',
     'electron/keyspace',
     'electron/own-process',
     'electron/replica',
@@ -39,6 +41,7 @@ const mayImport = {
     'electron/cluster/model.ts',
   ],
   'electron/app': [
+    'electron/installation',
     'electron/cluster',
     'electron/data-folder',
     'electron/demo',
@@ -49,15 +52,33 @@ const mayImport = {
     'electron/warehouse',
   ],
   // How the cluster is reached is said on the command line.
-  'electron/hosting': ['electron/app', 'electron/cluster/access', 'electron/data-folder', 'electron/logging'],
-  'electron/browser-host': ['electron/app', 'electron/data-folder', 'electron/hosting', 'electron/router'],
-  'electron/desktop': ['electron/app', 'electron/data-folder', 'electron/hosting', 'electron/router'],
-  'electron/host.ts': [
+  'electron/hosting': [
+    'electron/installation',
     'electron/app',
-    'electron/browser-host',
+    'electron/cluster/access',
+    'electron/data-folder',
+    'electron/logging',
+  ],
+  'electron/browser-host': [
+    'electron/installation',
+    'electron/app',
     'electron/data-folder',
     'electron/hosting',
     'electron/router',
+  ],
+  'electron/desktop': ['electron/app', 'electron/data-folder', 'electron/hosting', 'electron/router'],
+  'electron/host.ts': ['electron/browser-host'],
+  'electron/command.ts': [
+    'electron/browser-host',
+    'electron/cli',
+    'electron/data-folder',
+    'electron/installation',
+  ],
+  'electron/packaging': [
+    'electron/cluster/local',
+    'electron/data-folder',
+    'electron/installation',
+    'electron/logging',
   ],
   'electron/main.ts': [
     'electron/app',
@@ -69,6 +90,7 @@ const mayImport = {
   ],
   'electron/preload.ts': [],
   'electron/cli': [
+    'electron/installation',
     'electron/book-keeper',
     'electron/audit',
     'electron/cluster',
@@ -201,7 +223,7 @@ module.exports = {
       severity: 'error',
       from: {
         path: '^electron/',
-        pathNot: ['^electron/(logging|hosting|testing|cli|lab)/', '^electron/main\\.ts$', test],
+        pathNot: ['^electron/(logging|hosting|packaging|testing|cli|lab)/', '^electron/main\\.ts$', test],
       },
       to: { path: '^electron/logging/', dependencyTypesNot: ['type-only'] },
     },

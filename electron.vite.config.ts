@@ -15,6 +15,7 @@ export default defineConfig({
         input: {
           main: resolve(root, 'electron/main.ts'),
           host: resolve(root, 'electron/host.ts'),
+          command: resolve(root, 'electron/command.ts'),
           supervisor: resolve(root, 'electron/cluster/local/supervisor.ts'),
           warehouse: resolve(root, 'electron/warehouse/warehouse.ts'),
           prover: resolve(root, 'electron/audit/prover.ts'),

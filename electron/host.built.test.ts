@@ -6,6 +6,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { TerminalStatus } from '#shared/contract/system'
@@ -222,7 +223,7 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window', ()
     expect(await ended).toEqual({ code: 0, stderr: '' })
   })
 
-  it('asks first where another till sells by its nodes; that one then says who was closed', async () => {
+  it('runs its nodes in the background until somebody confirms the end; other tills then say who was closed', async () => {
     const first = await windowed('--nodes', '1')
     const endpoints = await vi.waitFor(async () => {
       const record = await readRunning(join(folder, 'till'))
@@ -240,11 +241,37 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window', ()
     await asking.terminal.system.stayOpen({})
     await asking.close()
     await first.closeWindow()
-    await first.window()
+    const { address, pid } = await first.window()
     await first.closeWindow()
+    await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow(/ESRCH/), 10_000)
+    // Time is the subject: the host counts a window as closed after half a second without a page.
+    await delay(2_000)
+    const later = await openWindow(address)
+    await later.terminal.system.end({})
+    await statusLike(second, { phase: 'selling', nodesAt })
+    await later.close()
+
+    const last = await openWindow((await first.window()).address)
+    await last.terminal.system.end({})
     expect(await first.ended).toEqual({ code: 0, stderr: '' })
     await statusLike(second, { phase: 'no-quorum', nodesAt: { ...nodesAt, isClosed: true } })
     await second.close()
+  })
+
+  it('uses the default browser without a Chromium, and a dialog without any browser', async () => {
+    const noting = (name: string, status: number) =>
+      writeFile(join(folder, name), `#!/bin/sh\necho "$@" >"$0.called"\nexit ${status}`, { mode: 0o755 })
+    const called = (name: string, words: string) =>
+      vi.waitFor(
+        async () => expect(await readFile(join(folder, `${name}.called`), 'utf8')).toContain(words),
+        20_000,
+      )
+    await Promise.all([noting('xdg-open', 3), noting('zenity', 0)])
+    const environment = { DISPLAY: ':0', PATH: folder, TICKETCD_BROWSER: '', TICKETCD_FROM_MENU: '1' }
+    const { firstLine } = host(environment, '--data-dir', join(folder, 'till'), '--endpoints', nowhere)
+    await called('xdg-open', '/browser/open.html')
+    await called('zenity', 'No browser was found on this computer. Install Chromium')
+    expect((await fetch(await firstLine)).status).toBe(200)
   })
 
   it('takes the window along when it ends', async () => {

@@ -48,7 +48,12 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
   drawPages(log)
   const preload = join(bundle, '..', 'preload', 'preload.cjs')
   const open = openWindows({ url: PAGE_URL, preload, dataDir, log })
-  lastWindowClosed = () => (terminal.mayClose() ? app.quit() : open())
+  lastWindowClosed = () => {
+    const next = terminal.afterLastWindow()
+    if (next === 'end') app.quit()
+    if (next === 'ask') open()
+  }
+  void terminal.endWanted.then(() => app.quit())
   await terminal.ready
 }
 

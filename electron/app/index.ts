@@ -4,6 +4,7 @@ import type { Log } from '../logging/log'
 import { type AppRouter, createRouter } from '../router'
 import { openPage, type Page } from '../router/page'
 import type { Clock } from '../services/clock'
+import type { StatusBoard } from '../services/terminal/status'
 import { beginLife, type Life } from './life'
 
 export interface AppOptions extends Partial<ClusterAccess> {
@@ -31,8 +32,9 @@ export interface App {
   readonly router: AppRouter
   /** @param drop ends the page's connection, when the terminal is started again: the page makes another one */
   openPage(drop?: () => void): Page
-  /** Whether to end, now that the last window was closed. False: open another one, which asks. */
-  mayClose(): boolean
+  afterLastWindow: StatusBoard['afterLastWindow']
+  /** Resolves when a person has confirmed that the application must end, or an update needs a restart. */
+  readonly endWanted: Promise<'end' | 'restart'>
   /** The cluster's endpoints, as soon as they are known. */
   readonly endpoints: Promise<readonly string[]>
   /** Settles when the terminal can sell; rejects with a sentence for a person when it never will. */
@@ -40,11 +42,19 @@ export interface App {
   close(): Promise<void>
 }
 
+/** The page that asks for the end gets its answer within this time. */
+const answerMs = 200
+
 /** Starts a terminal. Returns at once: a page may connect, and is told what is being done. */
 export function createApp(options: AppOptions): App {
   const { dataDir, secrets, log } = options
   const pages = new Set<() => void>()
-  let life = beginLife(options)
+  let wantEnd: (how: 'end' | 'restart') => void = () => {}
+  const endWanted = new Promise<'end' | 'restart'>(resolve => {
+    wantEnd = how => setTimeout(resolve, answerMs, how)
+  })
+  const restart = () => wantEnd('restart')
+  let life = beginLife({ ...options, restart })
   let turn = Promise.resolve()
   let closed = false
 
@@ -57,7 +67,7 @@ export function createApp(options: AppOptions): App {
       { 'event.action': 'terminal-starts-again', 'server.address': access.endpoints },
       'the till starts again with its new settings',
     )
-    life = beginLife({ ...options, ...unsaid, ...access })
+    life = beginLife({ ...options, ...unsaid, ...access, restart })
     // Nothing that a page knows is true any more: it connects anew, and asks.
     for (const drop of [...pages]) drop()
   }
@@ -86,6 +96,7 @@ export function createApp(options: AppOptions): App {
       },
       services: () => life.services(),
       rescue: () => life.rescue(),
+      end: () => wantEnd('end'),
       startAgain() {
         turn = turn.then(startAgain).catch((error: unknown) => {
           log.error(
@@ -100,7 +111,8 @@ export function createApp(options: AppOptions): App {
       pages.add(drop)
       return openPage(() => pages.delete(drop))
     },
-    mayClose: () => life.status.mayClose(),
+    afterLastWindow: () => life.status.afterLastWindow(),
+    endWanted,
     endpoints,
     ready,
     async close() {

@@ -1,4 +1,5 @@
 import { LocalClusterFailure, type LocalClusterReason } from '../cluster/local'
+import { cliCommand } from '../installation'
 import type { Services } from '../router'
 import type { Access } from '../services/access'
 import type { Rescue } from '../services/backups/rescue'
@@ -9,7 +10,7 @@ import { findCluster } from './find-cluster'
 import { openAccess } from './open-access'
 import { unlessAborted } from './patience'
 import { Running } from './running'
-import { startTerminal } from './start-terminal'
+import { startTerminal, type TerminalOptions } from './start-terminal'
 
 /** A terminal from its start until it ends, or is started again on another cluster. */
 export interface Life {
@@ -28,10 +29,9 @@ export interface Life {
 const needsDecision: readonly LocalClusterReason[] = ['not-started', 'data-lost']
 
 /** Where nobody sees the page that offers it. */
-const whatToDo =
-  'Start the application without --headless to decide what is done, or restore a backup: npm run cli -- restore FILE.'
+const whatToDo = `Start the application without --headless to decide what is done, or restore a backup: ${cliCommand()} restore FILE.`
 
-export function beginLife(options: AppOptions): Life {
+export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>): Life {
   const { clock = systemClock, onCluster = () => {}, log } = options
   const running = new Running()
   const status = running.add(createStatusBoard(clock))

@@ -1,8 +1,11 @@
+import { keptIn, versionsDir } from '../data-folder'
+import { isPacked } from '../installation'
 import type { Services } from '../router'
 import type { Access } from '../services/access'
 import type { Clock } from '../services/clock'
 import { keepWhole } from '../services/cluster/keep-whole'
 import type { StatusBoard } from '../services/terminal/status'
+import { createUpdates } from '../services/updates'
 import type { AppOptions } from '.'
 import { careForCluster } from './care-for-cluster'
 import { checkReadiness } from './check-readiness'
@@ -22,6 +25,8 @@ export interface TerminalOptions extends AppOptions {
   access: Access
   /** Aborted when the terminal is closed while it comes up. */
   signal: AbortSignal
+  /** Ends the application, so that the installed command starts the newest version. */
+  restart(): void
 }
 
 /** Wires everything a terminal does, once; what it starts is added to what is running. */
@@ -53,6 +58,17 @@ export async function startTerminal(options: TerminalOptions, running: Running):
     ...reports,
     ...care,
     readiness: () => checkReadiness({ ...terminal, ...counter, ...reports, cluster }, status),
+    updates: running.add(
+      await createUpdates({
+        ...terminal,
+        version,
+        source: keptIn(options.dataDir).updateSource,
+        versionsDir: isPacked() ? versionsDir : undefined,
+        runsNodes: options.cluster.nodes !== undefined,
+        restart: options.restart,
+        onNewer: status.newerVersion,
+      }),
+    ),
     setUpDemo: () => fillWithDemo(terminal, status),
   }
 }

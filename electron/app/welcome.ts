@@ -1,4 +1,5 @@
 import type { Welcome } from '#shared/contract/system'
+import { cliCommand } from '../installation'
 import { houseCharges, type ReplicaState, settingOf, venueOf } from '../replica'
 
 /** What a page is told before anybody signed in. Passwords stand here only for a cluster of demonstration data. */
@@ -7,6 +8,7 @@ export function welcomeOf(state: ReplicaState, terminal: { version: string; term
   const demo = settingOf(state, 'demo')
   return {
     ...terminal,
+    cliCommand: cliCommand(),
     venueName: venue?.name,
     timeZone: venue?.timeZone ?? 'UTC',
     businessDayStartsAt: venue?.businessDayStartsAt,

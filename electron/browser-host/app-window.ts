@@ -2,12 +2,16 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
+import { programName } from '../installation'
 import { type Browser, findBrowser } from './find-browser'
 
 /** A browser's process that shows the application, or that has handed the window to a browser that was there already. */
 export interface AppWindow {
   ended: Promise<void>
+  /** False for a tab of the default browser, whose end we cannot see. */
+  isOwn: boolean
 }
 
 /** Why no window can be opened; the address has to be opened by hand. */
@@ -15,17 +19,17 @@ export type NoWindow = 'no-display' | 'no-browser'
 
 /**
  * Opens the application in a window of its own, with a browser profile of its own, so that no extension and no
- * history of the person's browser is near the till. The window is closed when `closing` aborts.
+ * history of the person's browser is near the till. The window is closed when `closing` aborts. Without a Chromium,
+ * the default browser shows the page.
  */
 export async function openAppWindow(
   dataDir: string,
   address: string,
   closing?: AbortSignal,
 ): Promise<AppWindow | NoWindow> {
-  if (process.platform === 'linux' && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY)
-    return 'no-display'
+  if (!hasDisplay()) return 'no-display'
   const browser = findBrowser()
-  if (!browser) return 'no-browser'
+  if (!browser) return openInDefaultBrowser(await openingPage(join(dataDir, 'browser'), address))
   const profile = profileFolder(browser, dataDir)
   const page = await openingPage(profile, address)
   const child = spawn(browser.path, browserArguments(page, profile), { stdio: 'ignore' })
@@ -36,7 +40,25 @@ export async function openAppWindow(
   } catch {
     return 'no-browser'
   }
-  return { ended }
+  return { ended, isOwn: true }
+}
+
+export const hasDisplay = (): boolean =>
+  process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY)
+
+const openers: Partial<Record<NodeJS.Platform, [string, ...string[]]>> = {
+  win32: ['rundll32', 'url.dll,FileProtocolHandler'],
+  darwin: ['open'],
+}
+
+/** An opener that finds no browser fails within this time. One that still runs has become the browser. */
+const openerFailsWithinMs = 3_000
+
+async function openInDefaultBrowser(page: string): Promise<AppWindow | NoWindow> {
+  const [program, ...args] = openers[process.platform] ?? ['xdg-open']
+  const exit = once(spawn(program, [...args, page], { stdio: 'ignore', detached: true }), 'exit')
+  const [status] = await Promise.race([exit.catch(() => [1]), delay(openerFailsWithinMs, [0])])
+  return status === 0 ? { ended: Promise.resolve(), isOwn: false } : 'no-browser'
 }
 
 /**
@@ -62,6 +84,9 @@ function browserArguments(url: string, profile: string): string[] {
   return [
     `--app=${url}`,
     `--user-data-dir=${profile}`,
+    // Ties the window to its menu entry and icon.
+    `--class=${programName}`,
+    '--disable-features=Translate',
     '--no-first-run',
     '--no-default-browser-check',
     '--disable-background-networking',

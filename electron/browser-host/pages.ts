@@ -5,6 +5,8 @@ import type { WebSocketServer } from 'ws'
 export interface Pages {
   /** How many have connected so far. */
   readonly seen: number
+  /** Resolves when more than so many have connected. */
+  moreThan(seen: number): Promise<void>
   /** Resolves when there has been no page for `forMs`: a page that is loaded again is away for a moment only. */
   gone(forMs: number): Promise<void>
 }
@@ -20,6 +22,9 @@ export function countPages(sockets: WebSocketServer): Pages {
   return {
     get seen() {
       return seen
+    },
+    async moreThan(before) {
+      while (seen <= before) await once(changes, 'change')
     },
     async gone(forMs) {
       for (;;) {

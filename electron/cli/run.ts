@@ -7,10 +7,13 @@ import { LocalClusterFailure } from '../cluster/local/failure'
 import { ClusterFailure } from '../cluster/model'
 import { DataFolderFailure } from '../data-folder/failure'
 import { defaultDataDir } from '../data-folder/locations'
+import { cliCommand } from '../installation'
 import { type Command, CommandFailure, type CommonFlags, type Io } from './command'
 
 /** A command is only loaded when it is called: each starts as fast as if it were alone. */
-const commands: Record<string, { summary: string; load(): Promise<Command> }> = {
+export type Commands = Record<string, { summary: string; load(): Promise<Command> }>
+
+export const houseCommands: Commands = {
   populate: {
     summary: 'fills the cluster with realistic data',
     load: async () => (await import('./populate')).populateCommand,
@@ -43,14 +46,6 @@ const commands: Record<string, { summary: string; load(): Promise<Command> }> = 
     summary: 'prints what was sold, by event, day, seller…',
     load: async () => (await import('./report')).reportCommand,
   },
-  bench: {
-    summary: 'measures performance against raw etcd operations',
-    load: async () => (await import('../lab/bench')).benchCommand,
-  },
-  campaign: {
-    summary: 'sells while faults strike, and checks the result',
-    load: async () => (await import('../lab/campaign')).campaignCommand,
-  },
 }
 
 const commonOptions = {
@@ -69,9 +64,14 @@ const commonHelp = `On every command:
 ${accessHelp}`
 
 /** Runs `args` as typed after `npm run cli --`. @returns the exit status. */
-export async function runCli(args: readonly string[], io: Io, signal: AbortSignal): Promise<number> {
+export async function runCli(
+  args: readonly string[],
+  io: Io,
+  signal: AbortSignal,
+  commands = houseCommands,
+): Promise<number> {
   try {
-    return await dispatch(args, io, signal)
+    return await dispatch(args, io, signal, commands)
   } catch (error) {
     const failure = asFailure(error)
     if (!failure) throw error
@@ -80,14 +80,19 @@ export async function runCli(args: readonly string[], io: Io, signal: AbortSigna
   }
 }
 
-async function dispatch(args: readonly string[], io: Io, signal: AbortSignal): Promise<number> {
+async function dispatch(
+  args: readonly string[],
+  io: Io,
+  signal: AbortSignal,
+  commands: Commands,
+): Promise<number> {
   if (args.includes('--version')) {
     io.out(version)
     return 0
   }
   const [name, ...rest] = args
   if (name === undefined || name === 'help' || name.startsWith('-')) {
-    io.out(overview())
+    io.out(overview(commands))
     return name === undefined ? 2 : 0
   }
   const entry = Object.hasOwn(commands, name) ? commands[name] : undefined
@@ -99,15 +104,15 @@ async function dispatch(args: readonly string[], io: Io, signal: AbortSignal): P
   const command = await entry.load()
   const { values, positionals } = parse(rest, { ...commonOptions, ...command.options }, name)
   if (values.help) {
-    io.out(`npm run cli -- ${name} ${command.usage}\n\n${command.help}\n\n${commonHelp}`)
+    io.out(`${cliCommand()} ${name} ${command.usage}\n\n${command.help}\n\n${commonHelp}`)
     return 0
   }
   return command.run({ flags: commonFlags(values), values, positionals, io, signal })
 }
 
-function overview(): string {
+function overview(commands: Commands): string {
   const lines = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(14)}${summary}`)
-  return `npm run cli -- COMMAND …\n\n${lines.join('\n')}\n\n${commonHelp}`
+  return `${cliCommand()} COMMAND …\n\n${lines.join('\n')}\n\n${commonHelp}`
 }
 
 type Values = Record<string, string | boolean | undefined>
@@ -118,7 +123,7 @@ function parse(args: string[], options: NonNullable<ParseArgsConfig['options']>,
     return { values: values as Values, positionals }
   } catch (error) {
     const [sentence] = error instanceof Error ? error.message.split('. ') : []
-    throw new CommandFailure(`${sentence}. See: npm run cli -- ${name} --help`, 2, { cause: error })
+    throw new CommandFailure(`${sentence}. See: ${cliCommand()} ${name} --help`, 2, { cause: error })
   }
 }
 

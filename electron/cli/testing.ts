@@ -1,3 +1,4 @@
+import { checkoutCommands } from './checkout-commands'
 import { runCli } from './run'
 
 /** What a command answered: its status, and the lines of both streams. */
@@ -12,5 +13,5 @@ export async function answerOf(args: readonly string[], stop = new AbortControll
   const out: string[] = []
   const err: string[] = []
   const io = { out: (line: string) => void out.push(line), err: (line: string) => void err.push(line) }
-  return { status: await runCli(args, io, stop.signal), out, err }
+  return { status: await runCli(args, io, stop.signal, checkoutCommands), out, err }
 }

@@ -15,7 +15,7 @@ export {
 export { DataFolderFailure, dataFolderFailure, startFailure } from './failure'
 export { hadHouse } from './had-house'
 export { keptIn } from './kept'
-export { defaultCacheDir, defaultDataDir } from './locations'
+export { defaultCacheDir, defaultDataDir, versionsDir } from './locations'
 export { putHouseAside } from './put-aside'
 export { type RunRecord, readRunning } from './run-record'
 export { fileSecrets, type SecretKeeper } from './secrets'

@@ -42,6 +42,8 @@ export function keptIn(dataDir: string) {
     lastLife: orNothing(keptValue(join(dataDir, 'life.json'), 'life', id)),
     /** The version of the application that last ran this folder's own cluster. */
     lastVersion: orNothing(keptValue(join(dataDir, 'version.json'), 'version', z.string())),
+    /** The folder or address in which this till looks for a newer version. */
+    updateSource: orNothing(keptValue(join(dataDir, 'update-source.json'), 'source', z.string().optional())),
     /** What this terminal signs its tickets with, as base64 of PKCS #8. It never leaves this folder. */
     ticketKey: keptValue(join(dataDir, 'ticket-key.json'), 'privateKey', z.string().min(1)),
     /** The cluster that was last compared with this terminal's journal. */

@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest'
+import { userInfo } from 'node:os'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { defaultCacheDir, defaultDataDir } from '.'
 import type { Surroundings } from './locations'
 
@@ -6,9 +7,16 @@ const at = (
   platform: NodeJS.Platform,
   environment: NodeJS.ProcessEnv = {},
   home = platform === 'win32' ? 'C:\\Users\\ada' : '/home/ada',
-): Surroundings => ({ platform, environment, home })
+): Surroundings => ({ platform, environment, home: () => home })
 
 describe('the default folders', () => {
+  it.each(['', 'relative'])('are in the user’s real home when HOME is "%s"', home => {
+    onTestFinished(() => void vi.unstubAllEnvs())
+    for (const name of ['TICKETCD_DATA_DIR', 'XDG_DATA_HOME']) vi.stubEnv(name, '')
+    vi.stubEnv('HOME', home)
+    expect(defaultDataDir().startsWith(userInfo().homedir)).toBe(true)
+  })
+
   it.each([
     [at('linux'), '/home/ada/.local/share/TickETCD Box Office', '/home/ada/.cache/TickETCD Box Office'],
     [

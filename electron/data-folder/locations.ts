@@ -1,5 +1,6 @@
-import { homedir } from 'node:os'
-import { posix, resolve, win32 } from 'node:path'
+import { homedir, userInfo } from 'node:os'
+import { isAbsolute, join, posix, resolve, win32 } from 'node:path'
+import { DataFolderFailure } from './failure'
 
 const APPLICATION = 'TickETCD Box Office'
 
@@ -7,22 +8,36 @@ const APPLICATION = 'TickETCD Box Office'
 export interface Surroundings {
   platform: NodeJS.Platform
   environment: NodeJS.ProcessEnv
-  home: string
+  home(): string
 }
 
-const here = (): Surroundings => ({ platform: process.platform, environment: process.env, home: homedir() })
+const here = (): Surroundings => ({ platform: process.platform, environment: process.env, home })
+
+/** The user's home folder. Where `HOME` is empty or relative, the system's list of users names it. */
+function home(): string {
+  for (const find of [homedir, () => userInfo().homedir]) {
+    try {
+      if (isAbsolute(find())) return find()
+    } catch {
+      // The system does not know this user, as in some containers.
+    }
+  }
+  throw new DataFolderFailure(
+    'This user has no home folder: set HOME, or name folders in TICKETCD_DATA_DIR and TICKETCD_CACHE_DIR.',
+  )
+}
 
 /** Where the application keeps its data: `TICKETCD_DATA_DIR`, or the platform's folder for a user's data. */
 export function defaultDataDir(at: Surroundings = here()): string {
   if (at.environment.TICKETCD_DATA_DIR) return resolve(at.environment.TICKETCD_DATA_DIR)
   switch (at.platform) {
     case 'win32':
-      return win32.join(at.environment.APPDATA ?? win32.join(at.home, 'AppData', 'Roaming'), APPLICATION)
+      return win32.join(at.environment.APPDATA ?? win32.join(at.home(), 'AppData', 'Roaming'), APPLICATION)
     case 'darwin':
-      return posix.join(at.home, 'Library', 'Application Support', APPLICATION)
+      return posix.join(at.home(), 'Library', 'Application Support', APPLICATION)
     default:
       return posix.join(
-        xdg(at.environment.XDG_DATA_HOME) ?? posix.join(at.home, '.local', 'share'),
+        xdg(at.environment.XDG_DATA_HOME) ?? posix.join(at.home(), '.local', 'share'),
         APPLICATION,
       )
   }
@@ -34,16 +49,19 @@ export function defaultCacheDir(at: Surroundings = here()): string {
   switch (at.platform) {
     case 'win32':
       return win32.join(
-        at.environment.LOCALAPPDATA ?? win32.join(at.home, 'AppData', 'Local'),
+        at.environment.LOCALAPPDATA ?? win32.join(at.home(), 'AppData', 'Local'),
         APPLICATION,
         'Cache',
       )
     case 'darwin':
-      return posix.join(at.home, 'Library', 'Caches', APPLICATION)
+      return posix.join(at.home(), 'Library', 'Caches', APPLICATION)
     default:
-      return posix.join(xdg(at.environment.XDG_CACHE_HOME) ?? posix.join(at.home, '.cache'), APPLICATION)
+      return posix.join(xdg(at.environment.XDG_CACHE_HOME) ?? posix.join(at.home(), '.cache'), APPLICATION)
   }
 }
+
+/** Where a till unpacks its updates. They belong to the user, so `--data-dir` never decides which program runs. */
+export const versionsDir = (): string => join(defaultDataDir(), 'versions')
 
 /** The XDG base directory specification: a relative path is invalid and to be ignored. */
 function xdg(path: string | undefined): string | undefined {

@@ -3,6 +3,7 @@ import { parseArgs } from 'node:util'
 import { accessHelp, accessOptions, givenAccess } from '../cluster/access/given'
 import type { ClusterAccess } from '../cluster/access/model'
 import { defaultDataDir } from '../data-folder'
+import { cliCommand, startCommand } from '../installation'
 
 /** What the person who starts the application may choose. */
 export interface Flags {
@@ -22,7 +23,7 @@ export class FlagFailure extends Error {
   override readonly name = 'FlagFailure'
 }
 
-export const USAGE = `npm start -- [flags]
+export const USAGE = `${startCommand()} [flags]
   --headless         no window: prints {"url","endpoints"} and runs until it is ended
   --data-dir DIR     where this terminal keeps its data
   --port N           the port on 127.0.0.1; a free one unless told
@@ -30,7 +31,9 @@ export const USAGE = `npm start -- [flags]
   --nodes N          nodes of the embedded cluster: 1, 3 or 5; 3 unless told
   --version          prints the version
 
-${accessHelp}`
+${accessHelp}
+
+For audit, backup, restore, report, query and other commands: ${cliCommand()} help`
 
 /**
  * @param args the command line after the program and its script.

@@ -42,3 +42,8 @@ export const admin: Passed<'admin'> = ({ replica, connection }) => ({
   unreadable: ({ resume }, signal) => replica.unreadable.follow(resume, signal),
   query: input => queryKeyspace(connection, input),
 })
+
+export const updates: Passed<'updates'> = ({ updates }) => ({
+  ...updates,
+  state: (_, signal) => statesOf(updates, signal),
+})

@@ -2,7 +2,7 @@ import type { Router } from '@orpc/server'
 import type { contract } from '#shared/contract/index'
 import { accessRoutes } from './access'
 import { createBase } from './base'
-import { admin, backups, cluster, invitations, proof } from './care'
+import { admin, backups, cluster, invitations, proof, updates } from './care'
 import { baskets, blocks, customers, orders, paper, selling } from './counter'
 import { approvals, events, reports, summaries, users } from './office'
 import type { Page } from './page'
@@ -41,6 +41,7 @@ export function createRouter(options: RouterOptions): AppRouter {
     rescue: rescueRoutes(base, options),
     access: accessRoutes(base, options),
     invitations: passOn('invitations', invitations),
+    updates: passOn('updates', updates),
     admin: passOn('admin', admin),
   })
 }

@@ -20,6 +20,7 @@ import type { Selling } from '../services/selling'
 import type { Settings } from '../services/settings'
 import type { Summaries } from '../services/summaries'
 import type { StatusBoard } from '../services/terminal/status'
+import type { Updates } from '../services/updates'
 import type { Users } from '../services/users'
 import type { Approvals } from '../services/users/approvals'
 import type { Pins } from '../services/users/pins'
@@ -48,6 +49,7 @@ export interface Services {
   /** Runs the checks that should pass before the doors open. */
   readiness(): ReturnType<typeof lookAtAll>
   invitations: Invitations
+  updates: Updates
   welcome(): Welcome
   /** Fills an empty cluster with the demonstration house. @returns how many users it made. */
   setUpDemo(): Promise<number>
@@ -62,6 +64,8 @@ export interface RouterOptions {
   rescue(): Rescue | undefined
   /** Ends the terminal and starts it with what is saved in its folder now. Returns at once. */
   startAgain(): void
+  /** Asks the host to end the application. */
+  end(): void
   log: Log
 }
 

@@ -7,6 +7,10 @@ export const systemRoutes = (base: Base, options: RouterOptions): Routes<'system
     status: base.system.status.handler(({ input, signal }) =>
       options.status.feed.follow(input.resume, signal),
     ),
+    end: base.system.end.handler(() => {
+      if (options.status.current.closing) options.end()
+      return {}
+    }),
     stayOpen: base.system.stayOpen.handler(() => {
       options.status.stayOpen()
       return {}

@@ -8,7 +8,7 @@ export async function ensurePackages() {
   if (packagesAreThere()) return
   await alone('install', async () => {
     if (packagesAreThere()) return
-    say('Installing packages. The first time this takes about half a minute.')
+    say('Installing packages. The first time this takes a minute or two.')
     const begun = performance.now()
     const ticker = setInterval(() => say(`… installing packages, ${seconds(begun)} s`), 5_000)
     // What npm warns of is for those who work on the packages, and reads like a failure.
@@ -47,7 +47,7 @@ function readPackages(path) {
 }
 
 /** npm as it runs us, or as the shell finds it. */
-function npm(args) {
+export function npm(args) {
   const script = process.env.npm_execpath
   if (script?.endsWith('.js')) return run(process.execPath, [script, ...args])
   return run('npm', args, { shell: process.platform === 'win32' })

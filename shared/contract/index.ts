@@ -21,6 +21,7 @@ import { sessionContract } from './session'
 import { settingsContract } from './settings'
 import { summariesContract } from './summaries'
 import { systemContract } from './system'
+import { updatesContract } from './updates'
 import { usersContract } from './users'
 
 /** Declared domain by domain: the inferred type is too long for the compiler to emit in a declaration. */
@@ -47,6 +48,7 @@ type Contract = {
   rescue: typeof rescueContract
   access: typeof accessContract
   invitations: typeof invitationsContract
+  updates: typeof updatesContract
   admin: typeof adminContract
 }
 
@@ -74,6 +76,7 @@ export const contract: Contract = {
   rescue: rescueContract,
   access: accessContract,
   invitations: invitationsContract,
+  updates: updatesContract,
   admin: adminContract,
 }
 

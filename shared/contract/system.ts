@@ -8,6 +8,8 @@ import { feedOf, reads, resume } from './procedure'
 /** What the sign-in screen needs before anybody is signed in. It has passwords only for demonstration users. */
 const welcome = z.looseObject({
   version: z.string(),
+  /** What a person types before a subcommand on this computer. */
+  cliCommand: z.string().optional(),
   terminalId: z.string(),
   venueName: z.string().optional(),
   timeZone: z.string(),
@@ -84,6 +86,8 @@ export const terminalStatus = z.looseObject({
   nodesAt: z.looseObject({ terminalId: z.string(), isClosed: z.boolean() }).optional(),
   /** The last window was closed while these terminals use this one's nodes. A new window asks for confirmation. */
   closing: z.array(z.string()).optional(),
+  /** A newer version that this till has found. */
+  newerVersion: z.string().optional(),
 })
 export type TerminalStatus = z.infer<typeof terminalStatus>
 
@@ -100,6 +104,8 @@ export const stoppedPhases: readonly TerminalStatus['phase'][] = [
 export const systemContract = {
   welcome: reads('anyone').output(welcome),
   status: reads('anyone').input(z.strictObject({ resume })).output(feedOf(terminalStatus, terminalStatus)),
-  /** Answers `closing` by keeping the application open. Closing the window again quits it instead. */
+  /** Answers `closing`: the application stays open. */
   stayOpen: reads('anyone').input(z.strictObject({})).output(z.looseObject({})),
+  /** Answers `closing`: the application ends, and its nodes with it. Does nothing unless the question is open. */
+  end: reads('anyone').input(z.strictObject({})).output(z.looseObject({})),
 }

@@ -26,11 +26,12 @@ export interface StatusBoard {
   keptOut(nodes?: TerminalStatus['nodes']): void
   beat(beat: Beat): void
   /**
-   * Whether the application may exit now that its last window is closed. If other tills sell on its nodes, a page asks
-   * the user first: this returns false, and then true once the asking window is closed too.
+   * What the host does now that the last window is closed. A till that runs the nodes opens another window, which asks.
+   * If that window is closed without an answer, the till stays running in the background.
    */
-  mayClose(): boolean
+  afterLastWindow(): 'end' | 'ask' | 'stay'
   stayOpen(): void
+  newerVersion(version: string | undefined): void
   readonly confirmations: Confirmations
   /** Starts following the cluster's state. */
   attach(source: { health: HealthWatch; replica: Replica; terminalId: string }): void
@@ -60,7 +61,8 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   let isShutOut = false
   let ownBeatSeenAt = clock.monotonic()
   let look = () => {}
-  let sellingByUs = (): string[] => []
+  /** The other running tills; undefined unless this one runs their nodes. */
+  let sellingByUs = (): string[] | undefined => undefined
 
   const set = (next: Partial<TerminalStatus>) => {
     const since =
@@ -104,18 +106,20 @@ export function createStatusBoard(clock: Clock): StatusBoard {
       confirmations.add(beat)
       look()
     },
-    mayClose() {
-      const others = status.closing ? [] : sellingByUs()
-      if (others.length > 0) set({ closing: others })
-      return others.length === 0
+    afterLastWindow() {
+      const others = sellingByUs()
+      if (!others) return 'end'
+      set({ closing: status.closing ? undefined : others })
+      return status.closing ? 'ask' : 'stay'
     },
+    newerVersion: newerVersion => set({ newerVersion }),
     stayOpen: () => set({ closing: undefined }),
     attach({ health, replica, terminalId }) {
       ownBeatSeenAt = clock.monotonic()
       sellingByUs = () =>
-        status.nodesAt?.terminalId === terminalId
+        replica.state.presences.get(terminalId)?.runsNodes || status.nodesAt?.terminalId === terminalId
           ? [...replica.state.presences.keys()].filter(id => id !== terminalId).sort()
-          : []
+          : undefined
       stops.push(
         replica.onChange((touched, revision) => {
           if (touched.presences.has(terminalId)) ownBeatSeenAt = clock.monotonic()

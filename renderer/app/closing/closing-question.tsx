@@ -8,28 +8,33 @@ import { closingText as text } from './text'
 
 const stayOpen = async () => void (await terminal.system.stayOpen({}))
 
-/**
- * Asks for confirmation after the last window was closed on a till that other tills depend on. Closing this window too
- * quits the application.
- */
+async function end() {
+  await terminal.system.end({})
+  window.close()
+}
+
+/** Shown after the last window was closed on the till that runs the nodes. */
 export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
-  const { state, busy, run } = useAction(stayOpen)
+  const { state, busy, run } = useAction((answer: () => Promise<void>) => answer())
   return (
     <AlertDialog.Root open>
       <AlertDialog.Portal>
         <AlertDialog.Backdrop className="fixed inset-0 z-30 bg-veil" />
         <AlertDialog.Popup
           data-own-keys
-          className={`${floatingLook} -translate-x-1/2 fixed top-1/4 left-1/2 z-30 grid w-120 gap-3 p-5`}
+          className={`${floatingLook} -translate-x-1/2 fixed top-1/4 left-1/2 z-30 grid w-140 gap-3 p-5`}
         >
-          <AlertDialog.Title className="text-title">{text.title(tills)}</AlertDialog.Title>
-          <AlertDialog.Description className="text-ink-soft">{text.body}</AlertDialog.Description>
+          <AlertDialog.Title className="text-title">{text.title}</AlertDialog.Title>
+          <AlertDialog.Description className="text-ink-soft">
+            {text.body} {tills.length > 0 && text.selling(tills)}
+          </AlertDialog.Description>
           <FailureNotice state={state} />
-          <div className="flex justify-end gap-2">
-            <Button kind="danger" onClick={() => window.close()}>
-              {text.close}
+          <div className="flex flex-wrap justify-end gap-2">
+            <Button kind="danger" onClick={() => void run(end)}>
+              {text.end}
             </Button>
-            <Button kind="primary" busy={busy} autoFocus onClick={() => void run()}>
+            <Button onClick={() => window.close()}>{text.hide}</Button>
+            <Button kind="primary" busy={busy} autoFocus onClick={() => void run(stayOpen)}>
               {text.stay}
             </Button>
           </div>

@@ -1,7 +1,9 @@
 export const closingText = {
-  title: (tills: readonly string[]) =>
-    `${new Intl.ListFormat('en-GB').format(tills)} will stop selling if you close this till`,
-  body: 'Every till sells through this application, and none can sell until it is started again. To close it anyway, close this window once more.',
+  title: 'Closing this window stops every till',
+  body: 'This computer runs the cluster’s nodes. The application goes on in the background until you stop it here.',
+  selling: (tills: readonly string[]) =>
+    `Selling through it now: ${new Intl.ListFormat('en-GB').format(tills)}.`,
   stay: 'Keep it open',
-  close: 'Close it anyway',
+  hide: 'Run in the background',
+  end: 'Stop every till',
 }

@@ -1,0 +1,100 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { version } from '../../package.json'
+import { type RunRecord, startFailure } from '../data-folder'
+import { FlagFailure, type Flags, parseFlags, USAGE } from '../hosting/flags'
+import { type Launch, launch } from '../hosting/launch'
+import { pageFiles } from '../hosting/page-files'
+import { restartStatus } from '../installation'
+import { type PagePort, servePages } from '../router/serve'
+import { openAppWindow } from './app-window'
+import { startAtOwnAddress } from './own-address'
+import { print, say, sayAddress, sayOnDesktop } from './say'
+import { forever, showUntilClosed } from './show'
+
+/** The browser host: the application on plain Node, its page in a browser on this computer. @returns the exit status */
+export async function runHost(args: readonly string[]): Promise<number> {
+  try {
+    if (args.includes('--version')) await print(version)
+    else if (args.includes('--help')) await print(USAGE)
+    else return await run(parseFlags(args))
+    return 0
+  } catch (error) {
+    const sentence = error instanceof Error ? error.message : String(error)
+    say(sentence)
+    if (error instanceof FlagFailure) say(USAGE)
+    else if (!args.includes('--headless')) await sayOnDesktop(sentence)
+    return error instanceof FlagFailure ? 2 : 1
+  }
+}
+
+async function run(flags: Flags): Promise<number> {
+  const launched = await launch(flags, 'browser', version)
+  if (launched.outcome === 'owned') return runOwned(flags, launched)
+  await showRunning(flags, launched.record)
+  return 0
+}
+
+/** The build puts this module into `out/main`, or into a folder of chunks below it. */
+function pageFolder(): string {
+  const beside = join(import.meta.dirname, '..', 'renderer')
+  return existsSync(beside) ? beside : join(import.meta.dirname, '..', '..', 'renderer')
+}
+
+/** This process is the application. */
+async function runOwned(flags: Flags, launched: Launch): Promise<number> {
+  const { log, folder } = launched
+  try {
+    // The server starts first, so that a browser can load the page while the cluster comes up.
+    const host = await startAtOwnAddress(flags.dataDir, flags.port, {
+      files: await pageFiles(pageFolder()),
+      servePage: (port: PagePort) => servePage(port),
+      log,
+    })
+    const signal = signalled()
+    const app = launched.start()
+    const servePage = servePages(app, log)
+    const closing = new AbortController()
+    try {
+      await folder.publish({ address: host.address })
+      const shown = flags.headless ? forever() : showUntilClosed(flags.dataDir, host, app, closing.signal)
+      const announced = app.endpoints.then(async endpoints => {
+        if (flags.headless) await announce(host.address, endpoints)
+      })
+      const failed = Promise.all([announced, app.ready]).then(forever)
+      return (await Promise.race([signal, shown, app.endWanted, failed])) === 'restart' ? restartStatus : 0
+    } finally {
+      closing.abort()
+      await host.close()
+    }
+  } catch (error) {
+    log.error({ 'event.action': 'host-failed', err: error }, 'the application stops because of a failure')
+    throw startFailure(flags.dataDir, error)
+  } finally {
+    await launched.close()
+  }
+}
+
+/** Another process is the application: this one only opens a window on it. */
+async function showRunning(flags: Flags, running: RunRecord): Promise<void> {
+  if (running.address === undefined)
+    throw new Error(
+      `The desktop application (process ${running.pid}) is already using ${flags.dataDir}: use its window, or close it.`,
+    )
+  say(`TickETCD Box Office is already running (process ${running.pid}).`)
+  if (flags.headless) return announce(running.address, running.endpoints ?? [])
+  const window = await openAppWindow(flags.dataDir, running.address)
+  await (typeof window === 'string' ? sayAddress(window, running.address) : window.ended)
+}
+
+/** The line that scripts wait for. */
+function announce(url: string, endpoints: readonly string[]): Promise<void> {
+  return print(JSON.stringify({ url, endpoints }))
+}
+
+/** Resolves at the first signal to end; a second one ends the process at once, and etcd with it. */
+function signalled(): Promise<void> {
+  return new Promise(resolve => {
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => resolve())
+  })
+}

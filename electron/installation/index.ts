@@ -1,0 +1,25 @@
+import { basename, dirname, join } from 'node:path'
+
+/** The name of the command, the package and the window class. */
+export const programName = 'ticketcd-box-office'
+
+/** What a person types to start the application here. The installed command sets the variable; a checkout does not. */
+export const startCommand = (): string => process.env.TICKETCD_COMMAND ?? 'npm start --'
+
+/** What a person types before a subcommand such as `audit`. */
+export const cliCommand = (): string => process.env.TICKETCD_COMMAND ?? 'npm run cli --'
+
+/** The folder of a package that holds its own Node and etcd. */
+export const runtimeFolder = 'runtime'
+
+/** Whether this process runs from one of our packages, and not from npm, Electron or a checkout. */
+export const isPacked = (): boolean => basename(dirname(process.execPath)) === runtimeFolder
+
+/** The program and the script that start the package in `folder`. */
+export const commandIn = (folder: string): [node: string, script: string] => [
+  join(folder, runtimeFolder, process.platform === 'win32' ? 'node.exe' : 'node'),
+  join(folder, 'out', 'main', 'command.js'),
+]
+
+/** The exit status with which the application asks the installed command to start the newest version. */
+export const restartStatus = 75

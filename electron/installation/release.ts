@@ -1,0 +1,17 @@
+import { z } from 'zod'
+import { versionPattern } from './versions'
+
+/** The file that `npm run package` writes beside the packages, and that a till reads to learn of an update. */
+export const releaseFileName = 'latest.json'
+
+export const release = z.looseObject({
+  version: z.string().regex(versionPattern),
+  /** By platform, such as `linux-x64`. */
+  archives: z.record(
+    z.string(),
+    z.looseObject({ name: z.string().regex(/^\w[\w.-]*$/), sha256: z.string() }),
+  ),
+})
+export type Release = z.infer<typeof release>
+
+export const thisPlatform = `${process.platform}-${process.arch}`

@@ -1,0 +1,28 @@
+import { cp, readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { runTool } from '../cluster/local/obtain/run-tool'
+
+export const inProject = (...parts: string[]): string => join(import.meta.dirname, '..', '..', ...parts)
+
+const copied = [
+  'out/main',
+  'out/renderer',
+  'docs',
+  'README.md',
+  'LICENSE',
+  'package.json',
+  'package-lock.json',
+]
+
+/** Fills `folder` with the built application, and with the packages that it loads on this platform. */
+export async function copyApplication(folder: string, os: 'linux' | 'win32', cpu: string): Promise<void> {
+  for (const path of copied) await cp(inProject(path), join(folder, path), { recursive: true })
+  const flags = ['--omit=dev', '--ignore-scripts', '--no-bin-links', '--prefer-offline', '--no-audit']
+  await runTool('npm', ['ci', ...flags, `--os=${os}`, `--cpu=${cpu}`, '--libc=glibc'], { cwd: folder })
+  const packages = join(folder, 'node_modules')
+  const unused = (await readdir(packages, { recursive: true })).filter(path =>
+    /\.(map|d\.ts)$|-musl$/.test(path),
+  )
+  for (const path of unused) await rm(join(packages, path), { recursive: true, force: true })
+  await rm(join(folder, 'package-lock.json'))
+}

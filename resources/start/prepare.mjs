@@ -1,0 +1,12 @@
+/** npm runs this after an install and before it packs, so that a tarball and a git address bring the built application. */
+import { existsSync } from 'node:fs'
+import { ensureBuilt } from './build.mjs'
+import { npm } from './install.mjs'
+import { inProject, runScript } from './project.mjs'
+
+await runScript(async () => {
+  // `npm install -g` of a git address leaves out the packages that build the application.
+  if (!existsSync(inProject('node_modules', 'electron-vite')))
+    await npm(['ci', '--global=false', `--prefix=${inProject()}`, '--include=dev', '--ignore-scripts'])
+  await ensureBuilt()
+})

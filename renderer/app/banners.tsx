@@ -6,7 +6,7 @@ import { terminal } from '../transport'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { clockTime } from '../ui/dates'
-import { FailureNotice } from '../ui/failure-notice'
+import { FailureCallout } from '../ui/failure-callout'
 import { useAction } from '../ui/use-action'
 import { answering, useClusterState } from './cluster-state'
 import { appText } from './text'
@@ -127,7 +127,7 @@ function ShutOut({ since }: { since: string }) {
   return (
     <Banner tone="danger" title={title} actions={enterCode}>
       {body(clockTime(since, timeZone))}
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
     </Banner>
   )
 }

@@ -3,13 +3,13 @@ import { Redirect, Route, Switch } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
 import { KeysWait } from '../ui/next-screen'
 import { commonText } from '../ui/text/common'
+import { Alerts } from './alerts/alerts'
 import { Banners } from './banners'
 import { ErrorBoundary } from './error-boundary'
 import { Overlays } from './keys/overlays'
 import { useAppKeys } from './keys/use-app-keys'
-import { Notices } from './notices/notices'
 import { NoScreens } from './plain-pages'
-import { Scans } from './scans/scan-notice'
+import { Scans } from './scans/scans'
 import { screensFor } from './screens'
 import { appText } from './text'
 import { TopBar } from './top-bar'
@@ -49,7 +49,7 @@ export function Shell({ user }: { user: SessionUser }) {
       </main>
       <Overlays screens={screens} />
       {screens.some(({ path }) => path === '/orders') && <Scans />}
-      {screens.some(({ path }) => path === '/cluster') && <Notices />}
+      {screens.some(({ path }) => path === '/cluster') && <Alerts />}
     </div>
   )
 }

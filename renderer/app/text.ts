@@ -87,7 +87,7 @@ export const appText = {
       'You can keep selling, but one of the two records its sales at the wrong time. Compare both with a phone, and set the wrong one right.',
   },
 
-  notices: {
+  alerts: {
     title: 'Box office',
     stopped: 'Selling has stopped.',
     goesOn: 'You can sell again.',

@@ -17,8 +17,8 @@ import { createAnsweredDevice } from './payment/card-device'
 import { createDevicePayments } from './payment/device'
 import { createPayments } from './payment/payments'
 import { createPrompts } from './prompts'
-import { type Account, accountOf, type Pricing } from './rules/account'
-import { exchangeAccount } from './rules/exchange-account'
+import { type Bill, billOf, type Pricing } from './rules/bill'
+import { exchangeBill } from './rules/exchange-bill'
 import { noticeOf } from './rules/notices'
 import { shownHouse } from './shown-house'
 import type { TillMemory } from './till-store'
@@ -76,11 +76,8 @@ export function createTill(
     /** The basket that this till opened, from the terminal's feed. */
     currentBasket: basket,
     /** What this customer takes, and what it costs. */
-    currentAccount: () =>
-      inExchange(
-        accountOf(basket(), till.getState().picks, pricing()),
-        exchangeInForce(exchanges.getState()),
-      ),
+    currentBill: () =>
+      inExchange(billOf(basket(), till.getState().picks, pricing()), exchangeInForce(exchanges.getState())),
     /** Resumes the operations that a page reload interrupted. */
     resumeTill() {
       for (const part of Object.values(resumable)) void part.resume()
@@ -89,7 +86,7 @@ export function createTill(
 }
 export type Till = ReturnType<typeof createTill>
 
-/** During an exchange, offsets the account against the order's returned tickets. */
-export function inExchange(account: Account, exchange: Exchange | undefined): Account {
-  return exchange?.order ? exchangeAccount(account, exchange.order, givenLines(exchange)) : account
+/** During an exchange, offsets the bill against the order's returned tickets. */
+export function inExchange(bill: Bill, exchange: Exchange | undefined): Bill {
+  return exchange?.order ? exchangeBill(bill, exchange.order, givenLines(exchange)) : bill
 }

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
-import type { Order } from '#shared/domain/order'
+import type { Order, StepId } from '#shared/domain/order'
 import { isCertain } from '../transport/failures'
 import { untilAnswered, type Waiting } from '../transport/until-answered'
 import { whyUnanswered } from '../ui/text/failures'
@@ -25,11 +25,6 @@ export interface Call<Answer> {
 }
 
 export type Outcome<Answer> = { answer: Answer; wasLost: boolean } | { refused: unknown }
-
-export interface StepId {
-  orderId: string
-  operationId: string
-}
 
 /** How a step on an order ended. `refused` says why it was not carried out, where the terminal said so. */
 export type StepEnd = { how: 'done'; order: Order; wasLost: boolean } | { how: 'not-done'; refused?: unknown }

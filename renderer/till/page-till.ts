@@ -7,29 +7,29 @@ import { createTill, inExchange } from '.'
 import { exchangeInForce } from './exchange/exchange-store'
 import type { Asking } from './outcomes'
 import { type LastSale, lastSaleOf } from './payment/sale'
-import { type Account, accountOf, type Pricing } from './rules/account'
+import { type Bill, billOf, type Pricing } from './rules/bill'
 
 /**
  * The till of this window. The counter and the orders' page share it, because one cashier serves one customer on both.
  */
 export const pageTill = createTill(terminal, sessionStorage)
 
-export const { useTill, useExchange, useNotice, useAskedYes, currentAccount, currentBasket } = pageTill
+export const { useTill, useExchange, useNotice, useAskedYes, currentBill, currentBasket } = pageTill
 export const { places, basketActs, quoting, repricing, payments, cardDevice, devicePayments } = pageTill
 export const { undoing, exchanging, outcomes, notify, askYes, resumeTill } = pageTill
 
 const noCharges: Pricing['charges'] = {}
 const noDiscounts: Pricing['discounts'] = []
 
-/** `currentAccount` as a hook. */
-export function useAccount(): Account {
+/** `currentBill` as a hook. */
+export function useBill(): Bill {
   const basket = useCurrentBasket()
   const picks = useTill(state => state.picks)
   const charges = useTerminal(state => state.welcome?.charges ?? noCharges)
   const discounts = pageTill.useQuotes(state => state.quote?.discounts ?? noDiscounts)
   const exchange = useExchange(exchangeInForce)
   return useMemo(
-    () => inExchange(accountOf(basket, picks, { charges, discounts }), exchange),
+    () => inExchange(billOf(basket, picks, { charges, discounts }), exchange),
     [basket, picks, charges, discounts, exchange],
   )
 }

@@ -51,7 +51,7 @@ export function Banner({ tone, title, children, actions }: BannerProps) {
 }
 
 /** A small `Banner`, inside a form or a panel. */
-export function Notice({ tone, title, children }: Omit<BannerProps, 'actions'>) {
+export function Callout({ tone, title, children }: Omit<BannerProps, 'actions'>) {
   const { box, title: titleLook, Icon } = looks[tone]
   return (
     <div

@@ -2,9 +2,9 @@ import { type FormEvent, useState } from 'react'
 import { explain } from '#shared/domain/connection-test'
 import { readCode } from '#shared/domain/invitation-code'
 import { terminal } from '../transport'
-import { Notice } from './banner'
+import { Callout } from './banner'
 import { Button } from './button'
-import { FailureNotice } from './failure-notice'
+import { FailureCallout } from './failure-callout'
 import { TextField } from './field'
 import { joinText as text } from './text/join'
 import { useAction } from './use-action'
@@ -57,11 +57,11 @@ export function JoinForm({ startsAgain = false, onJoined }: { startsAgain?: bool
           {text.submit}
         </Button>
       </div>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       {came && (
-        <Notice tone={came.blockedBy ? 'warn' : 'ok'} title={came.blockedBy ? text.blocked : text.joined}>
+        <Callout tone={came.blockedBy ? 'warn' : 'ok'} title={came.blockedBy ? text.blocked : text.joined}>
           {came.blockedBy ?? (startsAgain ? text.starting : text.restart)}
-        </Notice>
+        </Callout>
       )}
     </form>
   )

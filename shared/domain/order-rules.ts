@@ -180,16 +180,16 @@ export function taxesOf({
 }
 
 /** An order's total and its components. */
-type Account<Line = TicketLine> = Pick<Order, 'discounts' | 'fees' | 'taxes' | 'totalMinor'> & {
+type Bill<Line = TicketLine> = Pick<Order, 'discounts' | 'fees' | 'taxes' | 'totalMinor'> & {
   lines: Line[]
 }
 
 /** Removes lines from an unpaid order. Their discount goes with them, and does not move to the other lines. */
-export function withoutLines(order: Order, gone: readonly TicketLine[]): Account & { discountMinor: number } {
+export function withoutLines(order: Order, gone: readonly TicketLine[]): Bill & { discountMinor: number } {
   const lines = linesBut(order, gone)
   const discounts = discountsLessened(order, gone)
   const discountMinor = sumMinor(order.discounts) - sumMinor(discounts)
-  return { ...accountOf(order, lines, discounts), discountMinor }
+  return { ...billOf(order, lines, discounts), discountMinor }
 }
 
 /**
@@ -200,7 +200,7 @@ export function withLinesInstead<Line extends Priced['lines'][number]>(
   order: Order,
   gone: readonly TicketLine[],
   instead: readonly Line[],
-): Account<TicketLine | Line> {
+): Bill<TicketLine | Line> {
   const kept = linesBut(order, gone)
   const lessened = discountsLessened(order, gone)
   const moved = order.discounts.map((discount, n) => ({
@@ -212,7 +212,7 @@ export function withLinesInstead<Line extends Priced['lines'][number]>(
     ...discount,
     amountMinor: (taken[n] ?? []).reduce((sum, share) => sum + share, discount.amountMinor),
   }))
-  return accountOf(order, [...kept, ...withShares(instead, moved)], discounts)
+  return billOf(order, [...kept, ...withShares(instead, moved)], discounts)
 }
 
 const linesBut = ({ lines, discounts }: Order, gone: readonly TicketLine[]) =>
@@ -230,11 +230,11 @@ function discountsLessened(order: Order, gone: readonly TicketLine[]): Order['di
   })
 }
 
-function accountOf<Line extends Priced['lines'][number]>(
+function billOf<Line extends Priced['lines'][number]>(
   order: Order,
   lines: Line[],
   discounts: Order['discounts'],
-): Account<Line> {
+): Bill<Line> {
   const fees = feesOf({ lines, fees: order.fees })
   const taxes = taxesOf({ lines, discounts, fees, taxes: order.taxes })
   return { lines, discounts, fees, taxes, totalMinor: owedMinor({ lines, discounts, fees }) }

@@ -206,3 +206,9 @@ export type Order = z.infer<typeof order>
 export function ticketsMinor(lines: readonly Pick<TicketLine, 'priceMinor'>[]): number {
   return lines.reduce((sum, line) => sum + line.priceMinor, 0)
 }
+
+/** Names one step on one order. Every try of the step has the same `operationId`. */
+export interface StepId {
+  orderId: string
+  operationId: string
+}

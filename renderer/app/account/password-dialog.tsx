@@ -1,6 +1,6 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { useState } from 'react'
-import { Notice } from '../../ui/banner'
+import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { floatingLook } from '../../ui/floating-look'
 import { closeOverlay } from '../../ui/overlay'
@@ -24,9 +24,9 @@ export function PasswordDialog() {
           <Dialog.Title className="text-title">{text.title}</Dialog.Title>
           {done ? (
             <>
-              <Notice tone="ok" title={text.done}>
+              <Callout tone="ok" title={text.done}>
                 {text.doneHint}
-              </Notice>
+              </Callout>
               <Button kind="primary" autoFocus onClick={closeOverlay} className="justify-self-end">
                 {commonText.close}
               </Button>

@@ -3,7 +3,7 @@ import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { passwordProblem } from '../../ui/account'
 import { Button } from '../../ui/button'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { closeOverlay } from '../../ui/overlay'
 import { isOwnPasswordWrong, OwnPasswordField } from '../../ui/own-password-field'
@@ -36,7 +36,7 @@ export function PasswordForm({ onDone }: { onDone(): void }) {
       <OwnPasswordField {...field('present')} state={action.state} ref={presentInput} />
       <TextField {...secret('password')} hint={text.passwordHint} />
       <TextField {...secret('repeat')} />
-      {!isOwnPasswordWrong(action.state) && <FailureNotice state={action.state} />}
+      {!isOwnPasswordWrong(action.state) && <FailureCallout state={action.state} />}
       <div className="mt-1 flex justify-end gap-2">
         <Button onClick={closeOverlay}>{text.cancel}</Button>
         <Button type="submit" kind="primary" busy={action.busy}>

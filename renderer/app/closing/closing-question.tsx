@@ -1,7 +1,7 @@
 import { AlertDialog } from '@base-ui/react/alert-dialog'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import { floatingLook } from '../../ui/floating-look'
 import { useAction } from '../../ui/use-action'
 import { closingText as text } from './text'
@@ -28,7 +28,7 @@ export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
           <AlertDialog.Description className="text-ink-soft">
             {text.body} {tills.length > 0 && text.selling(tills)}
           </AlertDialog.Description>
-          <FailureNotice state={state} />
+          <FailureCallout state={state} />
           <div className="flex flex-wrap justify-end gap-2">
             <Button kind="danger" onClick={() => void run(end)}>
               {text.end}

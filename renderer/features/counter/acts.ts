@@ -4,15 +4,15 @@ import { isSamePlace } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
 import { inCash } from '../../stores/terminal'
 import {
-  currentAccount,
   currentBasket,
+  currentBill,
   notify,
   payments,
   places,
   useNotice,
   useTill,
 } from '../../till/page-till'
-import { isNumbered } from '../../till/rules/account'
+import { isNumbered } from '../../till/rules/bill'
 import type { Elsewhere } from '../../till/rules/elsewhere'
 import { type Adding, noSuchPriceNotice, noticeOf, type Remedy } from '../../till/rules/notices'
 import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
@@ -65,7 +65,7 @@ function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
   const { notice } = useNotice.getState()
   // The cashier must first answer the open question about a count, or those tickets would be lost.
   if (notice?.isCount) return
-  const { totalMinor, currency } = currentAccount()
+  const { totalMinor, currency } = currentBill()
   const meant = typedCount(typed, { totalMinor, currency })
   if (meant.means === 'count' || meant.means === 'cash') {
     if (meant.means === 'count') useDesk.setState({ typed: '' })
@@ -173,7 +173,7 @@ async function refusePrice(
   { priceType, name }: Pick<Price, 'priceType' | 'name'>,
 ) {
   const { typed } = useDesk.getState()
-  const { totalMinor, currency } = currentAccount()
+  const { totalMinor, currency } = currentBill()
   const meant = typedCount(typed, { totalMinor, currency })
   if (meant.means !== 'cash') useDesk.setState({ typed: '' })
   const priceTypes = Array<string>('count' in meant ? meant.count : 1).fill(priceType)
@@ -196,7 +196,7 @@ export function moveOffer(by: 1 | -1): void {
 }
 
 export function typeKey(key: string): void {
-  const currency = currentAccount().currency ?? currentChoice()?.house.event.currency
+  const currency = currentBill().currency ?? currentChoice()?.house.event.currency
   if (currency) useDesk.setState(({ typed }) => ({ typed: typedNext(typed, key, currency) }))
 }
 
@@ -212,7 +212,7 @@ export function confirm(): void {
   if (useTill.getState().sale.step === 'not-sold') payments.moneyReturned()
   else if (notice?.remedy) remedy(notice.remedy)
   else {
-    const { totalMinor, currency, exchange } = currentAccount()
+    const { totalMinor, currency, exchange } = currentBill()
     if (exchange && totalMinor <= 0) {
       if (canChange()) exchangeAndGiveBack()
       return
@@ -229,7 +229,7 @@ export function payCash(tenderedMinor: number): void {
     exchangeForCash(tenderedMinor)
     return
   }
-  const { totalMinor, currency = '' } = currentAccount()
+  const { totalMinor, currency = '' } = currentBill()
   // The total may have grown since the press. Then the amount stays typed, and the screen shows what is missing.
   const isEnough = tenderedMinor >= inCash(totalMinor, currency)
   useDesk.setState({ typed: isEnough ? '' : amountText(tenderedMinor, currency) })

@@ -4,7 +4,7 @@ import { setUpDemo } from '../../stores/session'
 import { refreshWelcome, useTerminal } from '../../stores/terminal'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import { useAction } from '../../ui/use-action'
 import { firstStartText as text } from './text'
 
@@ -25,7 +25,7 @@ export function DemoHouse() {
       <div className="grid gap-4 p-4">
         <p className="text-ink-soft">{text.demoIntro}</p>
         <p className="text-ink-faint text-meta">{text.demoNote}</p>
-        <FailureNotice state={state} />
+        <FailureCallout state={state} />
         <Button size="touch" busy={busy} onClick={() => void run()}>
           {busy ? text.demoLoading : text.demoSubmit}
         </Button>

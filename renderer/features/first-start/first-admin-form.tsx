@@ -4,7 +4,7 @@ import { type AccountDraft, accountProblems } from '../../ui/account'
 import { AccountFields } from '../../ui/account-fields'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import { useForm } from '../../ui/use-form'
 import { firstStartText as text } from './text'
 
@@ -32,7 +32,7 @@ export function FirstAdminForm() {
       <form onSubmit={submit} noValidate className="grid gap-4 p-4">
         <p className="text-ink-soft">{text.ownIntro}</p>
         <AccountFields {...{ draft, problems }} onDraft={set} isOwn />
-        <FailureNotice state={action.state} />
+        <FailureCallout state={action.state} />
         <Button type="submit" kind="primary" size="touch" busy={action.busy}>
           {text.submit}
         </Button>

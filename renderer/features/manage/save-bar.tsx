@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import type { ActionState } from '../../ui/use-action'
 
 /** The bar under a form, with its state and buttons. Always shown, so that the layout does not shift. */
@@ -18,7 +18,7 @@ export function SaveBar({
     <section aria-label={label} className="shrink-0 border-line border-t bg-surface px-4 py-2.5">
       {state.status === 'failed' && (
         <div className="pb-2.5">
-          <FailureNotice state={state} />
+          <FailureCallout state={state} />
         </div>
       )}
       <div className="flex items-center gap-2">

@@ -1,6 +1,6 @@
 import { type ReportName, reports } from '#shared/domain/reports'
 import { Card } from '../../ui/card'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import { NothingToShow } from './nothing-to-show'
 import { ReportHead } from './report-head'
 import { filterOf } from './rules/asked'
@@ -24,7 +24,7 @@ export function ChooseEvent({ name }: { name: ReportName }) {
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 p-4">
       <ReportHead title={reports[name].question} about={reports[name].about} when="" />
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       {answer && rows.length === 0 && <NothingToShow asked={asked} period="everything" isOfNow />}
       {rows.length > 0 && (
         <Card title={reportsText.empty.chooseEvent} className="min-h-0 overflow-hidden">

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { WarehouseState } from '#shared/contract/reports'
 import { rebuildReportingCopy } from '../../stores/reporting-copy'
 import { Button } from '../../ui/button'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
 import { useAction } from '../../ui/use-action'
 import { reportsText } from './text'
@@ -40,7 +40,7 @@ function Failed({ problem }: { problem: string }) {
           {text.rebuild}
         </Button>
       </span>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       <details className="text-left">
         <summary className="text-center">{text.details}</summary>
         <code className="mt-1 block break-words rounded-control bg-sunken p-2 font-mono">{problem}</code>

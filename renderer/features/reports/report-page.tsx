@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { type ReportName, reports } from '#shared/domain/reports'
 import { Card } from '../../ui/card'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import { Chart } from './charts/chart'
 import { type ChartData, chartOf } from './charts/chart-data'
 import { Legend } from './charts/legend'
@@ -94,7 +94,7 @@ export function ReportPage({ name, page }: { name: ReportName; page: PageOfRepor
           />
         )}
       </FilterBar>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       {answer && rows.length === 0 && <NothingToShow {...{ asked, isOfNow, period }} none={page.none} />}
       {chart && rows.length > 1 && (
         <Card className="shrink-0 p-4 print:mb-4 print:break-inside-avoid print:shadow-none">

@@ -2,9 +2,9 @@ import { useState } from 'react'
 import type { Welcome } from '#shared/contract/system'
 import { isRefusal } from '#shared/errors/refusals'
 import { signIn } from '../../stores/session'
-import { Notice } from '../../ui/banner'
+import { Callout } from '../../ui/banner'
 import { classes } from '../../ui/classes'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import { Spinner } from '../../ui/spinner'
 import { commonText } from '../../ui/text/common'
 import { type ActionState, useAction } from '../../ui/use-action'
@@ -54,11 +54,11 @@ export function DemoUsers({ users }: { users: readonly DemoUser[] }) {
 /** The page knows only a demonstration user's original password, which may have been changed. */
 function Failure({ state, name }: { state: ActionState; name: string }) {
   if (state.status !== 'failed' || !isRefusal(state.failure, 'SIGN_IN_FAILED'))
-    return <FailureNotice state={state} />
+    return <FailureCallout state={state} />
   return (
-    <Notice tone="warn" title={text.typeIt(name)}>
+    <Callout tone="warn" title={text.typeIt(name)}>
       {text.typeItNext}
-    </Notice>
+    </Callout>
   )
 }
 

@@ -1,10 +1,10 @@
 import { type FormEvent, useCallback, useRef, useState } from 'react'
 import { isRefusal } from '#shared/errors/refusals'
 import { signIn, useSession } from '../../stores/session'
-import { Notice } from '../../ui/banner'
+import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { useCountdown } from '../../ui/countdown'
-import { FailureNotice } from '../../ui/failure-notice'
+import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { failureSentence } from '../../ui/text/failures'
 import { type ActionState, useAction } from '../../ui/use-action'
@@ -94,8 +94,8 @@ export function SignInForm({ terminalId }: { terminalId: string }) {
 /** The pause is shown only while it lasts; the button counts it down. */
 function SignInFailure({ state, paused }: { state: ActionState; paused: boolean }) {
   if (state.status !== 'failed' || !isRefusal(state.failure, 'SIGN_IN_PAUSED'))
-    return <FailureNotice state={state} />
-  return paused && <Notice tone="danger" title={failureSentence(state.failure).what} />
+    return <FailureCallout state={state} />
+  return paused && <Callout tone="danger" title={failureSentence(state.failure).what} />
 }
 
 /** The time until `username` may try again, by this page's monotonic clock. */
@@ -130,8 +130,8 @@ function SessionOver() {
   if (!why || why === 'signed-out') return null
   const { title, next } = text.over[why]
   return (
-    <Notice tone="warn" title={title}>
+    <Callout tone="warn" title={title}>
       {next}
-    </Notice>
+    </Callout>
   )
 }

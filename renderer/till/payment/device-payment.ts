@@ -5,7 +5,7 @@ import { id } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
 import { type Order, ticketLine } from '#shared/domain/order'
 import { isCollected, openCard } from '#shared/domain/order-rules'
-import { accountOf, labelOf } from '../rules/account'
+import { billOf, labelOf } from '../rules/bill'
 
 /** The details that the cashier needs of an order that waits for a card device. */
 export const devicePayment = z.object({
@@ -53,7 +53,7 @@ export function devicePaymentOf(order: Order): DevicePayment {
     cashMinor,
     changeMinor: cash.reduce((left, paid) => left - movedMinor(paid), cashMinor),
     isCollected: isCollected(order),
-    label: labelOf(accountOf({ lines, currency: code }, [])),
+    label: labelOf(billOf({ lines, currency: code }, [])),
     begunAt: card?.at ?? startedAt,
   }
 }

@@ -8,7 +8,7 @@ import { inCash } from '../../stores/terminal'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'
 import type { AskedYes } from '../prompts'
-import { accountOf, labelOf, type Pricing } from '../rules/account'
+import { billOf, labelOf, type Pricing } from '../rules/bill'
 import { type Notice, noticeOf } from '../rules/notices'
 import { repriced, wantedOf } from '../rules/picks'
 import { placeOf } from '../rules/places'
@@ -64,8 +64,7 @@ export function createPayments(options: PaymentsOptions) {
    */
   function pay(tenderedMinor: number, totalMinor?: number) {
     const dueMinor = totalMinor ?? costMinor()
-    if (dueMinor === undefined || tenderedMinor < inCash(dueMinor, account().currency))
-      return Promise.resolve()
+    if (dueMinor === undefined || tenderedMinor < inCash(dueMinor, bill().currency)) return Promise.resolve()
     return take(
       { way: 'cash', tenders: [{ method: 'cash', amountMinor: dueMinor, tenderedMinor }] },
       dueMinor,
@@ -102,17 +101,17 @@ export function createPayments(options: PaymentsOptions) {
     notify(noticeOf({ failure: outcome.refused, lines, tenderedMinor: attempt.tenderedMinor }))
   }
 
-  const account = () => accountOf(basket(), till.getState().picks, pricing())
+  const bill = () => billOf(basket(), till.getState().picks, pricing())
 
   function costMinor(): number | undefined {
-    const { ticketCount, totalMinor } = account()
+    const { ticketCount, totalMinor } = bill()
     return ticketCount === 0 ? undefined : totalMinor
   }
 
   function attemptNow(ask: Ask, agreedMinor: number | undefined): Attempt | undefined {
     const { orderId = newId() } = till.getState()
     const held = basket()
-    const whole = account()
+    const whole = bill()
     const { ticketCount, currency } = whole
     if (ticketCount === 0 || currency === undefined) return undefined
     const totalMinor = agreedMinor ?? whole.totalMinor

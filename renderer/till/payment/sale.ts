@@ -5,7 +5,7 @@ import { instant } from '#shared/domain/event'
 import { id } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
 import { type Order, paymentMethod } from '#shared/domain/order'
-import { accountOf, labelOf } from '../rules/account'
+import { billOf, labelOf } from '../rules/bill'
 import { placeId } from '../rules/places'
 import type { DevicePayment, LastWord } from './device-payment'
 
@@ -159,9 +159,9 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
 
 /** `The Salt Road · Row E, seats 12–13` */
 function aboutOf({ lines, currency: code }: Order): string {
-  const account = accountOf({ lines, currency: code }, [])
-  const [event, ...others] = account.groups
-  return [others.length === 0 && event?.eventName, labelOf(account)].filter(Boolean).join(' · ')
+  const bill = billOf({ lines, currency: code }, [])
+  const [event, ...others] = bill.groups
+  return [others.length === 0 && event?.eventName, labelOf(bill)].filter(Boolean).join(' · ')
 }
 
 /** The change due from an order's cash payments. */

@@ -6,11 +6,11 @@ import { Refusal } from '#shared/errors/refusals'
 import type { Replica } from '../../../replica'
 import { withEventsNow } from '../../../replica'
 import type { Signer } from '../code/signature'
-import { accountPdf, ticketsPdf } from '../drawing/pdf'
+import { billPdf, ticketsPdf } from '../drawing/pdf'
 import type { StoredJob } from '../journal'
-import { rollAccount, rollTest, rollTicket } from '../roll/papers'
+import { rollBill, rollTest, rollTicket } from '../roll/papers'
 import type { WidthMm } from '../roll/roll'
-import { invoicePaper, receiptPaper } from './account'
+import { invoicePaper, receiptPaper } from './bill'
 import { paperHouse } from './house'
 import { type TicketPaper, ticketPaper } from './ticket'
 
@@ -64,8 +64,7 @@ export function documentsOf(options: {
     ticketsOf,
     async piece({ places }, piece, order, widthMm) {
       const place = places[piece]
-      if (!place)
-        return rollAccount(receiptPaper(withEventsNow(replica.state, order), houseOf(order)), widthMm)
+      if (!place) return rollBill(receiptPaper(withEventsNow(replica.state, order), houseOf(order)), widthMm)
       const line = keptLines(order).find(
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
@@ -86,7 +85,7 @@ export function documentsOf(options: {
       const house = houseOf(order)
       const paper = what === 'receipt' ? receiptPaper(order, house) : invoicePaper(order, house)
       if (!paper) throw new Refusal('NOT_FOUND', { what: 'invoice', id: order.number })
-      const bytes = await accountPdf(paper)
+      const bytes = await billPdf(paper)
       return { fileName: `${what}-${paper.number}.pdf`, base64: bytes.toString('base64') }
     },
   }

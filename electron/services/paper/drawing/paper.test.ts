@@ -2,10 +2,10 @@ import jsQR from 'jsqr'
 import { describe, expect, it, vi } from 'vitest'
 import type { Order, TicketLine } from '#shared/domain/order'
 import { createSigner, newPrivateKey, verifyTicket } from '../code/signature'
-import { invoicePaper, receiptPaper } from '../documents/account'
+import { invoicePaper, receiptPaper } from '../documents/bill'
 import { ticketPaper } from '../documents/ticket'
 import { loadCanvas } from './canvas'
-import { accountPdf, ticketsPdf } from './pdf'
+import { billPdf, ticketsPdf } from './pdf'
 import { drawTicket, ticketPage } from './ticket-page'
 
 const signer = createSigner('T03', newPrivateKey())
@@ -97,7 +97,7 @@ describe('a document', () => {
     const lines = Array.from({ length: 40 }, (_, n) =>
       line({ eventId: `event-${n}`, eventName: `Event ${n}` }),
     )
-    const pdf = await accountPdf(receiptPaper(order({ lines }), house))
+    const pdf = await billPdf(receiptPaper(order({ lines }), house))
     expect(pagesOf(pdf)).toBe(3)
   })
 
@@ -110,7 +110,7 @@ describe('a document', () => {
     }
     const asked = order({ status: 'reserved', invoice, lines: [line({ eventName: name })] })
     const paper = invoicePaper(asked, { ...house, name })
-    expect(paper && pagesOf(await accountPdf(paper))).toBe(1)
+    expect(paper && pagesOf(await billPdf(paper))).toBe(1)
   })
 })
 

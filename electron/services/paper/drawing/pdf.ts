@@ -1,7 +1,7 @@
 import { setImmediate as breathe } from 'node:timers/promises'
-import type { AccountPaper } from '../documents/account'
+import type { BillPaper } from '../documents/bill'
 import type { TicketPaper } from '../documents/ticket'
-import { accountPage, drawAccount } from './account-page'
+import { billPage, drawBill } from './bill-page'
 import { loadCanvas } from './canvas'
 import { drawCut, drawTicket, ticketPage } from './ticket-page'
 
@@ -37,15 +37,15 @@ export async function ticketsPdf(papers: readonly TicketPaper[], sheets = false)
 }
 
 /** A receipt or an invoice on A4. */
-export async function accountPdf(paper: AccountPaper): Promise<Buffer> {
+export async function billPdf(paper: BillPaper): Promise<Buffer> {
   const { PDFDocument } = await loadCanvas()
   const title = `${paper.title} ${paper.number}`
   const document = new PDFDocument({ title, author: paper.house.name, creator: 'TickETCD Box Office' })
   let isOpen = false
-  drawAccount(() => {
+  drawBill(() => {
     if (isOpen) document.endPage()
     isOpen = true
-    return document.beginPage(accountPage.width, accountPage.height)
+    return document.beginPage(billPage.width, billPage.height)
   }, paper)
   document.endPage()
   return document.close()

@@ -3,9 +3,9 @@ import type { Order, TicketLine } from '#shared/domain/order'
 import { createDecoder } from '../../../testing/fake-printer/decode'
 import { createPaper } from '../../../testing/fake-printer/paper'
 import { createSigner, newPrivateKey, verifyTicket } from '../code/signature'
-import { receiptPaper } from '../documents/account'
+import { receiptPaper } from '../documents/bill'
 import { ticketPaper } from '../documents/ticket'
-import { rollAccount, rollTest, rollTicket } from './papers'
+import { rollBill, rollTest, rollTicket } from './papers'
 import { rollWidth, type WidthMm } from './roll'
 
 const signer = createSigner('T03', newPrivateKey())
@@ -103,7 +103,7 @@ describe.each([58, 80] as const)('on a roll of %i mm', width => {
   })
 
   it('a receipt has its sums at the end of their lines and the order’s number for a scanner', async () => {
-    const sheet = printed(await rollAccount(receiptPaper(order, house), width), width)
+    const sheet = printed(await rollBill(receiptPaper(order, house), width), width)
     expect(sheet.code).toBe('T03-000123')
     expect(sheet.lines.find(text => text.startsWith('1 × Le nozze'))).toMatch(/€68\.00$/)
   })

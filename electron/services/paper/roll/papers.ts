@@ -1,4 +1,4 @@
-import type { AccountPaper } from '../documents/account'
+import type { BillPaper } from '../documents/bill'
 import { paperText as text } from '../documents/text'
 import type { TicketPaper } from '../documents/ticket'
 import { createRoll, rollWidth, type WidthMm } from './roll'
@@ -50,7 +50,7 @@ function largest({ row, seat }: { row: string; seat: string }, widthMm: WidthMm)
 }
 
 /** A receipt or an invoice for the roll. */
-export async function rollAccount(paper: AccountPaper, widthMm: WidthMm): Promise<Uint8Array> {
+export async function rollBill(paper: BillPaper, widthMm: WidthMm): Promise<Uint8Array> {
   const roll = createRoll(widthMm)
   const { house, title, number, facts, items } = paper
   await roll.text(house.name, { bold: true, size: 2, align: 'center' }, 2)

@@ -2,8 +2,8 @@ import type { Order, Payment } from '#shared/domain/order'
 import { openCard } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
 import type { Ledger } from '../../../keyspace'
-import type { PlanStep } from './order-step'
 import { requireStatus } from './refunds'
+import type { PlanStep } from './step-plan'
 import { paymentsOf } from './tenders'
 
 /**

@@ -10,8 +10,8 @@ import {
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
-import type { PlanStep } from './order-step'
 import { creditOf, moneyBack, placeOf, requireStatus } from './refunds'
+import type { PlanStep } from './step-plan'
 import { type RefundMethod, wayBack } from './tenders'
 
 const reason = 'The event was cancelled'

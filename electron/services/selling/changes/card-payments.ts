@@ -4,8 +4,8 @@ import { isCollected, openCard } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import { giftMoves, giftsSpent } from './gifts'
-import type { OrderStep, PlanStep, StepNumbers } from './order-step'
 import { requireStatus } from './refunds'
+import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import { paymentsOf, requirePaid, type Tender } from './tenders'
 
 /*
@@ -63,7 +63,7 @@ export function paidOr(
   or: 'payment-begun' | 'card-charged' | 'card-replaced',
   order: Order,
   detail: Pick<Detail<'sale'>, 'lastWord' | 'insteadOf'> = {},
-): OrderStep {
+): StepPlan {
   const { totalMinor, currency, lines, invoice } = order
   const sale = { totalMinor, currency, tickets: lines.length, ...(invoice && { invoice: invoice.number }) }
   return { order, action: order.status === 'sold' ? 'sale' : or, detail: { ...sale, ...detail } }

@@ -1,5 +1,5 @@
 import type { Deal } from '#shared/domain/deal'
-import type { Order } from '#shared/domain/order'
+import type { Order, StepId } from '#shared/domain/order'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import { ClusterFailure, type KeyValue, type Txn } from '../../../cluster/model'
 import { put, unchanged } from '../../../cluster/txn'
@@ -11,14 +11,8 @@ import type { Journal } from '../journal'
 import { readBack } from '../places/conflicts'
 import type { Approved } from '../seller'
 import { sendUntilAnswered } from '../send'
-import { isDone, type Other, orderKey, type PlanStep } from './order-step'
+import { isDone, type Other, orderKey, type PlanStep } from './step-plan'
 import { planned, type Stored } from './step-transaction'
-
-/** Which step on which order. The page draws `operationId` when the step begins and sends it with every try. */
-export interface StepId {
-  orderId: string
-  operationId: string
-}
 
 /** Carries out steps on existing orders, each exactly once. */
 export interface OrderChanger {

@@ -2,8 +2,8 @@ import { handedMinor, movedMinor } from '#shared/domain/cash'
 import type { Order, Payment, PaymentMethod } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import type { AgoMs } from './change-limits'
-import type { PlanStep } from './order-step'
 import { requireStatus } from './refunds'
+import type { PlanStep } from './step-plan'
 
 /** Which payment was written down wrong, and how long after it that may still be put right. */
 interface Correction {

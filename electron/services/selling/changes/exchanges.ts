@@ -8,9 +8,9 @@ import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'
 import type { Seller } from '../seller'
 import { withoutAsked } from './asked-cards'
 import { giftsSpent } from './gifts'
-import { isDone, type Other, opsOf, orderKey, type PlanStep } from './order-step'
 import { creditOf, moneyBack, placeOf, requireKept, requireLeft, requireStatus } from './refunds'
 import { withHigherIssue, withNewPaper } from './reissue'
+import { isDone, type Other, opsOf, orderKey, type PlanStep } from './step-plan'
 import { paymentsOf, type RefundMethod, requirePaid, type Tender } from './tenders'
 
 /**

@@ -2,7 +2,7 @@ import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import type { Other } from './order-step'
+import type { Other } from './step-plan'
 import type { Tender } from './tenders'
 
 /**

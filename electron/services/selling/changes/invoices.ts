@@ -6,8 +6,8 @@ import { keyspace } from '../../../keyspace'
 import type { Replica } from '../../../replica'
 import type { Clock } from '../../clock'
 import type { Seller } from '../seller'
-import type { PlanStep } from './order-step'
 import { requireStatus } from './refunds'
+import type { PlanStep } from './step-plan'
 
 /** How many orders are read at the same time to find those on an invoice. */
 const readAtOnce = 32

@@ -5,7 +5,7 @@ import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
 import type { AgoMs } from './change-limits'
 import { giftMoves } from './gifts'
-import type { OrderStep, PlanStep, StepNumbers } from './order-step'
+import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import { type RefundMethod, wayBack } from './tenders'
 
 /** @throws Refusal `ORDER_IS` unless the order's status is in `allowed`. */
@@ -82,7 +82,7 @@ export function voidPlan(
   },
 ): PlanStep {
   const { operationId, agoMs, voidWithinMs, reason } = step
-  return async (order, numbers): Promise<OrderStep> => {
+  return async (order, numbers): Promise<StepPlan> => {
     requireStatus(order, 'sold')
     if (order.refunds.length > 0 || order.exchanges) throw notPlain(order)
     const captured = order.payments.filter(({ status }) => status === 'captured')

@@ -2,8 +2,8 @@ import { isAction } from '#shared/contract/actions'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import { claimKey } from '../../../keyspace'
-import type { PlanStep } from './order-step'
 import { requireKept, requireStatus } from './refunds'
+import type { PlanStep } from './step-plan'
 
 /** The highest issue that fits in a ticket's code. */
 const lastIssue = 255

@@ -4,8 +4,8 @@ import type { Seller } from '../seller'
 import { paidOr, waitingOrSold } from './card-payments'
 import { giftsSpent } from './gifts'
 import { requireNoInvoice } from './invoices'
-import type { PlanStep } from './order-step'
 import { requireStatus } from './refunds'
+import type { PlanStep } from './step-plan'
 import { paymentsOf, requirePaid, type Tender } from './tenders'
 
 /**

@@ -1,6 +1,6 @@
 import type { Action } from '#shared/contract/actions'
 import { withCashRounded } from '#shared/domain/cash'
-import type { Order } from '#shared/domain/order'
+import type { Order, StepId } from '#shared/domain/order'
 import { givenBetween } from '#shared/domain/yes'
 import type { KeyValue, Txn } from '../../../cluster/model'
 import { get, packed, put, unchanged } from '../../../cluster/txn'
@@ -12,8 +12,7 @@ import type { Uses } from '../../uses'
 import { dealOfStep } from '../journal/deals'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
-import type { StepId } from './change-order'
-import { merged, type OrderStep, opsOf, orderKey, type PlanStep, type StepNumbers } from './order-step'
+import { merged, opsOf, orderKey, type PlanStep, type StepNumbers, type StepPlan } from './step-plan'
 import { vouchersFreed } from './vouchers'
 
 type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'book'>
@@ -73,7 +72,7 @@ function txnOf(
   latest: LedgerSnapshot,
   numbered: Ledger,
   entry: Entry,
-  step: Pick<OrderStep, 'order' | 'others'>,
+  step: Pick<StepPlan, 'order' | 'others'>,
 ) {
   const { order, others = [] } = step
   const { key, modRevision } = before.kv
@@ -98,7 +97,7 @@ function txnOf(
 /** The audit record of a step, with what the engine knows beside the step's own detail. */
 function entryOf(
   by: Approved,
-  { order, action, detail }: OrderStep,
+  { order, action, detail }: StepPlan,
   more: { operationId: string; approvedBy?: string },
 ): Entry {
   // The detail still matches its action, but the compiler loses that through a spread.

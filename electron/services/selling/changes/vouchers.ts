@@ -6,7 +6,7 @@ import type { Connection, KeyValue } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { storedCode } from '../../stored-code'
-import type { Other } from './order-step'
+import type { Other } from './step-plan'
 
 /** The vouchers' discounts, and the writes that count their uses in the same transaction. */
 export interface Discounted {

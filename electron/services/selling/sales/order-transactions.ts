@@ -11,7 +11,7 @@ import type { Versioned } from '../../../replica'
 import type { Book, LedgerSnapshot } from '../../book'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
 import { withAsked } from '../changes/asked-cards'
-import type { Other } from '../changes/order-step'
+import type { Other } from '../changes/step-plan'
 import { paymentsOf, type Tender } from '../changes/tenders'
 import { type OneOf, oneOf } from '../places/best-transaction'
 

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { useSearch } from 'wouter'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { useAction } from '../../../ui/use-action'
 import { adminText } from '../text'
@@ -28,7 +28,7 @@ export function KeyspacePage() {
   return (
     <Page title={text.title} intro={text.intro}>
       <QueryForm busy={busy} onAsk={draft => void run(draft)} />
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       {answer ? (
         <Results answer={answer} />
       ) : (

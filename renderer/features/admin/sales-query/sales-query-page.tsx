@@ -3,7 +3,7 @@ import type { QueryAnswer } from '#shared/contract/reports'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { TextArea } from '../../../ui/text-area'
 import { useAction } from '../../../ui/use-action'
@@ -41,7 +41,7 @@ export function SalesQueryPage() {
               </Button>
             </div>
           </Card>
-          <FailureNotice state={state} />
+          <FailureCallout state={state} />
           {answer && <AnswerTable answer={answer} />}
         </div>
         <SchemaList />

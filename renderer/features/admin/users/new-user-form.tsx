@@ -4,10 +4,10 @@ import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { type AccountDraft, accountProblems } from '../../../ui/account'
 import { AccountFields } from '../../../ui/account-fields'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Select } from '../../../ui/select'
 import { commonText } from '../../../ui/text/common'
 import { useForm } from '../../../ui/use-form'
@@ -55,8 +55,8 @@ export function NewUserForm({ onMade }: { onMade(user: UserSummary): void }) {
             <p className="text-ink-faint text-meta">{text.roleHint[draft.role]}</p>
           </div>
         </AccountFields>
-        <FailureNotice state={action.state} />
-        {made && <Notice tone="ok" title={text.made(made.name)} />}
+        <FailureCallout state={action.state} />
+        {made && <Callout tone="ok" title={text.made(made.name)} />}
         <Button type="submit" kind="primary" busy={action.busy}>
           {text.create}
         </Button>

@@ -1,10 +1,10 @@
 import { useState } from 'react'
 import type { UserSummary } from '#shared/contract/users'
 import { useUser } from '../../../stores/session'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { accountText } from '../../../ui/text/account'
 import { commonText } from '../../../ui/text/common'
@@ -93,8 +93,8 @@ export function StaffCard({ user, onChanged, onOutdated, onClose }: StaffCardPro
           )}
         </div>
         <div className="grid shrink-0 gap-3 border-line border-t p-4">
-          <FailureNotice state={action.state} />
-          {saved && <Notice tone="ok" title={text.saved} />}
+          <FailureCallout state={action.state} />
+          {saved && <Callout tone="ok" title={text.saved} />}
           <Button type="submit" kind="primary" busy={action.busy}>
             {text.save}
           </Button>

@@ -3,7 +3,7 @@ import type { UserSummary } from '#shared/contract/users'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { Spinner } from '../../../ui/spinner'
 import { commonText } from '../../../ui/text/common'
@@ -36,7 +36,7 @@ export function UsersPage() {
           )}
           {state.status === 'failed' && (
             <div className="grid justify-items-start gap-3 p-4">
-              <FailureNotice state={state} />
+              <FailureCallout state={state} />
               <Button onClick={() => void load()}>{text.again}</Button>
             </div>
           )}

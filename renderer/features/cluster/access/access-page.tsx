@@ -3,7 +3,7 @@ import type { AccessState } from '#shared/contract/access'
 import type { NodeTest } from '#shared/domain/connection-test'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { JoinForm } from '../../../ui/join-form'
 import { Page } from '../../../ui/page'
 import { joinText } from '../../../ui/text/join'
@@ -49,7 +49,7 @@ export function AccessPage() {
     <Page title={text.title} intro={text.intro}>
       {[read, test, save, forget, startAgain].map(({ state }, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: always these five
-        <FailureNotice key={at} state={state} />
+        <FailureCallout key={at} state={state} />
       ))}
       {access && (
         <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(100)] gap-2.5">

@@ -3,7 +3,7 @@ import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { tillName } from '../../../ui/text/lost-sales'
 import { useAction } from '../../../ui/use-action'
 import { backupsText } from './text'
@@ -21,7 +21,7 @@ export function AwaitedTills({ tills }: Pick<MissingSales, 'tills'>) {
   return (
     <Card title={text.title} className="shrink-0">
       <p className="border-line border-b px-4 py-2 text-ink-soft">{text.about}</p>
-      <FailureNotice state={giveUp.state} />
+      <FailureCallout state={giveUp.state} />
       <ul>
         {tills.map(till => (
           <li

@@ -6,7 +6,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
 import { dayAndTime } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useRead } from '../../../ui/use-latest'
 import { backupsText } from './text'
 
@@ -37,7 +37,7 @@ export function ByHandCard({ backup: { name, takenAt }, onClose }: { backup: Bac
             <code className="break-all rounded-control bg-sunken p-2 font-mono text-meta">{command}</code>
           </div>
         ))}
-        <FailureNotice state={state} />
+        <FailureCallout state={state} />
         <p className="text-ink-soft">{text.last}</p>
         <Button onClick={onClose}>{text.close}</Button>
       </div>

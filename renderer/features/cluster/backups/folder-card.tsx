@@ -5,7 +5,7 @@ import { newId } from '#shared/domain/ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { useAction } from '../../../ui/use-action'
 import { backupsText } from './text'
@@ -43,7 +43,7 @@ export function FolderCard({ now: { folder, nextAt, runBy } }: { now: BackupsSta
           spellCheck={false}
         />
         <p className="text-ink-soft text-meta">{text.elsewhere}</p>
-        <FailureNotice state={save.state} />
+        <FailureCallout state={save.state} />
         <Button type="submit" disabled={typed === undefined} busy={save.busy}>
           {text.save}
         </Button>

@@ -1,11 +1,11 @@
 import type { BackupsState, BackupTask } from '#shared/contract/backups'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { dayAndTime } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Meter } from '../../../ui/meter'
 import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
@@ -45,20 +45,20 @@ export function LastBackup({ now }: { now: BackupsState }) {
           </Button>
         </div>
         {task && <Progress task={task} />}
-        <FailureNotice state={backUp.state} />
+        <FailureCallout state={backUp.state} />
         {problem && !task && (
-          <Notice tone="danger" title={backupsText.problems[problem.reason].what}>
+          <Callout tone="danger" title={backupsText.problems[problem.reason].what}>
             {problem.detail} {backupsText.problems[problem.reason].next}
-          </Notice>
+          </Callout>
         )}
         {restored && !task && !problem && isStillTold(restored.at, time) && (
-          <Notice tone="ok" title={backupsText.restored.what(when(restored.at), when(restored.takenAt))}>
+          <Callout tone="ok" title={backupsText.restored.what(when(restored.at), when(restored.takenAt))}>
             {restored.aside && (
               <span className="break-words">
                 {backupsText.restored.aside(restored.aside, restored.terminalId)}
               </span>
             )}
-          </Notice>
+          </Callout>
         )}
       </div>
     </Card>

@@ -10,7 +10,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { dayAndTime } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
 import { Table } from '../../../ui/table'
@@ -58,8 +58,8 @@ export function LostSales({ sales }: { sales: readonly LostSale[] }) {
           </Button>
         )}
       </div>
-      <FailureNotice state={bringBack.state} />
-      <FailureNotice state={settle.state} />
+      <FailureCallout state={bringBack.state} />
+      <FailureCallout state={settle.state} />
       <Table<LostSale>
         caption={text.caption}
         rows={sales}

@@ -5,7 +5,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { dayAndTime } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
@@ -34,7 +34,7 @@ export function RestoreCard({ backup: { name, takenAt }, onClose }: { backup: Ba
     <Card title={text.title(dayAndTime(takenAt, opened, timeZone))}>
       <form onSubmit={submit} noValidate autoComplete="off" className="grid gap-3 p-4">
         {loss.answer ? <Loss loss={loss.answer} /> : <p className="text-ink-soft">{text.looking}…</p>}
-        <FailureNotice state={loss.state} />
+        <FailureCallout state={loss.state} />
         <ul className="grid list-disc gap-1 pl-4 text-ink-soft">
           <li>{text.rest}</li>
           <li>{text.stands}</li>
@@ -44,7 +44,7 @@ export function RestoreCard({ backup: { name, takenAt }, onClose }: { backup: Ba
           {text.keep}
         </Button>
         <TextField label={text.confirm(text.word)} value={typed} onValue={setTyped} spellCheck={false} />
-        <FailureNotice state={restore.state} />
+        <FailureCallout state={restore.state} />
         <Button type="submit" kind="danger" disabled={!isConfirmed} busy={restore.busy}>
           {text.go}
         </Button>

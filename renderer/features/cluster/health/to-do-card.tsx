@@ -6,7 +6,7 @@ import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Dot } from '../../../ui/chip'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useAction } from '../../../ui/use-action'
 import { maintenanceText, taskSentence } from '../maintenance/text'
 import { clusterText } from '../text'
@@ -23,7 +23,7 @@ export function ToDoCard({ health }: { health: ClusterHealth }) {
   const isRunning = busy || health.task?.phase === 'running'
   return (
     <Card title={text.toDo}>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       <ul>
         {items.map(item => (
           <li

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import type { AccessState } from '#shared/contract/access'
 import { explain } from '#shared/domain/connection-test'
 import { terminal } from '../../../transport'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useAction } from '../../../ui/use-action'
 import { AccessForm } from '../access/access-form'
 import { accessFrom, emptyDraft } from '../access/draft'
@@ -32,7 +32,7 @@ export function EditAccess({ access, now }: { access: AccessState; now: NonNulla
         onDraft={setDraft}
         onSave={() => void run()}
       />
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
     </>
   )
 }

@@ -1,7 +1,7 @@
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { useForm } from '../../../ui/use-form'
 import { keptOutText } from './text'
@@ -30,7 +30,7 @@ export function InviterForm() {
             {text.submit}
           </Button>
         </div>
-        <FailureNotice state={action.state} />
+        <FailureCallout state={action.state} />
       </form>
     </Card>
   )

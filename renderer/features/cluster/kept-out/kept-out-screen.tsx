@@ -5,7 +5,7 @@ import { Brand } from '../../../ui/brand'
 import { Card } from '../../../ui/card'
 import { Dot } from '../../../ui/chip'
 import { clockTime } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { JoinForm } from '../../../ui/join-form'
 import { useRead } from '../../../ui/use-latest'
 import { EditAccess } from './edit-access'
@@ -34,7 +34,7 @@ export function KeptOutScreen({ status }: { status: TerminalStatus }) {
           </Card>
         </div>
         <div className="grid content-start gap-4">
-          <FailureNotice state={state} />
+          <FailureCallout state={state} />
           {access?.isInvited && <InviterForm />}
           {access?.now && !access.isInvited && <EditAccess access={access} now={access.now} />}
         </div>

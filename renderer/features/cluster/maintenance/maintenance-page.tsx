@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
 import type { ClusterHealth } from '#shared/contract/cluster'
 import { followCluster, useCluster } from '../../../stores/cluster'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { Dot, Tag } from '../../../ui/chip'
 import { Page } from '../../../ui/page'
 import { EventsCard } from '../health/events-card'
 import { healthText } from '../health/text'
-import { TaskNotice } from './task-notice'
+import { TaskCallout } from './task-callout'
 import { TaskRow } from './task-row'
 import { canBeDone, groups, type TaskName } from './tasks'
 import { maintenanceText as text } from './text'
@@ -32,16 +32,16 @@ function Maintenance({ health }: { health: ClusterHealth }) {
       <section aria-label={text.title} tabIndex={0} className="min-h-0 overflow-auto">
         <div className="grid gap-2.5">
           {!mayMaintain && (
-            <Notice tone="warn" title={text.closed}>
+            <Callout tone="warn" title={text.closed}>
               {text.closedWhy}
-            </Notice>
+            </Callout>
           )}
           {runBy === 'inviting-till' && (
             <Card title={text.groups.nodes}>
               <p className="px-4 py-2.5">{text.atInviter}</p>
             </Card>
           )}
-          {task && <TaskNotice task={task} />}
+          {task && <TaskCallout task={task} />}
           {(['practice', 'nodes', 'advanced'] as const).map(group => {
             const tasks = groups[group].filter(name => canBeDone(name, runBy))
             return (

@@ -1,9 +1,9 @@
 import { type FormEvent, useState } from 'react'
 import type { ClusterNode, ClusterTask } from '#shared/contract/cluster'
 import { beginClusterTask } from '../../../stores/cluster'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
 import { useAction } from '../../../ui/use-action'
@@ -38,9 +38,9 @@ export function TaskRow({ name, nodes, openBaskets, isFree, isOpen, onOpen }: Ta
         )}
       </div>
       {isOpen && restsNodes.includes(name) && openBaskets > 0 && (
-        <Notice tone="warn" title={text.selling(openBaskets)}>
+        <Callout tone="warn" title={text.selling(openBaskets)}>
           {text.sellingWaits}
-        </Notice>
+        </Callout>
       )}
       {isOpen && <TaskForm name={name} nodes={nodes} onEnd={() => onOpen(false)} />}
     </li>
@@ -81,7 +81,7 @@ function TaskForm({ name, nodes, onEnd }: Pick<TaskRowProps, 'name' | 'nodes'> &
     )
   return (
     <form className="mt-2.5 grid gap-2.5" onSubmit={begin}>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       <div className="flex items-end gap-2">
         {fit && node && (
           <Select

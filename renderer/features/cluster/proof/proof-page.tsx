@@ -2,10 +2,10 @@ import { ShieldCheck } from 'lucide-react'
 import type { ProofState } from '#shared/contract/proof'
 import { useProof } from '../../../stores/shown-states'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { useAction } from '../../../ui/use-action'
 import { Progress } from './progress'
@@ -37,12 +37,12 @@ export function ProofPage() {
         )
       }
     >
-      <FailureNotice state={beginning.state} />
-      <FailureNotice state={stopping.state} />
+      <FailureCallout state={beginning.state} />
+      <FailureCallout state={stopping.state} />
       {failed && (
-        <Notice tone="warn" title={failed.title}>
+        <Callout tone="warn" title={failed.title}>
           {failed.next}
-        </Notice>
+        </Callout>
       )}
       {now?.result && <Result result={now.result} running={now.running} />}
       {now && !now.result && <NeverProved running={now.running} />}

@@ -4,7 +4,7 @@ import type { ReadinessFinding } from '#shared/contract/readiness'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Spinner } from '../../../ui/spinner'
 import { useAction } from '../../../ui/use-action'
 import { readinessText as text } from './text'
@@ -39,7 +39,7 @@ export function Findings() {
           </Button>
         )}
       </div>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
       <ul aria-label={text.ask} tabIndex={0} className="min-h-0 overflow-auto py-1.5">
         {sorted.map(finding => (

@@ -2,7 +2,7 @@ import type { NodeCopy } from '#shared/contract/rescue'
 import { terminal } from '../../../transport'
 import { Brand } from '../../../ui/brand'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useRead } from '../../../ui/use-latest'
 import { BeginAnew } from './begin-anew'
 import { NodesCard } from './nodes-card'
@@ -46,7 +46,7 @@ export function RescueScreen({ why }: { why: string }) {
           <BeginAnew />
         </div>
         <div className="grid content-start gap-4">
-          {answer ? <NodesCard nodes={nodes} /> : <FailureNotice state={state} />}
+          {answer ? <NodesCard nodes={nodes} /> : <FailureCallout state={state} />}
           <Card title={text.why}>
             <p className="max-h-24 overflow-y-auto break-words p-4 text-ink-soft">{why}</p>
           </Card>

@@ -6,7 +6,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { dayAndTime } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
 import { useAction } from '../../../ui/use-action'
@@ -57,7 +57,7 @@ export function RestoreForm({ number }: { number: number }) {
             {text.look}
           </Button>
         </form>
-        <FailureNotice state={state} />
+        <FailureCallout state={state} />
         {answer && state.status === 'idle' ? (
           <Choice key={answer.folder} {...answer} />
         ) : (
@@ -90,7 +90,7 @@ function Choice({ folder, backups }: { folder: string; backups: (Backup & { late
         {text.go}
       </Button>
       {busy && <p role="status">{text.busy}</p>}
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
     </>
   )
 }

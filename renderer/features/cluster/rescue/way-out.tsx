@@ -1,6 +1,6 @@
 import { Button, type ButtonProps } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useAction } from '../../../ui/use-action'
 
 /** A recovery option that needs no input. */
@@ -21,7 +21,7 @@ export function WayOut({
           {text.go}
         </Button>
         {busy && text.busy && <p role="status">{text.busy}</p>}
-        <FailureNotice state={state} />
+        <FailureCallout state={state} />
       </div>
     </Card>
   )

@@ -1,12 +1,12 @@
 import { useState } from 'react'
 import type { InvitationsState } from '#shared/contract/invitations'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
 import { formatCountdown } from '../../../ui/countdown'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Select } from '../../../ui/select'
 import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
@@ -25,9 +25,9 @@ export function InviteCard({ state }: { state: InvitationsState }) {
     <Card title={text.title}>
       <div className="grid gap-3 p-4">
         {end && !invitation && (
-          <Notice tone={ended === 'joined' ? 'ok' : 'warn'} title={end.title}>
+          <Callout tone={ended === 'joined' ? 'ok' : 'warn'} title={end.title}>
             {end.next}
-          </Notice>
+          </Callout>
         )}
         {invitation ? (
           <OpenInvitation invitation={invitation} />
@@ -58,7 +58,7 @@ function InviteForm({ addresses }: { addresses: readonly string[] }) {
           onValue={setChosen}
         />
       )}
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       <Button kind="primary" busy={busy} onClick={() => void run(address)}>
         {text.submit}
       </Button>
@@ -83,7 +83,7 @@ function OpenInvitation({ invitation }: { invitation: NonNullable<InvitationsSta
         <CopyButton text={code} label={text.copy} done={text.copied} />
       </div>
       <p className="text-ink-soft">{text.how}</p>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       <div className="flex items-center gap-2">
         <p className="grow text-ink-soft">{text.left(formatCountdown(leftMs))}</p>
         <Button busy={busy} onClick={() => void run()}>

@@ -3,7 +3,7 @@ import type { InvitationsState } from '#shared/contract/invitations'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useAction } from '../../../ui/use-action'
 import { tillsText } from './text'
 
@@ -34,7 +34,7 @@ export function LevelCard({ state: { level, tills } }: { state: InvitationsState
             <p>
               {text.warning} {stopped.length > 0 && text.stopped(stopped)}
             </p>
-            <FailureNotice state={state} />
+            <FailureCallout state={state} />
             <div className="flex gap-2">
               <Button kind="danger" busy={busy} onClick={() => run()}>
                 {text.confirm(release)}

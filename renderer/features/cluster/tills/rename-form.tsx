@@ -2,7 +2,7 @@ import { type FormEvent, useState } from 'react'
 import { newId } from '#shared/domain/ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { useAction } from '../../../ui/use-action'
 import { tillsText as text } from './text'
@@ -40,7 +40,7 @@ export function RenameForm(props: { terminalId: string; name: string | undefined
         autoFocus
         dir="auto"
       />
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       <div className="flex gap-2">
         <Button type="submit" kind="primary" busy={busy}>
           {text.save}

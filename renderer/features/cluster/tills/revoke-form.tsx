@@ -1,6 +1,6 @@
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useAction } from '../../../ui/use-action'
 import { tillsText as text } from './text'
 
@@ -12,7 +12,7 @@ export function RevokeForm({ id, till, onEnd }: { id: string; till: string; onEn
   return (
     <div className="grid gap-3 bg-sunken px-4 py-3">
       <p className="text-ink-soft">{text.warning(till)}</p>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       <div className="flex gap-2">
         <Button kind="danger" busy={busy} autoFocus onClick={async () => (await run(id)) && onEnd()}>
           {text.confirm(till)}

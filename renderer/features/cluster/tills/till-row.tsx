@@ -6,7 +6,7 @@ import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
 import { Tag } from '../../../ui/chip'
 import { dayAndTime, dayAndYear } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useAction } from '../../../ui/use-action'
 import { RenameForm } from './rename-form'
 import { RevokeForm } from './revoke-form'
@@ -81,7 +81,7 @@ export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses
       {invited && !invited.reachable && (
         <p className="px-4 pb-2.5 text-warn">{text.unreachable(invited.address, addresses)}</p>
       )}
-      <FailureNotice state={renewal.state} />
+      <FailureCallout state={renewal.state} />
       {invited && open === 'revoke' && <RevokeForm id={invited.id} till={called} onEnd={end} />}
       {terminalId && open === 'rename' && <RenameForm {...{ terminalId, name }} onEnd={end} />}
     </li>

@@ -1,5 +1,5 @@
 import type { DevicePayment } from '../../../till/payment/device-payment'
-import { type AccountLine, accountOf } from '../../../till/rules/account'
+import { type BillLine, billOf } from '../../../till/rules/bill'
 import { counterText } from '../text'
 import { EventHeading } from './event-heading'
 
@@ -12,7 +12,7 @@ export function AtDevice({ payment }: { payment: DevicePayment }) {
         {counterText.tickets(lines.length)}
         <span className="select-text font-normal text-ink-faint text-meta">{number}</span>
       </h2>
-      {accountOf({ lines, currency }, []).groups.map(group => (
+      {billOf({ lines, currency }, []).groups.map(group => (
         <div key={group.eventId}>
           <EventHeading name={group.eventName} start={group.eventStart} />
           <ul className="grid gap-1 px-4 py-2 text-ink-soft">
@@ -28,7 +28,7 @@ export function AtDevice({ payment }: { payment: DevicePayment }) {
   )
 }
 
-function inWords(line: AccountLine): string {
+function inWords(line: BillLine): string {
   return line.kind === 'seat'
     ? `${line.seat.placeLabel} · ${line.seat.priceName}`
     : `${line.count} × ${line.of.ticketName} · ${line.of.priceName}`

@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import type { OpenBasket } from '../../../stores/baskets'
 import { basketActs, notify, useTill } from '../../../till/page-till'
-import { type Account, isNumbered } from '../../../till/rules/account'
+import { type Bill, isNumbered } from '../../../till/rules/bill'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { CountdownRing, formatCountdown, useCountdown } from '../../../ui/countdown'
@@ -13,12 +13,12 @@ import { counterText } from '../text'
 import { basketText } from './text'
 
 /** How many tickets, and how long they are held. */
-export function BasketHead({ account, basket }: { account: Account; basket: OpenBasket | undefined }) {
-  const onlySeats = basket?.lines.every(isNumbered) === true && basket.lines.length === account.ticketCount
+export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | undefined }) {
+  const onlySeats = basket?.lines.every(isNumbered) === true && basket.lines.length === bill.ticketCount
   return (
     <header className="flex min-h-11 shrink-0 flex-wrap items-center gap-x-2 px-4">
       <h2 className="whitespace-nowrap text-panel">
-        {onlySeats ? counterText.seats(account.ticketCount) : counterText.tickets(account.ticketCount)}
+        {onlySeats ? counterText.seats(bill.ticketCount) : counterText.tickets(bill.ticketCount)}
       </h2>
       {basket ? (
         <HoldRing basket={basket} />

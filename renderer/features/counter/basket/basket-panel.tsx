@@ -1,8 +1,8 @@
 import { ShoppingBasket } from 'lucide-react'
 import {
-  useAccount,
   useAskedYes,
   useAsking,
+  useBill,
   useCurrentBasket,
   useExchange,
   useLastSale,
@@ -15,10 +15,10 @@ import { Tender } from '../tender/tender'
 import { useTender } from '../tender/tender-store'
 import { TrainingStrip } from '../tender/training-strip'
 import { counterText } from '../text'
-import { AccountLines } from './account-lines'
 import { AtDevice } from './at-device'
 import { BasketHead } from './basket-head'
 import { useBasketTool } from './basket-tool'
+import { BillLines } from './bill-lines'
 import { BuyerField } from './buyer/buyer-field'
 import { CashCorrection } from './cash-correction'
 import { useCorrecting } from './correcting'
@@ -36,7 +36,7 @@ export function BasketPanel() {
   const { sale, undo } = useTill()
   const lastSale = useLastSale()
   const basket = useCurrentBasket()
-  const whole = useAccount()
+  const whole = useBill()
   const exchange = useExchangeNow()
   const asking = useAsking(exchange?.operationId)
   // An exchange with its old and its new tickets needs the room.
@@ -53,7 +53,7 @@ export function BasketPanel() {
   // The next customer's tickets need the room, but printer problems are still shown.
   const hasNext = isElsewhere || whole.ticketCount > 0
   const printed = done ? { ...done, as: 'paid' as const } : toldSale
-  const account = isElsewhere ? { ...whole, ticketCount: 0, discounts: [], fees: [], taxes: [] } : whole
+  const bill = isElsewhere ? { ...whole, ticketCount: 0, discounts: [], fees: [], taxes: [] } : whole
   return (
     <aside
       aria-label={counterText.basket}
@@ -63,7 +63,7 @@ export function BasketPanel() {
       {asking && exchange?.stands.is === 'sending' ? (
         <ExchangeChecking id={exchange.operationId} sentAt={exchange.stands.sentAt} />
       ) : isLost ? (
-        <LostAnswerCard sale={sale} canSellAgain={account.ticketCount > 0} />
+        <LostAnswerCard sale={sale} canSellAgain={bill.ticketCount > 0} />
       ) : undo ? (
         <UndoStrip undo={undo} />
       ) : toldSale && toldSale.orderId === corrected ? (
@@ -75,31 +75,31 @@ export function BasketPanel() {
       )}
       <PaperLine sale={undo || hasNext ? undefined : printed} />
       <OpenPayments />
-      {account.ticketCount > 0 && <BasketHead account={account} basket={basket} />}
+      {bill.ticketCount > 0 && <BasketHead bill={bill} basket={basket} />}
       <div className="min-h-0 grow overflow-y-auto">
-        {account.ticketCount > 0 ? (
-          <AccountLines account={account} />
+        {bill.ticketCount > 0 ? (
+          <BillLines bill={bill} />
         ) : sale.step === 'device' || sale.step === 'settling' ? (
           <AtDevice payment={sale.payment} />
         ) : tool === 'recall' ? (
           <RecallList />
         ) : exchange ? (
-          <NoneTakenYet account={whole} />
+          <NoneTakenYet bill={whole} />
         ) : (
           !isLost && <EmptyBasket />
         )}
-        {exchange && <ReturningLines account={whole} />}
+        {exchange && <ReturningLines bill={whole} />}
       </div>
-      {account.ticketCount > 0 &&
+      {bill.ticketCount > 0 &&
         sale.step === 'open' &&
         !isForm &&
         (tool ?? 'buyer') === 'buyer' &&
         !exchange && <BuyerField />}
-      {account.ticketCount > 0 && sale.step === 'open' && !isForm && (
-        <BasketTools currency={account.currency ?? ''} />
+      {bill.ticketCount > 0 && sale.step === 'open' && !isForm && (
+        <BasketTools currency={bill.currency ?? ''} />
       )}
       <TrainingStrip />
-      {asked ? <YesForm asked={asked} /> : <Tender account={account} />}
+      {asked ? <YesForm asked={asked} /> : <Tender bill={bill} />}
     </aside>
   )
 }

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { currentAccount, useTill } from '../../../till/page-till'
+import { currentBill, useTill } from '../../../till/page-till'
 import { showPanel, useTender } from '../tender/tender-store'
 import { sellingNow } from '../use-selling'
 
@@ -11,7 +11,7 @@ export const useBasketTool = create<{ tool: Tool | undefined }>(() => ({ tool: u
 /** Opens a tool, or closes it when it is open; a tool that has nothing to work on stays closed. */
 export function toggleTool(tool: Tool): void {
   const isOpen = useBasketTool.getState().tool === tool
-  const hasTickets = currentAccount().ticketCount > 0
+  const hasTickets = currentBill().ticketCount > 0
   const can = sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
   const hasUse = tool === 'recall' ? !hasTickets : hasTickets
   const opens = !isOpen && can && hasUse

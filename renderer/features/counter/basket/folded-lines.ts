@@ -1,10 +1,10 @@
 import type { TicketLine } from '#shared/domain/order'
-import type { AccountLine } from '../../../till/rules/account'
+import type { BillLine } from '../../../till/rules/bill'
 
 /** One expandable line for many seats with the same kind of ticket in the same part of the house. */
 export interface FoldedLine {
   kind: 'folded'
-  seats: readonly (AccountLine & { kind: 'seat' })[]
+  seats: readonly (BillLine & { kind: 'seat' })[]
   /** The first of them: all cost the same. */
   of: TicketLine
 }
@@ -13,8 +13,8 @@ export interface FoldedLine {
 const foldedFrom = 8
 
 /** Folds many seats of one kind into one line, at the position of the first seat. */
-export function foldedLines(lines: readonly AccountLine[]): (AccountLine | FoldedLine)[] {
-  const kinds = new Map<string, (AccountLine & { kind: 'seat' })[]>()
+export function foldedLines(lines: readonly BillLine[]): (BillLine | FoldedLine)[] {
+  const kinds = new Map<string, (BillLine & { kind: 'seat' })[]>()
   for (const line of lines) {
     if (line.kind !== 'seat') continue
     const name = kindOf(line.seat)
@@ -22,7 +22,7 @@ export function foldedLines(lines: readonly AccountLine[]): (AccountLine | Folde
     if (known) known.push(line)
     else kinds.set(name, [line])
   }
-  return lines.flatMap((line): (AccountLine | FoldedLine)[] => {
+  return lines.flatMap((line): (BillLine | FoldedLine)[] => {
     const seats = line.kind === 'seat' ? (kinds.get(kindOf(line.seat)) ?? []) : []
     if (line.kind !== 'seat' || seats.length < foldedFrom) return [line]
     return seats[0] === line ? [{ kind: 'folded', seats, of: line.seat }] : []

@@ -1,6 +1,6 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { useSupervisor } from '../../../stores/approvals'
-import { askYes, useAccount } from '../../../till/page-till'
+import { askYes, useBill } from '../../../till/page-till'
 import type { AskedYes } from '../../../till/prompts'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
@@ -22,7 +22,7 @@ const leave = () => askYes(undefined)
 export function YesForm({ asked }: { asked: AskedYes }) {
   const supervisor = useSupervisor(asked.step, { comps: 1, backMinor: 1, isLate: true })
   const [checked, setChecked] = useState(false)
-  const { totalMinor, ticketCount } = useAccount()
+  const { totalMinor, ticketCount } = useBill()
   const [about] = useState({ totalMinor, ticketCount })
   useEffect(() => {
     if (about.totalMinor !== totalMinor || about.ticketCount !== ticketCount) leave()

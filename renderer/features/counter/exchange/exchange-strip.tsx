@@ -1,6 +1,6 @@
 import { ArrowLeftRight } from 'lucide-react'
 import { type Exchange, mayLeave } from '../../../till/exchange/exchange-store'
-import { useAccount, useExchange } from '../../../till/page-till'
+import { useBill, useExchange } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { leaveExchange } from '.'
 import { exchangeText } from './text'
@@ -14,7 +14,7 @@ export function ExchangeStrip() {
 function Strip({ exchange }: { exchange: Exchange }) {
   const { places, number, stands } = exchange
   const isWaiting = stands.is === 'waiting'
-  const { ticketCount } = useAccount()
+  const { ticketCount } = useBill()
   const words = isWaiting
     ? { title: exchangeText.waits(places.length, number), next: exchangeText.waitsFor }
     : { title: exchangeText.of(places.length, number), next: exchangeText.choose(places.length) }

@@ -5,7 +5,7 @@ import { inCash, useTerminal } from '../../../stores/terminal'
 import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
 import { exchanging, useExchange, useNotice, useTill } from '../../../till/page-till'
 import type { DeviceWord } from '../../../till/payment/card-device'
-import type { Account } from '../../../till/rules/account'
+import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
 import { CardFrame, DeviceAnswers } from '../tender/device-answers'
 import { useOwnKeys } from '../tender/use-own-keys'
@@ -22,7 +22,7 @@ const icons: Record<Way, typeof Banknote> = {
 }
 
 /** The tender's extra states in an exchange: nothing is due, money goes back, or a card is at the device. */
-export function ExchangeTender({ account }: { account: Account }) {
+export function ExchangeTender({ bill }: { bill: Bill }) {
   const exchange = useExchange(state => state.exchange)
   if (!exchange?.order) return null
   const { stands } = exchange
@@ -32,12 +32,12 @@ export function ExchangeTender({ account }: { account: Account }) {
     ) : (
       <AtDevice exchange={exchange} settlement={stands.settlement} currency={exchange.order.currency} />
     )
-  return <GivesBack exchange={exchange} account={account} />
+  return <GivesBack exchange={exchange} bill={bill} />
 }
 
 /** The sums of an exchange above its total. */
-export function ExchangeSums({ account, currency }: { account: Account; currency: string }) {
-  const { exchange, ticketsMinor, ticketCount } = account
+export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string }) {
+  const { exchange, ticketsMinor, ticketCount } = bill
   if (!exchange || ticketCount === 0) return null
   const { given, givenMinor, besidesMinor } = exchange
   const signed = (minor: number) => `${minor < 0 ? '−' : ''}${formatMoney(Math.abs(minor), currency)}`
@@ -57,13 +57,13 @@ export function ExchangeSums({ account, currency }: { account: Account; currency
   )
 }
 
-function GivesBack({ exchange, account }: { exchange: Exchange; account: Account }) {
+function GivesBack({ exchange, bill }: { exchange: Exchange; bill: Bill }) {
   const isFree = useTill(state => state.sale.step === 'open')
   const isHolding = useTill(state => state.underWay > 0)
   // A notice's offer has priority for Enter.
   const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const canSell = useSelling().is === 'possible'
-  const { totalMinor, ticketCount, currency = '' } = account
+  const { totalMinor, ticketCount, currency = '' } = bill
   const usual = usualWayBack(exchange.order ?? { payments: [] })
   const others = (['cash', 'card'] as const).filter(way => way !== usual.method)
   const isOff = !canSell || !isFree || ticketCount === 0

@@ -2,8 +2,8 @@ import { navigate } from 'wouter/use-hash-location'
 import { usualWayBack } from '#shared/domain/order-rules'
 import { inCash } from '../../../stores/terminal'
 import { type Exchange, exchangeInForce, type Settlement } from '../../../till/exchange/exchange-store'
-import { currentAccount, exchanging, notify, useExchange, useTill } from '../../../till/page-till'
-import { stillWanted } from '../../../till/rules/exchange-account'
+import { currentBill, exchanging, notify, useExchange, useTill } from '../../../till/page-till'
+import { stillWanted } from '../../../till/rules/exchange-bill'
 import { orderPath } from '../../../ui/paths'
 import { useDesk } from '../desk'
 import { exchangeText } from './text'
@@ -16,7 +16,7 @@ export const useExchangeNow = (): Exchange | undefined => useExchange(exchangeIn
 
 /** Asks once before exchanging for fewer tickets: a slip of the finger would lose a customer's seat. */
 function isMeant(again: () => void): boolean {
-  const { exchange, ticketCount } = currentAccount()
+  const { exchange, ticketCount } = currentBill()
   const { length } = exchange?.given ?? []
   if (ticketCount >= length) return true
   const label = exchangeText.fewerDo(length, ticketCount)
@@ -31,7 +31,7 @@ function isMeant(again: () => void): boolean {
 /** Makes the exchange with the given payments or refund method. */
 export function settleExchange(settlement: Partial<Settlement>, isSure = false): void {
   const exchange = exchangeNow()
-  if (!exchange || currentAccount().ticketCount === 0) return
+  if (!exchange || currentBill().ticketCount === 0) return
   if (!isSure && !isMeant(() => settleExchange(settlement, true))) return
   useDesk.setState({ typed: '' })
   void exchanging.settle({ payments: [], to: { method: 'cash' }, ...settlement })
@@ -39,14 +39,14 @@ export function settleExchange(settlement: Partial<Settlement>, isSure = false):
 
 /** Makes the exchange, with the difference paid in cash. */
 export function exchangeForCash(tenderedMinor: number): void {
-  const { totalMinor: amountMinor, currency } = currentAccount()
+  const { totalMinor: amountMinor, currency } = currentBill()
   if (tenderedMinor >= inCash(amountMinor, currency))
     settleExchange({ payments: [{ method: 'cash', amountMinor, tenderedMinor }] })
 }
 
 /** Charges the difference to a card, or refunds it to a card. */
 export function exchangeByCard(): void {
-  const { totalMinor: amountMinor } = currentAccount()
+  const { totalMinor: amountMinor } = currentBill()
   if (amountMinor > 0) settleExchange({ payments: [{ method: 'card', amountMinor }] })
   else settleExchange({ to: { method: 'card' } })
 }
@@ -72,7 +72,7 @@ export function leaveExchange(): void {
 
 /** The price types of the old tickets that have no new one yet. */
 export function stillWantedNow(): string[] {
-  const { exchange, groups } = currentAccount()
+  const { exchange, groups } = currentBill()
   const taken = groups.flatMap(({ lines }) =>
     lines.map(line =>
       line.kind === 'seat'

@@ -3,7 +3,7 @@ import { formatMoney } from '#shared/domain/money'
 import type { TicketLine } from '#shared/domain/order'
 import { useSeatPlan } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
-import type { Account } from '../../../till/rules/account'
+import type { Bill } from '../../../till/rules/bill'
 import { dayAndTime } from '../../../ui/dates'
 import { useNow } from '../../../ui/use-now'
 import { exchangeText } from './text'
@@ -11,8 +11,8 @@ import { exchangeText } from './text'
 const minuteMs = 60_000
 
 /** The old tickets, shown as a credit. */
-export function ReturningLines({ account }: { account: Account }) {
-  const { given = [] } = account.exchange ?? {}
+export function ReturningLines({ bill }: { bill: Bill }) {
+  const { given = [] } = bill.exchange ?? {}
   const [first] = given
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
@@ -32,7 +32,7 @@ export function ReturningLines({ account }: { account: Account }) {
           <Returning
             key={`${line.eventId} ${line.areaId} ${line.slot}`}
             line={line}
-            currency={account.currency ?? ''}
+            currency={bill.currency ?? ''}
           />
         ))}
       </ul>
@@ -62,9 +62,9 @@ function Returning({ line, currency }: { line: TicketLine; currency: string }) {
 }
 
 /** The placeholder until new tickets are chosen. */
-export function NoneTakenYet({ account }: { account: Account }) {
+export function NoneTakenYet({ bill }: { bill: Bill }) {
   const hasSeats = useSeatPlan().count > 0
-  const { given = [] } = account.exchange ?? {}
+  const { given = [] } = bill.exchange ?? {}
   return (
     <div className="grid justify-items-center gap-0.5 px-6 py-7 text-center">
       <p className="text-label">{exchangeText.noneYet}</p>

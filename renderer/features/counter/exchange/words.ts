@@ -1,17 +1,17 @@
 import { usualWayBack } from '#shared/domain/order-rules'
 import { inCash } from '../../../stores/terminal'
-import type { Account } from '../../../till/rules/account'
+import type { Bill } from '../../../till/rules/bill'
 import { exchangeNow } from '.'
 import { exchangeText } from './text'
 
 /** The label of an exchange's total. */
-export function sumName({ totalMinor, ticketCount }: Account): string {
+export function sumName({ totalMinor, ticketCount }: Bill): string {
   if (ticketCount === 0) return exchangeText.due
   return totalMinor > 0 ? exchangeText.due : totalMinor < 0 ? exchangeText.goesBack : exchangeText.nothingDue
 }
 
 /** What Enter does where nothing is due. */
-export function whatExchangeDoes({ totalMinor, currency = '' }: Account): string {
+export function whatExchangeDoes({ totalMinor, currency = '' }: Bill): string {
   const order = exchangeNow()?.order
   if (totalMinor === 0 || !order) return exchangeText.exchangeNow
   const { method } = usualWayBack(order)

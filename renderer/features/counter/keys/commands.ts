@@ -1,7 +1,7 @@
 import { navigate } from 'wouter/use-hash-location'
 import { useHouse } from '../../../stores/house'
 import { currentBasket, undoing, useTill } from '../../../till/page-till'
-import { accountOf } from '../../../till/rules/account'
+import { billOf } from '../../../till/rules/bill'
 import { priceKeyCount } from '../../../till/rules/offers'
 import { toggleOverlay } from '../../../ui/overlay'
 import { counterPath, orderPath } from '../../../ui/paths'
@@ -103,7 +103,7 @@ export function situationNow(): Situation {
   return {
     canSell: sellingNow().is === 'possible',
     sale: sale.step,
-    ticketCount: accountOf(basket, picks).ticketCount,
+    ticketCount: billOf(basket, picks).ticketCount,
     hasBasket: basket !== undefined,
     hasLastSale: lastSale !== undefined,
     hasPapers: lastPapers() !== undefined,

@@ -6,7 +6,7 @@ import type { LastSale } from '../../../till/payment/sale'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useAction } from '../../../ui/use-action'
 import { documentOf, openDocument, useMaking } from './documents'
 import { printAgain } from './print-again'
@@ -120,8 +120,8 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
           {isSeveral ? paperText.leaveAll : paperText.leave}
         </Button>
       </div>
-      <FailureNotice state={printing.state} />
-      <FailureNotice state={leaving.state} />
+      <FailureCallout state={printing.state} />
+      <FailureCallout state={leaving.state} />
     </section>
   )
 }

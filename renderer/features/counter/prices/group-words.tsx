@@ -2,7 +2,7 @@ import { useId, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { isSamePlace } from '#shared/domain/order-rules'
 import type { Seating } from '#shared/domain/why-best'
-import { type Account, labelOf } from '../../../till/rules/account'
+import { type Bill, labelOf } from '../../../till/rules/bill'
 import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
 import { useDesk } from '../desk'
@@ -10,14 +10,14 @@ import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-w
 import { counterText } from '../text'
 
 /** Summarizes the basket. For seats that the price keys chose, hover or focus shows the reasons. */
-export function GroupWords({ account }: { account: Account }) {
+export function GroupWords({ bill }: { bill: Bill }) {
   const group = useDesk(state => state.group)
-  const lines = account.groups.flatMap(({ lines }) => lines)
+  const lines = bill.groups.flatMap(({ lines }) => lines)
   const isAll =
     group !== undefined &&
     lines.length === group.places.length &&
     lines.every(line => line.kind === 'seat' && group.places.some(place => isSamePlace(place, line.seat)))
-  if (!isAll) return <strong className="truncate font-semibold text-ink">{labelOf(account)}.</strong>
+  if (!isAll) return <strong className="truncate font-semibold text-ink">{labelOf(bill)}.</strong>
   return <Reasoned seating={group.seating} />
 }
 

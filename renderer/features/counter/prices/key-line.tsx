@@ -3,9 +3,9 @@ import { isSamePlace } from '#shared/domain/order-rules'
 import { useEvent } from '../../../stores/events'
 import type { HouseFacts } from '../../../stores/house'
 import { inCash } from '../../../stores/terminal'
-import { useAccount, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
-import type { Account } from '../../../till/rules/account'
+import { useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
 import { eventStanding } from '../../../till/rules/availability'
+import type { Bill } from '../../../till/rules/bill'
 import type { PlaceId } from '../../../till/rules/places'
 import { Kbd } from '../../../ui/kbd'
 import { toggleOverlay } from '../../../ui/overlay'
@@ -49,13 +49,13 @@ const minuteMs = 60_000
 function useIsBeforeFirst(): boolean {
   const isTyped = useDesk(({ typed, isWalking }) => typed !== '' || isWalking)
   const isOpen = useTill(({ sale }) => sale.step === 'open')
-  return useAccount().ticketCount === 0 && isOpen && !isTyped
+  return useBill().ticketCount === 0 && isOpen && !isTyped
 }
 
 function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
   const { typed, isWalking, line } = useDesk()
   const sale = useTill(state => state.sale)
-  const account = useAccount()
+  const bill = useBill()
   const { keys } = counterText
   if (sale.step === 'checking') return counterText.locked.checking
   if (sale.step === 'exchanging') return null
@@ -70,9 +70,9 @@ function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
       </>
     )
   if (line) return <WhatLineBecomes line={line} />
-  if (account.exchange && account.ticketCount > 0 && account.totalMinor <= 0)
-    return <KeyDoes name={keys.enter} what={whatExchangeDoes(account)} hasSum />
-  if (account.ticketCount > 0) return <WhatEnterSells account={account} typed={typed} />
+  if (bill.exchange && bill.ticketCount > 0 && bill.totalMinor <= 0)
+    return <KeyDoes name={keys.enter} what={whatExchangeDoes(bill)} hasSum />
+  if (bill.ticketCount > 0) return <WhatEnterSells bill={bill} typed={typed} />
   return typed === '' ? <FirstStep house={house} /> : <HowMany typed={typed} />
 }
 
@@ -96,16 +96,16 @@ function KeyDoes({ name, what, hasSum = false }: { name: string; what: string; h
   )
 }
 
-function WhatEnterSells({ account, typed }: { account: Account; typed: string }) {
-  const { totalMinor, currency = '' } = account
+function WhatEnterSells({ bill, typed }: { bill: Bill; typed: string }) {
+  const { totalMinor, currency = '' } = bill
   const tender = typedTender(typed, totalMinor, currency)
   const isForm = useIsEnterTaken()
   // An open form takes Enter, and shows that on its own button.
-  if (isForm) return <GroupWords account={account} />
+  if (isForm) return <GroupWords bill={bill} />
   return (
     <>
       {typed !== '' && <Kbd>{typed}</Kbd>}
-      <GroupWords account={account} />
+      <GroupWords bill={bill} />
       {tender.says === 'too-little' && (
         <span className="text-warn">{counterText.missing(tender.missingMinor, currency)}</span>
       )}
@@ -115,7 +115,7 @@ function WhatEnterSells({ account, typed }: { account: Account; typed: string })
           hasSum
           what={
             typed === ''
-              ? (account.exchange ? exchangeText.forCash : counterText.sellsForCash)(
+              ? (bill.exchange ? exchangeText.forCash : counterText.sellsForCash)(
                   inCash(totalMinor, currency),
                   currency,
                 )

@@ -1,7 +1,7 @@
 import { formatMoney } from '#shared/domain/money'
 import type { HouseFacts } from '../../../stores/house'
-import { useAccount, useCurrentBasket, useTill } from '../../../till/page-till'
-import { countByPriceType } from '../../../till/rules/account'
+import { useBill, useCurrentBasket, useTill } from '../../../till/page-till'
+import { countByPriceType } from '../../../till/rules/bill'
 import { priceKeyCount } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
 import { Kbd } from '../../../ui/kbd'
@@ -89,7 +89,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
 /** The typed digits, to show as a count on the price keys. With tickets in the basket they are shown as cash. */
 function useTypedCount(): string | undefined {
   const typed = useDesk(state => state.typed)
-  const { ticketCount } = useAccount()
+  const { ticketCount } = useBill()
   return ticketCount === 0 && /^\d+$/.test(typed) ? typed : undefined
 }
 

@@ -1,6 +1,6 @@
 import type { TicketLine } from '#shared/domain/order'
 import type { Seating } from '#shared/domain/why-best'
-import { numbersInWords } from '../../../till/rules/account'
+import { numbersInWords } from '../../../till/rules/bill'
 import { counterText } from '../text'
 
 /** A seat's area and ticket name, preceded by its kind if it is not an ordinary seat. */

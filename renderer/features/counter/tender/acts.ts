@@ -1,4 +1,4 @@
-import { currentAccount, devicePayments, payments, useTill } from '../../../till/page-till'
+import { currentBill, devicePayments, payments, useTill } from '../../../till/page-till'
 import { useDesk } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
 import { sellingNow } from '../use-selling'
@@ -10,9 +10,7 @@ import { type Panel, showPanel, useTender } from './tender-store'
 /** Whether the basket can be paid now. */
 export function canTender(): boolean {
   return (
-    sellingNow().is === 'possible' &&
-    useTill.getState().sale.step === 'open' &&
-    currentAccount().ticketCount > 0
+    sellingNow().is === 'possible' && useTill.getState().sale.step === 'open' && currentBill().ticketCount > 0
   )
 }
 
@@ -29,7 +27,7 @@ export function payByCard(): void {
     return
   }
   useDesk.setState({ typed: '' })
-  const { totalMinor } = currentAccount()
+  const { totalMinor } = currentBill()
   // A total of zero needs no card device.
   const tender =
     totalMinor === 0

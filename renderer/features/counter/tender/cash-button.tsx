@@ -3,7 +3,7 @@ import { formatMoney } from '#shared/domain/money'
 import { useTimeZone } from '../../../stores/terminal'
 import { useNotice, useTill } from '../../../till/page-till'
 import type { Sale } from '../../../till/payment/sale'
-import type { Account } from '../../../till/rules/account'
+import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
 import { payCash } from '../acts'
@@ -18,13 +18,13 @@ import { useIsEnterTaken } from './use-own-keys'
 const unnoticedMs = 200
 
 export interface CashButtonProps {
-  account: Account
+  bill: Bill
   currency: string
   tender: TypedTender
 }
 
 /** Sells for the typed cash or the exact total. When selling is impossible, shows the reason instead. */
-export function CashButton({ account, currency, tender }: CashButtonProps) {
+export function CashButton({ bill, currency, tender }: CashButtonProps) {
   const sale = useTill(state => state.sale)
   const isHolding = useTill(state => state.underWay > 0)
   const selling = useSelling()
@@ -33,7 +33,7 @@ export function CashButton({ account, currency, tender }: CashButtonProps) {
   const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const isTaken = useIsEnterTaken()
   const isBusy = useLasting(isHolding || sale.step === 'paying' || sale.step === 'exchanging', unnoticedMs)
-  const locked = whyLocked(account, sale, selling)
+  const locked = whyLocked(bill, sale, selling)
   if (locked)
     return (
       <Button
@@ -84,11 +84,11 @@ interface Locked {
   since?: string | number
 }
 
-function whyLocked(account: Account, sale: Sale, selling: Selling): Locked | undefined {
+function whyLocked(bill: Bill, sale: Sale, selling: Selling): Locked | undefined {
   // A pending payment shows as busy until it is answered, whatever the cluster's state.
   if (sale.step === 'paying' || sale.step === 'exchanging') return undefined
   if (selling.is !== 'possible') return { why: selling.is, since: selling.since }
   if (sale.step === 'checking') return { why: 'checking', since: sale.attempt.sentAt }
   if (sale.step === 'not-sold') return { why: 'give-back' }
-  return account.ticketCount === 0 ? { why: 'empty' } : undefined
+  return bill.ticketCount === 0 ? { why: 'empty' } : undefined
 }

@@ -2,7 +2,7 @@ import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { formatMoney } from '#shared/domain/money'
 import { useTimeZone } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
-import type { Account } from '../../../till/rules/account'
+import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { shortDay } from '../../../ui/dates'
@@ -21,8 +21,8 @@ import { tenderText } from './text'
 const text = tenderText.invoice
 
 /** The form for selling on invoice. The places are kept, but no money is booked until the invoice is paid. */
-export function InvoicePanel(props: { account: Account; currency: string; isShown: boolean }) {
-  const { account, currency, isShown } = props
+export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boolean }) {
+  const { bill, currency, isShown } = props
   const isOpen = useTill(state => state.sale.step === 'open')
   const timeZone = useTimeZone()
   // Most invoices go to the house's own country.
@@ -32,7 +32,7 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
   }))
   const [choices] = useState(() =>
     dueChoices(
-      account.groups.map(group => group.eventStart),
+      bill.groups.map(group => group.eventStart),
       Date.now(),
     ),
   )
@@ -110,7 +110,7 @@ export function InvoicePanel(props: { account: Account; currency: string; isShow
           <p className="text-ink-soft text-meta">{text.notPaid}</p>
         )}
         <Button type="submit" kind="primary" size="tender" keys={counterText.keys.enter} busy={!isOpen}>
-          <span className="grow text-left">{text.do(formatMoney(account.totalMinor, currency))}</span>
+          <span className="grow text-left">{text.do(formatMoney(bill.totalMinor, currency))}</span>
         </Button>
       </form>
     </TenderPanel>

@@ -1,13 +1,13 @@
 import { inCash } from '../../../stores/terminal'
-import type { Account } from '../../../till/rules/account'
+import type { Bill } from '../../../till/rules/bill'
 import { QuickNotes as Notes } from '../../../ui/quick-notes'
 import { payCash } from '../acts'
 import { inTurn } from '../keys/in-turn'
 
 /** Buttons for the exact total and the likely banknotes. One press sells. */
-export function QuickNotes(props: { account: Account; currency: string; disabled: boolean }) {
-  const { account, currency, disabled } = props
-  const { totalMinor, ticketCount } = account
+export function QuickNotes(props: { bill: Bill; currency: string; disabled: boolean }) {
+  const { bill, currency, disabled } = props
+  const { totalMinor, ticketCount } = bill
   return (
     <Notes
       totalMinor={inCash(totalMinor, currency)}

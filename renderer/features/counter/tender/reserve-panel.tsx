@@ -2,7 +2,7 @@ import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { instantAt, localAt } from '#shared/domain/local-time'
 import { useTimeZone } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
-import type { Account } from '../../../till/rules/account'
+import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
 import { DateTimeField } from '../../../ui/date-time-field'
 import { dayAndTime } from '../../../ui/dates'
@@ -23,12 +23,12 @@ const nameOf = (choice: UntilChoice) =>
   choice.kind === 'before' ? text.beforeStart(choice.minutes) : text.inHours(choice.hours)
 
 /** The form for reserving places until a set time, to be paid on collection. */
-export function ReservePanel({ account, isShown }: { account: Account; isShown: boolean }) {
+export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }) {
   const timeZone = useTimeZone()
   const isOpen = useTill(state => state.sale.step === 'open')
   // Freeze the choices while the form is open, so that no button moves under a finger.
   const [openedAt] = useState(() => Date.now())
-  const starts = account.groups.map(group => group.eventStart)
+  const starts = bill.groups.map(group => group.eventStart)
   const choices = untilChoices(starts, openedAt)
   const [until, setUntil] = useState(() => localAt(choices[0]?.at ?? openedAt + 3_600_000, timeZone))
   const [name, setName] = useState('')

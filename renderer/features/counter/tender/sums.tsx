@@ -1,12 +1,12 @@
 import { formatMoney } from '#shared/domain/money'
 import { inCash } from '../../../stores/terminal'
-import type { Account } from '../../../till/rules/account'
+import type { Bill } from '../../../till/rules/bill'
 import { counterText } from '../text'
 import { tenderText } from './text'
 
 /** The breakdown of the total: tickets, discounts, fees and included tax. Omits lines that do not apply. */
-export function Sums({ account, currency }: { account: Account; currency: string }) {
-  const { ticketsMinor, totalMinor, ticketCount, discounts, fees, taxes } = account
+export function Sums({ bill, currency }: { bill: Bill; currency: string }) {
+  const { ticketsMinor, totalMinor, ticketCount, discounts, fees, taxes } = bill
   const cashMinor = inCash(totalMinor, currency)
   const isRounded = cashMinor !== totalMinor
   if (ticketCount === 0 || (!isRounded && discounts.length + fees.length + taxes.length === 0)) return null

@@ -1,7 +1,7 @@
 import { formatMoney } from '#shared/domain/money'
 import { useHouse } from '../../../stores/house'
 import { useExchange, useTill } from '../../../till/page-till'
-import type { Account } from '../../../till/rules/account'
+import type { Bill } from '../../../till/rules/bill'
 import { useBasketTool } from '../basket/basket-tool'
 import { useDesk } from '../desk'
 import { ExchangeSums, ExchangeTender } from '../exchange/parts'
@@ -25,30 +25,29 @@ import { Ways } from './ways'
 const fallbackCurrency = 'EUR'
 
 /** What is to be paid, and the ways to pay it; always at the bottom, never scrolled. */
-export function Tender({ account }: { account: Account }) {
-  const { ticketCount } = account
+export function Tender({ bill }: { bill: Bill }) {
+  const { ticketCount } = bill
   const houseCurrency = useHouse(state => (state.status === 'shown' ? state.house.event.currency : undefined))
   const sale = useTill(state => state.sale)
   const isExchangeAtCard = useExchange(({ exchange }) => exchange?.stands.is === 'card')
   const isSelling = useSelling().is === 'possible'
   const isAtDevice = sale.step === 'device' || sale.step === 'settling'
-  const currency =
-    (isAtDevice ? sale.payment.currency : account.currency) ?? houseCurrency ?? fallbackCurrency
+  const currency = (isAtDevice ? sale.payment.currency : bill.currency) ?? houseCurrency ?? fallbackCurrency
   const canPay = isSelling && sale.step === 'open' && ticketCount > 0
-  const totalMinor = isAtDevice ? sale.payment.totalMinor : account.totalMinor
+  const totalMinor = isAtDevice ? sale.payment.totalMinor : bill.totalMinor
   return (
     <section
       aria-label={counterText.tender}
       className="grid shrink-0 grid-cols-1 gap-1.5 low:gap-1 border-line border-t bg-sunken px-4 pt-2.5 pb-3 low:pt-1 low:pb-2"
     >
-      {account.exchange ? (
-        <ExchangeSums account={account} currency={currency} />
+      {bill.exchange ? (
+        <ExchangeSums bill={bill} currency={currency} />
       ) : (
-        <Sums account={account} currency={currency} />
+        <Sums bill={bill} currency={currency} />
       )}
       <div className="flex items-end justify-between gap-3 pb-0.5">
         <p className="pb-1 text-ink-soft">
-          {account.exchange ? sumName(account) : counterText.total}
+          {bill.exchange ? sumName(bill) : counterText.total}
           {ticketCount > 0 && (
             <span className="block text-ink-faint text-meta">{counterText.tickets(ticketCount)}</span>
           )}
@@ -62,40 +61,40 @@ export function Tender({ account }: { account: Account }) {
       </div>
       {isAtDevice ? (
         <CardPanel sale={sale} />
-      ) : account.exchange && (isExchangeAtCard || totalMinor <= 0) ? (
-        <ExchangeTender account={account} />
+      ) : bill.exchange && (isExchangeAtCard || totalMinor <= 0) ? (
+        <ExchangeTender bill={bill} />
       ) : (
-        <WaysToPay account={account} currency={currency} canPay={canPay} isSelling={isSelling} />
+        <WaysToPay bill={bill} currency={currency} canPay={canPay} isSelling={isSelling} />
       )}
     </section>
   )
 }
 
-function WaysToPay(props: { account: Account; currency: string; canPay: boolean; isSelling: boolean }) {
-  const { account, currency, canPay, isSelling } = props
+function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSelling: boolean }) {
+  const { bill, currency, canPay, isSelling } = props
   const panel = useTender(state => state.panel)
   const isOpen = useTill(state => state.sale.step === 'open')
   const typed = useDesk(state => state.typed)
   // A form is only hidden, and keeps its input, while selling is stopped or a lost answer is being checked.
-  const isForm = panel !== 'notes' && isSelling && account.ticketCount > 0
+  const isForm = panel !== 'notes' && isSelling && bill.ticketCount > 0
   // An open basket tool takes digits and Enter, and uses the space of the cash controls.
-  const isToolOpen = useBasketTool(({ tool }) => tool !== undefined) && account.ticketCount > 0
-  const tender = typedTender(typed, account.totalMinor, currency)
+  const isToolOpen = useBasketTool(({ tool }) => tool !== undefined) && bill.ticketCount > 0
+  const tender = typedTender(typed, bill.totalMinor, currency)
   return (
     <>
       {panel !== 'notes' && (
         <div hidden={!isForm}>
           {panel === 'reserve' ? (
-            <ReservePanel account={account} isShown={isForm} />
+            <ReservePanel bill={bill} isShown={isForm} />
           ) : panel === 'invoice' ? (
-            <InvoicePanel account={account} currency={currency} isShown={isForm} />
+            <InvoicePanel bill={bill} currency={currency} isShown={isForm} />
           ) : (
             <SplitPanel
-              totalMinor={account.totalMinor}
+              totalMinor={bill.totalMinor}
               currency={currency}
               isShown={isForm}
               isBusy={!isOpen}
-              cards={account.exchange ? 'one' : 'any'}
+              cards={bill.exchange ? 'one' : 'any'}
               onPay={payParts}
             />
           )}
@@ -104,13 +103,13 @@ function WaysToPay(props: { account: Account; currency: string; canPay: boolean;
       {!isForm && (
         <>
           <div hidden={isToolOpen} className="contents">
-            <QuickNotes account={account} currency={currency} disabled={!canPay} />
+            <QuickNotes bill={bill} currency={currency} disabled={!canPay} />
             <CashReceived
               currency={currency}
               disabled={!canPay}
-              tender={account.ticketCount > 0 ? tender : undefined}
+              tender={bill.ticketCount > 0 ? tender : undefined}
             />
-            <CashButton account={account} currency={currency} tender={tender} />
+            <CashButton bill={bill} currency={currency} tender={tender} />
           </div>
           <Ways disabled={!canPay} />
         </>

@@ -3,10 +3,10 @@ import { id } from '#shared/domain/ids'
 import { formatMoney, typedMinor } from '#shared/domain/money'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { MoneyField } from '../../../ui/money-field'
 import { useForm } from '../../../ui/use-form'
 import { codesText } from '../text/codes'
@@ -49,11 +49,11 @@ export function GiftForm({ currency, onDone }: { currency: string; onDone(): voi
       <form onSubmit={submit} noValidate autoComplete="off" className="grid gap-3 p-4">
         <CodeField {...field('code')} onAnother={() => set({ code: drawCode(groups) })} />
         <MoneyField label={text.amount} {...field('amount')} currency={currency} />
-        <FailureNotice state={action.state} />
+        <FailureCallout state={action.state} />
         {issued && (
-          <Notice tone="ok" title={text.issued(issued.code, formatMoney(issued.amountMinor, currency))}>
+          <Callout tone="ok" title={text.issued(issued.code, formatMoney(issued.amountMinor, currency))}>
             {text.issuedHint}
-          </Notice>
+          </Callout>
         )}
         <Button type="submit" kind="primary" busy={action.busy}>
           {text.issue}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import type { ActionState } from '../../../ui/use-action'
 import { codesText } from '../text/codes'
@@ -38,7 +38,7 @@ export function ListCard(props: {
       {children}
       {state.status === 'failed' && (
         <div className="grid justify-items-start gap-3 p-4">
-          <FailureNotice state={state} />
+          <FailureCallout state={state} />
           <Button onClick={() => onFind(startsWith)}>{codesText.again}</Button>
         </div>
       )}

@@ -5,12 +5,12 @@ import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { DateTimeField } from '../../../ui/date-time-field'
 import { shortDay } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { NumberField } from '../../../ui/number-field'
@@ -100,8 +100,8 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
           <EventChoice draft={draft} problem={problems.events} onDraft={set} />
         </div>
         <div className="grid shrink-0 gap-2 border-line border-t bg-sunken p-4">
-          <FailureNotice state={action.state} />
-          {made && <Notice tone="ok" title={text.made(made)} />}
+          <FailureCallout state={action.state} />
+          {made && <Callout tone="ok" title={text.made(made)} />}
           <Button type="submit" kind="primary" busy={action.busy}>
             {changed ? text.save : text.make}
           </Button>

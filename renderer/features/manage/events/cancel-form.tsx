@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import type { Event } from '#shared/domain/event'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useAction } from '../../../ui/use-action'
 import { eventsText } from '../text/events'
 import type { Totals } from './totals'
@@ -32,7 +32,7 @@ export function CancelForm({
         {reserved > 0 && <li>{text.reservations(reserved)}</li>}
         <li>{text.orders(sold)}</li>
       </ul>
-      <FailureNotice state={cancel.state} />
+      <FailureCallout state={cancel.state} />
       <Button ref={keep} onClick={onKeep}>
         {text.keep}
       </Button>

@@ -5,10 +5,10 @@ import { countSlots, slotState } from '#shared/domain/occupancy'
 import { showHouse, useHouse } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { dayAndTime } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { useAction } from '../../../ui/use-action'
 import { SaveBar } from '../save-bar'
@@ -40,8 +40,8 @@ export function EventPage({ eventId }: { eventId: string }) {
       intro={shown ? `${when} · ${shown.event.location}` : ''}
       before={<BackLink />}
     >
-      <FailureNotice state={state} />
-      {house.status === 'not-found' && <Notice tone="warn" title={text.notFound} />}
+      <FailureCallout state={state} />
+      {house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
       {shown && choices && <LiveEvent key={eventId} house={shown} choices={choices} />}
     </Page>
   )

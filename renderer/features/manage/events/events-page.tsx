@@ -9,7 +9,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Chip, Tag } from '../../../ui/chip'
 import { dayName, shortDay, timeOfDay } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { Meter } from '../../../ui/meter'
 import { Page } from '../../../ui/page'
@@ -82,7 +82,7 @@ export function EventsPage() {
         )}
         {state.status === 'failed' && (
           <div className="p-4">
-            <FailureNotice state={state} />
+            <FailureCallout state={state} />
           </div>
         )}
         {more && (

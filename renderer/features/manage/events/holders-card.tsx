@@ -3,7 +3,7 @@ import type { FoundOrders } from '#shared/contract/find-orders'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { counted } from '../../../ui/text/common'
 import { useLatest } from '../../../ui/use-latest'
 import { eventsText } from '../text/events'
@@ -24,7 +24,7 @@ export function HoldersCard({ eventId }: { eventId: string }) {
     <Card title={text.title}>
       <div className="grid gap-3 p-4">
         <p className="text-warn">{text.why}</p>
-        <FailureNotice state={state} />
+        <FailureCallout state={state} />
         <ul aria-label={text.title} className="grid select-text gap-2 wrap-anywhere">
           {answer?.rows.map(({ number, buyer, customerName, customerPhone, events }) => (
             <li key={number}>

@@ -7,9 +7,9 @@ import { newId } from '#shared/domain/ids'
 import { showHouse, useHouse } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { useAction } from '../../../ui/use-action'
 import { SaveBar } from '../save-bar'
@@ -33,15 +33,15 @@ export function NewEventPage({ copied }: { copied?: string | undefined }) {
   const isReady = choices && (copied === undefined || original)
   return (
     <Page title={original ? text.copyTitle(original.event.name) : text.newTitle} before={<BackLink />}>
-      <FailureNotice state={state} />
-      {copied !== undefined && house.status === 'not-found' && <Notice tone="warn" title={text.notFound} />}
+      <FailureCallout state={state} />
+      {copied !== undefined && house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
       {choices && choices.venueId === undefined ? (
-        <Notice tone="warn" title={text.noHouse.title}>
+        <Callout tone="warn" title={text.noHouse.title}>
           {text.noHouse.body}{' '}
           <Link href="/manage/settings" className="text-accent underline">
             {text.noHouse.link}
           </Link>
-        </Notice>
+        </Callout>
       ) : (
         isReady && (
           <NewEvent

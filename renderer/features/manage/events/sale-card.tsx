@@ -7,7 +7,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Tag, type Tone } from '../../../ui/chip'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Meter } from '../../../ui/meter'
 import { count } from '../../../ui/text/common'
 import { useAction } from '../../../ui/use-action'
@@ -105,8 +105,8 @@ export function SaleCard({ house }: { house: House }) {
             )}
           </div>
         )}
-        <FailureNotice state={setState.state} />
-        <FailureNotice state={remove.state} />
+        <FailureCallout state={setState.state} />
+        <FailureCallout state={remove.state} />
       </div>
     </Card>
   )

@@ -2,9 +2,9 @@ import { useRef, useState } from 'react'
 import { pin as pinRule } from '#shared/contract/approvals'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { isOwnPasswordWrong, OwnPasswordField } from '../../../ui/own-password-field'
 import { ownPasswordText } from '../../../ui/text/own-password'
@@ -45,8 +45,8 @@ export function PinForm() {
       <OwnPasswordField {...field('present')} state={action.state} ref={presentInput} />
       <TextField {...secret('pin')} label={pinText.pin} hint={pinText.pinHint} />
       <TextField {...secret('repeat')} label={text.repeat} />
-      {!isOwnPasswordWrong(action.state) && <FailureNotice state={action.state} />}
-      {done && <Notice tone="ok" title={text.done} />}
+      {!isOwnPasswordWrong(action.state) && <FailureCallout state={action.state} />}
+      {done && <Callout tone="ok" title={text.done} />}
       <Button type="submit" kind="primary" busy={action.busy}>
         {text.set}
       </Button>

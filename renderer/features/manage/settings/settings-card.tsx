@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import type { ActionState } from '../../../ui/use-action'
 import { type Problems, useChecked } from '../../../ui/use-form'
 import { settingsText } from '../text/settings'
@@ -42,7 +42,7 @@ export function SettingsCard(props: SettingsCardProps) {
         </fieldset>
         {state.status === 'failed' && (
           <div className="px-4 pb-3">
-            <FailureNotice state={state} />
+            <FailureCallout state={state} />
           </div>
         )}
         <div className="flex min-h-12 items-center gap-2 rounded-b-card border-line border-t bg-sunken px-4">

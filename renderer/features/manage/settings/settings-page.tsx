@@ -5,7 +5,7 @@ import { useUser } from '../../../stores/session'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { useAction } from '../../../ui/use-action'
 import { settingsText } from '../text/settings'
@@ -38,7 +38,7 @@ export function SettingsPage() {
         <div className="grid max-w-180 gap-3">
           {state.status === 'failed' && (
             <div className="grid justify-items-start gap-3">
-              <FailureNotice state={state} />
+              <FailureCallout state={state} />
               <Button onClick={() => void run()}>{text.again}</Button>
             </div>
           )}

@@ -2,7 +2,7 @@ import { newId } from '#shared/domain/ids'
 import { summaryFolder } from '#shared/domain/summaries'
 import { useSummaries } from '../../../stores/shown-states'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Tag } from '../../../ui/chip'
 import { shortDay } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
@@ -55,9 +55,9 @@ export function SummariesCard() {
           <p className="self-center text-ink-soft text-meta">{text.about}</p>
           {problem && (
             <div className="col-span-2">
-              <Notice tone="warn" title={text.problems[problem].what}>
+              <Callout tone="warn" title={text.problems[problem].what}>
                 {text.problems[problem].next} {text.again}
-              </Notice>
+              </Callout>
             </div>
           )}
         </>

@@ -7,7 +7,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { dayAndTime } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { textProblem } from '../../../ui/text-problem'
 import { useAction } from '../../../ui/use-action'
@@ -33,7 +33,7 @@ export function TicketKeysCard() {
           of.keys.map((key, n) => <KeyRow key={key.publicKey} of={of} ticketKey={key} isNewest={n === 0} />),
         )}
       </ul>
-      <FailureNotice state={read.state} />
+      <FailureCallout state={read.state} />
       {isStopped && (
         <div className="flex min-h-12 items-center gap-2 border-warn-line border-t bg-warn-soft px-4">
           <p className="min-w-0 grow">{text.renewWhy}</p>
@@ -42,7 +42,7 @@ export function TicketKeysCard() {
           </Button>
         </div>
       )}
-      <FailureNotice state={renew.state} />
+      <FailureCallout state={renew.state} />
     </Card>
   )
 }
@@ -128,7 +128,7 @@ function RevokeForm({
         autoFocus
         dir="auto"
       />
-      <FailureNotice state={revoke.state} />
+      <FailureCallout state={revoke.state} />
       <div className="flex gap-2">
         <Button type="submit" kind="danger" busy={revoke.busy}>
           {text.confirm(terminalId)}

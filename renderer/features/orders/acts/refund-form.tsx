@@ -11,7 +11,7 @@ import {
 import { useSupervisor } from '../../../stores/approvals'
 import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { placesOf } from '../rules/refund'
@@ -81,11 +81,11 @@ export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll
       onLeave={onLeave}
     >
       {chosen.length === 0 && (
-        <Notice tone="warn" title={ordersText.noneChosen}>
+        <Callout tone="warn" title={ordersText.noneChosen}>
           <Button size="touch" className="mt-1.5" onClick={onChooseAll}>
             {ordersText.allOf(keptLines(order).length)}
           </Button>
-        </Notice>
+        </Callout>
       )}
       <Choices
         label={ordersText.method}

@@ -1,6 +1,6 @@
 import { usePaper } from '../../../stores/paper'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { showDocument } from '../../../ui/documents'
 import { placesOf } from '../rules/refund'
 import { ordersText } from '../text'
@@ -45,14 +45,14 @@ export function ReprintForm({ view: { order }, chosen, busy, onLeave }: ActFormP
       onConfirm={confirm}
     >
       {!hasPrinter && (
-        <Notice tone="warn" title={ordersText.noPrinter}>
+        <Callout tone="warn" title={ordersText.noPrinter}>
           {ordersText.noPrinterWhy}
-        </Notice>
+        </Callout>
       )}
       {hasPrinter && !isReady && (
-        <Notice tone="warn" title={ordersText.printerWaits}>
+        <Callout tone="warn" title={ordersText.printerWaits}>
           {ordersText.printerWaitsWhy}
-        </Notice>
+        </Callout>
       )}
       <p className="text-ink-soft">{ordersText.reprintWhy}</p>
     </Form>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { useAsking } from '../../../till/page-till'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
 import { failureSentence } from '../../../ui/text/failures'
@@ -59,14 +59,14 @@ function Told(props: {
   const { tone, title, canTidy = false, children } = props
   return (
     <div className="mb-3">
-      <Notice tone={tone} title={title}>
+      <Callout tone={tone} title={title}>
         {children}
         {canTidy && (
           <Button kind="quiet" size="small" className="-ml-2.5 mt-1" onClick={steps.clear}>
             {ordersText.tidy}
           </Button>
         )}
-      </Notice>
+      </Callout>
     </div>
   )
 }

@@ -4,7 +4,7 @@ import { keptLines } from '#shared/domain/order-rules'
 import { hasValidTickets } from '#shared/domain/order-states'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { failureSentence } from '../../../ui/text/failures'
@@ -55,7 +55,7 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >
-      {!mine && <Notice tone="warn" title={ordersText.chooseOne} />}
+      {!mine && <Callout tone="warn" title={ordersText.chooseOne} />}
       {mine && chosen.length > 1 ? (
         <Choices
           label={ordersText.swapOf}
@@ -73,7 +73,7 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
       )}
       <FindOther mineId={orderId} onFound={setOther} />
       {other && mine && fitting.length === 0 && (
-        <Notice tone="warn" title={ordersText.swapNotTheSame(other.number, mine.ticketName)} />
+        <Callout tone="warn" title={ordersText.swapNotTheSame(other.number, mine.ticketName)} />
       )}
       {other && theirs && (
         <Choices

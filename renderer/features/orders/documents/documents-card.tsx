@@ -6,7 +6,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { showDocument } from '../../../ui/documents'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { useAction } from '../../../ui/use-action'
 import { documentsText as text } from './text'
 
@@ -46,7 +46,7 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
       </div>
       {open.state.status === 'failed' && (
         <div className="px-4 pb-4">
-          <FailureNotice state={open.state} />
+          <FailureCallout state={open.state} />
         </div>
       )}
     </Card>

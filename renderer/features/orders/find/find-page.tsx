@@ -1,6 +1,6 @@
 import { Inbox, ScanSearch } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Chip } from '../../../ui/chip'
 import { Spinner } from '../../../ui/spinner'
 import { failureSentence } from '../../../ui/text/failures'
@@ -56,9 +56,9 @@ function Failure({ failure }: { failure: unknown }) {
   const { what, next } = failureSentence(failure)
   return (
     <div className="p-4 pb-0">
-      <Notice tone="danger" title={what}>
+      <Callout tone="danger" title={what}>
         {next}
-      </Notice>
+      </Callout>
     </div>
   )
 }

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { OrderView } from '#shared/contract/find-orders'
 import type { OrderStep } from '#shared/domain/order'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { steps } from '../acts/steps'
 import { ordersText } from '../text'
@@ -23,10 +23,10 @@ export function ChangedElsewhere({ view: { order, people } }: { view: OrderView 
   const { action, by, terminalId } = news
   const what = ordersText.what[action] ?? ordersText.otherStep
   return (
-    <Notice tone="warn" title={ordersText.changedElsewhere(what, people[by] ?? by, terminalId)}>
+    <Callout tone="warn" title={ordersText.changedElsewhere(what, people[by] ?? by, terminalId)}>
       <Button kind="quiet" size="small" className="-ml-2.5" onClick={() => setNews(undefined)}>
         {ordersText.tidy}
       </Button>
-    </Notice>
+    </Callout>
   )
 }

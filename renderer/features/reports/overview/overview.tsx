@@ -1,7 +1,7 @@
 import type { ReportQuestion } from '#shared/contract/reports'
 import { type ReportName, reports } from '#shared/domain/reports'
 import { Card } from '../../../ui/card'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { ExportMenu } from '../export/export-menu'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
@@ -58,7 +58,7 @@ export function Overview() {
           {against}
         </p>
       </div>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       {now && lately && (
         <>
           <Figures {...{ now, earlier, told }} upTo={before?.upTo} />

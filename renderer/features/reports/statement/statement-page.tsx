@@ -4,7 +4,7 @@ import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { dayAndYear } from '../../../ui/dates'
-import { FailureNotice } from '../../../ui/failure-notice'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
 import { ReportHead } from '../report-head'
@@ -51,7 +51,7 @@ export function StatementPage() {
         </Button>
       </ReportHead>
       <FilterBar {...{ asked, today, choices, currency: answer?.currency }} onAsk={ask} usual="none" />
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       {!asked.eventId && <EventChoice rows={all} {...{ chosen, told }} onChosen={setTicked} />}
       {rows.length > 0 && (
         <>

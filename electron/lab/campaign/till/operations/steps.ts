@@ -1,9 +1,8 @@
 import { newId } from '#shared/domain/ids'
-import type { Order } from '#shared/domain/order'
+import type { Order, StepId } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../../../../cluster/model'
 import { keyspace } from '../../../../keyspace'
-import type { StepId } from '../../../../services/selling/changes'
 import { remember, type Sold, type Window } from '../window'
 
 export const hasSold = ({ sold }: Window) => sold.some(({ lines }) => lines.length > 0)

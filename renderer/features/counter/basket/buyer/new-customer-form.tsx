@@ -4,7 +4,7 @@ import type { BuyerName } from '#shared/contract/find-orders'
 import { newId } from '#shared/domain/ids'
 import { terminal } from '../../../../transport'
 import { Button } from '../../../../ui/button'
-import { FailureNotice } from '../../../../ui/failure-notice'
+import { FailureCallout } from '../../../../ui/failure-callout'
 import { TextField } from '../../../../ui/field'
 import { useFormAction } from '../../keys/use-form-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
@@ -73,7 +73,7 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
         />
         <PhoneField value={phone} onValue={setPhone} checked={checked} />
       </div>
-      <FailureNotice state={state} />
+      <FailureCallout state={state} />
       <div className="grid grid-cols-[minmax(0,1fr)_auto] gap-1.5">
         <Button type="submit" kind="primary" size="touch" busy={busy} keys={buyerText.keys.enter}>
           {buyerText.save}

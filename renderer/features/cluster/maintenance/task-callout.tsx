@@ -1,13 +1,13 @@
 import type { TaskState } from '#shared/contract/cluster'
 import { callOffClusterTask } from '../../../stores/cluster'
-import { Notice } from '../../../ui/banner'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
 import { useAction } from '../../../ui/use-action'
 import { taskSentence, maintenanceText as text } from './text'
 
 /** The running task, or the outcome of the last one. */
-export function TaskNotice({ task }: { task: TaskState }) {
+export function TaskCallout({ task }: { task: TaskState }) {
   const { name, done } = text.tasks[task.task.task]
   const sentence = taskSentence(task)
   const { busy, run } = useAction(callOffClusterTask)
@@ -36,8 +36,8 @@ export function TaskNotice({ task }: { task: TaskState }) {
     )
   const isDone = task.phase === 'done'
   return (
-    <Notice tone={isDone ? 'ok' : 'danger'} title={isDone ? done : text.failed(name)}>
+    <Callout tone={isDone ? 'ok' : 'danger'} title={isDone ? done : text.failed(name)}>
       {sentence}
-    </Notice>
+    </Callout>
   )
 }

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import { heldPlace, heldSeat, picked } from '../../testing/tickets'
-import { accountOf, countByPriceType, labelOf, numbersInWords, seatNumber } from './account'
+import { billOf, countByPriceType, labelOf, numbersInWords, seatNumber } from './bill'
 
-describe('accountOf', () => {
+describe('billOf', () => {
   it('puts the house’s fee on every ticket that costs anything, and says how much tax is in it', () => {
     const charges = {
       fee: { name: 'Counter fee', perTicketMinor: 150, currency: 'EUR' },
       tax: { name: 'VAT', basisPoints: 1_000 },
     }
     const discounts = [{ name: 'Half', code: 'HALF', amountMinor: 2_800 }]
-    const account = accountOf(undefined, [picked(2)], { charges, discounts })
-    expect(account).toMatchObject({ ticketsMinor: 5_600, discounts, totalMinor: 5_600 - 2_800 + 300 })
-    expect(account.fees).toMatchObject([{ amountMinor: 300 }])
-    expect(account.taxes).toMatchObject([{ amountMinor: expect.any(Number) }])
+    const bill = billOf(undefined, [picked(2)], { charges, discounts })
+    expect(bill).toMatchObject({ ticketsMinor: 5_600, discounts, totalMinor: 5_600 - 2_800 + 300 })
+    expect(bill.fees).toMatchObject([{ amountMinor: 300 }])
+    expect(bill.taxes).toMatchObject([{ amountMinor: expect.any(Number) }])
   })
 
   it('is empty at first', () => {
-    expect(accountOf(undefined, [])).toMatchObject({
+    expect(billOf(undefined, [])).toMatchObject({
       groups: [],
       ticketCount: 0,
       totalMinor: 0,
@@ -26,10 +26,10 @@ describe('accountOf', () => {
 
   it('lists seats one by one and places of general admission by their count', () => {
     const basket = { currency: 'EUR', lines: [heldSeat(9), heldPlace(1), heldSeat(10), heldPlace(2)] }
-    const account = accountOf(basket, [])
-    expect(account).toMatchObject({ ticketCount: 4, totalMinor: 2 * 6_800 + 2 * 2_800, currency: 'EUR' })
-    expect(account.groups).toHaveLength(1)
-    expect(account.groups[0]?.lines).toMatchObject([
+    const bill = billOf(basket, [])
+    expect(bill).toMatchObject({ ticketCount: 4, totalMinor: 2 * 6_800 + 2 * 2_800, currency: 'EUR' })
+    expect(bill.groups).toHaveLength(1)
+    expect(bill.groups[0]?.lines).toMatchObject([
       { kind: 'seat', seat: { slot: 9 } },
       { kind: 'places', count: 2, held: [{ slot: 1 }, { slot: 2 }] },
       { kind: 'seat', seat: { slot: 10 } },
@@ -37,10 +37,10 @@ describe('accountOf', () => {
   })
 
   it('adds what is only picked to what is held, each event by itself', () => {
-    const account = accountOf({ currency: 'EUR', lines: [heldSeat(9)] }, [picked(2, { eventId: 'other' })])
-    expect(account).toMatchObject({ ticketCount: 3, totalMinor: 6_800 + 2 * 2_800 })
-    expect(account.groups.map(group => group.eventId)).toEqual(['suites', 'other'])
-    expect(account.groups[1]?.lines).toMatchObject([{ kind: 'places', count: 2, held: [] }])
+    const bill = billOf({ currency: 'EUR', lines: [heldSeat(9)] }, [picked(2, { eventId: 'other' })])
+    expect(bill).toMatchObject({ ticketCount: 3, totalMinor: 6_800 + 2 * 2_800 })
+    expect(bill.groups.map(group => group.eventId)).toEqual(['suites', 'other'])
+    expect(bill.groups[1]?.lines).toMatchObject([{ kind: 'places', count: 2, held: [] }])
   })
 })
 
@@ -63,7 +63,7 @@ describe('countByPriceType', () => {
 
 describe('labelOf', () => {
   const label = (...[lines, picks = []]: [Parameters<typeof heldSeat>[0][], ReturnType<typeof picked>[]?]) =>
-    labelOf(accountOf({ currency: 'EUR', lines: lines.map(slot => heldSeat(slot)) }, picks))
+    labelOf(billOf({ currency: 'EUR', lines: lines.map(slot => heldSeat(slot)) }, picks))
 
   it('names seats of one row, and counts anything else', () => {
     expect(label([9])).toBe('Row F, seat 9')

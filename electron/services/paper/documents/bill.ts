@@ -27,7 +27,7 @@ export interface Item {
 }
 
 /** The text of a receipt or an invoice. */
-export interface AccountPaper {
+export interface BillPaper {
   house: PaperHouse
   /** The house's tax number and bank account, a line each. */
   issuer: string[]
@@ -50,7 +50,7 @@ export interface AccountPaper {
 }
 
 /** The receipt of an order, as it stands. */
-export function receiptPaper(order: Order, house: PaperHouse): AccountPaper {
+export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
   const { timeZone } = house
   const at = order.settledAt ?? order.startedAt
   return {
@@ -69,7 +69,7 @@ export function receiptPaper(order: Order, house: PaperHouse): AccountPaper {
 }
 
 /** The invoice of an order; undefined when it has none. */
-export function invoicePaper(order: Order, house: PaperHouse): AccountPaper | undefined {
+export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undefined {
   const { invoice } = order
   if (!invoice) return undefined
   const { timeZone } = house

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Order, TicketLine } from '#shared/domain/order'
-import { accountOf } from './account'
-import { exchangeAccount, stillWanted } from './exchange-account'
+import { billOf } from './bill'
+import { exchangeBill, stillWanted } from './exchange-bill'
 
 const line = (slot: number, priceMinor: number, priceType = 'adult'): TicketLine => ({
   eventId: 'recital',
@@ -38,29 +38,29 @@ const order = (lines: TicketLine[], more: Partial<Order> = {}): Order => ({
   ...more,
 })
 
-const taking = (...lines: TicketLine[]) => accountOf({ lines, currency: 'EUR' }, [])
+const taking = (...lines: TicketLine[]) => billOf({ lines, currency: 'EUR' }, [])
 
 describe('what an exchange costs', () => {
   const [front, back] = [line(0, 40_00), line(1, 40_00)]
 
   it('is the difference, either way', () => {
     const sold = order([front, back])
-    expect(exchangeAccount(taking(line(5, 52_00)), sold, [front]).totalMinor).toBe(12_00)
-    expect(exchangeAccount(taking(line(5, 25_00)), sold, [front]).totalMinor).toBe(-15_00)
-    expect(exchangeAccount(taking(line(5, 40_00)), sold, [front]).totalMinor).toBe(0)
+    expect(exchangeBill(taking(line(5, 52_00)), sold, [front]).totalMinor).toBe(12_00)
+    expect(exchangeBill(taking(line(5, 25_00)), sold, [front]).totalMinor).toBe(-15_00)
+    expect(exchangeBill(taking(line(5, 40_00)), sold, [front]).totalMinor).toBe(0)
   })
 
   it('is nothing while nothing is chosen', () => {
-    const account = exchangeAccount(taking(), order([front]), [front])
-    expect(account).toMatchObject({ totalMinor: 0, currency: 'EUR', exchange: { givenMinor: 40_00 } })
+    const bill = exchangeBill(taking(), order([front]), [front])
+    expect(bill).toMatchObject({ totalMinor: 0, currency: 'EUR', exchange: { givenMinor: 40_00 } })
   })
 
   it('asks for the order’s fee of one ticket more, and gives that of one that is free now', () => {
     const fees = [{ name: 'Counter fee', perTicketMinor: 1_50, amountMinor: 1_50 }]
     const sold = order([front], { fees, totalMinor: 41_50 })
-    const more = exchangeAccount(taking(line(5, 20_00), line(6, 20_00)), sold, [front])
+    const more = exchangeBill(taking(line(5, 20_00), line(6, 20_00)), sold, [front])
     expect(more).toMatchObject({ totalMinor: 1_50, exchange: { besidesMinor: 1_50 } })
-    expect(exchangeAccount(taking(line(5, 0)), sold, [front]).totalMinor).toBe(-41_50)
+    expect(exchangeBill(taking(line(5, 0)), sold, [front]).totalMinor).toBe(-41_50)
   })
 })
 

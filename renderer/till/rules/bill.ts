@@ -2,28 +2,28 @@ import { type Charges, charged } from '#shared/domain/charges'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/domain/order'
 import { owedMinor, taxesIn } from '#shared/domain/order-rules'
 import { tillText } from '../text'
-import type { ExchangePart } from './exchange-account'
+import type { ExchangePart } from './exchange-bill'
 import { type Picked, sameKind } from './picks'
 
 /**
  * A line of the basket panel: one numbered seat, or `count` places of general admission. `held` lists those places, and
  * is empty if they are only picked.
  */
-export type AccountLine =
+export type BillLine =
   | { kind: 'seat'; seat: TicketLine }
   | { kind: 'places'; of: Omit<Picked, 'currency' | 'count'>; count: number; held: readonly TicketLine[] }
 
 /** Everything of one event, in the order it was added. */
-export interface AccountGroup {
+export interface BillGroup {
   eventId: string
   eventName: string
   eventStart: string
-  lines: AccountLine[]
+  lines: BillLine[]
 }
 
 /** One customer's tickets, both held and picked, with their totals. */
-export interface Account {
-  groups: AccountGroup[]
+export interface Bill {
+  groups: BillGroup[]
   ticketCount: number
   /** What the tickets cost before discounts and fees. */
   ticketsMinor: number
@@ -56,12 +56,12 @@ export interface Pricing {
 
 const plainPrices: Pricing = { charges: {}, discounts: [] }
 
-export function accountOf(
+export function billOf(
   basket: Held | undefined,
   picks: readonly Picked[],
   { charges, discounts }: Pricing = plainPrices,
-): Account {
-  const groups: AccountGroup[] = []
+): Bill {
+  const groups: BillGroup[] = []
   for (const line of basket?.lines ?? []) addHeld(groupOf(groups, line), line)
   for (const own of picks)
     groupOf(groups, own).lines.push({ kind: 'places', of: own, count: own.count, held: [] })
@@ -85,10 +85,10 @@ export function accountOf(
 
 type Held = { lines: readonly TicketLine[]; currency: string }
 
-function groupOf(groups: AccountGroup[], of: { eventId: string; eventName: string; eventStart: string }) {
+function groupOf(groups: BillGroup[], of: { eventId: string; eventName: string; eventStart: string }) {
   const known = groups.find(({ eventId }) => eventId === of.eventId)
   if (known) return known
-  const group: AccountGroup = {
+  const group: BillGroup = {
     eventId: of.eventId,
     eventName: of.eventName,
     eventStart: of.eventStart,
@@ -98,7 +98,7 @@ function groupOf(groups: AccountGroup[], of: { eventId: string; eventName: strin
   return group
 }
 
-function addHeld(group: AccountGroup, line: TicketLine) {
+function addHeld(group: BillGroup, line: TicketLine) {
   if (isNumbered(line)) {
     group.lines.push({ kind: 'seat', seat: line })
     return
@@ -111,14 +111,14 @@ function addHeld(group: AccountGroup, line: TicketLine) {
   else group.lines.push({ kind: 'places', of: line, count: 1, held: [line] })
 }
 
-/** What is in `account` in a few words: `Row F, seats 9–11`, `2 × Floor standing`, or how many tickets. */
-export function labelOf(account: Account): string {
-  const lines = account.groups.flatMap(group => group.lines)
+/** What is in `bill` in a few words: `Row F, seats 9–11`, `2 × Floor standing`, or how many tickets. */
+export function labelOf(bill: Bill): string {
+  const lines = bill.groups.flatMap(group => group.lines)
   const [first] = lines
   if (first?.kind === 'places' && lines.length === 1) return `${first.count} × ${first.of.ticketName}`
   const seats = lines.flatMap(line => (line.kind === 'seat' ? [line.seat] : []))
   const rows = new Set(seats.map(seat => `${seat.eventId} ${seat.areaId} ${rowPart(seat)}`))
-  if (seats.length < lines.length || rows.size !== 1) return tillText.tickets(account.ticketCount)
+  if (seats.length < lines.length || rows.size !== 1) return tillText.tickets(bill.ticketCount)
   const [seat] = seats
   if (seats.length === 1 || !seat) return seat?.placeLabel ?? ''
   return tillText.seatsOfRow(rowPart(seat), numbersInWords(seats.map(seatNumber)))

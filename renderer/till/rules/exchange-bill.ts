@@ -1,8 +1,8 @@
 import type { Order, TicketLine } from '#shared/domain/order'
 import { withLinesInstead } from '#shared/domain/order-rules'
-import type { Account } from './account'
+import type { Bill } from './bill'
 
-/** The exchange details of an account. The account's total is then the amount due, or the refund if negative. */
+/** The exchange details of a bill. The bill's total is then the amount due, or the refund if negative. */
 export interface ExchangePart {
   /** The tickets that come back. */
   given: readonly TicketLine[]
@@ -12,25 +12,25 @@ export interface ExchangePart {
 }
 
 /**
- * The account for exchanging the tickets `given` of `order`, using the order's own discounts and fees. The total is
+ * The bill for exchanging the tickets `given` of `order`, using the order's own discounts and fees. The total is
  * zero until new tickets are chosen.
  */
-export function exchangeAccount(account: Account, order: Order, given: readonly TicketLine[]): Account {
-  const taken = account.groups.flatMap(({ lines }) =>
+export function exchangeBill(bill: Bill, order: Order, given: readonly TicketLine[]): Bill {
+  const taken = bill.groups.flatMap(({ lines }) =>
     lines.flatMap(line =>
       line.kind === 'seat' ? [line.seat] : Array.from({ length: line.count }, () => line.of),
     ),
   )
   const differenceMinor = withLinesInstead(order, given, taken).totalMinor - order.totalMinor
   const givenMinor = given.reduce((sum, { priceMinor }) => sum + priceMinor, 0)
-  const besidesMinor = differenceMinor - account.ticketsMinor + givenMinor
+  const besidesMinor = differenceMinor - bill.ticketsMinor + givenMinor
   return {
-    ...account,
+    ...bill,
     discounts: [],
     fees: [],
     taxes: [],
     totalMinor: taken.length === 0 ? 0 : differenceMinor,
-    currency: account.currency ?? order.currency,
+    currency: bill.currency ?? order.currency,
     exchange: { given, givenMinor, besidesMinor },
   }
 }

@@ -1,14 +1,14 @@
-import { Notice } from './banner'
+import { Callout } from './banner'
 import { failureSentence } from './text/failures'
 import type { ActionState } from './use-action'
 
 /** Says why an action failed and what to do next; renders nothing unless it failed. */
-export function FailureNotice({ state }: { state: ActionState }) {
+export function FailureCallout({ state }: { state: ActionState }) {
   if (state.status !== 'failed') return null
   const { what, next } = failureSentence(state.failure)
   return (
-    <Notice tone="danger" title={what}>
+    <Callout tone="danger" title={what}>
       {next}
-    </Notice>
+    </Callout>
   )
 }

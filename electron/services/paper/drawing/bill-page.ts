@@ -1,13 +1,13 @@
-import type { AccountPaper, Sum } from '../documents/account'
+import type { BillPaper, Sum } from '../documents/bill'
 import { paperText as text } from '../documents/text'
 import type { Sheet } from './canvas'
 import { createPen, ink, type Pen } from './pen'
 
 /** A4, in points. */
-export const accountPage = { width: 595.28, height: 841.89 }
+export const billPage = { width: 595.28, height: 841.89 }
 
 const left = 56
-const width = accountPage.width - 2 * left
+const width = billPage.width - 2 * left
 const right = left + width
 /** Below this a page is full. */
 const bottom = 760
@@ -15,11 +15,11 @@ const sums = { x: left + width * 0.5, width: width * 0.5 }
 const label = { size: 8, weight: 600 as const, color: ink.faint, spacing: 0.6 }
 
 /** Draws a receipt or an invoice, on as many pages as it takes; `nextPage` gives each of them. */
-export function drawAccount(nextPage: () => Sheet, paper: AccountPaper): void {
+export function drawBill(nextPage: () => Sheet, paper: BillPaper): void {
   const begin = (n: number) => {
     const pen = createPen(nextPage())
-    pen.box(0, 0, accountPage.width, accountPage.height, '#ffffff')
-    pen.box(0, 0, accountPage.width, 8, paper.house.accent)
+    pen.box(0, 0, billPage.width, billPage.height, '#ffffff')
+    pen.box(0, 0, billPage.width, 8, paper.house.accent)
     drawFoot(pen, paper, n)
     return pen
   }
@@ -46,7 +46,7 @@ export function drawAccount(nextPage: () => Sheet, paper: AccountPaper): void {
   for (const sum of paper.settlement) y = drawSum(pen, sum, y, { size: 10, color: ink.strong })
 }
 
-function drawHead(pen: Pen, paper: AccountPaper): number {
+function drawHead(pen: Pen, paper: BillPaper): number {
   const { house, title, number, facts, billTo } = paper
   pen.line(house.name, left, 66, width * 0.6, { size: 17, weight: 800, spacing: -0.2 })
   if (house.address) pen.line(house.address, left, 83, width * 0.6, { size: 9.5, color: ink.faint })
@@ -91,7 +91,7 @@ function drawColumns(pen: Pen, y: number): number {
   return y + 26
 }
 
-function drawItem(pen: Pen, item: AccountPaper['items'][number], y: number): number {
+function drawItem(pen: Pen, item: BillPaper['items'][number], y: number): number {
   const figure = { size: 10.5, align: 'right' as const }
   pen.line(String(item.quantity), left + 8, y, 32, { size: 10.5, weight: 600 })
   const named = pen.lines(
@@ -114,7 +114,7 @@ function drawSum(pen: Pen, { name, amount }: Sum, y: number, style: { size: numb
   return y + style.size + 8
 }
 
-function drawTotal(pen: Pen, { total, house }: AccountPaper, y: number): number {
+function drawTotal(pen: Pen, { total, house }: BillPaper, y: number): number {
   pen.box(sums.x - 12, y - 6, sums.width + 12, 32, ink.ground, 4)
   pen.line(total.name, sums.x, y + 15, 120, { size: 12, weight: 700 })
   pen.line(total.amount, sums.x, y + 15, sums.width - 8, {
@@ -126,8 +126,8 @@ function drawTotal(pen: Pen, { total, house }: AccountPaper, y: number): number 
   return y + 48
 }
 
-function drawFoot(pen: Pen, { house, closing, code }: AccountPaper, page: number): void {
-  const y = accountPage.height - 64
+function drawFoot(pen: Pen, { house, closing, code }: BillPaper, page: number): void {
+  const y = billPage.height - 64
   pen.code(code, left, y, 36)
   pen.lines(
     closing,

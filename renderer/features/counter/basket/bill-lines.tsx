@@ -5,7 +5,7 @@ import type { TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { useHouse } from '../../../stores/house'
 import { places, useTill } from '../../../till/page-till'
-import { type Account, type AccountLine, seatNumber } from '../../../till/rules/account'
+import { type Bill, type BillLine, seatNumber } from '../../../till/rules/bill'
 import { listedMinor } from '../../../till/rules/picks'
 import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
@@ -20,13 +20,13 @@ import { FoldedSeats } from './folded-seats'
 import { basketText } from './text'
 
 /** The basket's lines, grouped by event. */
-export function AccountLines({ account }: { account: Account }) {
-  return account.groups.map(({ eventId, eventName, eventStart, lines }) => (
+export function BillLines({ bill }: { bill: Bill }) {
+  return bill.groups.map(({ eventId, eventName, eventStart, lines }) => (
     <div key={eventId}>
       <EventHeading name={eventName} start={eventStart} />
       <ul className="divide-y divide-line">
         {foldedLines(lines).map(line => {
-          const currency = account.currency ?? ''
+          const currency = bill.currency ?? ''
           if (line.kind === 'places')
             return (
               <PlacesLine
@@ -71,7 +71,7 @@ const SeatLine = memo(function SeatLine({ seat, currency }: { seat: TicketLine; 
   )
 })
 
-function PlacesLine({ line, currency }: { line: AccountLine & { kind: 'places' }; currency: string }) {
+function PlacesLine({ line, currency }: { line: BillLine & { kind: 'places' }; currency: string }) {
   const { of, count, held } = line
   const nowMinor = useListedMinor(of)
   // Held tickets keep their price. Picked tickets keep the quoted price until the customer accepts a new one.

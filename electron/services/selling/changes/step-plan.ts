@@ -7,7 +7,7 @@ import { put, remove } from '../../../cluster/txn'
 import { claimsOf, keyspace, purchasesOf } from '../../../keyspace'
 
 /** The result of a step on an order. The claims and the buyer's index follow from the order; see `opsOf`. */
-export type OrderStep = Action<StepName & OrderActionName> & {
+export type StepPlan = Action<StepName & OrderActionName> & {
   order: Order
   /** Whether the period in which the step needs no approval has passed. */
   isLate?: boolean
@@ -38,7 +38,7 @@ export interface StepNumbers {
 }
 
 /** Plans a step from the current order. @throws Refusal if the step is not allowed */
-export type PlanStep = (order: Order, numbers: StepNumbers) => OrderStep | Promise<OrderStep>
+export type PlanStep = (order: Order, numbers: StepNumbers) => StepPlan | Promise<StepPlan>
 
 /** The writes for the claims and purchases that differ between `before` and `after`, without the order's own key. */
 export function opsOf(before: Order, after: Order): Op[] {

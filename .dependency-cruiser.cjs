@@ -129,13 +129,15 @@ const mayImport = {
     'renderer/ui',
   ],
   'renderer/app': ['renderer/features', 'renderer/stores', 'renderer/transport', 'renderer/ui'],
-  'renderer/main.tsx': [
+  'renderer/main.ts': ['renderer/app', 'renderer/start.tsx', 'renderer/ui'],
+  'renderer/start.tsx': [
     'renderer/app',
     'renderer/stores',
     'renderer/till',
     'renderer/transport',
     'renderer/ui',
   ],
+  'renderer/gallery': ['renderer/'],
   'renderer/testing': ['renderer/'],
 }
 

@@ -2,9 +2,15 @@ import { resolve } from 'node:path'
 import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'electron-vite'
-import { initialScriptLimit } from './resources/build/initial-script.mjs'
+import { initialChunkOf, initialScriptLimit } from './resources/build/initial-script.mjs'
+import { wholeLanguages } from './resources/build/whole-languages.mjs'
 
 const root = import.meta.dirname
+
+/** What the build, `npm run dev` and the gallery's tests have in common. */
+export const pageConfig = () => ({ root: resolve(root, 'renderer'), plugins: [react(), tailwindcss()] })
+
+const page = pageConfig()
 
 export default defineConfig({
   main: {
@@ -37,12 +43,19 @@ export default defineConfig({
     },
   },
   renderer: {
-    root: resolve(root, 'renderer'),
+    root: page.root,
     build: {
       target: 'chrome130',
       minify: true,
-      rollupOptions: { input: resolve(root, 'renderer/index.html') },
+      // In kB. `initialScriptLimit` guards the size that matters.
+      chunkSizeWarningLimit: 1_000,
+      rollupOptions: {
+        input: resolve(root, 'renderer/index.html'),
+        output: {
+          codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: initialChunkOf }] },
+        },
+      },
     },
-    plugins: [react(), tailwindcss(), initialScriptLimit()],
+    plugins: [...page.plugins, wholeLanguages(), initialScriptLimit()],
   },
 })

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { app, dialog, protocol, session } from 'electron'
+import { inSystemLanguage } from '#shared/languages/all'
 import { version } from '../package.json'
 import { type RunRecord, startFailure } from './data-folder'
 import { openDocuments } from './desktop/documents'
@@ -86,7 +87,7 @@ function tell(error: unknown): void {
   exitCode = 1
   const sentence = error instanceof Error ? error.message : String(error)
   process.stderr.write(`${sentence}\n`)
-  dialog.showErrorBox('TickETCD Box Office', sentence)
+  dialog.showErrorBox('TickETCD Box Office', inSystemLanguage(sentence))
 }
 
 function fail(error: unknown): void {

@@ -27,6 +27,11 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
       await press(`Shift+F${at + 1}`)
     }
   },
+  async ticketLanguage({ counter, press }) {
+    await counter.openEvent(standing)
+    await press('F1', 't')
+    await expect(counter.page.getByTitle('Tickets: Deutsch')).toBeVisible()
+  },
   async takeAway({ counter, press }) {
     for (const at of prices.keys()) {
       await press('2', `F${at + 1}`)

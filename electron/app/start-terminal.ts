@@ -4,6 +4,7 @@ import type { Services } from '../router'
 import type { Access } from '../services/access'
 import type { Clock } from '../services/clock'
 import { keepWhole } from '../services/cluster/keep-whole'
+import { lookAtComputer } from '../services/readiness/computer'
 import type { StatusBoard } from '../services/terminal/status'
 import { createUpdates } from '../services/updates'
 import type { AppOptions } from '.'
@@ -57,7 +58,10 @@ export async function startTerminal(options: TerminalOptions, running: Running):
     ...counter,
     ...reports,
     ...care,
-    readiness: () => checkReadiness({ ...terminal, ...counter, ...reports, cluster }, status),
+    readiness: {
+      look: () => checkReadiness({ ...terminal, ...counter, ...reports, cluster }, status),
+      computer: () => lookAtComputer(terminal.ownDir),
+    },
     updates: running.add(
       await createUpdates({
         ...terminal,

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { allEnglish } from '#shared/domain/house-languages'
 import type { Order } from '#shared/domain/order'
 import { put } from '../cluster/txn'
 import { seededRandom } from '../demo/random'
@@ -58,7 +59,13 @@ it.each(seeds)(
 
     const papers = orders.flatMap(order =>
       [receiptPaper, invoicePaper].flatMap(paperOf => {
-        const paper = paperOf(order, { name: 'House', timeZone: 'UTC', accent: '' })
+        const paper = paperOf(order, {
+          name: 'House',
+          timeZone: 'UTC',
+          accent: '',
+          language: 'en' as const,
+          languages: allEnglish,
+        })
         return paper ? { order, paper } : []
       }),
     )

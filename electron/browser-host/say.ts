@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { inSystemLanguage } from '#shared/languages/all'
 import { hasDisplay, type NoWindow } from './app-window'
 
 export const say = (sentence: string): void => void process.stderr.write(`${sentence}\n`)
@@ -23,8 +24,9 @@ export async function sayAddress(why: NoWindow, address: string): Promise<void> 
 const title = 'TickETCD Box Office'
 
 /** Shows a sentence in a dialog when the application was started from the menu, where nobody sees stderr. */
-export async function sayOnDesktop(sentence: string): Promise<void> {
+export async function sayOnDesktop(english: string): Promise<void> {
   if (!process.env.TICKETCD_FROM_MENU || !hasDisplay()) return
+  const sentence = inSystemLanguage(english)
   const env = { ...process.env, TICKETCD_MESSAGE: sentence }
   for (const [program, ...args] of dialogs(sentence)) {
     const isShown = await once(spawn(program, args, { stdio: 'ignore', env }), 'exit').catch(() => false)

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { reportFilter } from '#shared/contract/reports'
 import { type ReportName, reportNames, reports } from '#shared/domain/reports'
+import { booksText } from '#shared/languages/en/index'
 import { readNow } from '../warehouse/read-now'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
@@ -11,7 +12,7 @@ export const reportCommand: Command = {
   help: `Reads the cluster and prints the rows of a report, one JSON object per line; with --json, one value with all rows and
 their revision. Amounts are in the currency's smallest unit.
 
-${reportNames.map(name => `  ${name.padEnd(16)}${reports[name].question}`).join('\n')}
+${reportNames.map(name => `  ${name.padEnd(16)}${booksText.reports[name].question}`).join('\n')}
 
   --from, --until    first and last business day, such as 2026-11-20 (default: first sale to today)
   --event, --type    one event by its id; one event type
@@ -30,7 +31,7 @@ ${reportNames.map(name => `  ${name.padEnd(16)}${reports[name].question}`).join(
     const page = await withCluster(invocation, (connection, log) =>
       readNow(connection, { names: [name], filter }, log),
     )
-    const columns = Object.keys(reports[name].columns)
+    const columns = Object.keys(reports[name])
     const rows = (page.reports[0]?.rows ?? []).map(row =>
       Object.fromEntries(columns.map((column, at) => [column, row[at]])),
     )

@@ -1,3 +1,4 @@
+import { seatLabel } from '#shared/domain/place-label'
 import type { Seat } from '#shared/domain/venue'
 import type { Allot, Allotted } from './allot'
 import type { Random } from './random'
@@ -48,7 +49,7 @@ export function allotSeats(show: Show, random: Random): Allot {
       throw new Error(`no ticket sells ${row.areaName}, row ${row.label}, ${index + 1}`)
     row.free[index] = false
     const { areaId, areaName, label } = row
-    return { areaId, areaName, slot: seat.slot, placeLabel: `Row ${label}, seat ${seat.label}`, ticketType }
+    return { areaId, areaName, slot: seat.slot, placeLabel: seatLabel(label, seat.label), ticketType }
   }
 
   const wheelchairPair = (): Allotted[] | undefined => {

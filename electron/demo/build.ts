@@ -1,5 +1,7 @@
 import { Temporal } from 'temporal-polyfill'
+import { allEnglish } from '#shared/domain/house-languages'
 import type { Section, Venue } from '#shared/domain/venue'
+import translatedNames from '../../resources/demo/names.json' with { type: 'json' }
 import type { Entry } from '../cluster/bulk'
 import { keyspace, slotPart } from '../keyspace'
 import { openBooks, saleEntries, type TillBooks } from './books'
@@ -89,7 +91,10 @@ function settings(shows: readonly Show[]): Entry[] {
     { key: config.locations.key(), value: config.locations.encode({ names: locations }) },
     { key: config.ticketTypes.key(), value: config.ticketTypes.encode({ types: demoHouse.ticketColours }) },
     { key: config.priceTypes.key(), value: config.priceTypes.encode({ types: demoHouse.priceTypes }) },
-    { key: config.venue.key(), value: config.venue.encode({ venueId: venue.venueId }) },
+    {
+      key: config.venue.key(),
+      value: config.venue.encode({ venueId: venue.venueId, languages: { ...allEnglish, names: ownNames } }),
+    },
     { key: config.selling.key(), value: config.selling.encode({ holdTtlMs }) },
   ]
 }
@@ -151,3 +156,7 @@ function wishes(shows: readonly Show[], at: string): Entry[] {
       ]),
   )
 }
+
+const ownNames = Object.entries(translatedNames).flatMap(([language, words]) =>
+  Object.entries(words).map(([name, text]) => ({ language, name, text })),
+)

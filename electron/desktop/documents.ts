@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { dialog, type Session, shell } from 'electron'
+import { inSystemLanguage } from '#shared/languages/all'
 import type { Log } from '../logging/log'
 
 /** A file that a page asks to be kept, as its download tells of it. */
@@ -77,7 +78,7 @@ export function openDocuments(session: Session, isOurs: (url: string) => boolean
       )
       // Without a program for it, where it lies is the most that can be said.
       if (state === 'completed') shell.showItemInFolder(path)
-      else dialog.showErrorBox(name, 'The document could not be written to this computer.')
+      else dialog.showErrorBox(name, inSystemLanguage('The document could not be written to this computer.'))
     })
   })
   return () => {

@@ -1,4 +1,5 @@
 import { BrowserWindow, Menu, type MenuItemConstructorOptions, shell } from 'electron'
+import { inSystemLanguage } from '#shared/languages/all'
 
 export interface MenuOptions {
   platform: NodeJS.Platform
@@ -26,16 +27,23 @@ function menuTemplate({
   return [
     ...(onMac ? [{ role: 'appMenu' } as const] : []),
     {
-      label: 'File',
+      label: inSystemLanguage('File'),
       submenu: [
-        { id: 'new-window', label: 'New window', accelerator: 'CmdOrCtrl+N', click: openWindow },
+        {
+          id: 'new-window',
+          label: inSystemLanguage('New window'),
+          accelerator: 'CmdOrCtrl+N',
+          click: openWindow,
+        },
         { type: 'separator' },
-        { role: 'close', label: 'Close window' },
-        ...(onMac ? [] : [{ label: 'Quit', accelerator: 'CmdOrCtrl+Q', click: closeWindows }]),
+        { role: 'close', label: inSystemLanguage('Close window') },
+        ...(onMac
+          ? []
+          : [{ label: inSystemLanguage('Quit'), accelerator: 'CmdOrCtrl+Q', click: closeWindows }]),
       ],
     },
     {
-      label: 'Edit',
+      label: inSystemLanguage('Edit'),
       submenu: [
         ...undoItems(onMac),
         { type: 'separator' },
@@ -46,24 +54,30 @@ function menuTemplate({
       ],
     },
     {
-      label: 'View',
+      label: inSystemLanguage('View'),
       submenu: [
-        { role: 'resetZoom', label: 'Actual size' },
-        { role: 'zoomIn', label: 'Larger' },
-        { role: 'zoomOut', label: 'Smaller' },
+        { role: 'resetZoom', label: inSystemLanguage('Actual size') },
+        { role: 'zoomIn', label: inSystemLanguage('Larger') },
+        { role: 'zoomOut', label: inSystemLanguage('Smaller') },
         { type: 'separator' },
         // Its own key is F11 on Linux and Windows.
-        { role: 'togglefullscreen', label: 'Full screen', accelerator: onMac ? 'Ctrl+Cmd+F' : 'Alt+Enter' },
+        {
+          role: 'togglefullscreen',
+          label: inSystemLanguage('Full screen'),
+          accelerator: onMac ? 'Ctrl+Cmd+F' : 'Alt+Enter',
+        },
         ...(developing ? [{ type: 'separator' } as const, { role: 'toggleDevTools' } as const] : []),
       ],
     },
     ...(onMac ? [{ role: 'windowMenu' } as const] : []),
     {
       role: 'help',
-      label: 'Help',
+      label: inSystemLanguage('Help'),
       submenu: [
-        { label: 'Open data folder', click: () => void shell.openPath(dataDir) },
-        ...(onMac ? [] : [{ type: 'separator' } as const, { role: 'about', label: 'About' } as const]),
+        { label: inSystemLanguage('Open data folder'), click: () => void shell.openPath(dataDir) },
+        ...(onMac
+          ? []
+          : [{ type: 'separator' } as const, { role: 'about', label: inSystemLanguage('About') } as const]),
       ],
     },
   ]
@@ -78,8 +92,8 @@ function closeWindows(): void {
 function undoItems(onMac: boolean): MenuItemConstructorOptions[] {
   if (onMac) return [{ role: 'undo' }, { role: 'redo' }]
   return [
-    { label: 'Undo', click: (_item, window) => contentsOf(window)?.undo() },
-    { label: 'Redo', click: (_item, window) => contentsOf(window)?.redo() },
+    { label: inSystemLanguage('Undo'), click: (_item, window) => contentsOf(window)?.undo() },
+    { label: inSystemLanguage('Redo'), click: (_item, window) => contentsOf(window)?.redo() },
   ]
 }
 

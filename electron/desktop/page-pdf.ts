@@ -1,4 +1,5 @@
 import { dialog, ipcMain } from 'electron'
+import { inSystemLanguage } from '#shared/languages/all'
 import type { Log } from '../logging/log'
 import { isFromOurPage } from './page-origin'
 
@@ -30,8 +31,8 @@ export function drawPages(log: Log): void {
     } catch (error) {
       log.error({ 'event.action': 'pdf-failed', err: error }, 'could not make a PDF')
       dialog.showErrorBox(
-        'The PDF could not be created',
-        'Choose Export, then “Print…”, and select a printer that saves to a file.',
+        inSystemLanguage('The PDF could not be created'),
+        inSystemLanguage('Choose Export, then “Print…”, and select a printer that saves to a file.'),
       )
       return undefined
     }

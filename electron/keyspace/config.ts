@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { restoredCluster, verifiedBackup } from '#shared/domain/backups'
 import { fee, tax } from '#shared/domain/charges'
 import { instant } from '#shared/domain/event'
+import { houseLanguages } from '#shared/domain/house-languages'
 import { id } from '#shared/domain/ids'
 import { currency } from '#shared/domain/money'
 import { type Aggregate, aggregate, type Format } from './aggregate'
@@ -43,6 +44,7 @@ export const config = {
       paperNote: z.string().max(160).optional(),
       /** The colour of the house, such as `#1f4fd6`. */
       accent: z.string().optional(),
+      languages: houseLanguages.loose().optional(),
     }),
   ),
   selling: setting(

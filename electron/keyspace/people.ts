@@ -17,6 +17,8 @@ export const user = aggregate(
     phone: z.string().max(40).optional(),
     role,
     state: z.enum(['active', 'disabled']),
+    /** The language of this user's screens, once they have chosen one. */
+    language: z.string().max(20).optional(),
     /** A customer made at a counter has none, and cannot sign in. */
     passwordHash: z.string().startsWith('$argon2id$').optional(),
     pinHash: z.string().startsWith('$argon2id$').optional(),

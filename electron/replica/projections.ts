@@ -182,8 +182,8 @@ const projections: Partial<Record<string, Projection>> = {
       const user = value as User | undefined
       if (!user || user.role === 'customer') forgetStaff(state, username)
       else {
-        const { name, email, role, state: userState, passwordHash } = user
-        state.staff.set(username, { username, name, email, role, state: userState })
+        const { name, email, role, state: userState, passwordHash, language } = user
+        state.staff.set(username, { username, name, email, role, state: userState, language })
         state.passwords.set(username, passwordMark(passwordHash))
       }
       touched.welcome = true

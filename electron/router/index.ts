@@ -37,7 +37,7 @@ export function createRouter(options: RouterOptions): AppRouter {
     customers: passOn('customers', customers),
     cluster: passOn('cluster', cluster),
     proof: passOn('proof', proof),
-    readiness: passOn('readiness', ({ readiness }) => ({ look: readiness })),
+    readiness: passOn('readiness', ({ readiness }) => readiness),
     rescue: rescueRoutes(base, options),
     access: accessRoutes(base, options),
     invitations: passOn('invitations', invitations),

@@ -1,3 +1,4 @@
+import type { Service } from '#shared/contract/service'
 import type { Welcome } from '#shared/contract/system'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../cluster/model'
@@ -15,7 +16,6 @@ import type { Invitations } from '../services/invitations'
 import type { Orders } from '../services/orders'
 import type { Paper } from '../services/paper'
 import type { Proof } from '../services/proof'
-import type { lookAtAll } from '../services/readiness'
 import type { Selling } from '../services/selling'
 import type { Settings } from '../services/settings'
 import type { Summaries } from '../services/summaries'
@@ -47,7 +47,7 @@ export interface Services {
   cluster: ClusterPanel
   proof: Proof
   /** Runs the checks that should pass before the doors open. */
-  readiness(): ReturnType<typeof lookAtAll>
+  readiness: Service<'readiness'>
   invitations: Invitations
   updates: Updates
   welcome(): Welcome

@@ -32,6 +32,10 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Routes<'sessi
       await running(options).users.changePassword(token, signedIn(context), input)
       return {}
     }),
+    setLanguage: base.session.setLanguage.handler(async ({ input, context }) => {
+      await running(options).users.setLanguage(signedIn(context), input)
+      return {}
+    }),
     setUp: base.session.setUp.handler(async ({ input, context }) => {
       const session = await running(options).users.setUp(input)
       context.session.token = session.token

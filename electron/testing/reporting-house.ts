@@ -41,7 +41,7 @@ export async function openReportingHouse(): Promise<ReportingHouse> {
     },
     async read(name, filter) {
       const rows = await readReport(store, name, { from: today, until: today, ...filter })
-      const columns = Object.keys(reports[name].columns)
+      const columns = Object.keys(reports[name])
       return rows.map(row => Object.fromEntries(columns.map((column, at) => [column, row[at]])))
     },
     async [Symbol.asyncDispose]() {

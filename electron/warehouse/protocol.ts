@@ -1,5 +1,6 @@
 import type { QueryAnswer, ReportPage, ReportQuestion, WarehouseState } from '#shared/contract/reports'
 import type { SummaryProblem } from '#shared/contract/summaries'
+import type { Language } from '#shared/languages/index'
 import type { Credentials } from '../cluster/access/model'
 
 /** The settings that the warehouse's process starts with. */
@@ -20,6 +21,7 @@ export interface SummaryPlan {
   timeZone: string
   /** Which terminal writes it. */
   by: string
+  language: Language
 }
 
 /** The requests that the warehouse's process answers. */

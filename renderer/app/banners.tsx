@@ -7,9 +7,9 @@ import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { clockTime } from '../ui/dates'
 import { FailureCallout } from '../ui/failure-callout'
+import { appText, listOf } from '../ui/text'
 import { useAction } from '../ui/use-action'
 import { answering, useClusterState } from './cluster-state'
-import { appText } from './text'
 
 /** Shows the worst current problem under the top bar, if there is one. The other problems follow from it. */
 export function Banners() {
@@ -102,8 +102,7 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
       {text.since(clockTime(status.since, timeZone))}{' '}
       {missing.length > 0 && (
         <>
-          {text.missing}{' '}
-          <strong className="font-semibold text-ink">{new Intl.ListFormat('en-GB').format(missing)}</strong>.{' '}
+          {text.missing} <strong className="font-semibold text-ink">{listOf(missing)}</strong>.{' '}
         </>
       )}
       {isShort && all > 0 && `${text.needed(majorityOf(all))} `}

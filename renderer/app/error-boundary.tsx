@@ -1,6 +1,6 @@
 import { Component, type ReactNode } from 'react'
 import { Button } from '../ui/button'
-import { appText } from './text'
+import { appText } from '../ui/text'
 
 interface State {
   error: Error | undefined

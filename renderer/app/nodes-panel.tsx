@@ -3,9 +3,8 @@ import type { TerminalStatus } from '#shared/contract/system'
 import { useTimeZone } from '../stores/terminal'
 import { Dot, Tag } from '../ui/chip'
 import { clockTime } from '../ui/dates'
-import { count } from '../ui/text/common'
+import { appText, count } from '../ui/text'
 import type { ClusterState } from './cluster-state'
-import { appText } from './text'
 import { warningsOf } from './warnings'
 
 /** Lists the nodes, and says how fresh this till's data is. */

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { BrandMark } from '../ui/brand'
 import { Spinner } from '../ui/spinner'
-import { commonText } from '../ui/text/common'
-import { appText } from './text'
+import { appText, commonText } from '../ui/text'
 
 /** One message in the middle of an otherwise empty page. */
 function PlainPage({ title, icon, children }: { title: string; icon?: ReactNode; children?: ReactNode }) {

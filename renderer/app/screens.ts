@@ -1,7 +1,7 @@
 import { type ComponentType, lazy } from 'react'
 import { mayCall, type RequiredRole, type Role } from '#shared/domain/roles'
 import { CounterScreen } from '../features/counter/counter-screen'
-import { appText } from './text'
+import { appText } from '../ui/text'
 
 /** Fetched when it is first opened: a cashier never needs it. */
 const AdminScreen = lazy(async () => ({

@@ -1,4 +1,4 @@
-import { Search } from 'lucide-react'
+import { CircleArrowUp, Search } from 'lucide-react'
 import { lazy, Suspense } from 'react'
 import { Link, useRoute } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
@@ -8,9 +8,8 @@ import { classes } from '../ui/classes'
 import { Kbd } from '../ui/kbd'
 import { loadedLater } from '../ui/loaded-later'
 import { toggleOverlay } from '../ui/overlay'
-import { commonText } from '../ui/text/common'
+import { appText, commonText, updatesText } from '../ui/text'
 import type { Screen } from './screens'
-import { appText } from './text'
 import { UserName, userLook } from './user-name'
 
 const StatusChip = loadedLater(async () => (await import('./status-chip')).StatusChip)
@@ -39,6 +38,7 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
         <FindOrDo />
       </div>
       <div className="flex items-center justify-end gap-3 pr-4">
+        {user.role === 'admin' && <NewerVersion />}
         <StatusChip />
         {welcome && (
           <span
@@ -95,6 +95,17 @@ function ScreenLink({ screen }: { screen: Screen }) {
       )}
     >
       {screen.name}
+    </Link>
+  )
+}
+
+function NewerVersion() {
+  const version = useTerminal(state => state.status?.newerVersion)
+  if (!version) return null
+  const says = updatesText.newer(version)
+  return (
+    <Link href="/cluster/tills" title={says} aria-label={says} className="shrink-0 text-accent">
+      <CircleArrowUp size={20} aria-hidden />
     </Link>
   )
 }

@@ -3,15 +3,16 @@ import { Check, Hash, KeyRound, LogOut } from 'lucide-react'
 import { useLocation } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
 import { mayCall } from '#shared/domain/roles'
+import { languageNames } from '#shared/languages/index'
 import { signOut } from '../stores/session'
 import { isCallFailure } from '../transport'
 import { MenuPanel, menuItemLook, menuLabelLook } from '../ui/menu'
 import { toggleOverlay } from '../ui/overlay'
-import { appText } from './text'
-import { chooseTheme, type Theme, useTheme } from './theme'
+import { appText, languagesText } from '../ui/text'
+import { language } from '../ui/text/language'
+import { chooseLanguage } from './language'
+import { chooseTheme, useTheme } from './theme'
 import { UserName, userLook } from './user-name'
-
-const themes: readonly Theme[] = ['light', 'dark', 'system']
 
 /** The signed-in user's menu: their own account, the theme, and sign-out. */
 export function UserMenu({ user }: { user: SessionUser }) {
@@ -23,19 +24,8 @@ export function UserMenu({ user }: { user: SessionUser }) {
         <UserName user={user} />
       </Menu.Trigger>
       <MenuPanel>
-        <Menu.Group>
-          <Menu.GroupLabel className={menuLabelLook}>{appText.menu.theme}</Menu.GroupLabel>
-          <Menu.RadioGroup value={theme} onValueChange={chooseTheme}>
-            {themes.map(value => (
-              <Menu.RadioItem key={value} value={value} className={menuItemLook}>
-                <Menu.RadioItemIndicator className="absolute left-2">
-                  <Check size={16} aria-hidden />
-                </Menu.RadioItemIndicator>
-                {appText.menu.themes[value]}
-              </Menu.RadioItem>
-            ))}
-          </Menu.RadioGroup>
-        </Menu.Group>
+        <Choice label={appText.menu.theme} names={appText.menu.themes} value={theme} onValue={chooseTheme} />
+        <Choice label={languagesText.own} names={languageNames} value={language} onValue={chooseLanguage} />
         <Menu.Separator className="my-1 border-line border-t" />
         <Menu.Item className={menuItemLook} onClick={() => toggleOverlay('password')}>
           <KeyRound size={16} aria-hidden className="absolute left-2" />
@@ -64,4 +54,27 @@ async function leave() {
     // The page has dropped the session either way; an unreachable terminal loses it with the connection.
     if (!isCallFailure(failure)) throw failure
   }
+}
+
+function Choice<Value extends string>(props: {
+  label: string
+  names: Record<Value, string>
+  value: Value
+  onValue(value: Value): unknown
+}) {
+  return (
+    <Menu.Group>
+      <Menu.GroupLabel className={menuLabelLook}>{props.label}</Menu.GroupLabel>
+      <Menu.RadioGroup value={props.value} onValueChange={props.onValue}>
+        {Object.entries<string>(props.names).map(([value, name]) => (
+          <Menu.RadioItem key={value} value={value} className={menuItemLook}>
+            <Menu.RadioItemIndicator className="absolute left-2">
+              <Check size={16} aria-hidden />
+            </Menu.RadioItemIndicator>
+            {name}
+          </Menu.RadioItem>
+        ))}
+      </Menu.RadioGroup>
+    </Menu.Group>
+  )
 }

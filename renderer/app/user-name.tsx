@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import type { SessionUser } from '#shared/contract/session'
-import { commonText } from '../ui/text/common'
+import { commonText } from '../ui/text'
 
 /** The style of the button that shows the signed-in user. */
 export const userLook =

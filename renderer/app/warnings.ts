@@ -1,6 +1,6 @@
 import type { TerminalStatus } from '#shared/contract/system'
-import { foundAt } from '../features/cluster/health/finding-text'
-import { appText } from './text'
+import { foundAt } from '../features/cluster/health/findings'
+import { appText } from '../ui/text'
 
 /** A problem that needs an admin but does not stop selling. */
 export interface Warning {

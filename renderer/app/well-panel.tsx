@@ -1,8 +1,8 @@
 import { Popover } from '@base-ui/react/popover'
 import { useTimeZone } from '../stores/terminal'
 import { clockTime } from '../ui/dates'
+import { appText } from '../ui/text'
 import type { ClusterState } from './cluster-state'
-import { appText } from './text'
 
 /** The till's state, worded for sellers. */
 export function WellPanel({ state, isWarned }: { state: ClusterState; isWarned: boolean }) {

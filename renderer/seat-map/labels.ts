@@ -1,4 +1,5 @@
 import { angleOf, type Box, type Plan, type PlanRow } from '../seat-plan/plan'
+import { named } from '../ui/text'
 import type { GridIndex } from './grid-index'
 
 /** A label on the plan, centred on `x` and `y`. */
@@ -61,7 +62,7 @@ function sectionLabels(plan: Plan, grid: GridIndex, rows: readonly PlanLabel[]):
     const first = front[index]
     if (!first) continue
     const inTheWay = taken.concat(lettersBeside(plan, first, rows))
-    const spot = spots(plan, first, area.name).find(own => isClear(boxOf(plan, own), grid, inTheWay))
+    const spot = spots(plan, first, named(area.name)).find(own => isClear(boxOf(plan, own), grid, inTheWay))
     if (!spot) continue
     labels.push(spot)
     taken.push(boxOf(plan, spot))

@@ -1,7 +1,7 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { classes } from '../ui/classes'
-import { zoomText } from './text'
+import { zoomText } from '../ui/text'
 
 export interface ZoomActs {
   zoomIn(): void

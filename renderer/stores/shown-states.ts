@@ -16,3 +16,5 @@ export const useBackups = whileShown(signal => terminal.backups.state(undefined,
 export const useInvitations = whileShown(signal => terminal.invitations.state(undefined, { signal }))
 export const useProof = whileShown(signal => terminal.proof.state(undefined, { signal }))
 export const useSummaries = whileShown(signal => terminal.summaries.state(undefined, { signal }))
+
+export const useUpdates = whileShown(signal => terminal.updates.state(undefined, { signal }))

@@ -7,12 +7,12 @@ import { useEvents } from '../stores/events'
 import { allOf, followFeed } from '../stores/follow-feed'
 import { useHouse } from '../stores/house'
 import { feedRefused, useSession } from '../stores/session'
+import { tillText } from '../ui/text'
 import type { Till } from '.'
 import { lastSaleNow } from './after-sale/last-sale'
 import { afterFeed } from './basket/basket-feed'
 import { withOrder } from './exchange/exchange-store'
 import { holdEndedNotice } from './rules/notices'
-import { tillText } from './text'
 import { isTillInUse, type TillState } from './till-store'
 
 type Orders = Pick<TerminalClient['orders'], 'view'>
@@ -56,8 +56,8 @@ function followBasket({ useTill, places, quoting, devicePayments, notify }: Till
       if (now.vouchers !== before.vouchers || now.basketId !== before.basketId) void quoting.renew()
       // Vouchers and the buyer must not carry over to the next customer.
       const hasLeft = isTillInUse(before) && !isTillInUse(now)
-      if (hasLeft && (now.vouchers.length > 0 || now.buyer))
-        useTill.setState({ vouchers: [], buyer: undefined })
+      if (hasLeft && (now.vouchers.length > 0 || now.buyer || now.language))
+        useTill.setState({ vouchers: [], buyer: undefined, language: undefined })
     }),
   ]
 }

@@ -3,6 +3,7 @@ import { create } from 'zustand'
 import { id, newId } from '#shared/domain/ids'
 import type { TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
+import { type Language, language } from '#shared/languages/index'
 import { type Undo, undone } from './after-sale/undo'
 import { devicePayment, lastWord } from './payment/device-payment'
 import { attempt, type LastSale, lastSale, openSale, type Sale } from './payment/sale'
@@ -31,6 +32,8 @@ export interface TillState {
   vouchers: readonly string[]
   /** The order's buyer; a walk-up sale needs none. */
   buyer: { username: string; name: string } | undefined
+  /** The language of this customer's tickets, unless it is the house's. */
+  language: Language | undefined
   /** The undo of the last sale, pending or done. */
   undo: Undo | undefined
 }
@@ -45,6 +48,7 @@ export const emptyTill: TillState = {
   lastSale: undefined,
   vouchers: [],
   buyer: undefined,
+  language: undefined,
   undo: undefined,
 }
 
@@ -58,6 +62,7 @@ const remembered = z.object({
   lastSale: lastSale.optional(),
   vouchers: z.array(id).default([]),
   buyer: z.object({ username: z.string(), name: z.string() }).optional(),
+  language: language.optional(),
   device: devicePayment.optional(),
   word: lastWord.optional(),
   undo: undone.optional(),
@@ -79,7 +84,7 @@ export function createTillStore(memory: TillMemory) {
 export type TillStore = ReturnType<typeof createTillStore>
 
 function toRemember(state: TillState): z.input<typeof remembered> {
-  const { basketId, orderId, picks, lastSale, vouchers, buyer, undo } = state
+  const { basketId, orderId, picks, lastSale, vouchers, buyer, language, undo } = state
   const kept = {
     basketId,
     orderId,
@@ -87,6 +92,7 @@ function toRemember(state: TillState): z.input<typeof remembered> {
     lastSale,
     vouchers: [...vouchers],
     buyer,
+    language,
     ...moneyOf(state),
   }
   // An unconfirmed undo is not stored: after a reload the cashier starts it again.
@@ -113,8 +119,19 @@ function moneyOf({ sale }: TillState): Partial<z.input<typeof remembered>> {
 function recall(memory: TillMemory): TillState {
   const kept = recalled(memory, storageName, remembered)
   if (!kept) return emptyTill
-  const { basketId, orderId, picks, lastSale, vouchers, buyer, undo, ...money } = kept
-  return { ...emptyTill, basketId, orderId, picks, lastSale, vouchers, buyer, undo, sale: saleOf(money) }
+  const { basketId, orderId, picks, lastSale, vouchers, buyer, language, undo, ...money } = kept
+  return {
+    ...emptyTill,
+    basketId,
+    orderId,
+    picks,
+    lastSale,
+    vouchers,
+    buyer,
+    language,
+    undo,
+    sale: saleOf(money),
+  }
 }
 
 function saleOf({
@@ -159,6 +176,7 @@ export const nextCustomer = {
   asked: [],
   vouchers: [],
   buyer: undefined,
+  language: undefined,
 }
 
 /** Reads `name` from `memory`. Drops a value that this version cannot parse: the terminal settles its own orders. */

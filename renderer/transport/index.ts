@@ -39,3 +39,8 @@ export const useConnection = connection.state
 
 /** Opens the connection and keeps it open for the life of the page. */
 export const startConnection = connection.start
+
+/** Gives the page another way than to its own terminal. The gallery calls it before the page starts. */
+export function connectBy(open: OpenLine): void {
+  way = open
+}

@@ -1,5 +1,5 @@
 import { newUser } from '#shared/contract/session'
-import { accountText } from './text/account'
+import { accountText } from './text'
 import { textProblem } from './text-problem'
 
 /** An account while it is being typed. */

@@ -1,6 +1,6 @@
 import { TextField } from './field'
 import { Select } from './select'
-import { approvalText } from './text/approval'
+import { approvalText } from './text'
 
 /** The fields for a supervisor and their PIN, added to a cashier's form. */
 export function ApprovalFields(props: {

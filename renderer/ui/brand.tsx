@@ -1,4 +1,4 @@
-import { commonText } from './text/common'
+import { commonText } from './text'
 /** The logo, a checked ticket. Decorative: the name is written beside it. */
 export function BrandMark({ size = 24 }: { size?: number }) {
   return (

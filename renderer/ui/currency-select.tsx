@@ -1,7 +1,8 @@
 import { currencyCodes } from '#shared/domain/currencies'
 import { Select } from './select'
+import { format } from './text'
 
-const names = new Intl.DisplayNames('en', { type: 'currency' })
+const names = new Intl.DisplayNames(format.locale, { type: 'currency' })
 const options = currencyCodes.map(code => ({
   value: code,
   label: `${code} · ${names.of(code) ?? code}`,

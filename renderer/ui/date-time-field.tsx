@@ -1,9 +1,9 @@
 import { instantAt, localAt } from '#shared/domain/local-time'
-import { readLocal } from '#shared/domain/typed-time'
 import { dayAndYear, timeOfDay, weekday } from './dates'
 import type { TextFieldProps } from './field'
-import { commonText } from './text/common'
+import { commonText } from './text'
 import { TypedDay } from './typed-day'
+import { readTyped } from './typed-moment'
 
 /**
  * A date and time on the venue's clock (`2026-11-20T19:30`); `instantAt` reads the value. Unreadable text is passed on
@@ -21,7 +21,7 @@ export function DateTimeField({ timeZone, ...field }: TextFieldProps & { timeZon
           ? value
           : `${weekday(instant, timeZone)} ${dayAndYear(instant, timeZone)}, ${timeOfDay(instant, timeZone)}`
       }
-      read={typed => readLocal(typed, localAt(Date.now(), timeZone), instant === undefined ? '' : value)}
+      read={typed => readTyped(typed, localAt(Date.now(), timeZone), instant === undefined ? '' : value)}
       day={instant === undefined ? '' : value.slice(0, 10)}
       hint={hint ?? commonText.clockOf(zoneName(timeZone))}
     />

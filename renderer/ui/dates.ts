@@ -1,54 +1,46 @@
+import { format as english } from '#shared/languages/en/format'
+import { commonText, format } from './text'
+
 /** English as it is written with the day before the month and a 24-hour clock. */
-const locale = 'en-GB'
 
-const formats = new Map<string, Intl.DateTimeFormat>()
-
-function format(instant: string | number, timeZone: string, options: Intl.DateTimeFormatOptions): string {
-  const name = `${timeZone} ${Object.entries(options).flat().join(' ')}`
-  let known = formats.get(name)
-  if (!known) {
-    known = new Intl.DateTimeFormat(locale, { ...options, timeZone })
-    formats.set(name, known)
-  }
-  return known.format(typeof instant === 'string' ? Date.parse(instant) : instant)
-}
+const { date } = format
 
 // Every function below takes an instant (ISO text, or epoch milliseconds) and the IANA zone to show it in.
 
 /** `19:30` */
 export function timeOfDay(instant: string | number, timeZone: string): string {
-  return format(instant, timeZone, { hour: '2-digit', minute: '2-digit' })
+  return date(instant, timeZone, { hour: '2-digit', minute: '2-digit' })
 }
 
 /** `18:42:09` */
 export function clockTime(instant: string | number, timeZone: string): string {
-  return format(instant, timeZone, { hour: '2-digit', minute: '2-digit', second: '2-digit' })
+  return date(instant, timeZone, { hour: '2-digit', minute: '2-digit', second: '2-digit' })
 }
 
 /** `Fri 20 Nov` */
 export function shortDay(instant: string | number, timeZone: string): string {
-  return format(instant, timeZone, { weekday: 'short', day: 'numeric', month: 'short' }).replace(',', '')
+  return date(instant, timeZone, { weekday: 'short', day: 'numeric', month: 'short' })
 }
 
 /** `Friday 20 November` */
 export function longDay(instant: string | number, timeZone: string): string {
-  return format(instant, timeZone, { weekday: 'long', day: 'numeric', month: 'long' }).replace(',', '')
+  return date(instant, timeZone, { weekday: 'long', day: 'numeric', month: 'long' })
 }
 
 /** `Fri` */
 export function weekday(instant: string | number, timeZone: string): string {
-  return format(instant, timeZone, { weekday: 'short' })
+  return date(instant, timeZone, { weekday: 'short' })
 }
 
 /** `20 Nov 2026` */
 export function dayAndYear(instant: string | number, timeZone: string): string {
-  return format(instant, timeZone, { day: 'numeric', month: 'short', year: 'numeric' })
+  return date(instant, timeZone, { day: 'numeric', month: 'short', year: 'numeric' })
 }
 
 /** `2026-11-20`: the same text for two instants of one day. */
 export function dayKey(instant: string | number, timeZone: string): string {
   const parts = { year: 'numeric', month: '2-digit', day: '2-digit' } as const
-  return format(instant, timeZone, parts).split('/').reverse().join('-')
+  return english.date(instant, timeZone, parts).split('/').reverse().join('-')
 }
 
 /** Whole days from the day of `from` to the day of `to`: 0 is the same day, 1 the next one. */
@@ -59,15 +51,16 @@ export function daysBetween(from: string | number, to: string | number, timeZone
 /** `Today`, `Tomorrow`, `Sunday` within a week, else `Fri 4 Dec`. */
 export function dayName(instant: string | number, now: number, timeZone: string): string {
   const days = daysBetween(now, instant, timeZone)
-  if (days === 0) return 'Today'
-  if (days === 1) return 'Tomorrow'
-  if (days > 1 && days < 7) return format(instant, timeZone, { weekday: 'long' })
+  if (days === 0) return commonText.today
+  if (days === 1) return commonText.tomorrow
+  if (days > 1 && days < 7) return date(instant, timeZone, { weekday: 'long' })
   return shortDay(instant, timeZone)
 }
 
 /** `today 19:30`, `tomorrow 11:00`, `Sun 22 Nov 18:00` */
 export function dayAndTime(instant: string | number, now: number, timeZone: string): string {
   const days = daysBetween(now, instant, timeZone)
-  const day = days === 0 ? 'today' : days === 1 ? 'tomorrow' : shortDay(instant, timeZone)
+  const day =
+    days === 0 || days === 1 ? dayName(instant, now, timeZone).toLowerCase() : shortDay(instant, timeZone)
   return `${day} ${timeOfDay(instant, timeZone)}`
 }

@@ -1,12 +1,11 @@
 import { type FormEvent, useState } from 'react'
-import { explain } from '#shared/domain/connection-test'
 import { readCode } from '#shared/domain/invitation-code'
 import { terminal } from '../transport'
 import { Callout } from './banner'
 import { Button } from './button'
 import { FailureCallout } from './failure-callout'
 import { TextField } from './field'
-import { joinText as text } from './text/join'
+import { explain, joinText as text } from './text'
 import { useAction } from './use-action'
 import { focusProblem } from './use-form'
 

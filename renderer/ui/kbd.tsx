@@ -1,5 +1,8 @@
 import type { ReactNode } from 'react'
 import { classes } from './classes'
+import { commonText } from './text'
+
+const caps: Record<string, string> = commonText.keyCaps
 
 /** The name of a key. `onFill` is for keys on a filled button. */
 export function Kbd({ children, onFill = false }: { children: ReactNode; onFill?: boolean }) {
@@ -10,7 +13,7 @@ export function Kbd({ children, onFill = false }: { children: ReactNode; onFill?
         onFill ? 'border-current/50' : 'border-line-strong bg-sunken text-ink-soft',
       )}
     >
-      {children}
+      {typeof children === 'string' ? children.replace(/\w+/g, name => caps[name] ?? name) : children}
     </kbd>
   )
 }

@@ -1,5 +1,5 @@
 import { instantAt, isSkipped } from '#shared/domain/local-time'
-import { commonText } from './text/common'
+import { commonText } from './text'
 
 /** The problem with a `DateTimeField`'s value, if any. An empty value is valid. */
 export function momentProblem(value: string, timeZone: string): string | undefined {

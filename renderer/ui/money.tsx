@@ -1,4 +1,4 @@
-import { formatMoney } from '#shared/domain/money'
+import { formatMoney } from './text'
 
 /** An amount, never broken over two lines. `short` drops decimals that are zero. */
 export function Money({

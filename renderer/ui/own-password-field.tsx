@@ -1,8 +1,8 @@
 import type { Ref } from 'react'
 import { isRefusal } from '#shared/errors/refusals'
 import { TextField } from './field'
+import { ownPasswordText } from './text'
 import { failureSentence } from './text/failures'
-import { ownPasswordText } from './text/own-password'
 import type { ActionState } from './use-action'
 
 interface OwnPasswordFieldProps {

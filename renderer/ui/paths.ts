@@ -12,3 +12,5 @@ export const backupsPath = '/cluster/backups'
 
 /** The address at which admins see what the cluster has at a key. */
 export const keyPath = (key: string) => `/admin/keyspace?key=${encodeURIComponent(key)}`
+
+export const setupPath = '/manage/setup'

@@ -1,5 +1,5 @@
-import { formatMoney, likelyTenders } from '#shared/domain/money'
-import { cashText } from './text/cash'
+import { likelyTenders } from '#shared/domain/money'
+import { cashText, formatMoney } from './text'
 
 /** An amount that a customer may hand over, and its change. */
 export interface Tender {

@@ -2,7 +2,7 @@ import { CalendarDays } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { classes } from './classes'
 import { TextField, type TextFieldProps } from './field'
-import { commonText } from './text/common'
+import { commonText } from './text'
 
 export interface TypedDayProps extends TextFieldProps {
   /** The formatted value, shown while the user is not typing. */

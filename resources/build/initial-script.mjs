@@ -25,7 +25,7 @@ export function initialScriptLimit() {
 }
 
 /**
- * The entries and everything they import at once.
+ * The entries, the `start` chunk that follows the language, and everything they import at once.
  * @param {import('vite').Rollup.OutputBundle} bundle
  */
 export function initialChunks(bundle) {
@@ -36,6 +36,22 @@ export function initialChunks(bundle) {
     found.set(name, chunk)
     for (const imported of chunk.imports) add(imported)
   }
-  for (const [name, part] of Object.entries(bundle)) if (part.type === 'chunk' && part.isEntry) add(name)
+  for (const [name, part] of Object.entries(bundle))
+    if (part.type === 'chunk' && (part.isEntry || part.name === 'start')) add(name)
   return [...found.values()]
+}
+
+/**
+ * Puts the initial JavaScript into two chunks: what runs before the language is loaded, and the counter. Left alone, the
+ * bundler makes fifty, which compress worse.
+ * @returns {string | null} the chunk's name; null for a module that is loaded later
+ */
+export function initialChunkOf(id, context) {
+  const importers = new Set([id])
+  for (const each of importers)
+    for (const importer of context.getModuleInfo(each)?.importers ?? []) importers.add(importer)
+  const isBelow = file =>
+    [...importers].some(each => each.replaceAll('\\', '/').endsWith(`/renderer/${file}`))
+  if (isBelow('main.ts')) return 'first'
+  return isBelow('start.tsx') ? 'start' : null
 }

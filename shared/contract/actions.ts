@@ -140,6 +140,7 @@ const peopleActions = {
     newPassword: z.boolean(),
   }),
   'password-changed': nothing,
+  'language-chosen': z.object({ language: text }),
   'password-given': nothing,
   'pin-set': nothing,
   'pin-last-try': z.object({ wrong: number }),
@@ -149,6 +150,7 @@ const peopleActions = {
 const folder = z.object({ folder: text.nullable() })
 
 const houseActions = {
+  'languages-set': z.object({ books: text, tickets: text }),
   'house-set': z.object({ from: houseSettings.nullable(), to: houseSettings }),
   'house-raised': fromTo(number),
   'selling-set': fromTo(sellingSettings),

@@ -153,6 +153,10 @@ export const paperContract = {
     .input(z.strictObject({}))
     .output(z.looseObject({}))
     .errors(refusing('NO_PRINTER')),
+  /** Prints a ticket that admits nobody. A till without a printer answers with it as a PDF. */
+  testTicket: reads('cashier')
+    .input(z.strictObject({}))
+    .output(z.looseObject({ base64: z.string().optional() })),
   /** Opens the drawer without a sale, after recording the request in the audit trail. */
   openDrawer: writes('cashier')
     .input(z.strictObject({ operationId: id, reason: z.string().trim().min(1).max(300) }))
@@ -186,3 +190,6 @@ export const paperContract = {
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
 }
+
+/** The test ticket's code. Its end has the characters that a scanner with a wrong keyboard layout gets wrong. */
+export const testTicketCode = 'TESTTICKET-YZ-AQ-0123'

@@ -35,10 +35,24 @@ const finding = z.looseObject({
 })
 export type ReadinessFinding = z.infer<typeof finding>
 
+const computer = z.looseObject({
+  /** The system says that it sets its clock from the network. */
+  isClockSet: z.boolean(),
+  freeBytes: z.number(),
+  hasRoom: z.boolean(),
+  /** A firewall that may be on, with the command that lets a till in, or the program to allow. */
+  firewall: z
+    .looseObject({ name: z.string(), command: z.string().optional(), program: z.string().optional() })
+    .optional(),
+})
+export type Computer = z.infer<typeof computer>
+
 /** "Ready to open the doors?" */
 export const readinessContract = {
   /** Runs all checks at once, within three seconds, even without a quorum. */
   look: reads('manager')
     .input(z.strictObject({}))
     .output(z.looseObject({ at: z.iso.datetime(), findings: z.array(finding) })),
+  /** What this computer's own settings would stop. */
+  computer: reads('manager').input(z.strictObject({})).output(computer),
 }

@@ -5,6 +5,7 @@ import { id, nameId } from '../domain/ids'
 import { amountMinor, priceMinor } from '../domain/money'
 import { order, ticketLine } from '../domain/order'
 import { refusing } from '../errors/refusals'
+import { language } from '../languages'
 import { approval } from './approvals'
 import { phoneNumber } from './customers'
 import { invoiceTo } from './invoices'
@@ -97,6 +98,8 @@ const fromBasket = z.strictObject({
   basketId: id,
   orderId: id,
   buyer: nameId.optional(),
+  /** The language of the tickets; the house's unless given. */
+  language: language.optional(),
   /** Voucher codes, in the order in which they apply. */
   vouchers: z.array(nameId).max(5).optional(),
   /** A supervisor's approval of complimentary tickets, `about` the order. */
@@ -252,6 +255,7 @@ export const sellingContract = {
         orderId: id,
         wanted: z.array(wanted).min(1).max(40),
         expectedMinor: amountMinor,
+        language: language.optional(),
         payments: z.array(tender).min(1).max(10),
         approval: approval.optional(),
       }),

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { id, nameId } from '../domain/ids'
 import { role } from '../domain/roles'
 import { refusing } from '../errors/refusals'
+import { language } from '../languages'
 import { reads, writes } from './procedure'
 
 /** An existing password, which may be shorter than today's minimum. */
@@ -17,7 +18,12 @@ export const newUser = z.strictObject({
   password: newPassword,
 })
 
-export const sessionUser = z.looseObject({ username: z.string(), name: z.string(), role })
+export const sessionUser = z.looseObject({
+  username: z.string(),
+  name: z.string(),
+  role,
+  language: z.string().optional(),
+})
 export type SessionUser = z.infer<typeof sessionUser>
 
 /** `token` lets the same page go on after its connection broke; it lives as long as this process or until sign-out. */
@@ -51,6 +57,11 @@ export const sessionContract = {
     .input(z.strictObject({ operationId: id, present: presentPassword, password: newPassword }))
     .output(z.looseObject({}))
     .errors(refusing('PASSWORD_WRONG', 'SIGN_IN_PAUSED', 'EDITED_MEANWHILE')),
+  /** The language of one's own screens, at every till. */
+  setLanguage: writes('signed-in')
+    .input(z.strictObject({ language }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
 
   /** The very first admin of an empty cluster. */
   setUp: writes('anyone').input(newUser).output(session).errors(refusing('ALREADY_SET_UP')),

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { cardDeviceKind } from '../domain/card-device'
+import { houseLanguages } from '../domain/house-languages'
 import { id } from '../domain/ids'
 import { isTimeZone } from '../domain/local-time'
 import { currency, priceMinor } from '../domain/money'
@@ -93,5 +94,10 @@ export const settingsContract = {
   setSelling: writes('manager')
     .input(z.strictObject({ seen: sellingSettings, wanted: sellingSettings }))
     .output(z.looseObject(sellingSettings.shape))
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** The languages of the house's books and tickets, and its own names in each. */
+  setLanguages: writes('manager')
+    .input(z.strictObject({ seen: houseLanguages.strict(), wanted: houseLanguages.strict() }))
+    .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
 }

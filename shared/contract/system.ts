@@ -1,6 +1,8 @@
 import { z } from 'zod'
 import { cardDeviceKind } from '../domain/card-device'
 import { charges } from '../domain/charges'
+import { connectionProblem } from '../domain/connection-test'
+import { houseLanguages } from '../domain/house-languages'
 import { role } from '../domain/roles'
 import { finding } from './cluster'
 import { feedOf, reads, resume } from './procedure'
@@ -16,6 +18,7 @@ const welcome = z.looseObject({
   /** When the house's day of sales begins, such as `04:00`. */
   businessDayStartsAt: z.string().optional(),
   charges,
+  languages: houseLanguages.optional(),
   /** The card device of this till. */
   cardDevice: cardDeviceKind.optional(),
   /** Nobody can sign in yet: the page offers to make the first admin, or to load the demonstration. */
@@ -32,6 +35,8 @@ const node = z.looseObject({
   version: z.string().optional(),
   /** The etcd client's error message, if the node does not answer. */
   problem: z.string().optional(),
+  /** The same as a code, where a connection test found it. */
+  cause: connectionProblem.optional(),
   /** The problems of a node that does answer. */
   findings: z.array(finding).optional(),
 })

@@ -14,6 +14,7 @@ export const userSummary = z.looseObject({
   email: z.string().optional(),
   role,
   state,
+  language: z.string().optional(),
 })
 export type UserSummary = z.infer<typeof userSummary>
 

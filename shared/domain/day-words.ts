@@ -1,3 +1,4 @@
+import { inEnglish } from '../languages/all'
 import { joined } from './folded'
 import { localAt } from './local-time'
 
@@ -34,13 +35,16 @@ function testOf(typed: string, today: string): Test | undefined {
  * @returns the other words, and whether an event is on then; undefined where no word names a day or a time
  */
 export function daysNamed(typed: string, nowMs: number, timeZone: string) {
+  // Short words such as the German `so` and `do` are too common in titles.
+  const testFor = (word: string) =>
+    (word.length < 3 ? [word] : inEnglish(word)).map(read => testOf(read, today)).find(Boolean)
   const local = (ms: number) => localAt(ms, timeZone).split('T')
   const [today = ''] = local(nowMs)
   const words = typed.trim().split(/[\s,]+/)
-  const tests = words.flatMap(word => testOf(word, today) ?? [])
+  const tests = words.flatMap(word => testFor(word) ?? [])
   if (tests.length === 0) return undefined
   return {
-    rest: words.filter(word => !testOf(word, today)).join(' '),
+    rest: words.filter(word => !testFor(word)).join(' '),
     isOn({ start, end = start }: { start: string; end?: string | undefined }): boolean {
       const [first = '', time = ''] = local(Date.parse(start))
       const [last = ''] = local(Date.parse(end))

@@ -1,8 +1,6 @@
 import { z } from 'zod'
 
 interface OrderState {
-  /** What screens, papers and exports call it. */
-  word: string
   /** The state of the order's claims; `none` where its places are free again. */
   keepsPlacesAs: 'reservation' | 'sale' | 'none'
   /** The customer has yet to pay its total. */
@@ -13,13 +11,13 @@ interface OrderState {
 
 /** What each state of an order means. The audit has a table of its own, so that it finds a mistake in this one. */
 export const orderStates = {
-  paying: { word: 'Waiting for payment', keepsPlacesAs: 'reservation', owes: true, isRevenue: false },
-  reserved: { word: 'Reserved', keepsPlacesAs: 'reservation', owes: true, isRevenue: false },
-  sold: { word: 'Sold', keepsPlacesAs: 'sale', owes: false, isRevenue: true },
-  released: { word: 'Released', keepsPlacesAs: 'none', owes: false, isRevenue: false },
-  void: { word: 'Void', keepsPlacesAs: 'none', owes: false, isRevenue: true },
+  paying: { keepsPlacesAs: 'reservation', owes: true, isRevenue: false },
+  reserved: { keepsPlacesAs: 'reservation', owes: true, isRevenue: false },
+  sold: { keepsPlacesAs: 'sale', owes: false, isRevenue: true },
+  released: { keepsPlacesAs: 'none', owes: false, isRevenue: false },
+  void: { keepsPlacesAs: 'none', owes: false, isRevenue: true },
   /** A state of a later release. This release shows such an order, and never changes it. */
-  other: { word: 'Other', keepsPlacesAs: 'reservation', owes: false, isRevenue: true },
+  other: { keepsPlacesAs: 'reservation', owes: false, isRevenue: true },
 } as const satisfies Record<string, OrderState>
 
 export type OrderStateName = keyof typeof orderStates

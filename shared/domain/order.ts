@@ -39,19 +39,9 @@ export const ticketLine = place.extend({
 })
 export type TicketLine = z.infer<typeof ticketLine>
 
-/** The ways to pay, as screens, papers and exports call them. */
-export const methodWords = {
-  cash: 'Cash',
-  card: 'Card',
-  voucher: 'Voucher',
-  gift: 'Gift card',
-  invoice: 'Invoice',
-  transfer: 'Transfer',
-  /** A payment method from a later release. */
-  other: 'Other',
-}
-export type PaymentMethod = keyof typeof methodWords
-export const paymentMethod = z.enum(Object.keys(methodWords) as PaymentMethod[])
+/** The ways to pay. `other` is one from a later release. */
+export const paymentMethod = z.enum(['cash', 'card', 'voucher', 'gift', 'invoice', 'transfer', 'other'])
+export type PaymentMethod = z.infer<typeof paymentMethod>
 
 /**
  * `amountMinor` is what the payment settles; for cash `tenderedMinor` was handed over and the difference given back.
@@ -172,6 +162,8 @@ export const order = z.looseObject({
   sellerName: z.string(),
   shiftId: id.optional(),
   buyer: nameId.optional(),
+  /** The language of its tickets, where the guest wanted another one than the house's. */
+  language: z.string().max(20).optional(),
   startedAt: instant,
   settledAt: instant.optional(),
   /** The terminal that took the money, where it is not the one that made the order. */

@@ -1,7 +1,7 @@
 import type { SchemaElement } from 'hyparquet-writer'
 import type { ReportValue } from '../contract/reports'
 import type { ToldReport } from './report-sheet'
-import { columnsOf, type ReportColumnKind, reports } from './reports'
+import { columnsOf, type ReportColumnKind } from './reports'
 
 /** How Parquet stores a column: the suffix of its name, its type, and the conversion of its values. */
 interface Stored {
@@ -40,7 +40,12 @@ export async function parquetOf(report: ToldReport): Promise<ArrayBuffer> {
   }))
   if (columnsOf(name).some(({ kind }) => kind === 'money'))
     columns.push({ name: 'currency', type: text.type, data: rows.map(() => currency) })
-  const about = { question: reports[name].question, when, revision: String(revision), at }
+  const about = {
+    question: report.books.booksText.reports[name].question,
+    when,
+    revision: String(revision),
+    at,
+  }
   return parquetWriteBuffer({
     schema: [
       { name: 'root', num_children: columns.length },

@@ -1,11 +1,13 @@
 import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import writeWorkbook from 'write-excel-file/universal'
+import { catalogues } from '../languages/all'
 import { sheetOf, type ToldReport } from './report-sheet'
 
 const told: ToldReport = {
   name: 'by-event',
   rows: [],
+  books: catalogues.en,
   currency: 'EUR',
   timeZone: 'Europe/Dublin',
   when: 'Today, Fri 20 Nov',

@@ -1,5 +1,6 @@
 import type { Faker } from '@faker-js/faker'
 import type { Area, Event, Price, TicketType } from '#shared/domain/event'
+import { seatLabel } from '#shared/domain/place-label'
 import type { Entry } from '../../cluster/bulk'
 import type { Random } from '../../demo/random'
 import { keyspace } from '../../keyspace'
@@ -128,7 +129,7 @@ function seatedHouse({ eventId }: Event, { venue, hall }: House, settings: Setti
       place(index) {
         const seat = ofZone[index]
         if (!seat) throw new RangeError(`zone ${zone} has no seat ${index}`)
-        return { slot: seat.slot, placeLabel: `Row ${seat.row}, seat ${seat.label}` }
+        return { slot: seat.slot, placeLabel: seatLabel(seat.row, seat.label) }
       },
     }
   })

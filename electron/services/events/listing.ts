@@ -2,6 +2,7 @@ import type { EventChoices, ManagedEvent } from '#shared/contract/make-events'
 import { isListed } from '#shared/domain/event'
 import type { Section } from '#shared/domain/venue'
 import { eventRow, type ReplicaState, settingOf, venueOf } from '../../replica'
+import { firstNames } from '../first-names'
 
 /** One page of drafts (the next first) or of past events (the latest first). */
 export function listEvents(
@@ -30,11 +31,12 @@ export function eventChoices(state: ReplicaState): EventChoices {
     currency: settingOf(state, 'venue')?.currency ?? events[0]?.currency ?? 'EUR',
     types: sorted([...names('eventTypes'), ...events.map(({ type }) => type)]),
     locations: sorted([...names('locations'), ...events.map(({ location }) => location)]),
-    priceTypes: priceTypes?.map(({ priceType, name }) => ({ priceType, name })) ?? [
-      { priceType: 'adult', name: 'Adult' },
-      { priceType: 'child', name: 'Child' },
-      { priceType: 'concession', name: 'Concession' },
-    ],
+    priceTypes:
+      priceTypes?.map(({ priceType, name }) => ({ priceType, name })) ??
+      (['adult', 'child', 'concession'] as const).map(priceType => ({
+        priceType,
+        name: firstNames(state)[priceType],
+      })),
     sections: sections.map(({ value }) => ({
       sectionId: value.sectionId,
       name: value.name,

@@ -1,3 +1,4 @@
+import { inEnglish } from '#shared/languages/all'
 import type { NumberKind } from './trail'
 
 /** One way of understanding what somebody typed or scanned. `terminal` as it was typed; this one when absent. */
@@ -27,7 +28,9 @@ export function readingsOf(text: string): Reading[] {
     readings.push({ by: 'number', kind, terminal: number[1] ?? number[2], n: Number(number[4]) })
   // `T03-000123` is nobody's name and no seat.
   if (readings.length > 0 && terminalLike.test(number?.[1] ?? '')) return readings
-  const seat = seatForm.exec(asked)
+  const seat = inEnglish(asked)
+    .map(read => seatForm.exec(read))
+    .find(Boolean)
   if (seat && isSeat(seat))
     readings.push({
       by: 'seat',

@@ -26,7 +26,7 @@ import { linesAt, stepPaper } from './step-paper'
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
 export interface Paper
   extends Pick<Documents, 'pdf'>,
-    Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys'>,
+    Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PaperDesk, PaperDesk>
   /**
@@ -102,6 +102,12 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       jobId: `${order.orderId}.sale`,
       receipt: printsReceipt,
     })
+  const printTest = (render: () => Promise<Uint8Array>) =>
+    void spool
+      .once(render)
+      .catch((error: unknown) =>
+        log.error({ 'event.action': 'print-failed', err: error }, 'could not print a test page'),
+      )
   const notPrinted = ({ orderId }: { orderId: string }, error: unknown) =>
     log.error({ 'event.action': 'print-failed', 'order.id': orderId, err: error }, 'could not print an order')
 
@@ -188,11 +194,14 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     },
     testPage() {
       const { widthMm } = requirePrinter()
-      spool
-        .once(() => documents.testPage(widthMm))
-        .catch((error: unknown) =>
-          log.error({ 'event.action': 'print-failed', err: error }, 'could not print a test page'),
-        )
+      printTest(() => documents.testPage(widthMm))
+    },
+    async testTicket() {
+      const widthMm = settings.current?.widthMm
+      const bytes = await documents.testTicket(instantOf(clock), widthMm)
+      if (!widthMm) return { base64: Buffer.from(bytes).toString('base64') }
+      printTest(async () => bytes)
+      return {}
     },
     async openDrawer(by, { operationId, reason }) {
       requirePrinter()

@@ -6,7 +6,7 @@ import type { Checks } from '.'
 
 const gigabyte = 1_000_000_000
 /** An embedded node's data may grow to 4 GB, and a full disk stops it. */
-const wanted = { enough: 5 * gigabyte, least: gigabyte }
+export const diskWanted = { enough: 5 * gigabyte, least: gigabyte }
 
 /** Checks this computer and its devices. */
 export function tillChecks(till: {
@@ -19,7 +19,7 @@ export function tillChecks(till: {
   return {
     async disk() {
       const figure = await freeBytes(till.dataDir)
-      const is = figure < wanted.least ? 'not-ready' : figure < wanted.enough ? 'mind' : 'ready'
+      const is = figure < diskWanted.least ? 'not-ready' : figure < diskWanted.enough ? 'mind' : 'ready'
       return { is, figure }
     },
     async printer() {

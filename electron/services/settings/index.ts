@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Service } from '#shared/contract/service'
 import type { HouseSettings, SellingSettings } from '#shared/contract/settings'
 import { usualDayStart } from '#shared/domain/business-day'
+import { allEnglish } from '#shared/domain/house-languages'
 import type { Venue } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
 import { put, unchanged } from '../../cluster/txn'
@@ -121,6 +122,21 @@ export function createSettings(options: SettingsOptions): Settings {
         }
       })
       return settled
+    },
+
+    async setLanguages(by, { seen, wanted }) {
+      const { venueId } = await chosenHouse(options)
+      const edit = { kind: config.venue, key: config.venue.key(), by, what: 'languages' }
+      await editRecord(options, edit, stored => {
+        const languages = withChangedFields(edit.what, { now: stored?.languages ?? allEnglish, seen, wanted })
+        if (!languages) return { value: stored }
+        const { books, tickets } = languages
+        return {
+          value: { venueId, ...stored, languages },
+          action: 'languages-set',
+          detail: { books, tickets },
+        }
+      })
     },
 
     async setSelling(by, { seen, wanted }) {

@@ -1,5 +1,7 @@
 import type { SummariesState, SummaryProblem } from '#shared/contract/summaries'
+import type { Welcome } from '#shared/contract/system'
 import { businessDays } from '#shared/domain/business-day'
+import { languageFor } from '#shared/domain/house-languages'
 import type { Connection } from '../../cluster/model'
 import { type Told, toldState } from '../../replica'
 import type { Warehouse } from '../../warehouse'
@@ -30,7 +32,7 @@ const settledMs = 5 * 60_000
 
 interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {
   folder: string | undefined
-  house(): { timeZone: string; businessDayStartsAt?: string | undefined }
+  house(): Pick<Welcome, 'timeZone' | 'businessDayStartsAt' | 'languages'>
   written: Kept<Written>
   connection: Pick<Connection, 'range'>
   warehouse: Pick<Warehouse, 'writeSummary' | 'state' | 'changed'>
@@ -59,8 +61,14 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
 
   /** @returns why it was not written */
   async function write(into: string, day: number): Promise<SummaryProblem | undefined> {
-    const { timeZone } = house()
-    const plan = { folder: into, day: dayText(day), timeZone, by: terminalId }
+    const { timeZone, languages } = house()
+    const plan = {
+      folder: into,
+      day: dayText(day),
+      timeZone,
+      language: languageFor('books', languages),
+      by: terminalId,
+    }
     try {
       await copyIsThere()
       const problem = await warehouse.writeSummary(plan)

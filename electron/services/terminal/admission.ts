@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { explain, type NodeTest } from '#shared/domain/connection-test'
+import type { NodeTest } from '#shared/domain/connection-test'
+import { connectionText } from '#shared/languages/en/index'
 import type { ClusterAccess } from '../../cluster/access/model'
 import { isAdmitted, testConnection } from '../../cluster/connection-test'
 import type { Log } from '../../logging/log'
@@ -48,13 +49,13 @@ function atInviter({ problem, ...test }: NodeTest, isShutOut: boolean): NodeTest
 }
 
 function nodeOf({ endpoint, version, problem }: NodeTest) {
-  const { what, next } = problem ? explain(problem) : { what: '', next: '' }
+  const words = problem && connectionText.problems[problem.code]
   return {
     name: new URL(endpoint).host,
     endpoint,
     answers: !problem,
     leader: false,
     ...(version !== undefined && { version }),
-    ...(problem && { problem: `${what} ${next}` }),
+    ...(words && { problem: `${words.what(problem.detail)} ${words.next}`, cause: problem }),
   }
 }

@@ -26,6 +26,7 @@ export interface NewUser {
 /** The users who may use this terminal, and their sessions. */
 export interface Users
   extends Pick<Sessions, 'whoIs' | 'standing' | 'signOut'>,
+    Service<'session', 'setLanguage', SessionUser>,
     Service<'users', 'create' | 'change', SessionUser> {
   /** @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED` */
   signIn(username: string, password: string): Promise<{ token: string; user: SessionUser }>
@@ -90,6 +91,14 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
     },
 
     change: (by, change) => changeStaff(options, by, change),
+
+    async setLanguage(by, { language }) {
+      await editUser(options, {
+        username: by.username,
+        by,
+        change: user => ({ value: { ...user, language }, action: 'language-chosen', detail: { language } }),
+      })
+    },
 
     async confirm({ username }, password) {
       if (!(await recognised(username, password))) throw new Refusal('PASSWORD_WRONG', {})

@@ -41,7 +41,7 @@ export function createSessions(replica: Replica): Sessions {
     if (!now && role === 'customer') return
     if (now?.state !== 'active') return end(token, 'disabled')
     if (!passwords.has(replica.state.passwords.get(username) ?? '')) return end(token, 'password-changed')
-    const user = { username, name: now.name, role: now.role }
+    const user = { username, name: now.name, role: now.role, language: now.language }
     if (!isDeepStrictEqual(user, before.user)) told.set({ is: 'open', user })
   }
 
@@ -51,9 +51,9 @@ export function createSessions(replica: Replica): Sessions {
 
   const standing = (token: string) => sessions.get(token)?.told
   return {
-    open({ username, name, role, passwordHash }, revision) {
+    open({ username, name, role, language, passwordHash }, revision) {
       const token = randomBytes(24).toString('base64url')
-      const user = { username, name, role }
+      const user = { username, name, role, language }
       const session: Session = {
         since: revision,
         passwords: new Set([passwordMark(passwordHash)]),

@@ -1,6 +1,6 @@
 import type { HouseMoment } from '#shared/domain/business-day'
 import type { Order, OrderStep } from '#shared/domain/order'
-import { methodWords } from '#shared/domain/order'
+import { paymentMethod } from '#shared/domain/order'
 import { dueBackMinor, keptLines, nameOn } from '#shared/domain/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/domain/order-states'
 import type { OrderRow, PaymentRow, ReservationRow, TicketRow } from '../schema/tables'
@@ -115,7 +115,7 @@ function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
       currency: order.currency,
       payment_id: id,
       direction: amountMinor < 0 ? 'out' : 'in',
-      method: Object.hasOwn(methodWords, paid.method) ? paid.method : 'other',
+      method: paymentMethod.options.includes(paid.method) ? paid.method : 'other',
       happened_at: when.at,
       day: when.day,
       weekday: when.weekday,

@@ -5,12 +5,14 @@ import { DuckDBInstance } from '@duckdb/node-api'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { parquetOf } from '#shared/domain/report-parquet'
 import type { ToldReport } from '#shared/domain/report-sheet'
+import { catalogues } from '#shared/languages/all'
 
 /* A report exported as Parquet, as another program reads it. */
 
 const told: ToldReport = {
   name: 'by-event',
   rows: [],
+  books: catalogues.en,
   currency: 'EUR',
   timeZone: 'Europe/Dublin',
   when: 'Today, Fri 20 Nov',

@@ -62,7 +62,7 @@ async function rowsOf(
     new RegExp(`\\$${parameter}\\b`).test(sql) ? [[parameter, value ?? null] as const] : [],
   )
   const answer = await reader.runAndReadAll(sql, Object.fromEntries(used))
-  const kinds = Object.values(reports[name].columns).map(({ kind }) => kind)
+  const kinds = Object.values(reports[name]).map(({ kind }) => kind)
   return answer.getRowsJS().map(row => row.map((value, at) => plain(value, kinds[at] ?? 'text')))
 }
 

@@ -108,7 +108,7 @@ it('tells of one event only what is its own', async () => {
 
 it('has an answer to every question, for a day without a sale too', async () => {
   for (const name of reportNames) {
-    const columns = Object.keys(reports[name].columns).length
+    const columns = Object.keys(reports[name]).length
     for (const filter of [{}, { from: '2001-01-01', until: '2001-01-01', eventId: 'nothing' }])
       for (const row of await read(name, filter)) expect(Object.keys(row), name).toHaveLength(columns)
   }

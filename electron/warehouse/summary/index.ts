@@ -9,9 +9,9 @@ import { problemOf, writeNew } from './write-new'
  */
 export async function writeSummary(
   read: WarehouseCalls['read'],
-  { folder, day, timeZone, by }: SummaryPlan,
+  { folder, day, timeZone, language, by }: SummaryPlan,
 ): Promise<SummaryProblem | undefined> {
-  const workbook = await workbookOf(await readDay(read, day), day, timeZone)
+  const workbook = await workbookOf(await readDay(read, day), day, timeZone, language)
   try {
     await writeNew(folder, `box-office ${day}.xlsx`, workbook, by)
     return undefined

@@ -1,6 +1,8 @@
 import type { ReportPage } from '#shared/contract/reports'
 import { sheetOf } from '#shared/domain/report-sheet'
 import type { ReportName } from '#shared/domain/reports'
+import { catalogues } from '#shared/languages/all'
+import type { Language } from '#shared/languages/index'
 import type { WarehouseCalls } from '../protocol'
 
 /** The sheets of a summary, in their order. */
@@ -34,12 +36,14 @@ export async function workbookOf(
   pages: readonly ReportPage[],
   day: string,
   timeZone: string,
+  language: Language,
 ): Promise<Uint8Array> {
   const { default: writeWorkbook } = await import('write-excel-file/universal')
-  const when = new Date(day).toLocaleDateString('en-GB', { dateStyle: 'full', timeZone: 'UTC' })
+  const books = catalogues[language]
+  const when = new Date(day).toLocaleDateString(books.format.locale, { dateStyle: 'full', timeZone: 'UTC' })
   const sheets = pages.flatMap(({ reports, ...page }, at) =>
     reports.map(({ name, rows }) => {
-      const sheet = sheetOf({ ...page, name, rows, when, timeZone })
+      const sheet = sheetOf({ ...page, name, rows, when, timeZone, books })
       return at === 0 ? sheet : { ...sheet, sheet: `${sheet.sheet} ${page.currency}` }
     }),
   )

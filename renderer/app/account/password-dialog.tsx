@@ -4,9 +4,8 @@ import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { floatingLook } from '../../ui/floating-look'
 import { closeOverlay } from '../../ui/overlay'
-import { commonText } from '../../ui/text/common'
+import { commonText, passwordText as text } from '../../ui/text'
 import { PasswordForm } from './password-form'
-import { accountText as text } from './text'
 
 /** The dialog for changing the user's own password, over any screen. It takes all keys while it is open. */
 export function PasswordDialog() {

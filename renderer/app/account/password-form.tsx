@@ -7,9 +7,8 @@ import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { closeOverlay } from '../../ui/overlay'
 import { isOwnPasswordWrong, OwnPasswordField } from '../../ui/own-password-field'
-import { ownPasswordText } from '../../ui/text/own-password'
+import { ownPasswordText, passwordText as text } from '../../ui/text'
 import { useForm } from '../../ui/use-form'
-import { accountText as text } from './text'
 
 const emptyDraft = { present: '', password: '', repeat: '' }
 type Draft = typeof emptyDraft

@@ -7,7 +7,7 @@ import { IconButton } from '../../ui/button'
 import { Dot } from '../../ui/chip'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
-import { appText } from '../text'
+import { appText } from '../../ui/text'
 import { type Alert, happened } from './happened'
 
 const shownForMs = 12_000

@@ -1,5 +1,5 @@
 import { stoppedPhases, type TerminalStatus } from '#shared/contract/system'
-import { appText } from '../text'
+import { appText } from '../../ui/text'
 import { warningsOf } from '../warnings'
 
 /** A message for the person who looks after the house, shown on any screen. */

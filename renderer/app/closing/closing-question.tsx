@@ -3,8 +3,8 @@ import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { floatingLook } from '../../ui/floating-look'
+import { closingText as text } from '../../ui/text'
 import { useAction } from '../../ui/use-action'
-import { closingText as text } from './text'
 
 const stayOpen = async () => void (await terminal.system.stayOpen({}))
 

@@ -1,13 +1,12 @@
 import { X } from 'lucide-react'
 import { type KeyGroup, type KeyRow, keyTable } from '../../features/counter/keys/key-table'
 import { capsOf } from '../../features/counter/keys/keys'
-import { counterText } from '../../features/counter/text'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
 import { Kbd } from '../../ui/kbd'
 import { closeOverlay } from '../../ui/overlay'
-import { appText } from '../text'
+import { appText, counterText } from '../../ui/text'
 
 const rows: readonly KeyRow[] = keyTable
 const groups: readonly KeyGroup[] = ['sell', 'places', 'basket', 'tender', 'everywhere']

@@ -1,12 +1,10 @@
-import { formatMoney } from '#shared/domain/money'
 import { useEvents } from '../../stores/events'
 import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { dayAndTime } from '../../ui/dates'
 import type { Finder } from '../../ui/finder'
 import { counterPath, orderPath, ordersFoundPath } from '../../ui/paths'
-import { commonText } from '../../ui/text/common'
-import { paletteText } from './text'
+import { commonText, formatMoney, paletteText } from '../../ui/text'
 
 /** Enough results of one kind to choose from; typing more narrows the search. */
 const mostOfAKind = 6

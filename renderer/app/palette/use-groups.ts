@@ -4,9 +4,9 @@ import { answersTo } from '#shared/domain/folded'
 import { possibleNow } from '../../features/counter/keys/commands'
 import { capsOf } from '../../features/counter/keys/keys'
 import { closeOverlay } from '../../ui/overlay'
+import { paletteText } from '../../ui/text'
 import type { Screen } from '../screens'
 import { finders } from './finders'
-import { paletteText } from './text'
 import { type Search, useFound } from './use-found'
 
 export interface Entry {

@@ -1,7 +1,7 @@
 import { terminal } from '../../transport'
 import { orderPath, ordersFoundPath } from '../../ui/paths'
+import { appText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
-import { appText } from '../text'
 
 /** Where a scanned code leads, or the sentence for one that leads nowhere. */
 export type Opened = { path: string } | { says: string }

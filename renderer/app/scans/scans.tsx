@@ -5,7 +5,7 @@ import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
 import { keepKeysForNextScreen, keysWaitFor } from '../../ui/next-screen'
-import { appText } from '../text'
+import { appText } from '../../ui/text'
 import { openScan } from './open-scan'
 import { useScans } from './use-scans'
 

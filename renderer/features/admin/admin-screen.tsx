@@ -1,10 +1,9 @@
 import { useUnreadable } from '../../stores/unreadable'
 import { Tag } from '../../ui/chip'
 import { SideScreen } from '../../ui/side-screen'
-import { count } from '../../ui/text/common'
+import { adminText, count } from '../../ui/text'
 import { KeyspacePage } from './keyspace/keyspace-page'
 import { SalesQueryPage } from './sales-query/sales-query-page'
-import { adminText } from './text'
 import { UnreadablePage } from './unreadable-page'
 import { UsersPage } from './users/users-page'
 

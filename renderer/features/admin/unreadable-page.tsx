@@ -8,8 +8,7 @@ import { Tag } from '../../ui/chip'
 import { Page } from '../../ui/page'
 import { keyPath } from '../../ui/paths'
 import { Table } from '../../ui/table'
-import { count } from '../../ui/text/common'
-import { adminText } from './text'
+import { adminText, count, translated } from '../../ui/text'
 
 const text = adminText.unreadable
 
@@ -41,7 +40,7 @@ export function UnreadablePage() {
             {
               id: 'detail',
               title: text.columns.detail,
-              cell: ({ detail }) => detail,
+              cell: ({ detail }) => translated(detail),
               className: 'text-ink-soft',
             },
             {

@@ -1,10 +1,10 @@
 import { SideScreen } from '../../ui/side-screen'
+import { clusterText } from '../../ui/text'
 import { AccessPage } from './access/access-page'
 import { BackupsPage } from './backups/backups-page'
 import { HealthPage } from './health/health-page'
 import { MaintenancePage } from './maintenance/maintenance-page'
 import { ProofPage } from './proof/proof-page'
-import { clusterText } from './text'
 import { TillsPage } from './tills/tills-page'
 
 /** The cluster's screen, for admins: a navigation with one page beside it. */

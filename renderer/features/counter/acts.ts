@@ -18,6 +18,7 @@ import { type Adding, noSuchPriceNotice, noticeOf, type Remedy } from '../../til
 import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
 import { mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
 import { type PlaceId, placeOf } from '../../till/rules/places'
+import { counterText, named } from '../../ui/text'
 import { type Choice, currentChoice } from './choice'
 import { useDesk } from './desk'
 import {
@@ -36,7 +37,6 @@ import { letGo } from './letting-go'
 import { finder } from './seating/find-seats'
 import { addSeats, groupSize, moveGroup, otherSeats, takeSeatAway } from './seating/seat-keys'
 import { typedNext, typedTender } from './tender/cash'
-import { counterText } from './text'
 import { sellingNow } from './use-selling'
 
 /* The cashier's actions, by key or pointer. Each reads the current stores, so quick keys never act on stale state. */
@@ -179,7 +179,7 @@ async function refusePrice(
   const priceTypes = Array<string>('count' in meant ? meant.count : 1).fill(priceType)
   const { elsewhere } = await finder()
   const found = elsewhere(choice, { ticketType: type.type, priceTypes, accessible: 0 }, [])
-  notify(noSuchPriceNotice(counterText.noSuchPrice(type.name, name), found))
+  notify(noSuchPriceNotice(counterText.noSuchPrice(named(type.name), named(name)), found))
 }
 
 function refuseToSell({ house }: Choice, type: TicketType, reason: NonNullable<Offer['whyNot']>) {

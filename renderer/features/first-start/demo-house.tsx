@@ -5,8 +5,8 @@ import { refreshWelcome, useTerminal } from '../../stores/terminal'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
+import { firstStartText as text, translated } from '../../ui/text'
 import { useAction } from '../../ui/use-action'
-import { firstStartText as text } from './text'
 
 async function loadDemo(): Promise<void> {
   try {
@@ -43,7 +43,7 @@ function Progress() {
   if (doing !== undefined && doing !== lastDoing) setLastDoing(doing)
   return (
     <p role="status" className="text-ink-soft">
-      {lastDoing ?? text.demoProgress(events)}
+      {lastDoing ? translated(lastDoing) : text.demoProgress(events)}
     </p>
   )
 }

@@ -1,18 +1,30 @@
+import { navigate } from 'wouter/use-hash-location'
+import { allEnglish } from '#shared/domain/house-languages'
 import { setUp } from '../../stores/session'
 import { refreshWelcome } from '../../stores/terminal'
+import { terminal } from '../../transport'
 import { type AccountDraft, accountProblems } from '../../ui/account'
 import { AccountFields } from '../../ui/account-fields'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
+import { setupPath } from '../../ui/paths'
+import { firstStartText as text } from '../../ui/text'
+import { language } from '../../ui/text/language'
 import { useForm } from '../../ui/use-form'
-import { firstStartText as text } from './text'
 
 const emptyDraft: AccountDraft = { name: '', username: '', password: '' }
 
 async function makeAdmin(draft: AccountDraft): Promise<void> {
   try {
+    // The first admin arrives there as soon as they are signed in.
+    navigate(setupPath)
     await setUp({ ...draft, name: draft.name.trim(), username: draft.username.trim() })
+    if (language !== allEnglish.books)
+      await terminal.settings.setLanguages({
+        seen: allEnglish,
+        wanted: { books: language, tickets: language, names: [] },
+      })
   } finally {
     // Also if somebody else set the house up first: this screen no longer applies then.
     await refreshWelcome()

@@ -1,15 +1,15 @@
 import { Brand } from '../../ui/brand'
 import { Card } from '../../ui/card'
 import { JoinForm } from '../../ui/join-form'
-import { joinText } from '../../ui/text/join'
+import { ComputerLanguage } from '../../ui/language-select'
+import { joinText, firstStartText as text } from '../../ui/text'
 import { DemoHouse } from './demo-house'
 import { FirstAdminForm } from './first-admin-form'
-import { firstStartText as text } from './text'
 
 /** An empty cluster: the first admin is made here, the till joins a house, or the demonstration is loaded. */
 export function FirstStartScreen() {
   return (
-    <main className="grid min-h-0 grow place-content-center-safe overflow-y-auto p-8">
+    <main className="relative grid min-h-0 grow place-content-center-safe overflow-y-auto p-8">
       <div className="grid w-220 grid-cols-[minmax(0,1fr)_minmax(0,1fr)] gap-4">
         <header className="col-span-2 mb-2">
           <Brand />
@@ -24,6 +24,7 @@ export function FirstStartScreen() {
           <DemoHouse />
         </div>
       </div>
+      <ComputerLanguage />
     </main>
   )
 }

@@ -1,10 +1,12 @@
+import { setupPath } from '../../ui/paths'
 import { SideScreen } from '../../ui/side-screen'
+import { manageText, setupText } from '../../ui/text'
 import { GiftsPage } from './codes/gifts-page'
 import { VouchersPage } from './codes/vouchers-page'
 import { EventRoutes } from './events/event-routes'
 import { PinPage } from './pin/pin-page'
 import { SettingsPage } from './settings/settings-page'
-import { manageText } from './text/manage'
+import { SetupPage } from './setup/setup-page'
 
 /** The managers' screen: a navigation with one page beside it. */
 export function ManageScreen() {
@@ -17,6 +19,7 @@ export function ManageScreen() {
         { path: '/manage/vouchers', name: pages.vouchers, Component: VouchersPage },
         { path: '/manage/gifts', name: pages.gifts, Component: GiftsPage },
         { path: '/manage/settings', name: pages.settings, Component: SettingsPage },
+        { path: setupPath, name: setupText.title, Component: SetupPage },
         { path: '/manage/pin', name: pages.pin, Component: PinPage },
       ]}
     />

@@ -10,9 +10,8 @@ import {
 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Order } from '#shared/domain/order'
-import { orderStates } from '#shared/domain/order-states'
 import { Tag, type Tone } from '../../ui/chip'
-import { ordersText } from './text'
+import { ordersText, stateWords } from '../../ui/text'
 
 type Status = Order['status']
 
@@ -42,7 +41,7 @@ export function StatusTag(props: {
         ? refunded === 'all'
           ? ordersText.refunded
           : ordersText.partly
-        : orderStates[status].word
+        : stateWords[status]
   return (
     <span className="inline-flex flex-wrap gap-1">
       <Tag tone={status === 'sold' && refunded ? 'neutral' : tone}>

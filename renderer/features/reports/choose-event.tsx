@@ -1,12 +1,12 @@
-import { type ReportName, reports } from '#shared/domain/reports'
+import type { ReportName } from '#shared/domain/reports'
 import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
+import { booksText, reportsText } from '../../ui/text'
 import { NothingToShow } from './nothing-to-show'
 import { ReportHead } from './report-head'
 import { filterOf } from './rules/asked'
 import { leadOf } from './rules/leads'
 import { ReportTable } from './table/report-table'
-import { reportsText } from './text'
 import { useAsked } from './use-asked'
 import { useHouseMoment, useTelling } from './use-house'
 import { rowsOf, useReports } from './use-reports'
@@ -23,7 +23,7 @@ export function ChooseEvent({ name }: { name: ReportName }) {
   const leadsTo = { report: name, by: { eventId: 'eventId' } } as const
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 p-4">
-      <ReportHead title={reports[name].question} about={reports[name].about} when="" />
+      <ReportHead title={booksText.reports[name].question} about={booksText.reports[name].about} when="" />
       <FailureCallout state={state} />
       {answer && rows.length === 0 && <NothingToShow asked={asked} period="everything" isOfNow />}
       {rows.length > 0 && (

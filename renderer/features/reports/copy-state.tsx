@@ -5,8 +5,8 @@ import { rebuildReportingCopy } from '../../stores/reporting-copy'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
+import { reportsText } from '../../ui/text'
 import { useAction } from '../../ui/use-action'
-import { reportsText } from './text'
 
 const text = reportsText.copy
 

@@ -1,9 +1,9 @@
 import { CalendarSearch } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { Button } from '../../ui/button'
+import { reportsText } from '../../ui/text'
 import { type Asked, addressOf } from './rules/asked'
 import type { NamedPeriod, Period } from './rules/days'
-import { reportsText } from './text'
 
 const text = reportsText.empty
 

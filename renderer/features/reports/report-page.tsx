@@ -1,7 +1,8 @@
 import { useMemo } from 'react'
-import { type ReportName, reports } from '#shared/domain/reports'
+import type { ReportName } from '#shared/domain/reports'
 import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
+import { booksText, reportsText } from '../../ui/text'
 import { Chart } from './charts/chart'
 import { type ChartData, chartOf } from './charts/chart-data'
 import { Legend } from './charts/legend'
@@ -20,7 +21,6 @@ import { periodText } from './rules/period-text'
 import { SoldHouse } from './seats/sold-house'
 import { Stamp } from './stamp'
 import { ReportTable } from './table/report-table'
-import { reportsText } from './text'
 import { useAsked } from './use-asked'
 import { useHouseMoment, useTelling } from './use-house'
 import { rowsOf, useReports } from './use-reports'
@@ -66,7 +66,7 @@ export function ReportPage({ name, page }: { name: ReportName; page: PageOfRepor
   const subject = [event && `${event.name}, ${event.when}`, asked.eventType, ...narrowedTo(asked), when]
     .filter(Boolean)
     .join(' · ')
-  const { question, about } = reports[name]
+  const { question, about } = booksText.reports[name]
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 p-4 print:block print:h-auto print:p-0">
       <ReportHead title={question} about={about} when={subject}>

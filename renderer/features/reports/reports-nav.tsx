@@ -1,15 +1,17 @@
 import { Link, useRoute } from 'wouter'
 import type { ReportName } from '#shared/domain/reports'
 import { classes } from '../../ui/classes'
+import { reportsText } from '../../ui/text'
 import { pathOf, reportPages } from './pages'
 import { addressOf } from './rules/asked'
-import { reportsText } from './text'
 import { useAsked } from './use-asked'
 
 const overview = [['overview', reportsText.overview]] as const
 const groups = Object.entries(reportsText.groups).map(([group, title]) => {
   const own = Object.entries(reportPages).filter(([, page]) => page.group === group)
-  const names = own.map(([name, page]) => [name as ReportName, page.name] as const)
+  const names = own.map(
+    ([name]) => [name as ReportName, reportsText.pages[name as keyof typeof reportPages]] as const,
+  )
   return { title, names: group === 'today' ? [...overview, ...names] : names }
 })
 

@@ -4,7 +4,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { Button, IconButton } from '../../ui/button'
 import { Dot } from '../../ui/chip'
 import { clockTime } from '../../ui/dates'
-import { reportsText } from './text'
+import { reportsText } from '../../ui/text'
 import { useLive } from './use-reports'
 
 const text = reportsText.stamp

@@ -6,9 +6,8 @@ import { Callout } from '../../ui/banner'
 import { classes } from '../../ui/classes'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Spinner } from '../../ui/spinner'
-import { commonText } from '../../ui/text/common'
+import { commonText, signInText as text } from '../../ui/text'
 import { type ActionState, useAction } from '../../ui/use-action'
-import { signInText as text } from './text'
 
 type DemoUser = Welcome['demoUsers'][number]
 

@@ -1,14 +1,15 @@
 import { type FormEvent, useCallback, useRef, useState } from 'react'
 import { isRefusal } from '#shared/errors/refusals'
 import { signIn, useSession } from '../../stores/session'
+import { useTerminal } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { useCountdown } from '../../ui/countdown'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
+import { signInText as text } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { type ActionState, useAction } from '../../ui/use-action'
-import { signInText as text } from './text'
 
 /** Username and password. After too many wrong ones it counts down to the next try. */
 export function SignInForm({ terminalId }: { terminalId: string }) {
@@ -111,14 +112,14 @@ function usePause(username: string) {
 
 /** Says who can help with a forgotten password; as a last resort, the owner of the computer. */
 function ForgottenPassword() {
+  const command = useTerminal(state => state.welcome?.cliCommand)
   const [before, after] = text.forgottenByAll
   return (
     <details className="text-ink-soft text-meta">
       <summary className="w-fit cursor-default hover:text-ink">{text.forgotten}</summary>
       <p className="pt-2">{text.forgottenHelp}</p>
       <p className="pt-1">
-        {before} <code className="whitespace-nowrap font-mono text-ink">{text.newPasswordCommand}</code>{' '}
-        {after}
+        {before} <code className="font-mono text-ink">{command} new-password</code> {after}
       </p>
     </details>
   )

@@ -1,5 +1,6 @@
 import { useTerminal } from '../../stores/terminal'
 import { classes } from '../../ui/classes'
+import { ComputerLanguage } from '../../ui/language-select'
 import { DemoUsers } from './demo-users'
 import { SignInForm } from './sign-in-form'
 import { Tonight } from './tonight'
@@ -14,7 +15,7 @@ export function SignInScreen() {
       <main
         className={classes(
           // On a large screen, centre it as a sheet, so that it does not sit in the corner of an empty page.
-          'grid h-full w-full overflow-hidden',
+          'relative grid h-full w-full overflow-hidden',
           'min-[1400px]:max-h-130 min-[1400px]:max-w-300 min-[1400px]:rounded-card min-[1400px]:shadow-floating',
           isDemo
             ? 'grid-cols-[minmax(0,1fr)_--spacing(86)_--spacing(99)] narrow:grid-cols-[minmax(0,1fr)_--spacing(65)_--spacing(80)]'
@@ -24,6 +25,7 @@ export function SignInScreen() {
         <Tonight welcome={welcome} />
         {isDemo && <DemoUsers users={welcome.demoUsers} />}
         <SignInForm terminalId={welcome.terminalId} />
+        <ComputerLanguage />
       </main>
     </div>
   )

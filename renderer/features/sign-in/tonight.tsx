@@ -6,9 +6,8 @@ import { Brand } from '../../ui/brand'
 import { Dot } from '../../ui/chip'
 import { classes } from '../../ui/classes'
 import { dayAndTime, dayKey, longDay, timeOfDay } from '../../ui/dates'
-import { commonText } from '../../ui/text/common'
+import { commonText, named, signInText as text } from '../../ui/text'
 import { useNow } from '../../ui/use-now'
-import { signInText as text } from './text'
 
 const rowsShown = 6
 
@@ -69,7 +68,7 @@ function EventRow({ event, when }: { event: EventSummary; when: string }) {
         {when}
       </time>
       <span className="min-w-0 grow">
-        <b className="block truncate text-panel">{event.name}</b>
+        <b className="block truncate text-panel">{named(event.name)}</b>
         <span className="block truncate text-ink-faint text-meta">
           {event.type} · {event.location}
         </span>

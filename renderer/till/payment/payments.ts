@@ -5,6 +5,7 @@ import { newId } from '#shared/domain/ids'
 import { stateOf } from '#shared/domain/order-states'
 import { isRefusal } from '#shared/errors/refusals'
 import { inCash } from '../../stores/terminal'
+import { tillText } from '../../ui/text'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'
 import type { AskedYes } from '../prompts'
@@ -12,7 +13,6 @@ import { billOf, labelOf, type Pricing } from '../rules/bill'
 import { type Notice, noticeOf } from '../rules/notices'
 import { repriced, wantedOf } from '../rules/picks'
 import { placeOf } from '../rules/places'
-import { tillText } from '../text'
 import { nextCustomer, saleIds, type TillStore } from '../till-store'
 import { type DevicePayment, devicePaymentOf } from './device-payment'
 import { type Attempt, advance, lastSaleOf, type SaleEvent } from './sale'
@@ -135,16 +135,17 @@ export function createPayments(options: PaymentsOptions) {
     approval: string | undefined,
   ): Promise<SaleReceipt> {
     const isCard = 'tenders' in ask && ask.tenders.some(({ method }) => method === 'card')
+    const { vouchers, buyer, language } = till.getState()
     if (basketId === undefined && 'tenders' in ask && !isCard) {
       const wanted = wantedOf(till.getState().picks)
       const payments = [...ask.tenders]
-      return selling.sellAtOnce({ orderId, wanted, expectedMinor: totalMinor, payments, approval })
+      return selling.sellAtOnce({ orderId, wanted, expectedMinor: totalMinor, payments, approval, language })
     }
-    const { vouchers, buyer } = till.getState()
     const from = {
       basketId: basketId ?? (await hold()),
       orderId,
       approval,
+      language,
       ...(vouchers.length > 0 && { vouchers: [...vouchers] }),
       ...(buyer && { buyer: buyer.username }),
     }

@@ -1,7 +1,8 @@
 import { type Charges, charged } from '#shared/domain/charges'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/domain/order'
 import { owedMinor, taxesIn } from '#shared/domain/order-rules'
-import { tillText } from '../text'
+import { seatOf } from '#shared/domain/place-label'
+import { named, placeText, tillText } from '../../ui/text'
 import type { ExchangePart } from './exchange-bill'
 import { type Picked, sameKind } from './picks'
 
@@ -45,7 +46,7 @@ export function isNumbered(line: TicketLine): boolean {
 
 /** `9` for `Row F, seat 9`. */
 export function seatNumber(line: TicketLine): string {
-  return line.placeLabel.split(' ').at(-1) ?? line.placeLabel
+  return seatOf(line.placeLabel)?.seat ?? line.placeLabel
 }
 
 /** The discounts and charges on the tickets. */
@@ -115,18 +116,18 @@ function addHeld(group: BillGroup, line: TicketLine) {
 export function labelOf(bill: Bill): string {
   const lines = bill.groups.flatMap(group => group.lines)
   const [first] = lines
-  if (first?.kind === 'places' && lines.length === 1) return `${first.count} × ${first.of.ticketName}`
+  if (first?.kind === 'places' && lines.length === 1) return `${first.count} × ${named(first.of.ticketName)}`
   const seats = lines.flatMap(line => (line.kind === 'seat' ? [line.seat] : []))
   const rows = new Set(seats.map(seat => `${seat.eventId} ${seat.areaId} ${rowPart(seat)}`))
   if (seats.length < lines.length || rows.size !== 1) return tillText.tickets(bill.ticketCount)
   const [seat] = seats
-  if (seats.length === 1 || !seat) return seat?.placeLabel ?? ''
-  return tillText.seatsOfRow(rowPart(seat), numbersInWords(seats.map(seatNumber)))
+  if (seats.length === 1 || !seat) return named(seat?.placeLabel ?? '')
+  return placeText.inRow(rowPart(seat), numbersInWords(seats.map(seatNumber)), seats.length)
 }
 
-/** `Row F` of `Row F, seat 9`. */
+/** `F` of `Row F, seat 9`. */
 function rowPart(line: TicketLine): string {
-  return line.placeLabel.split(',')[0] ?? line.placeLabel
+  return seatOf(line.placeLabel)?.row ?? line.placeLabel
 }
 
 /** `9–11` where they follow one another, else `9, 11`. */

@@ -1,6 +1,7 @@
 import { bestGroups, leftOf } from '#shared/domain/best-available'
 import type { TicketType } from '#shared/domain/event'
 import type { PlannedHouse } from '../../stores/house'
+import { named } from '../../ui/text'
 import { type Offer, placesOf } from './offers'
 import type { PlaceId } from './places'
 import { seatedParts } from './seat-parts'
@@ -69,7 +70,7 @@ export function elsewhere(
   })
   return [...found.slice(0, mostOffered - fewer.length), ...fewer].map(({ type, left, is, tickets }) => ({
     ticketType: type.type,
-    ticketName: type.name,
+    ticketName: named(type.name),
     left,
     is,
     priceTypes: tickets,

@@ -3,8 +3,8 @@ import type { TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
 import { dayAndTime, dayKey, timeOfDay } from '../../ui/dates'
+import { named, tillText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
-import { tillText } from '../text'
 import type { TillState } from '../till-store'
 import type { Elsewhere } from './elsewhere'
 import { pickedCount } from './picks'
@@ -143,13 +143,13 @@ export function partedNotice(count: number, patches: number, together: readonly 
 /** The zone has no other seats for the party. */
 export function noOtherSeatsNotice(lines: readonly TicketLine[], together: readonly Elsewhere[]): Notice {
   const others = elsewhereOffers(together.filter(({ is }) => is === 'all'))
-  const { what, next, nowhere } = tillText.noOtherSeats(lines[0]?.ticketName ?? '', lines.length)
+  const { what, next, nowhere } = tillText.noOtherSeats(named(lines[0]?.ticketName ?? ''), lines.length)
   return { tone: 'warn', what, next: others.length > 0 ? next : nowhere, others }
 }
 
 /** Some added seats are not beside the manually chosen seats. */
 export function besideNotice(byHand: readonly TicketLine[], beside: number, count: number): Notice {
-  return { tone: 'warn', ...tillText.notBeside(byHand.at(-1)?.placeLabel ?? '', beside, count) }
+  return { tone: 'warn', ...tillText.notBeside(named(byHand.at(-1)?.placeLabel ?? ''), beside, count) }
 }
 
 /** Another customer's expired reservation was released for this customer. */

@@ -1,25 +1,40 @@
 import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { translatorOf } from '#shared/languages/core-text'
 import { Disconnected } from '../../transport/failures'
-import { refusalSentence, type Sentence } from './refusals'
+import { failureText, named, refusalText, type Sentence, translated } from '.'
+import { catalogue } from './language'
 
 /** Whatever a call to the terminal rejected with, in words. */
 export function failureSentence(failure: unknown): Sentence {
   if (failure instanceof Refusal) return refusalSentence(failure)
-  if (failure instanceof Disconnected) {
-    return failure.sent
-      ? {
-          what: 'The connection to the till broke before the answer came: it may have been done, or not.',
-          next: 'Wait until it is back and look at what the screen shows before doing it again.',
-        }
-      : {
-          what: 'There is no connection to the till.',
-          next: 'Nothing was sent. It reconnects by itself; then do it again.',
-        }
-  }
-  return {
-    what: 'Something went wrong inside the till.',
-    next: 'Try it once more. If it happens again, call an admin: the log of this till says what it was.',
-  }
+  if (!(failure instanceof Disconnected)) return failureText.bug
+  return failure.sent ? failureText.brokeAfterSending : failureText.notConnected
+}
+
+/** What happened and what to do next, for a refusal. */
+export function refusalSentence({ code, data }: Refusal): Sentence {
+  const sentence = refusalText[code] as (data: unknown) => Sentence
+  return sentence(inOwnWords(data))
+}
+
+const thing = translatorOf(catalogue.coreText.things)
+
+/** The fields of a refusal that hold English text or stored names. */
+const translators: Record<string, (text: string) => string> = {
+  what: thing,
+  name: name => thing(named(name)),
+  areaName: named,
+  placeLabel: named,
+  places: named,
+  detail: translated,
+  reason: translated,
+}
+
+function inOwnWords(data: unknown, field = ''): unknown {
+  if (typeof data === 'string') return translators[field]?.(data) ?? data
+  if (Array.isArray(data)) return data.map(each => inOwnWords(each, field))
+  if (typeof data !== 'object' || data === null) return data
+  return Object.fromEntries(Object.entries(data).map(([name, value]) => [name, inOwnWords(value, name)]))
 }
 
 /**
@@ -29,5 +44,5 @@ export function failureSentence(failure: unknown): Sentence {
 export function whyUnanswered(failure: unknown): string | undefined {
   const waits = ['OUTCOME_UNKNOWN', 'NO_QUORUM', 'STARTING', 'NOT_SIGNED_IN', 'EDITED_MEANWHILE'] as const
   if (failure instanceof Disconnected || waits.some(code => isRefusal(failure, code))) return undefined
-  return `${failureSentence(failure).what} Call an admin.`
+  return `${failureSentence(failure).what} ${failureText.callAdmin}`
 }

@@ -1,12 +1,12 @@
 import type { LostSale } from '#shared/domain/lost-sale'
-import { count } from './common'
+import { named, placeText } from '.'
 
 /** The places of a lost sale: `2 × Night Freight, Floor; The Salt Road, Row E, seat 12 and 30 more`. */
 export function lostPlaces({ places, tickets }: Pick<LostSale, 'places' | 'tickets'>): string {
   const times = new Map<string, number>()
-  for (const place of places) times.set(place, (times.get(place) ?? 0) + 1)
-  const named = [...times].map(([place, n]) => (n > 1 ? `${n} × ${place}` : place)).join('; ')
-  return tickets > places.length ? `${named} and ${count(tickets - places.length)} more` : named
+  for (const place of places.map(named)) times.set(place, (times.get(place) ?? 0) + 1)
+  const list = [...times].map(([place, n]) => (n > 1 ? `${n} × ${place}` : place)).join('; ')
+  return tickets > places.length ? placeText.andMore(list, tickets - places.length) : list
 }
 
 /** The name of a till that may have lost sales: `Foyer (T02)`, or `T02` if it has no name. */

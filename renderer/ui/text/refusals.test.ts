@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Refusal, type RefusalCode, type RefusalData, refusals } from '#shared/errors/refusals'
 import { Disconnected, TerminalFault } from '../../transport/failures'
-import { failureSentence } from './failures'
-import { refusalSentence } from './refusals'
+import { failureSentence, refusalSentence } from './failures'
 
 const taken = {
   eventId: 'e1',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { bytes, duration } from './units'
+import { bytes, duration } from '.'
 
 /** Replaces the no-break space with an ordinary one. */
 const plain = (text: string) => text.replace('\u00a0', ' ')

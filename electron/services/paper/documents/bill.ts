@@ -1,14 +1,12 @@
 import { handedMinor } from '#shared/domain/cash'
 import { noPostalCode } from '#shared/domain/invoice'
-import { formatMoney } from '#shared/domain/money'
 import type { Order, Payment, TicketLine } from '#shared/domain/order'
-import { methodWords, ticketsMinor } from '#shared/domain/order'
+import { ticketsMinor } from '#shared/domain/order'
 import { taxesIn } from '#shared/domain/order-rules'
-import { orderStates, stateOf } from '#shared/domain/order-states'
-import { longDate, shortDate, timeOfDay } from './dates'
+import { hasValidTickets, orderStates, stateOf } from '#shared/domain/order-states'
 import type { PaperHouse } from './house'
 import { whereabouts } from './places'
-import { paperText as text } from './text'
+import { wordingOf } from './wording'
 
 /** A line with a sum at its end. */
 export interface Sum {
@@ -51,15 +49,15 @@ export interface BillPaper {
 
 /** The receipt of an order, as it stands. */
 export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
-  const { timeZone } = house
+  const { text, stateWords, shortDate, timeOfDay } = wordingOf(house)
   const at = order.settledAt ?? order.startedAt
   return {
     ...common(order, house),
-    title: text.title(order.status),
+    title: hasValidTickets(order) ? text.receipt : stateWords[order.status],
     number: receiptNumbers(order) || order.number,
     facts: [
       { label: text.order, value: order.number },
-      { label: text.date, value: `${shortDate(at, timeZone)}, ${timeOfDay(at, timeZone)}` },
+      { label: text.date, value: `${shortDate(at)}, ${timeOfDay(at)}` },
       { label: text.servedBy, value: order.sellerName },
       { label: text.till, value: order.settledBy ?? order.terminalId },
     ],
@@ -70,19 +68,19 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
 
 /** The invoice of an order; undefined when it has none. */
 export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undefined {
+  const { text, longDate, shortDate, countryName } = wordingOf(house)
   const { invoice } = order
   if (!invoice) return undefined
-  const { timeZone } = house
   const { buyer } = invoice
-  const dueDate = longDate(invoice.dueAt, timeZone)
+  const dueDate = longDate(invoice.dueAt)
   return {
     ...common(order, house),
     title: invoice.cancelled ? text.cancelledInvoice : text.invoice,
     number: invoice.number,
     facts: [
       { label: text.order, value: order.number },
-      { label: text.issued, value: shortDate(invoice.issuedAt, timeZone) },
-      { label: text.due, value: shortDate(invoice.dueAt, timeZone) },
+      { label: text.issued, value: shortDate(invoice.issuedAt) },
+      { label: text.due, value: shortDate(invoice.dueAt) },
       ...(buyer.reference ? [{ label: text.yourReference, value: buyer.reference }] : []),
     ],
     billTo: [
@@ -99,6 +97,7 @@ export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undef
 }
 
 function common(order: Order, house: PaperHouse) {
+  const { text, formatMoney, named } = wordingOf(house)
   const money = (minor: number) => formatMoney(minor, order.currency)
   const less = (minor: number) => `−${money(minor)}`
   const adjusted = order.discounts.length + order.fees.length > 0
@@ -116,20 +115,21 @@ function common(order: Order, house: PaperHouse) {
             name: text.discount(name, code),
             amount: less(amountMinor),
           })),
-          ...order.fees.map(({ name, amountMinor }) => ({ name, amount: money(amountMinor) })),
+          ...order.fees.map(({ name, amountMinor }) => ({ name: named(name), amount: money(amountMinor) })),
         ]
       : [],
     total: { name: text.total, amount: money(order.totalMinor) },
     taxes: taxesIn(order).flatMap(({ name, basisPoints, amountMinor }) => [
-      { name: text.includes(name, basisPoints), amount: money(amountMinor) },
+      { name: text.includes(named(name), basisPoints), amount: money(amountMinor) },
       { name: text.net, amount: money(order.totalMinor - amountMinor) },
     ]),
-    settlement: settlementOf(order),
+    settlement: settlementOf(order, house),
     code: order.number,
   }
 }
 
-function itemsOf(order: Order, { timeZone }: PaperHouse): Item[] {
+function itemsOf(order: Order, house: PaperHouse): Item[] {
+  const { formatMoney, named, shortDate, timeOfDay } = wordingOf(house)
   const kinds = new Map<string, TicketLine[]>()
   for (const line of order.lines) {
     const { eventId, ticketType, priceType, priceMinor } = line
@@ -140,11 +140,11 @@ function itemsOf(order: Order, { timeZone }: PaperHouse): Item[] {
     const [first] = lines
     if (!first) return []
     const { eventName, eventStart, ticketName, priceName, priceMinor } = first
-    const when = `${shortDate(eventStart, timeZone)}, ${timeOfDay(eventStart, timeZone)}`
+    const when = `${shortDate(eventStart)}, ${timeOfDay(eventStart)}`
     return {
       quantity: lines.length,
-      name: eventName,
-      detail: [when, `${ticketName}, ${priceName}`, whereabouts(lines)].join(' · '),
+      name: named(eventName),
+      detail: [when, `${named(ticketName)}, ${named(priceName)}`, whereabouts(lines, house)].join(' · '),
       each: formatMoney(priceMinor, order.currency),
       amount: formatMoney(priceMinor * lines.length, order.currency),
     }
@@ -152,20 +152,23 @@ function itemsOf(order: Order, { timeZone }: PaperHouse): Item[] {
 }
 
 /** Payments with change, refunds, and what is still to be paid. */
-function settlementOf({ payments, refunds, currency, status, totalMinor }: Order): Sum[] {
+function settlementOf({ payments, refunds, currency, status, totalMinor }: Order, house: PaperHouse): Sum[] {
+  const { text, methodWords, formatMoney } = wordingOf(house)
   const money = (minor: number) => formatMoney(minor, currency)
   const taken = payments.filter(payment => payment.status !== 'declined' && payment.status !== 'pending')
   const changeMinor = taken.reduce(
     (sum, { tenderedMinor, amountMinor }) => sum + (tenderedMinor ?? amountMinor) - amountMinor,
     0,
   )
+  const refundName = (method: Payment['method'], isDue: boolean) =>
+    (isDue ? text.refundDue : text.refunded)(methodWords[method])
   const isOpen = orderStates[status].owes
   const rounding = (minor = 0) =>
     minor === 0 ? [] : [{ name: text.rounding, amount: `${minor < 0 ? '−' : '+'}${money(Math.abs(minor))}` }]
   return [
     ...taken.flatMap(({ roundingMinor }) => rounding(roundingMinor)),
     ...taken.map(payment => ({
-      name: paymentName(payment),
+      name: paymentName(payment, house),
       amount: money(handedMinor(payment)),
     })),
     ...(changeMinor > 0 ? [{ name: text.change, amount: money(changeMinor) }] : []),
@@ -183,11 +186,9 @@ function settlementOf({ payments, refunds, currency, status, totalMinor }: Order
   ]
 }
 
-const refundName = (method: Payment['method'], isDue: boolean) =>
-  (isDue ? text.refundDue : text.refunded)(methodWords[method])
-
 /** A gift card's code is money, so print only enough of it to tell two cards apart. */
-function paymentName({ method, cardLastFour, reference }: Payment): string {
+function paymentName({ method, cardLastFour, reference }: Payment, house: PaperHouse): string {
+  const { methodWords } = wordingOf(house)
   const tail = method === 'gift' ? reference?.slice(-4) : cardLastFour
   if (method === 'transfer' && reference) return `${methodWords[method]} ${reference}`
   return tail ? `${methodWords[method]} ···· ${tail}` : methodWords[method]
@@ -196,8 +197,4 @@ function paymentName({ method, cardLastFour, reference }: Payment): string {
 /** Receipts of the money that was taken, each once. */
 function receiptNumbers({ payments }: Order): string {
   return [...new Set(payments.flatMap(({ receipt }) => (receipt ? [receipt] : [])))].join(', ')
-}
-
-function countryName(code: string): string {
-  return new Intl.DisplayNames('en', { type: 'region' }).of(code) ?? code
 }

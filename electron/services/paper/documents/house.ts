@@ -1,3 +1,6 @@
+import { allEnglish, type HouseLanguages, languageFor } from '#shared/domain/house-languages'
+import { catalogues } from '#shared/languages/all'
+import type { Language } from '#shared/languages/index'
 import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 
 /** The house's details, printed on every paper. */
@@ -9,6 +12,9 @@ export interface PaperHouse {
   bankAccount?: string | undefined
   /** The IANA zone of printed times. */
   timeZone: string
+  /** The language of this paper: that of the house's books, or on a ticket the guest's. */
+  language: Language
+  languages: HouseLanguages
   /** The colour of the house, such as `#1f4fd6`. */
   accent: string
   /** A sentence at the foot of every paper. */
@@ -22,8 +28,12 @@ export function paperHouse(state: ReplicaState, venueId?: string): PaperHouse {
   const chosen = settingOf(state, 'venue')
   const venue = (venueId ? state.venues.get(venueId)?.value : undefined) ?? venueOf(state)
   const address = venue && [venue.address, venue.city].filter(Boolean).join(', ')
+  const languages = chosen?.languages ?? allEnglish
+  const language = languageFor('books', languages)
   return {
-    name: venue?.name ?? 'Box office',
+    language,
+    languages,
+    name: venue?.name ?? catalogues[language].paperText.unnamedHouse,
     ...(address && { address }),
     taxNumber: venue?.taxNumber,
     bankAccount: venue?.bankAccount,

@@ -1,8 +1,10 @@
 import type { DocumentKind } from '#shared/contract/paper'
+import { languageFor } from '#shared/domain/house-languages'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines, paidPricesMinor } from '#shared/domain/order-rules'
 import { hasValidTickets } from '#shared/domain/order-states'
 import { Refusal } from '#shared/errors/refusals'
+import { knownLanguage } from '#shared/languages/index'
 import type { Replica } from '../../../replica'
 import { withEventsNow } from '../../../replica'
 import type { Signer } from '../code/signature'
@@ -12,7 +14,7 @@ import { rollBill, rollTest, rollTicket } from '../roll/papers'
 import type { WidthMm } from '../roll/roll'
 import { invoicePaper, receiptPaper } from './bill'
 import { paperHouse } from './house'
-import { type TicketPaper, ticketPaper } from './ticket'
+import { type TicketPaper, testTicketPaper, ticketPaper } from './ticket'
 
 /** An order's papers, as this terminal makes them. */
 export interface Documents {
@@ -21,6 +23,8 @@ export interface Documents {
   /** Renders one piece of a job for the roll. Empty if the ticket has since been given back or reissued. */
   piece(job: StoredJob, piece: number, order: Order, widthMm: WidthMm): Promise<Uint8Array>
   testPage(widthMm: WidthMm): Promise<Uint8Array>
+  /** A ticket that admits nobody, for a roll of this width or else as PDF. */
+  testTicket(now: string, widthMm?: WidthMm): Promise<Uint8Array>
   /** @throws Refusal `NOT_FOUND` for a missing invoice, and as `ticketsOf` */
   pdf(what: {
     orderId: string
@@ -44,7 +48,7 @@ export function documentsOf(options: {
     const event = replica.state.houses.get(line.eventId)?.event?.value
     const house = paperHouse(replica.state, event?.venueId)
     return ticketPaper(order, line, {
-      house,
+      house: { ...house, language: knownLanguage(order.language) ?? languageFor('tickets', house.languages) },
       event: event ?? {},
       signer: signer(),
       validOn: replica.state.houses.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value.validOn,
@@ -69,6 +73,10 @@ export function documentsOf(options: {
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
       return line ? rollTicket(ticketOf(order, line), widthMm) : new Uint8Array()
+    },
+    testTicket(now, widthMm) {
+      const paper = testTicketPaper(paperHouse(replica.state), now)
+      return widthMm ? rollTicket(paper, widthMm) : ticketsPdf([paper])
     },
     testPage: widthMm => rollTest(paperHouse(replica.state), widthMm),
     async pdf({ orderId, what, places }) {

@@ -1,19 +1,14 @@
 import type { TicketLine } from '#shared/domain/order'
-
-/** A numbered seat, as its label says it. */
-interface Seat {
-  row: string
-  seat: string
-}
-
-/** Row and seat of `Row F, seat 9`; undefined for a place without a number. */
-export function seatOf(placeLabel: string): Seat | undefined {
-  const [, row, seat] = /^Row (.+), seat (.+)$/s.exec(placeLabel) ?? []
-  return row !== undefined && seat !== undefined ? { row, seat } : undefined
-}
+import { seatOf } from '#shared/domain/place-label'
+import type { PaperHouse } from './house'
+import { wordingOf } from './wording'
 
 /** Where the places of some tickets are: `Stalls, row F: 9, 10 · row G: 1`, or the name of a standing area. */
-export function whereabouts(lines: readonly Pick<TicketLine, 'areaName' | 'placeLabel'>[]): string {
+export function whereabouts(
+  lines: readonly Pick<TicketLine, 'areaName' | 'placeLabel'>[],
+  house: PaperHouse,
+): string {
+  const { text, named } = wordingOf(house)
   const areas = new Map<string, Map<string, string[]>>()
   for (const { areaName, placeLabel } of lines) {
     const rows = areas.get(areaName) ?? new Map<string, string[]>()
@@ -23,8 +18,8 @@ export function whereabouts(lines: readonly Pick<TicketLine, 'areaName' | 'place
   }
   return [...areas]
     .map(([areaName, rows]) => {
-      const told = [...rows].map(([row, seats]) => `row ${row}: ${seats.join(', ')}`)
-      return told.length > 0 ? `${areaName}, ${told.join(' · ')}` : areaName
+      const told = [...rows].map(([row, seats]) => text.rowSeats(row, seats.join(', ')))
+      return told.length > 0 ? `${named(areaName)}, ${told.join(' · ')}` : named(areaName)
     })
     .join(' · ')
 }

@@ -1,12 +1,12 @@
+import { testTicketCode } from '#shared/contract/paper'
 import type { Event } from '#shared/domain/event'
 import type { EventField } from '#shared/domain/event-details'
-import { formatMoney } from '#shared/domain/money'
+import { languageFor } from '#shared/domain/house-languages'
 import type { Order, TicketLine } from '#shared/domain/order'
+import { seatOf } from '#shared/domain/place-label'
 import type { Signer } from '../code/signature'
-import { longDate, shortDate, timeOfDay } from './dates'
 import type { PaperHouse } from './house'
-import { seatOf } from './places'
-import { paperText } from './text'
+import { wordingOf } from './wording'
 
 /** The text of one ticket. The roll and the PDF each have their own layout. */
 export interface TicketPaper {
@@ -74,31 +74,56 @@ export function ticketPaper(
     signer: Signer
   },
 ): TicketPaper {
+  const { text, formatMoney, named, longDate, shortDate, timeOfDay } = wordingOf(house)
   const { eventId, areaId, slot, issue = 1 } = line
-  const { timeZone } = house
   const { name = line.eventName, start = line.eventStart, end = start } = event
   const days = [
-    ...new Set([validOn?.[0] ?? start, validOn?.at(-1) ?? end].map(instant => shortDate(instant, timeZone))),
+    ...new Set([validOn?.[0] ?? start, validOn?.at(-1) ?? end].map(instant => shortDate(instant))),
   ]
   return {
-    house,
-    eventName: name,
+    house: { ...house, note: house.note && named(house.note) },
+    eventName: named(name),
     byline: Object.values(onTicket)
       .flatMap(how => (typeof how === 'function' && how(event)) || [])
-      .concat(validOn ? paperText.validOn(validOn.map(day => shortDate(day, timeZone))) : [])
+      .concat(validOn ? text.validOn(validOn.map(day => shortDate(day))) : [])
       .join(' · '),
-    date: days.length > 1 ? days.join(' – ') : longDate(validOn?.[0] ?? start, timeZone),
-    time: timeOfDay(start, timeZone),
-    shortDate: `${days[0]} · ${timeOfDay(start, timeZone)}`,
-    doors: event.doors && timeOfDay(event.doors, timeZone),
-    areaName: line.areaName,
+    date: days.length > 1 ? days.join(' – ') : longDate(validOn?.[0] ?? start),
+    time: timeOfDay(start),
+    shortDate: `${days[0]} · ${timeOfDay(start)}`,
+    doors: event.doors && timeOfDay(event.doors),
+    areaName: named(line.areaName),
     seat: seatOf(line.placeLabel),
-    placeLabel: line.placeLabel,
-    ticketName: line.ticketName,
-    priceName: line.priceName,
+    placeLabel: named(line.placeLabel),
+    ticketName: named(line.ticketName),
+    priceName: named(line.priceName),
     price: formatMoney(paidMinor, order.currency),
     orderNumber: order.number,
     issue,
     code: signer.sign({ eventId, areaId, slot, orderId: order.orderId, issue }),
+  }
+}
+
+/** Shows how the house's tickets will look, and gives the scanner a known code. */
+export function testTicketPaper(ofBooks: PaperHouse, now: string): TicketPaper {
+  const house = { ...ofBooks, language: languageFor('tickets', ofBooks.languages) }
+  const { text, longDate, shortDate, timeOfDay } = wordingOf(house)
+  const { ticket, notValid } = text.test
+  return {
+    house: { ...house, note: notValid },
+    eventName: ticket,
+    byline: '',
+    date: longDate(now),
+    shortDate: shortDate(now),
+    time: timeOfDay(now),
+    doors: undefined,
+    areaName: notValid,
+    seat: { row: 'A', seat: '1' },
+    placeLabel: '',
+    ticketName: ticket,
+    priceName: notValid,
+    price: '',
+    orderNumber: '',
+    issue: 1,
+    code: testTicketCode,
   }
 }

@@ -1,5 +1,5 @@
 import type { BillPaper, Sum } from '../documents/bill'
-import { paperText as text } from '../documents/text'
+import { wordingOf } from '../documents/wording'
 import type { Sheet } from './canvas'
 import { createPen, ink, type Pen } from './pen'
 
@@ -32,7 +32,7 @@ export function drawBill(nextPage: () => Sheet, paper: BillPaper): void {
     pen = begin(++page)
     y = 64
   }
-  y = drawColumns(pen, y)
+  y = drawColumns(pen, paper, y)
   for (const item of paper.items) {
     room(100)
     y = drawItem(pen, item, y)
@@ -47,6 +47,7 @@ export function drawBill(nextPage: () => Sheet, paper: BillPaper): void {
 }
 
 function drawHead(pen: Pen, paper: BillPaper): number {
+  const { text } = wordingOf(paper.house)
   const { house, title, number, facts, billTo } = paper
   pen.line(house.name, left, 66, width * 0.6, { size: 17, weight: 800, spacing: -0.2 })
   if (house.address) pen.line(house.address, left, 83, width * 0.6, { size: 9.5, color: ink.faint })
@@ -82,7 +83,8 @@ function drawHead(pen: Pen, paper: BillPaper): number {
   return y + 62
 }
 
-function drawColumns(pen: Pen, y: number): number {
+function drawColumns(pen: Pen, paper: BillPaper, y: number): number {
+  const { text } = wordingOf(paper.house)
   pen.box(left, y - 14, width, 22, ink.ground, 4)
   pen.line(text.quantity.toUpperCase(), left + 8, y, 30, label)
   pen.line(text.tickets.toUpperCase(), left + 44, y, 200, label)

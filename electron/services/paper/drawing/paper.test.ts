@@ -1,5 +1,6 @@
 import jsQR from 'jsqr'
 import { describe, expect, it, vi } from 'vitest'
+import { allEnglish } from '#shared/domain/house-languages'
 import type { Order, TicketLine } from '#shared/domain/order'
 import { createSigner, newPrivateKey, verifyTicket } from '../code/signature'
 import { invoicePaper, receiptPaper } from '../documents/bill'
@@ -10,7 +11,13 @@ import { drawTicket, ticketPage } from './ticket-page'
 
 const signer = createSigner('T03', newPrivateKey())
 const keysOf = () => [{ publicKey: signer.publicKey }]
-const house = { name: 'Aurora Hall', timeZone: 'Europe/Lisbon', accent: '#1f4fd6' }
+const house = {
+  name: 'Aurora Hall',
+  timeZone: 'Europe/Lisbon',
+  accent: '#1f4fd6',
+  language: 'en' as const,
+  languages: allEnglish,
+}
 const line = (more: Partial<TicketLine> = {}): TicketLine => ({
   eventId: 'figaro',
   areaId: 'stalls',

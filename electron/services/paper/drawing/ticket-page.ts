@@ -1,5 +1,5 @@
-import { paperText as text } from '../documents/text'
 import type { TicketPaper } from '../documents/ticket'
+import { wordingOf } from '../documents/wording'
 import type { Sheet } from './canvas'
 import { createPen, ink, type Pen } from './pen'
 
@@ -68,7 +68,8 @@ function inkOn(color: string): string {
 
 const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.9 }
 
-function drawHead(pen: Pen, { eventName, byline, date, time, doors }: TicketPaper): void {
+function drawHead(pen: Pen, { eventName, byline, date, time, doors, house }: TicketPaper): void {
+  const { text, forDoor } = wordingOf(house)
   const width = stub - left - 20
   if (byline) pen.line(byline, left, 36, width, { size: 10, weight: 600, color: ink.soft })
   const at = { x: left, y: byline ? 64 : 56, width, most: 2, lead: 28 }
@@ -78,23 +79,25 @@ function drawHead(pen: Pen, { eventName, byline, date, time, doors }: TicketPape
   else pen.lines(eventName, { ...at, y: at.y - 12, most: 4, lead: 14 }, { size: 13, weight: 800 })
   const facts = [
     // As wide as a Wednesday in September.
-    { name: text.date, value: date, x: left, width: 226 },
+    { name: forDoor('date'), value: date, x: left, width: 226 },
     { name: text.starts, value: time, x: left + 238, width: 48 },
     ...(doors ? [{ name: text.doorsOpen, value: doors, x: left + 300, width: 48 }] : []),
   ]
   for (const { name, value, x, width: room } of facts) {
     pen.line(name.toUpperCase(), x, 122, room, label)
-    pen.line(value, x, 140, room, { size: 14, weight: 700 })
+    const fits = (14 * room * 0.99) / pen.measure(value, { size: 14, weight: 700 })
+    pen.line(value, x, 140, room, { size: Math.min(14, fits), weight: 700 })
   }
 }
 
 /** Where to go, in the largest letters of the paper. */
-function drawPlace(pen: Pen, { areaName, seat, placeLabel }: TicketPaper): void {
+function drawPlace(pen: Pen, { areaName, seat, placeLabel, house }: TicketPaper): void {
+  const { forDoor } = wordingOf(house)
   const y = 158
   const large = { size: 38, weight: 800 as const, spacing: -0.8 }
   pen.box(left, y, stub - left - 20, 68, ink.ground, 6)
   if (!seat) {
-    pen.line(text.entry.toUpperCase(), left + 14, y + 19, 300, label)
+    pen.line(forDoor('entry').toUpperCase(), left + 14, y + 19, 300, label)
     const name = placeLabel === areaName ? areaName : `${areaName} ${placeLabel}`
     const width = stub - left - 48
     const fits = (large.size * width * 0.98) / pen.measure(name, { ...large, spacing: 0 })
@@ -110,10 +113,10 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel }: TicketPaper): void 
   const seatWidth = 86
   const areaWidth = stub - left - 48 - 2 * (seatWidth + 14)
   const fields = [
-    { name: text.entry, value: areaName, x: left + 14, width: areaWidth, size: 22 },
-    { name: text.row, value: seat.row, x: left + 14 + areaWidth + 14, width: seatWidth, size: 38 },
+    { name: forDoor('entry'), value: areaName, x: left + 14, width: areaWidth, size: 22 },
+    { name: forDoor('row'), value: seat.row, x: left + 14 + areaWidth + 14, width: seatWidth, size: 38 },
     {
-      name: text.seat,
+      name: forDoor('seat'),
       value: seat.seat,
       x: left + 14 + areaWidth + seatWidth + 28,
       width: seatWidth,
@@ -130,6 +133,7 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel }: TicketPaper): void 
 }
 
 function drawFoot(pen: Pen, { house, ticketName, priceName, price }: TicketPaper): void {
+  const { text } = wordingOf(house)
   const width = stub - left - 20
   const paid = pen.measure(price, { size: 11, weight: 700 })
   pen.line(`${ticketName}, ${priceName}`, left, 244, width - paid - 16, { size: 11, weight: 500 })
@@ -140,6 +144,7 @@ function drawFoot(pen: Pen, { house, ticketName, priceName, price }: TicketPaper
 }
 
 function drawStub(pen: Pen, paper: TicketPaper): void {
+  const { text } = wordingOf(paper.house)
   const { height } = ticketPage
   // Where it is torn: a notch at either end.
   for (const y of [0, height]) pen.box(stub - 7, y - 7, 14, 14, ink.line, 7)

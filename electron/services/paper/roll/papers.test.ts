@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { allEnglish } from '#shared/domain/house-languages'
 import type { Order, TicketLine } from '#shared/domain/order'
 import { createDecoder } from '../../../testing/fake-printer/decode'
 import { createPaper } from '../../../testing/fake-printer/paper'
@@ -10,7 +11,13 @@ import { rollWidth, type WidthMm } from './roll'
 
 const signer = createSigner('T03', newPrivateKey())
 const keysOf = () => [{ publicKey: signer.publicKey }]
-const house = { name: 'Théâtre Aurora', timeZone: 'Europe/Lisbon', accent: '#1f4fd6' }
+const house = {
+  name: 'Théâtre Aurora',
+  timeZone: 'Europe/Lisbon',
+  accent: '#1f4fd6',
+  language: 'en' as const,
+  languages: allEnglish,
+}
 const line = (more: Partial<TicketLine> = {}): TicketLine => ({
   eventId: 'figaro',
   areaId: 'stalls',

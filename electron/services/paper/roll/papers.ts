@@ -1,6 +1,7 @@
 import type { BillPaper } from '../documents/bill'
-import { paperText as text } from '../documents/text'
+import type { PaperHouse } from '../documents/house'
 import type { TicketPaper } from '../documents/ticket'
+import { wordingOf } from '../documents/wording'
 import { createRoll, rollWidth, type WidthMm } from './roll'
 
 /** The drawer's pulse: 100 ms on its first pin. Sent before anything else. */
@@ -8,6 +9,7 @@ export const drawerKick = Uint8Array.from([0x1b, 0x70, 0, 50, 250])
 
 /** A ticket for the roll, its seat in the largest letters. */
 export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<Uint8Array> {
+  const { text, forDoor } = wordingOf(paper.house)
   const roll = createRoll(widthMm)
   const { house, seat, areaName, placeLabel, issue } = paper
   await roll.banner(house.name.toUpperCase())
@@ -26,8 +28,8 @@ export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<
   if (seat) {
     roll.space()
     await roll.fields(
-      { name: text.row.toUpperCase(), value: seat.row },
-      { name: text.seat.toUpperCase(), value: seat.seat },
+      { name: forDoor('row').toUpperCase(), value: seat.row },
+      { name: forDoor('seat').toUpperCase(), value: seat.seat },
       largest(seat, widthMm),
     )
   }
@@ -80,7 +82,8 @@ export async function rollBill(paper: BillPaper, widthMm: WidthMm): Promise<Uint
 }
 
 /** The test page with which a manager checks a printer's setup. */
-export async function rollTest(house: { name: string }, widthMm: WidthMm): Promise<Uint8Array> {
+export async function rollTest(house: PaperHouse, widthMm: WidthMm): Promise<Uint8Array> {
+  const { text } = wordingOf(house)
   const roll = createRoll(widthMm)
   await roll.text(house.name, { bold: true, align: 'center' })
   await roll.text(text.test.title, { size: 2, bold: true, align: 'center' }, 2)

@@ -1,5 +1,5 @@
 import type { Action, OrderActionName } from '#shared/contract/actions'
-import type { Order, OrderStep as StoredStep } from '#shared/domain/order'
+import type { Order, OrderStep } from '#shared/domain/order'
 import type { StepName } from '#shared/domain/yes'
 import type { Refusal } from '#shared/errors/refusals'
 import type { KeyValue, Op } from '../../../cluster/model'
@@ -34,7 +34,7 @@ export interface StepNumbers {
   /** The receipt number for this step's money. The first call allocates it; later calls return the same number. */
   receipt(): string
   /** The step's entry for each order that it changes. `change` adds it to the main order itself. */
-  mark(action: OrderActionName): StoredStep
+  mark(action: OrderActionName): OrderStep
 }
 
 /** Plans a step from the current order. @throws Refusal if the step is not allowed */

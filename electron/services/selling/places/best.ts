@@ -10,6 +10,7 @@ import {
 import type { Area, TicketType } from '#shared/domain/event'
 import { slotState } from '#shared/domain/occupancy'
 import type { Place } from '#shared/domain/order'
+import { seatLabel } from '#shared/domain/place-label'
 import type { SeatKind } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
 import { keyspace } from '../../../keyspace'
@@ -118,7 +119,7 @@ function placesOf(parts: readonly AreaPart[], group: BestGroup): FoundPlace[] {
   return group.seats.flatMap(({ areaId, row, seat }) => {
     const part = parts.find(each => each.areaId === areaId)
     const { slot, label, kind } = seat
-    return part ? [{ area: part.area, slot, placeLabel: `Row ${row}, seat ${label}`, kind }] : []
+    return part ? [{ area: part.area, slot, placeLabel: seatLabel(row, label), kind }] : []
   })
 }
 

@@ -1,4 +1,5 @@
 import type { Area } from '#shared/domain/event'
+import { seatLabel } from '#shared/domain/place-label'
 import type { SeatKind, Section } from '#shared/domain/venue'
 import { keyspace } from '../../../keyspace'
 import type { HouseState, ReplicaState } from '../../../replica'
@@ -33,7 +34,7 @@ function seatsOf(section: Section) {
     index = new Map()
     for (const row of section.rows)
       for (const { slot, zone, label, kind } of row.seats)
-        index.set(slot, { zone, kind, placeLabel: `Row ${row.label}, seat ${label}` })
+        index.set(slot, { zone, kind, placeLabel: seatLabel(row.label, label) })
     seatIndex.set(section, index)
   }
   return index

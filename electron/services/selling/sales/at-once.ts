@@ -23,7 +23,10 @@ const soldOutTries = 8
 export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
   const { replica, clock, book, random } = options
   const spread = createSpread()
-  return (seller: Approved, { orderId, wanted, expectedMinor, payments }: Input<'selling', 'sellAtOnce'>) => {
+  return (
+    seller: Approved,
+    { orderId, wanted, expectedMinor, payments, language }: Input<'selling', 'sellAtOnce'>,
+  ) => {
     const startedAt = instantOf(clock)
     const avoid: Place[] = []
     const making: Making = { status: 'sold', payments }
@@ -49,7 +52,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
           deal: dealOfSale(lines, { currency, making }),
           async plan(page) {
             others ??= await spend(options, making, currency)
-            const what = { lines, currency, startedAt, making, discounts: [], charges, others }
+            const what = { lines, currency, startedAt, language, making, discounts: [], charges, others }
             const sale = saleOf(options, seller, orderId, what)
             const step = sellAtOnceTxn(book, page, sale, alternatives, ticketTypes)
             asked = step.asked

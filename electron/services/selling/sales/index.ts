@@ -41,8 +41,9 @@ export function createSales(options: SalesOptions): Sales {
       basketId,
       orderId,
       buyer,
+      language,
       vouchers = [],
-    }: Pick<Input<'selling', 'commit'>, 'basketId' | 'orderId' | 'buyer' | 'vouchers'>,
+    }: Pick<Input<'selling', 'commit'>, 'basketId' | 'orderId' | 'buyer' | 'language' | 'vouchers'>,
     making: Making,
   ): Promise<SaleReceipt> =>
     orders
@@ -51,7 +52,7 @@ export function createSales(options: SalesOptions): Sales {
         () =>
           baskets.withBasket(basketId, async basket => {
             const { lines, currency, openedAt: startedAt } = basket.stored
-            const what = { lines, currency, startedAt, buyer, making }
+            const what = { lines, currency, startedAt, buyer, language, making }
             const besides = async () => {
               const { discounts, others } = await discounted(connection, vouchers, lines, houseNow(options))
               const { charges, totalMinor } = priced(options, { currency, lines, discounts })

@@ -43,6 +43,7 @@ export interface Sale {
   /** Who approved the sale's comps. */
   approvedBy?: string | undefined
   buyer?: string | undefined
+  language?: string | undefined
   startedAt: string
   at: string
   currency: string
@@ -85,6 +86,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     startedAt,
     currency,
     ...(buyer !== undefined && { buyer }),
+    ...(sale.language && { language: sale.language }),
     ...(making.status === 'sold' && { settledAt: at }),
     ...('until' in making && { reservedUntil: making.until }),
     ...('customerName' in making && making.customerName && { customerName: making.customerName }),

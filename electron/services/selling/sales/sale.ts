@@ -27,7 +27,7 @@ export function saleOf(
   orderId: string,
   what: Pick<
     Sale,
-    'lines' | 'currency' | 'startedAt' | 'buyer' | 'making' | 'discounts' | 'charges' | 'others'
+    'lines' | 'currency' | 'startedAt' | 'buyer' | 'language' | 'making' | 'discounts' | 'charges' | 'others'
   >,
 ): Sale {
   return {

@@ -1,8 +1,7 @@
 import { type KeyboardEvent, useRef } from 'react'
 import { classes } from '../../../ui/classes'
-import { count } from '../../../ui/text/common'
+import { adminText, count } from '../../../ui/text'
 import { useVirtualRows } from '../../../ui/use-virtual-rows'
-import { adminText } from '../text'
 import type { Row } from './query'
 
 const text = adminText.keyspace

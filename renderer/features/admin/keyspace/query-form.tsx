@@ -6,9 +6,8 @@ import { Chip } from '../../../ui/chip'
 import { CopyButton } from '../../../ui/copy-button'
 import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
-import { count } from '../../../ui/text/common'
+import { adminText, count } from '../../../ui/text'
 import { focusProblem } from '../../../ui/use-form'
-import { adminText } from '../text'
 import { type QueryDraft, type QueryKind, queryOf, queryProblems, useQueryDraft } from './query'
 
 const text = adminText.keyspace

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
-import { adminText } from '../text'
+import { adminText } from '../../../ui/text'
 
 export type QueryKind = 'prefix' | 'get' | 'range'
 

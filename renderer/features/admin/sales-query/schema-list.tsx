@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { CopyTable } from '#shared/contract/reports'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
-import { adminText } from '../text'
+import { adminText, translated } from '../../../ui/text'
 
 const text = adminText.salesQuery
 
@@ -23,12 +23,12 @@ export function SchemaList() {
         {tables.map(({ name, about, columns }) => (
           <details key={name} className="border-line border-b py-1.5 last:border-b-0">
             <summary className="cursor-pointer font-mono text-label">{name}</summary>
-            <p className="py-1 text-ink-soft text-meta">{about}</p>
+            <p className="py-1 text-ink-soft text-meta">{translated(about)}</p>
             <dl className="grid gap-1 text-meta">
               {columns.map(column => (
                 <div key={column.name}>
                   <dt className="inline font-mono">{column.name}</dt>
-                  <dd className="text-ink-faint">{column.about}</dd>
+                  <dd className="text-ink-faint">{translated(column.about)}</dd>
                 </div>
               ))}
             </dl>

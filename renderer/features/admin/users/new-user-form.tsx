@@ -9,9 +9,8 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Select } from '../../../ui/select'
-import { commonText } from '../../../ui/text/common'
+import { adminText, commonText } from '../../../ui/text'
 import { useForm } from '../../../ui/use-form'
-import { adminText } from '../text'
 
 const text = adminText.users
 

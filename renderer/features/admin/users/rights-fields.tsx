@@ -1,8 +1,7 @@
 import { type StaffRecord, staffRecord } from '#shared/contract/users'
 import { CheckBox } from '../../../ui/check-box'
 import { Select } from '../../../ui/select'
-import { commonText } from '../../../ui/text/common'
-import { adminText } from '../text'
+import { adminText, commonText } from '../../../ui/text'
 
 const text = adminText.users
 const roles = staffRecord.shape.role.options.map(value => ({ value, label: commonText.roles[value] }))

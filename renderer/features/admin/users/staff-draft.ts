@@ -2,7 +2,7 @@ import { pin as pinRule } from '#shared/contract/approvals'
 import { type StaffRecord, staffRecord, type UserSummary } from '#shared/contract/users'
 import { mayCall } from '#shared/domain/roles'
 import { accountProblems } from '../../../ui/account'
-import { pinText } from '../../../ui/text/pin'
+import { pinText } from '../../../ui/text'
 
 /** An admin's unsaved changes to a user. Other fields are left alone, even if somebody else changes them meanwhile. */
 export interface StaffDraft {

@@ -2,8 +2,7 @@ import type { UserSummary } from '#shared/contract/users'
 import { useUser } from '../../../stores/session'
 import { Tag } from '../../../ui/chip'
 import { Table } from '../../../ui/table'
-import { commonText } from '../../../ui/text/common'
-import { adminText } from '../text'
+import { adminText, commonText } from '../../../ui/text'
 
 const text = adminText.users
 

@@ -2,10 +2,10 @@ import type { AccessState } from '#shared/contract/access'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
+import { accessText } from '../../../ui/text'
 import { useChecked } from '../../../ui/use-form'
 import { type AccessDraft, problemsIn } from './draft'
 import { PemField } from './pem-field'
-import { accessText } from './text'
 
 const text = accessText.form
 

@@ -1,5 +1,5 @@
 import type { WantedAccess } from '#shared/contract/access'
-import { accessText } from './text'
+import { accessText } from '../../../ui/text'
 
 const text = accessText.form
 

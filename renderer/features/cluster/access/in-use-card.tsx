@@ -1,7 +1,7 @@
 import type { AccessState } from '#shared/contract/access'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { accessText } from './text'
+import { accessText } from '../../../ui/text'
 
 const text = accessText.inUse
 

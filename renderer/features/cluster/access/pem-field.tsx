@@ -1,8 +1,8 @@
 import { FileText } from 'lucide-react'
 import { useRef } from 'react'
 import { IconButton } from '../../../ui/button'
+import { accessText } from '../../../ui/text'
 import { TextArea } from '../../../ui/text-area'
-import { accessText } from './text'
 
 const text = accessText.form
 

@@ -1,7 +1,7 @@
 import { roleCommands } from '#shared/domain/role-commands'
 import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
-import { accessText } from './text'
+import { accessText } from '../../../ui/text'
 
 const text = accessText.role
 

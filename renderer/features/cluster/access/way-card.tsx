@@ -1,8 +1,8 @@
 import { Check, Minus, TriangleAlert, X } from 'lucide-react'
-import { type ConnectionStep, explain, type NodeTest } from '#shared/domain/connection-test'
+import { type ConnectionStep, connectionSteps, type NodeTest } from '#shared/domain/connection-test'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
-import { accessText } from './text'
+import { accessText, explain } from '../../../ui/text'
 
 const text = accessText.result
 
@@ -79,7 +79,7 @@ function Warning({ children }: { children: string }) {
 
 /** An unencrypted connection has no certificate steps. */
 function stepsTo(endpoint: string): ConnectionStep[] {
-  const all = Object.keys(accessText.steps) as ConnectionStep[]
+  const all = [...connectionSteps]
   return endpoint.startsWith('https:') ? all : all.filter(step => !step.endsWith('certificate'))
 }
 

@@ -4,9 +4,9 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { backupsText } from '../../../ui/text'
 import { tillName } from '../../../ui/text/lost-sales'
 import { useAction } from '../../../ui/use-action'
-import { backupsText } from './text'
 
 const text = backupsText.awaited
 const tries = createTryIds()

@@ -6,9 +6,8 @@ import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { dayAndTime } from '../../../ui/dates'
 import { Table } from '../../../ui/table'
-import { count } from '../../../ui/text/common'
+import { backupsText, count } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { backupsText } from './text'
 
 const text = backupsText.list
 

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { useMissing } from '../../../stores/missing'
 import { useBackups } from '../../../stores/shown-states'
 import { Page } from '../../../ui/page'
+import { backupsText as text } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { AwaitedTills } from './awaited-tills'
 import { BackupList } from './backup-list'
@@ -11,7 +12,6 @@ import { LastBackup } from './last-backup'
 import { LostSales } from './lost-sales'
 import { RestoreCard } from './restore-card'
 import { isStillTold } from './still-told'
-import { backupsText as text } from './text'
 
 /** Shows whether the house could recover from a disaster, and offers the restore. */
 export function BackupsPage() {

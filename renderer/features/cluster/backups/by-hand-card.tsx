@@ -7,8 +7,8 @@ import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
 import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { backupsText } from '../../../ui/text'
 import { useRead } from '../../../ui/use-latest'
-import { backupsText } from './text'
 
 const text = backupsText.byHand
 

@@ -7,8 +7,8 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
+import { backupsText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { backupsText } from './text'
 
 const text = backupsText.folder
 

@@ -7,10 +7,10 @@ import { Card } from '../../../ui/card'
 import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Meter } from '../../../ui/meter'
+import { backupsText, translated } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
 import { isStillTold } from './still-told'
-import { backupsText } from './text'
 
 const text = backupsText.last
 const minuteMs = 60_000
@@ -48,7 +48,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
         <FailureCallout state={backUp.state} />
         {problem && !task && (
           <Callout tone="danger" title={backupsText.problems[problem.reason].what}>
-            {problem.detail} {backupsText.problems[problem.reason].next}
+            {translated(problem.detail)} {backupsText.problems[problem.reason].next}
           </Callout>
         )}
         {restored && !task && !problem && isStillTold(restored.at, time) && (

@@ -14,11 +14,11 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
 import { Table } from '../../../ui/table'
+import { backupsText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { lostPlaces } from '../../../ui/text/lost-sales'
 import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
-import { backupsText } from './text'
 
 const text = backupsText.lost
 const tries = createTryIds()

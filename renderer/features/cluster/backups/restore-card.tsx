@@ -7,9 +7,9 @@ import { Card } from '../../../ui/card'
 import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
+import { backupsText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
-import { backupsText } from './text'
 
 const text = backupsText.restore
 

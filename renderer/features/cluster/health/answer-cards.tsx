@@ -10,9 +10,9 @@ import {
 import type { ClusterHealth } from '#shared/contract/cluster'
 import { useTerminal, useTimeZone } from '../../../stores/terminal'
 import { classes } from '../../../ui/classes'
+import { healthText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { type Answer, canSell, howLongConfirmed, howLongSpace, lastBackup, whatMayFail } from './answers'
-import { healthText } from './text'
 
 const grounds: Record<Answer['tone'], string> = {
   neutral: 'border-line bg-surface',

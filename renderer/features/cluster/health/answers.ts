@@ -3,8 +3,7 @@ import type { TerminalStatus } from '#shared/contract/system'
 import { quorumOf } from '#shared/domain/quorum'
 import type { Tone } from '../../../ui/chip'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
-import { duration } from '../../../ui/text/units'
-import { healthText } from './text'
+import { duration, healthText } from '../../../ui/text'
 
 /** A question that an admin has before an evening, with a short answer and its evidence. */
 export interface Answer {

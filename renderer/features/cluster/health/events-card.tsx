@@ -5,9 +5,9 @@ import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { Chip } from '../../../ui/chip'
 import { clockTime, dayKey, dayName } from '../../../ui/dates'
+import { healthText as text } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { NotifyMe } from './notify-me'
-import { healthText as text } from './text'
 
 const looks = {
   ok: { Icon: CircleCheck, ink: 'text-ok' },

@@ -1,7 +1,5 @@
 import type { ClusterNode } from '#shared/contract/cluster'
-import { count } from '../../../ui/text/common'
-import { bytes, duration } from '../../../ui/text/units'
-import { healthText } from './text'
+import { bytes, count, duration, healthText } from '../../../ui/text'
 
 const { raft: text, unknown, none } = healthText
 

@@ -7,10 +7,9 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Dot } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { clusterText, maintenanceText, healthText as text } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { maintenanceText, taskSentence } from '../maintenance/text'
-import { clusterText } from '../text'
-import { healthText as text } from './text'
+import { taskSentence } from '../maintenance/task-sentence'
 import { clocksToDo, type ToDo, toDo } from './to-do'
 
 /** The problems that need an admin now, each with its remedy. Hidden while all is well. */

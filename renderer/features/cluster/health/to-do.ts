@@ -2,10 +2,10 @@ import type { ClusterHealth, ClusterTask, Finding } from '#shared/contract/clust
 import type { TerminalStatus } from '#shared/contract/system'
 import type { MissingSales } from '#shared/domain/lost-sale'
 import { quorumOf } from '#shared/domain/quorum'
+import { findingSentence, findingText, healthText } from '../../../ui/text'
 import { tillName } from '../../../ui/text/lost-sales'
 import { canBeDone } from '../maintenance/tasks'
-import { findingSentence, findingText, foundAt } from './finding-text'
-import { healthText } from './text'
+import { foundAt, remedies } from './findings'
 
 /** Something an admin should see to. */
 export interface ToDo {
@@ -100,7 +100,8 @@ function whatHelps(
   node: string,
   { runBy, mayMaintain }: ClusterHealth,
 ): Pick<ToDo, 'next' | 'task' | 'page'> {
-  const { next, helps, isSafe } = findingText[is]
+  const { next } = findingText[is]
+  const { helps, isSafe } = remedies[is] ?? {}
   if (helps && runBy === 'inviting-till' && !canBeDone(helps, runBy)) return { next: healthText.atInviter }
   if (!helps || (helps === 'start' && runBy === 'others')) return { next }
   if (!mayMaintain) return { next: `${next} ${healthText.onlyRoot}` }

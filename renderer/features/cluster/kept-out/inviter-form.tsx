@@ -3,8 +3,8 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
+import { keptOutText } from '../../../ui/text'
 import { useForm } from '../../../ui/use-form'
-import { keptOutText } from './text'
 
 const text = keptOutText.inviter
 

@@ -7,10 +7,10 @@ import { Dot } from '../../../ui/chip'
 import { clockTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { JoinForm } from '../../../ui/join-form'
+import { explain, keptOutText as text } from '../../../ui/text'
 import { useRead } from '../../../ui/use-latest'
 import { EditAccess } from './edit-access'
 import { InviterForm } from './inviter-form'
-import { keptOutText as text } from './text'
 
 /** Shown when no node lets this till in: the problem, and what the person at the till can do. */
 export function KeptOutScreen({ status }: { status: TerminalStatus }) {
@@ -45,9 +45,9 @@ export function KeptOutScreen({ status }: { status: TerminalStatus }) {
 
 /** Groups nodes that have the same problem: they may all be on one computer. */
 function Problems({ nodes }: { nodes: TerminalStatus['nodes'] }) {
-  const problems = [...new Set(nodes.map(({ problem }) => problem))]
+  const problems = [...new Set(nodes.map(problemOf))]
   const withProblem = (problem: string | undefined) =>
-    new Set(nodes.filter(node => node.problem === problem).map(({ name }) => name))
+    new Set(nodes.filter(node => problemOf(node) === problem).map(({ name }) => name))
   return (
     <ul aria-label={text.nodes} className="grid gap-3 p-4">
       {problems.map(problem => (
@@ -59,4 +59,9 @@ function Problems({ nodes }: { nodes: TerminalStatus['nodes'] }) {
       ))}
     </ul>
   )
+}
+
+function problemOf({ cause, problem }: TerminalStatus['nodes'][number]): string | undefined {
+  const words = cause && explain(cause)
+  return words ? `${words.what} ${words.next}` : problem
 }

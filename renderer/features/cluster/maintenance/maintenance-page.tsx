@@ -5,12 +5,11 @@ import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { Dot, Tag } from '../../../ui/chip'
 import { Page } from '../../../ui/page'
+import { healthText, maintenanceText as text } from '../../../ui/text'
 import { EventsCard } from '../health/events-card'
-import { healthText } from '../health/text'
 import { TaskCallout } from './task-callout'
 import { TaskRow } from './task-row'
 import { canBeDone, groups, type TaskName } from './tasks'
-import { maintenanceText as text } from './text'
 
 /** The maintenance tasks. Each explains its effect on selling before it starts, and shows its progress. */
 export function MaintenancePage() {

@@ -3,8 +3,9 @@ import { callOffClusterTask } from '../../../stores/cluster'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
+import { maintenanceText as text } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { taskSentence, maintenanceText as text } from './text'
+import { taskSentence } from './task-sentence'
 
 /** The running task, or the outcome of the last one. */
 export function TaskCallout({ task }: { task: TaskState }) {

@@ -6,9 +6,9 @@ import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
+import { maintenanceText as text } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { nodesFor, restsNodes, type TaskName } from './tasks'
-import { maintenanceText as text } from './text'
 
 export interface TaskRowProps {
   name: TaskName

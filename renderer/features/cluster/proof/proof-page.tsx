@@ -7,10 +7,10 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
+import { proofText as text } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { Progress } from './progress'
 import { Result } from './result'
-import { proofText as text } from './text'
 
 const begin = async () => void (await terminal.proof.begin({}))
 const cancel = async () => void (await terminal.proof.cancel({}))

@@ -2,7 +2,7 @@ import { Check, X } from 'lucide-react'
 import { Link } from 'wouter'
 import type { ProofResult, ProofTopic, ProofViolation } from '#shared/contract/proof'
 import { keyPath, orderPath } from '../../../ui/paths'
-import { proofText as text } from './text'
+import { proofText as text, translated } from '../../../ui/text'
 
 /** One topic of a proof: its figures if it holds; otherwise the violations, their keys and what to do. */
 export function TopicRow({ topic, result }: { topic: ProofTopic; result: ProofResult }) {
@@ -41,8 +41,8 @@ function Violation({ violation: { sentence, keys, detail } }: { violation: Proof
   const orderId = keys.find(key => key.startsWith(orderPrefix))?.slice(orderPrefix.length)
   return (
     <li className="rounded-control bg-sunken px-3 py-2 text-meta">
-      <p className="text-ink-soft">{sentence}</p>
-      <p className="break-words">{detail}</p>
+      <p className="text-ink-soft">{translated(sentence)}</p>
+      <p className="break-words">{translated(detail)}</p>
       <p className="mt-0.5 flex flex-wrap gap-x-3 gap-y-0.5">
         {keys.map(key => (
           <Link

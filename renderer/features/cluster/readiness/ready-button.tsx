@@ -2,8 +2,8 @@ import { Popover } from '@base-ui/react/popover'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
+import { readinessText as text } from '../../../ui/text'
 import { Findings } from './findings'
-import { readinessText as text } from './text'
 
 /** The button that runs the readiness checks before the evening begins. */
 export function ReadyButton() {

@@ -3,11 +3,11 @@ import { terminal } from '../../../transport'
 import { Brand } from '../../../ui/brand'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { rescueText as text, translated } from '../../../ui/text'
 import { useRead } from '../../../ui/use-latest'
 import { BeginAnew } from './begin-anew'
 import { NodesCard } from './nodes-card'
 import { RestoreForm } from './restore-form'
-import { rescueText as text } from './text'
 import { WayOut } from './way-out'
 
 const look = () => terminal.rescue.nodes()
@@ -48,7 +48,7 @@ export function RescueScreen({ why }: { why: string }) {
         <div className="grid content-start gap-4">
           {answer ? <NodesCard nodes={nodes} /> : <FailureCallout state={state} />}
           <Card title={text.why}>
-            <p className="max-h-24 overflow-y-auto break-words p-4 text-ink-soft">{why}</p>
+            <p className="max-h-24 overflow-y-auto break-words p-4 text-ink-soft">{translated(why)}</p>
           </Card>
         </div>
       </div>

@@ -9,9 +9,9 @@ import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
+import { rescueText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { useLatest } from '../../../ui/use-latest'
-import { rescueText } from './text'
 
 const text = rescueText.restore
 

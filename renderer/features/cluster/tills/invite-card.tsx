@@ -8,9 +8,9 @@ import { CopyButton } from '../../../ui/copy-button'
 import { formatCountdown } from '../../../ui/countdown'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Select } from '../../../ui/select'
+import { tillsText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
-import { tillsText } from './text'
 
 const text = tillsText.invite
 

@@ -4,8 +4,8 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { tillsText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { tillsText } from './text'
 
 const text = tillsText.level
 const raise = async () => void (await terminal.settings.raiseLevel({}))

@@ -4,8 +4,8 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
+import { tillsText as text } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { tillsText as text } from './text'
 
 type Wanted = Parameters<typeof terminal.settings.renameTill>[0]
 

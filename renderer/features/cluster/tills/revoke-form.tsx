@@ -1,8 +1,8 @@
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { tillsText as text } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { tillsText as text } from './text'
 
 const revoke = async (id: string) => void (await terminal.invitations.revoke({ id }))
 

@@ -7,10 +7,10 @@ import { Button, IconButton } from '../../../ui/button'
 import { Tag } from '../../../ui/chip'
 import { dayAndTime, dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { tillsText as text } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { RenameForm } from './rename-form'
 import { RevokeForm } from './revoke-form'
-import { tillsText as text } from './text'
 
 const renew = async (id: string) => void (await terminal.invitations.renew({ id }))
 

@@ -1,15 +1,17 @@
-import { useInvitations } from '../../../stores/shown-states'
+import { useInvitations, useUpdates } from '../../../stores/shown-states'
 import { Card } from '../../../ui/card'
 import { Page } from '../../../ui/page'
+import { tillsText as text } from '../../../ui/text'
 import { AnotherTillCard } from './another-till-card'
 import { InviteCard } from './invite-card'
 import { LevelCard } from './level-card'
-import { tillsText as text } from './text'
 import { TillRow } from './till-row'
+import { UpdatesCard } from './updates-card'
 
 /** Lists every till of the cluster. Admins invite and shut out tills here. */
 export function TillsPage() {
   const now = useInvitations()
+  const updates = useUpdates()
   return (
     <Page title={text.title} intro={text.intro}>
       {now && (
@@ -24,6 +26,7 @@ export function TillsPage() {
           </Card>
           <div className="grid max-h-full gap-2.5 overflow-auto">
             <InviteCard state={now} />
+            {updates && <UpdatesCard state={updates} />}
             <LevelCard state={now} />
             {now.anotherTill && <AnotherTillCard command={now.anotherTill} />}
           </div>

@@ -1,6 +1,6 @@
 import type { DevicePayment } from '../../../till/payment/device-payment'
 import { type BillLine, billOf } from '../../../till/rules/bill'
-import { counterText } from '../text'
+import { counterText, named } from '../../../ui/text'
 import { EventHeading } from './event-heading'
 
 /** The tickets being paid at a card device. They are already an order, so they are read-only. */
@@ -14,7 +14,7 @@ export function AtDevice({ payment }: { payment: DevicePayment }) {
       </h2>
       {billOf({ lines, currency }, []).groups.map(group => (
         <div key={group.eventId}>
-          <EventHeading name={group.eventName} start={group.eventStart} />
+          <EventHeading name={named(group.eventName)} start={group.eventStart} />
           <ul className="grid gap-1 px-4 py-2 text-ink-soft">
             {group.lines.map(line => (
               <li key={inWords(line)} className="truncate">
@@ -30,6 +30,6 @@ export function AtDevice({ payment }: { payment: DevicePayment }) {
 
 function inWords(line: BillLine): string {
   return line.kind === 'seat'
-    ? `${line.seat.placeLabel} · ${line.seat.priceName}`
-    : `${line.count} × ${line.of.ticketName} · ${line.of.priceName}`
+    ? `${named(line.seat.placeLabel)} · ${named(line.seat.priceName)}`
+    : `${line.count} × ${named(line.of.ticketName)} · ${named(line.of.priceName)}`
 }

@@ -5,12 +5,11 @@ import { type Bill, isNumbered } from '../../../till/rules/bill'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { CountdownRing, formatCountdown, useCountdown } from '../../../ui/countdown'
+import { basketText, counterText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useAction } from '../../../ui/use-action'
 import { inTurn } from '../keys/in-turn'
 import { letGo } from '../letting-go'
-import { counterText } from '../text'
-import { basketText } from './text'
 
 /** How many tickets, and how long they are held. */
 export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | undefined }) {

@@ -8,13 +8,13 @@ import {
   useLastSale,
   useTill,
 } from '../../../till/page-till'
+import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
 import { PaperLine } from '../paper/paper-line'
 import { Tender } from '../tender/tender'
 import { useTender } from '../tender/tender-store'
 import { TrainingStrip } from '../tender/training-strip'
-import { counterText } from '../text'
 import { AtDevice } from './at-device'
 import { BasketHead } from './basket-head'
 import { useBasketTool } from './basket-tool'

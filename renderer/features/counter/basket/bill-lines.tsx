@@ -1,6 +1,5 @@
 import { X } from 'lucide-react'
 import { memo, type ReactNode, useEffect, useRef } from 'react'
-import { formatMoney } from '#shared/domain/money'
 import type { TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { useHouse } from '../../../stores/house'
@@ -10,20 +9,19 @@ import { listedMinor } from '../../../till/rules/picks'
 import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { Money } from '../../../ui/money'
+import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { PricePicker } from '../prices/price-picker'
 import { whereInWords } from '../seating/seating-words'
-import { counterText } from '../text'
 import { EventHeading } from './event-heading'
 import { foldedLines } from './folded-lines'
 import { FoldedSeats } from './folded-seats'
-import { basketText } from './text'
 
 /** The basket's lines, grouped by event. */
 export function BillLines({ bill }: { bill: Bill }) {
   return bill.groups.map(({ eventId, eventName, eventStart, lines }) => (
     <div key={eventId}>
-      <EventHeading name={eventName} start={eventStart} />
+      <EventHeading name={named(eventName)} start={eventStart} />
       <ul className="divide-y divide-line">
         {foldedLines(lines).map(line => {
           const currency = bill.currency ?? ''
@@ -58,10 +56,10 @@ const SeatLine = memo(function SeatLine({ seat, currency }: { seat: TicketLine; 
     <Line
       tile={seatNumber(seat)}
       tileLook="bg-seat-ours text-on-seat-ours"
-      title={seat.placeLabel}
+      title={named(seat.placeLabel)}
       detail={whyRepriced(seat, currency) ?? whereInWords(seat)}
       price={<PricePicker seat={seat} disabled={isGoing} />}
-      name={`${seat.placeLabel}, ${seat.priceName}`}
+      name={`${named(seat.placeLabel)}, ${named(seat.priceName)}`}
       totalMinor={seat.priceMinor}
       currency={currency}
       isGoing={isGoing}
@@ -81,14 +79,15 @@ function PlacesLine({ line, currency }: { line: BillLine & { kind: 'places' }; c
     <Line
       tile={`${count}×`}
       tileLook="bg-accent-soft text-accent"
-      title={of.ticketName}
+      title={named(of.ticketName)}
       detail={
         isOld
-          ? counterText.priceIsNow(money(nowMinor), money(of.priceMinor), of.priceName)
-          : (whyRepriced(held[0], currency) ?? counterText.pricedEach(of.priceName, money(of.priceMinor)))
+          ? counterText.priceIsNow(money(nowMinor), money(of.priceMinor), named(of.priceName))
+          : (whyRepriced(held[0], currency) ??
+            counterText.pricedEach(named(of.priceName), money(of.priceMinor)))
       }
       isWarning={isOld}
-      name={`${of.ticketName}, ${of.priceName}`}
+      name={`${named(of.ticketName)}, ${named(of.priceName)}`}
       totalMinor={of.priceMinor * count}
       currency={currency}
       isGoing={false}

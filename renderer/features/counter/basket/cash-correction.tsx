@@ -1,18 +1,17 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { newId } from '#shared/domain/ids'
-import { formatMoney, typedMinor } from '#shared/domain/money'
+import { typedMinor } from '#shared/domain/money'
 import { outcomes, useTill } from '../../../till/page-till'
 import { changeMinorOf, type LastSale, lastSaleOf } from '../../../till/payment/sale'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { MoneyField } from '../../../ui/money-field'
+import { basketText, counterText, formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
-import { counterText } from '../text'
 import { correctCash } from './correcting'
 import { FormFoot } from './form-foot'
-import { basketText } from './text'
 
 const text = basketText.cashCorrection
 const onLeave = () => correctCash(undefined)

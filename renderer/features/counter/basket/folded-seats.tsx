@@ -2,9 +2,9 @@ import { ChevronRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { Money } from '../../../ui/money'
+import { counterText, named } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { rowOfLine, rowsInWords, whereInWords } from '../seating/seating-words'
-import { counterText } from '../text'
 import type { FoldedLine } from './folded-lines'
 
 /** `40 × Child, rows D–H`. Lists the single seats when it is expanded, or when a key chooses one of them. */
@@ -30,7 +30,7 @@ export function FoldedSeats({
           </span>
           <span className="min-w-0">
             <span className="block truncate text-label leading-4.25">
-              {counterText.foldedSeats(of.priceName, rows)}
+              {counterText.foldedSeats(named(of.priceName), rows)}
             </span>
             <span className="block truncate text-ink-faint text-meta leading-3.75">{whereInWords(of)}</span>
           </span>

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { Button } from '../../../ui/button'
+import { basketText, counterText } from '../../../ui/text'
 import type { failureSentence } from '../../../ui/text/failures'
-import { counterText } from '../text'
-import { basketText } from './text'
 
 interface FormFootProps {
   failure: ReturnType<typeof failureSentence> | undefined

@@ -1,6 +1,5 @@
 import { Pencil } from 'lucide-react'
 import { Link } from 'wouter'
-import { formatMoney } from '#shared/domain/money'
 import { useTimeZone } from '../../../stores/terminal'
 import { undoing, useTill } from '../../../till/page-till'
 import type { LastSale } from '../../../till/payment/sale'
@@ -9,11 +8,9 @@ import { classes } from '../../../ui/classes'
 import { dayAndTime, shortDay } from '../../../ui/dates'
 import { Kbd } from '../../../ui/kbd'
 import { orderPath } from '../../../ui/paths'
+import { basketText, counterText, formatMoney, tenderText } from '../../../ui/text'
 import { useIsKeyPressed } from '../keys/use-is-key-pressed'
-import { tenderText } from '../tender/text'
-import { counterText } from '../text'
 import { correctCash } from './correcting'
-import { basketText } from './text'
 
 /**
  * The last sale's number and change, with buttons to correct or undo it. Stays visible while the next sale begins.

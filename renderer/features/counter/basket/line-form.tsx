@@ -1,10 +1,9 @@
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button } from '../../../ui/button'
 import { controlLook } from '../../../ui/field'
+import { basketText, counterText } from '../../../ui/text'
 import { useOwnKeys } from '../tender/use-own-keys'
-import { counterText } from '../text'
 import { closeTool } from './basket-tool'
-import { basketText } from './text'
 
 /**
  * A one-line form to type or scan into. Esc closes it; Enter submits it wherever the focus is. Refused text stays in

@@ -1,11 +1,9 @@
 import { CircleAlert, Clock } from 'lucide-react'
-import { formatMoney } from '#shared/domain/money'
 import { payments } from '../../../till/page-till'
 import type { Attempt, Sale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
+import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { sellAgain } from '../acts'
-import { tenderText } from '../tender/text'
-import { counterText } from '../text'
 import { LostCard, Questions } from './lost-card'
 
 type LostSale = Sale & { step: 'checking' | 'not-sold' }

@@ -4,8 +4,8 @@ import { useTimeZone } from '../../../stores/terminal'
 import { useAsking } from '../../../till/page-till'
 import { classes } from '../../../ui/classes'
 import { clockTime } from '../../../ui/dates'
+import { counterText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { counterText } from '../text'
 
 const tones = {
   warn: { line: 'border-warn-line', head: 'bg-warn-soft', icon: 'text-warn' },

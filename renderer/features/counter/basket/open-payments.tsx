@@ -1,6 +1,5 @@
 import { CreditCard } from 'lucide-react'
 import { useLocation } from 'wouter'
-import { formatMoney } from '#shared/domain/money'
 import { useBaskets } from '../../../stores/baskets'
 import { useTimeZone } from '../../../stores/terminal'
 import { devicePayments, useExchange, useTill } from '../../../till/page-till'
@@ -8,7 +7,7 @@ import { devicePaymentOf } from '../../../till/payment/device-payment'
 import { Button } from '../../../ui/button'
 import { timeOfDay } from '../../../ui/dates'
 import { orderPath } from '../../../ui/paths'
-import { tenderText } from '../tender/text'
+import { formatMoney, tenderText } from '../../../ui/text'
 
 /** This till's card payments that still lack a result and that this window is not handling. */
 export function OpenPayments() {

@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { amountText, typedPrice } from '#shared/domain/money'
+import { typedPrice } from '#shared/domain/money'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { useSupervisor } from '../../../stores/approvals'
 import { basketActs, currentBasket, repricing, useCurrentBasket } from '../../../till/page-till'
@@ -7,15 +7,13 @@ import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
-import { approvalText } from '../../../ui/text/approval'
+import { amountText, approvalText, basketText, counterText, named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useDesk } from '../desk'
 import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
-import { counterText } from '../text'
 import { closeTool } from './basket-tool'
 import { FormFoot } from './form-foot'
-import { basketText } from './text'
 
 const text = basketText.price
 
@@ -68,7 +66,7 @@ export function PriceForm({ currency }: { currency: string }) {
       aria-label={text.title}
       className="grid gap-1.5 border-line border-t bg-sunken px-4 py-2"
     >
-      <p className="text-label">{seat ? text.of(seat.placeLabel) : text.ofAll}</p>
+      <p className="text-label">{seat ? text.of(named(seat.placeLabel)) : text.ofAll}</p>
       <div className="grid grid-cols-[--spacing(27)_minmax(0,1fr)] items-start gap-1.5">
         <MoneyField
           ref={field}

@@ -1,16 +1,14 @@
 import { useEffect, useRef } from 'react'
-import { formatMoney } from '#shared/domain/money'
 import { useAside } from '../../../stores/aside'
 import { useTimeZone } from '../../../stores/terminal'
 import { basketActs } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { timeOfDay } from '../../../ui/dates'
+import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
-import { counterText } from '../text'
 import { closeTool } from './basket-tool'
-import { basketText } from './text'
 
 /** Baskets that were put aside at any till. Arrow keys move through them, Enter recalls one. */
 export function RecallList() {
@@ -63,7 +61,10 @@ export function RecallList() {
                 </span>
                 <span className="truncate text-ink-faint text-meta">
                   {places
-                    .map(({ count, eventName, ticketName }) => `${count} × ${eventName}, ${ticketName}`)
+                    .map(
+                      ({ count, eventName, ticketName }) =>
+                        `${count} × ${named(eventName)}, ${named(ticketName)}`,
+                    )
                     .join('; ')}
                 </span>
                 <span className="text-right text-ink-faint text-meta">

@@ -4,13 +4,13 @@ import { isRefusal } from '#shared/errors/refusals'
 import { useAside } from '../../../stores/aside'
 import { basketActs, quoting, useTill } from '../../../till/page-till'
 import { Button, IconButton } from '../../../ui/button'
+import { basketText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useExchangeNow } from '../exchange'
 import { useFormAction } from '../keys/use-form-action'
 import { closeTool, toggleTool, useBasketTool } from './basket-tool'
 import { LineForm } from './line-form'
 import { PriceForm } from './price-form'
-import { basketText } from './text'
 
 /** What can be done with the basket besides paying it. */
 export function BasketTools({ currency }: { currency: string }) {

@@ -1,12 +1,10 @@
 import { LoaderCircle, Undo2 } from 'lucide-react'
 import type { ReactNode, RefObject } from 'react'
-import { formatMoney } from '#shared/domain/money'
 import type { Undo } from '../../../till/after-sale/undo'
 import { undoing, useAsking } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
-import { tenderText } from '../tender/text'
+import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../tender/use-own-keys'
-import { counterText } from '../text'
 
 /** Undoing the last sale: asks for confirmation, then shows the money to return. */
 export function UndoStrip({ undo }: { undo: Undo }) {

@@ -4,13 +4,11 @@ import { askYes, useBill } from '../../../till/page-till'
 import type { AskedYes } from '../../../till/prompts'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
-import { approvalText } from '../../../ui/text/approval'
+import { approvalText, basketText, counterText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
-import { counterText } from '../text'
 import { FormFoot } from './form-foot'
-import { basketText } from './text'
 
 const text = basketText.yes
 const leave = () => askYes(undefined)

@@ -6,7 +6,7 @@ import { eventStanding, fullness, type Standing } from '../../../till/rules/avai
 import { classes } from '../../../ui/classes'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { Meter } from '../../../ui/meter'
-import { counterText } from '../text'
+import { counterText, named } from '../../../ui/text'
 
 export interface EventRowProps {
   eventId: string
@@ -34,7 +34,7 @@ export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, on
       role="option"
       tabIndex={-1}
       aria-selected={isChosen}
-      aria-label={[shortDay(event.start, timeZone), time, event.name, event.type, left].join(', ')}
+      aria-label={[shortDay(event.start, timeZone), time, named(event.name), event.type, left].join(', ')}
       onClick={() => onChoose(eventId)}
       className={classes(
         'relative mx-2 grid h-full cursor-pointer grid-cols-[--spacing(10.5)_minmax(0,1fr)] gap-x-2 rounded-control px-2 py-1.5',
@@ -54,7 +54,7 @@ export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, on
         />
       </div>
       <div className="min-w-0">
-        <div className={classes('truncate text-label', isOver && 'text-ink-faint')}>{event.name}</div>
+        <div className={classes('truncate text-label', isOver && 'text-ink-faint')}>{named(event.name)}</div>
         <div className="flex items-center gap-2 text-meta">
           <span className="min-w-0 grow truncate text-ink-faint">{event.type}</span>
           <span

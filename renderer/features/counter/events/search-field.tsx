@@ -2,7 +2,7 @@ import { Search, X } from 'lucide-react'
 import type { KeyboardEvent } from 'react'
 import { IconButton } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
-import { counterText } from '../text'
+import { counterText } from '../../../ui/text'
 import { optionId } from './event-row'
 
 /** Where `/` puts the focus. */

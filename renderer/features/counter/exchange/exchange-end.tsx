@@ -1,15 +1,14 @@
 import { ArrowLeftRight, Clock, X } from 'lucide-react'
 import { Link } from 'wouter'
-import { formatMoney } from '#shared/domain/money'
 import { inCash } from '../../../stores/terminal'
 import type { Exchanged } from '../../../till/exchange/exchange-store'
 import { useExchange } from '../../../till/page-till'
 import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { orderPath } from '../../../ui/paths'
+import { exchangeText, formatMoney } from '../../../ui/text'
 import { LostCard, Questions } from '../basket/lost-card'
 import { useIsKeyPressed } from '../keys/use-is-key-pressed'
-import { exchangeText } from './text'
 
 /** Shows the change or refund from the last exchange, until the next sale. */
 export function ExchangedStrip({ done }: { done: Exchanged }) {

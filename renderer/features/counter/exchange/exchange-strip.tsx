@@ -2,8 +2,8 @@ import { ArrowLeftRight } from 'lucide-react'
 import { type Exchange, mayLeave } from '../../../till/exchange/exchange-store'
 import { useBill, useExchange } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
+import { exchangeText } from '../../../ui/text'
 import { leaveExchange } from '.'
-import { exchangeText } from './text'
 
 /** The banner during an exchange: its tickets, its progress, and a button to leave. */
 export function ExchangeStrip() {

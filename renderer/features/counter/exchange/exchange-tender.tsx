@@ -1,5 +1,4 @@
 import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
-import { formatMoney } from '#shared/domain/money'
 import { usualWayBack } from '#shared/domain/order-rules'
 import { inCash, useTerminal } from '../../../stores/terminal'
 import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
@@ -7,11 +6,11 @@ import { exchanging, useExchange, useNotice, useTill } from '../../../till/page-
 import type { DeviceWord } from '../../../till/payment/card-device'
 import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
+import { commonText, exchangeText, formatMoney } from '../../../ui/text'
 import { CardFrame, DeviceAnswers } from '../tender/device-answers'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { useSelling } from '../use-selling'
 import { backTo, exchangeAndGiveBack, settleExchange } from '.'
-import { exchangeText } from './text'
 
 type Way = Settlement['to']['method']
 const icons: Record<Way, typeof Banknote> = {
@@ -87,7 +86,7 @@ function GivesBack({ exchange, bill }: { exchange: Exchange; bill: Bill }) {
           {isSending
             ? exchangeText.sending
             : gives
-              ? `${exchangeText.giveBack}, ${exchangeText.inWay[usual.method].toLowerCase()}`
+              ? `${exchangeText.giveBack}, ${commonText.inSentence(exchangeText.inWay[usual.method])}`
               : exchangeText.exchange}
         </span>
         {gives && (

@@ -5,8 +5,8 @@ import { type Exchange, exchangeInForce, type Settlement } from '../../../till/e
 import { currentBill, exchanging, notify, useExchange, useTill } from '../../../till/page-till'
 import { stillWanted } from '../../../till/rules/exchange-bill'
 import { orderPath } from '../../../ui/paths'
+import { exchangeText } from '../../../ui/text'
 import { useDesk } from '../desk'
-import { exchangeText } from './text'
 
 /** The exchange that this counter works on at this moment. */
 export const exchangeNow = (): Exchange | undefined => exchangeInForce(useExchange.getState())

@@ -1,12 +1,11 @@
 import { CornerUpLeft } from 'lucide-react'
-import { formatMoney } from '#shared/domain/money'
 import type { TicketLine } from '#shared/domain/order'
 import { useSeatPlan } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
 import { dayAndTime } from '../../../ui/dates'
+import { exchangeText, formatMoney, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { exchangeText } from './text'
 
 const minuteMs = 60_000
 
@@ -23,7 +22,7 @@ export function ReturningLines({ bill }: { bill: Bill }) {
       <h3 className="flex justify-between gap-2 border-line border-t bg-sunken px-4 py-1.5 font-[550] text-ink-soft text-meta">
         <span className="truncate">
           {exchangeText.comesBack}
-          {isOneEvent && ` · ${first.eventName}`}
+          {isOneEvent && ` · ${named(first.eventName)}`}
         </span>
         {isOneEvent && <span className="shrink-0">{dayAndTime(first.eventStart, now, timeZone)}</span>}
       </h3>
@@ -49,9 +48,9 @@ function Returning({ line, currency }: { line: TicketLine; currency: string }) {
         <CornerUpLeft size={14} aria-hidden />
       </span>
       <span className="truncate text-ink-soft">
-        {title}
+        {named(title)}
         <span className="text-ink-faint text-meta">
-          {title === ticketName ? ` · ${priceName}` : ` · ${areaName} · ${priceName}`}
+          {title === ticketName ? ` · ${named(priceName)}` : ` · ${named(areaName)} · ${named(priceName)}`}
         </span>
       </span>
       <span className="min-w-14.5 text-right text-ink-soft text-label tabular-nums">

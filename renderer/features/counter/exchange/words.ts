@@ -1,8 +1,8 @@
 import { usualWayBack } from '#shared/domain/order-rules'
 import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
+import { exchangeText } from '../../../ui/text'
 import { exchangeNow } from '.'
-import { exchangeText } from './text'
 
 /** The label of an exchange's total. */
 export function sumName({ totalMinor, ticketCount }: Bill): string {

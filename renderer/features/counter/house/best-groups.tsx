@@ -6,12 +6,11 @@ import type { Offer } from '../../../till/rules/offers'
 import { mostAtOnce } from '../../../till/rules/picks'
 import { seatedParts } from '../../../till/rules/seat-parts'
 import { IconButton } from '../../../ui/button'
-import { count } from '../../../ui/text/common'
+import { count, counterText, named } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { seatingIn } from '../seating/seat-group'
 import { groupSize, holdSeats } from '../seating/seat-keys'
 import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-words'
-import { counterText } from '../text'
 
 /** Choosing among more groups than this takes longer than looking at the map. */
 const groupsOffered = 3
@@ -56,7 +55,7 @@ export function BestGroups({ chosen, onTaken }: { chosen: Offer; onTaken: () => 
         />
       </div>
       {groups.length === 0 ? (
-        <p className="px-4 py-4 text-ink-soft text-meta">{counterText.notAsMany(chosen.type.name)}</p>
+        <p className="px-4 py-4 text-ink-soft text-meta">{counterText.notAsMany(named(chosen.type.name))}</p>
       ) : (
         <ol className="p-1.5">
           {groups.map((seats, n) => {

@@ -4,8 +4,8 @@ import { areasNow, type HouseFacts, useHouse } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { clockTime, dayAndTime, timeOfDay } from '../../../ui/dates'
 import { LiveText } from '../../../ui/live-text'
+import { counterText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { counterText } from '../text'
 import { useStaleSince } from '../use-selling'
 import { placesIn } from './area-counts'
 
@@ -28,7 +28,7 @@ export function EventHead({ house: { event } }: { house: HouseFacts }) {
   return (
     <header className="flex h-15 low:h-12 shrink-0 items-center gap-4 border-line border-b bg-surface px-4">
       <div className="min-w-0 grow">
-        <h1 className="truncate text-title">{event.name}</h1>
+        <h1 className="truncate text-title">{named(event.name)}</h1>
         <p className="truncate text-ink-faint text-meta" title={event.description}>
           {about.filter(Boolean).join(' · ')}
         </p>

@@ -2,12 +2,12 @@ import { CalendarDays } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { type HouseFacts, useHouse, useHouseFacts, useSeatPlan } from '../../../stores/house'
 import { useNotice } from '../../../till/page-till'
+import { counterText, named } from '../../../ui/text'
 import { useChoice } from '../choice'
 import { useDesk } from '../desk'
 import { KeyLine } from '../prices/key-line'
 import { NoticeLine } from '../prices/notice-line'
 import { PriceKeys } from '../prices/price-keys'
-import { counterText } from '../text'
 import { EventHead } from './event-head'
 import { SeatedHouse } from './seated-house'
 import { TicketTypes } from './ticket-types'
@@ -33,7 +33,7 @@ function Shown({ house }: { house: HouseFacts }) {
   const hasSeats = useSeatPlan().count > 0
   return (
     <>
-      <section aria-label={house.event.name} className="flex min-h-0 min-w-0 flex-col">
+      <section aria-label={named(house.event.name)} className="flex min-h-0 min-w-0 flex-col">
         <EventHead house={house} />
         {hasSeats ? <SeatedHouse house={house} /> : <TicketTypes house={house} />}
       </section>

@@ -1,5 +1,4 @@
 import { type ReactNode, useCallback } from 'react'
-import { formatMoney } from '#shared/domain/money'
 import { zoneColour } from '../../../seat-map/palette'
 import type { HouseFacts } from '../../../stores/house'
 import { placesStanding } from '../../../till/rules/availability'
@@ -7,12 +6,12 @@ import { type Offer, priceFor } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
 import { LiveText } from '../../../ui/live-text'
 import { loadedLater } from '../../../ui/loaded-later'
+import { counterText, formatMoney, named } from '../../../ui/text'
 import type { Choice } from '../choice'
 import { useDesk } from '../desk'
 import type { Board } from '../seat-map/board'
 import { toggleFilter } from '../seat-map/filter'
 import { useBoard } from '../seat-map/use-board'
-import { counterText } from '../text'
 import type { SeatOffer } from './seat-offers'
 import { usePlacesOf } from './use-places-of'
 
@@ -132,9 +131,9 @@ function OfferChip({
       {swatch && <span aria-hidden className={classes('size-3 rounded-[3px] border', swatch)} />}
       <span className="font-[550]">
         {offer.whyNot
-          ? offer.type.name
+          ? named(offer.type.name)
           : counterText.nameAndPrice(
-              offer.type.name,
+              named(offer.type.name),
               formatMoney(price.priceMinor, house.event.currency, 'short'),
             )}
       </span>

@@ -1,12 +1,11 @@
 import { Minus, Plus } from 'lucide-react'
-import { formatMoney } from '#shared/domain/money'
 import type { HouseFacts } from '../../../stores/house'
 import { useCurrentBasket, useTill } from '../../../till/page-till'
 import type { Offer } from '../../../till/rules/offers'
 import { sameKind } from '../../../till/rules/picks'
+import { counterText, formatMoney, named } from '../../../ui/text'
 import { addTickets, takeAway } from '../acts'
 import { behindKeys } from '../keys/in-turn'
-import { counterText } from '../text'
 import { useSelling } from '../use-selling'
 
 const buttonLook =
@@ -32,9 +31,9 @@ export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer
           picks.reduce((sum, own) => (sameKind(own, kind) ? sum + own.count : sum), 0) +
           held.filter(line => sameKind(line, kind)).length
         return (
-          <fieldset key={priceType} aria-label={name} className="min-w-0">
+          <fieldset key={priceType} aria-label={named(name)} className="min-w-0">
             <p className="flex justify-between gap-2 pb-1 text-meta">
-              <span className="truncate font-[550]">{name}</span>
+              <span className="truncate font-[550]">{named(name)}</span>
               <span className="text-ink-soft">
                 {priceMinor === 0 ? counterText.free : formatMoney(priceMinor, currency)}
               </span>

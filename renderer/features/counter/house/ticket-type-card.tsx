@@ -7,9 +7,8 @@ import { classes } from '../../../ui/classes'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { Meter } from '../../../ui/meter'
 import { Money } from '../../../ui/money'
-import { count } from '../../../ui/text/common'
+import { count, counterText, named } from '../../../ui/text'
 import { useDesk } from '../desk'
-import { counterText } from '../text'
 import { PriceSteppers } from './price-steppers'
 import { usePlacesOf } from './use-places-of'
 
@@ -46,7 +45,7 @@ export function TicketTypeCard({ house, offer, isChosen }: TicketTypeCardProps) 
         )}
       >
         <span className="min-w-0 grow">
-          <span className="block truncate text-tender">{type.name}</span>
+          <span className="block truncate text-tender">{named(type.name)}</span>
           <span className="block truncate text-ink-faint text-meta">{notes(type)}</span>
         </span>
         {!isChosen && <Prices type={type} currency={house.event.currency} />}
@@ -94,7 +93,7 @@ function Prices({ type, currency }: { type: TicketType; currency: string }) {
     <span className="grid w-37.5 shrink-0 grid-cols-[minmax(0,1fr)_auto] gap-x-2 text-meta narrow:hidden">
       {type.prices.slice(0, pricesShown).map(({ priceType, name, priceMinor }) => (
         <span key={priceType} className="contents">
-          <span className="truncate text-ink-soft">{name}</span>
+          <span className="truncate text-ink-soft">{named(name)}</span>
           <span className="text-right font-semibold tabular-nums">
             <Money minor={priceMinor} currency={currency} />
           </span>
@@ -118,7 +117,7 @@ function ClosedCard({ offer: { type, whyNot }, isChosen }: { offer: Offer; isCho
       )}
     >
       <span className="min-w-0">
-        <span className="block truncate text-ink-soft text-panel">{type.name}</span>
+        <span className="block truncate text-ink-soft text-panel">{named(type.name)}</span>
         <span className="block truncate text-ink-faint text-meta">
           {whyNot === 'ended' && type.salesUntil
             ? counterText.saleEnded(...at(type.salesUntil))

@@ -1,7 +1,7 @@
 import type { HouseFacts } from '../../../stores/house'
 import { Kbd } from '../../../ui/kbd'
+import { counterText } from '../../../ui/text'
 import { useChoice } from '../choice'
-import { counterText } from '../text'
 import { TicketTypeCard } from './ticket-type-card'
 
 /** A house of general admission: its ticket types, with what is left of each. */

@@ -20,6 +20,7 @@ import {
 import { extendBasket } from '../basket/basket-head'
 import { toggleTool } from '../basket/basket-tool'
 import { correctCash } from '../basket/correcting'
+import { nextTicketLanguage } from '../basket/ticket-language'
 import { currentChoice } from '../choice'
 import { useDesk } from '../desk'
 import { nextPerformance } from '../events/next-performance'
@@ -62,6 +63,7 @@ const acts: Record<CommandName, (given: Command) => void> = {
   extend: () => void extendBasket(),
   voucher: () => toggleTool('voucher'),
   reprice: () => toggleTool('price'),
+  ticketLanguage: nextTicketLanguage,
   putAside: () => toggleTool('aside'),
   recall: () => toggleTool('recall'),
   card: payByCard,

@@ -1,7 +1,7 @@
-import { formatMoney, typedMinor } from '#shared/domain/money'
+import { typedMinor } from '#shared/domain/money'
 import type { Adding, Notice } from '../../../till/rules/notices'
 import { mostAtOnce } from '../../../till/rules/picks'
-import { counterText } from '../text'
+import { counterText, formatMoney, named } from '../../../ui/text'
 import type { DoubtfulCount } from './typed-count'
 
 /**
@@ -22,10 +22,10 @@ export function countNotice(
     ...wish,
     count: 1,
     typed,
-    label: text.one(priceName, formatMoney(cashMinor, currency, 'short')),
+    label: text.one(named(priceName), formatMoney(cashMinor, currency, 'short')),
   }
   if (meant.means === 'too-many') return { tone: 'warn', ...counterText.atMost(mostAtOnce), remedy: one }
   const { count } = meant
-  const all = { does: 'add' as const, ...wish, count, label: text.all(count, priceName) }
-  return { tone: 'warn', ...text.ask(count, priceName), isCount: true, remedy: one, others: [all] }
+  const all = { does: 'add' as const, ...wish, count, label: text.all(count, named(priceName)) }
+  return { tone: 'warn', ...text.ask(count, named(priceName)), isCount: true, remedy: one, others: [all] }
 }

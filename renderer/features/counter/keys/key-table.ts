@@ -1,5 +1,5 @@
 import { priceKeyCount } from '../../../till/rules/offers'
-import { counterText } from '../text'
+import { counterText } from '../../../ui/text'
 import type { Situation } from './situation'
 
 /**
@@ -141,6 +141,12 @@ export const keyTable = [
     says: says.reprice,
     reach: 'control',
     when: hasTickets,
+    inPalette: true,
+  }),
+  row('ticketLanguage', 'basket', ['T'], {
+    says: says.ticketLanguage,
+    reach: 'control',
+    when: hasSale,
     inPalette: true,
   }),
   row('putAside', 'basket', ['Ctrl+ArrowDown'], {

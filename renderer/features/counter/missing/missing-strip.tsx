@@ -11,10 +11,10 @@ import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { floatingLook } from '../../../ui/floating-look'
 import { backupsPath } from '../../../ui/paths'
+import { missingText as text } from '../../../ui/text'
 import { lostPlaces, tillName } from '../../../ui/text/lost-sales'
 import { useNow } from '../../../ui/use-now'
 import { useLasting } from '../use-lasting'
-import { missingText as text } from './text'
 
 /**
  * After a restore, every running till compares its sales with the cluster. That needs no banner if it is this quick.

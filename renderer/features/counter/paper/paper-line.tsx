@@ -7,11 +7,11 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { printingText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { documentOf, openDocument, useMaking } from './documents'
 import { printAgain } from './print-again'
 import { mayPrint, needsHelp, printedTogether, shownJob } from './shown-job'
-import { paperText } from './text'
 
 /** A sale, or an order whose tickets were exchanged. */
 type Sale = Pick<LastSale, 'orderId' | 'as'>
@@ -38,23 +38,23 @@ function Quiet({ job, sale, hasPrinter }: { job: PaperJob | undefined; sale: Sal
   return (
     <section
       role="status"
-      aria-label={paperText.label}
+      aria-label={printingText.label}
       className="flex h-10 shrink-0 items-center gap-2 border-line border-b bg-surface pr-2 pl-4 text-ink-soft text-meta"
     >
       <Icon aria-hidden className="size-4 shrink-0 text-ink-faint" />
       <p className="min-w-0 grow truncate">
-        {job ? paperText.title(job) : paperText.noJob(what, hasPrinter)}
+        {job ? printingText.title(job) : printingText.noJob(what, hasPrinter)}
       </p>
       <Button
         kind="quiet"
         size="tight"
-        keys={isOpen ? paperText.documentKey : undefined}
+        keys={isOpen ? printingText.documentKey : undefined}
         busy={making}
-        aria-label={paperText.asDocument(what)}
-        title={paperText.asDocument(what)}
+        aria-label={printingText.asDocument(what)}
+        title={printingText.asDocument(what)}
         onClick={() => void openDocument(sale.orderId, what)}
       >
-        {paperText.document}
+        {printingText.document}
       </Button>
     </section>
   )
@@ -68,11 +68,11 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
   const isSeveral = together.length > 1
   const others = jobs.filter(needsHelp).length - Math.max(1, together.length)
   const leaving = useAction(dismiss)
-  const detail = paperText.detail(job)
+  const detail = printingText.detail(job)
   return (
     <section
       role="status"
-      aria-label={paperText.label}
+      aria-label={printingText.label}
       className={classes(
         'flex shrink-0 flex-wrap items-start gap-x-2 border-warn-line border-b bg-warn-soft px-4 py-2 text-meta',
       )}
@@ -80,23 +80,23 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
       <TriangleAlert aria-hidden className="mt-0.5 size-4 shrink-0 text-warn" />
       <div className="min-w-0 flex-1">
         <p className="truncate font-semibold">
-          {isSeveral ? paperText.several(together.length) : paperText.title(job)}
+          {isSeveral ? printingText.several(together.length) : printingText.title(job)}
         </p>
         {isSeveral && (
           <p className="truncate text-ink-soft">{together.map(({ number }) => number).join(', ')}</p>
         )}
         {detail && <p className="text-ink-soft">{detail}</p>}
-        {others > 0 && <p className="text-ink-soft">{paperText.others(others)}</p>}
+        {others > 0 && <p className="text-ink-soft">{printingText.others(others)}</p>}
       </div>
       <div className="flex w-full gap-2 pt-2 pl-6">
         {mayPrint(job) && (
           <Button
             size="touch"
-            keys={paperText.againKey}
+            keys={printingText.againKey}
             busy={printing.busy}
             onClick={() => void printing.run()}
           >
-            {isSeveral ? paperText.all(together.length) : paperText.again}
+            {isSeveral ? printingText.all(together.length) : printingText.again}
           </Button>
         )}
         {/* Opens the tickets of the newest job, whose customer is still here. */}
@@ -104,11 +104,11 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
           size="touch"
           className="px-3"
           busy={making}
-          aria-label={paperText.ticketsOf(job.number)}
-          title={paperText.ticketsOf(job.number)}
+          aria-label={printingText.ticketsOf(job.number)}
+          title={printingText.ticketsOf(job.number)}
           onClick={() => void openDocument(job.orderId, 'tickets')}
         >
-          {paperText.document}
+          {printingText.document}
         </Button>
         <Button
           kind="quiet"
@@ -117,7 +117,7 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
           busy={leaving.busy}
           onClick={() => void leaving.run(isSeveral ? together : [job])}
         >
-          {isSeveral ? paperText.leaveAll : paperText.leave}
+          {isSeveral ? printingText.leaveAll : printingText.leave}
         </Button>
       </div>
       <FailureCallout state={printing.state} />

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { PaperJob } from '#shared/contract/paper'
+import { printingText } from '../../../ui/text'
 import { printedTogether, shownJob } from './shown-job'
-import { paperText } from './text'
 
 const job = (more: Partial<PaperJob> = {}): PaperJob => ({
   jobId: 'j',
@@ -35,14 +35,14 @@ describe('what the counter tells of printing', () => {
   })
 
   it('says what came out, and what somebody has to look at', () => {
-    expect(paperText.title(job())).toBe('2 tickets printed · T01-000007')
-    expect(paperText.title(job({ state: 'printing', printed: 1 }))).toBe('Printing 2 of 2 · T01-000007')
-    expect(paperText.title(job({ state: 'unsure', printed: 1 }))).toBe(
+    expect(printingText.title(job())).toBe('2 tickets printed · T01-000007')
+    expect(printingText.title(job({ state: 'printing', printed: 1 }))).toBe('Printing 2 of 2 · T01-000007')
+    expect(printingText.title(job({ state: 'unsure', printed: 1 }))).toBe(
       'One item of T01-000007 may already be printed',
     )
-    expect(paperText.detail(job({ state: 'failed', problem: 'off' }))).toBe(
+    expect(printingText.detail(job({ state: 'failed', problem: 'off' }))).toBe(
       'The printer is off or not connected.',
     )
-    expect(paperText.detail(job())).toBeUndefined()
+    expect(printingText.detail(job())).toBeUndefined()
   })
 })

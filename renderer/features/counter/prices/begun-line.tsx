@@ -3,9 +3,9 @@ import type { HouseFacts } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
+import { counterText } from '../../../ui/text'
 import { nextPerformance } from '../events/next-performance'
 import { openNextPerformance } from '../keys/commands'
-import { counterText } from '../text'
 
 /** Before the first ticket, warns that the performance has begun and offers the next. The price keys still work. */
 export function BegunLine({ event, now }: { event: HouseFacts['event']; now: number }) {

@@ -5,9 +5,9 @@ import type { Seating } from '#shared/domain/why-best'
 import { type Bill, labelOf } from '../../../till/rules/bill'
 import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
+import { counterText } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-words'
-import { counterText } from '../text'
 
 /** Summarizes the basket. For seats that the price keys chose, hover or focus shows the reasons. */
 export function GroupWords({ bill }: { bill: Bill }) {

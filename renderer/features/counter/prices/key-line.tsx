@@ -9,15 +9,14 @@ import type { Bill } from '../../../till/rules/bill'
 import type { PlaceId } from '../../../till/rules/places'
 import { Kbd } from '../../../ui/kbd'
 import { toggleOverlay } from '../../../ui/overlay'
+import { counterText, exchangeText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { useChoice } from '../choice'
 import { useDesk } from '../desk'
 import { hasBegun } from '../events/begun'
-import { exchangeText } from '../exchange/text'
 import { whatExchangeDoes } from '../exchange/words'
 import { typedTender } from '../tender/cash'
 import { useIsEnterTaken } from '../tender/use-own-keys'
-import { counterText } from '../text'
 import { useStaleSince } from '../use-selling'
 import { BegunLine } from './begun-line'
 import { GroupWords } from './group-words'
@@ -135,10 +134,10 @@ function FirstStep({ house }: { house: HouseFacts }): ReactNode {
   if (event && eventStanding(event) === 'sold-out') return counterText.soldOutHint
   if (!chosen || !first) return null
   if (chosen.type.sells.by === 'area')
-    return <KeyDoes name="F1" what={counterText.addsOne(first.name, chosen.type.name)} />
+    return <KeyDoes name="F1" what={counterText.addsOne(named(first.name), named(chosen.type.name))} />
   return (
     <>
-      <KeyDoes name="F1" what={counterText.holdsBest(first.name, chosen.type.name)} />
+      <KeyDoes name="F1" what={counterText.holdsBest(named(first.name), named(chosen.type.name))} />
       <span className="text-ink-faint">{counterText.orClickSeats}</span>
     </>
   )
@@ -150,7 +149,7 @@ function WhatLineBecomes({ line }: { line: PlaceId }) {
   const { keys } = counterText
   return (
     <>
-      <strong className="shrink-0 font-semibold text-ink">{seat?.placeLabel}</strong>
+      <strong className="shrink-0 font-semibold text-ink">{seat && named(seat.placeLabel)}</strong>
       <KeyDoes name="F1…F8" what={counterText.retypes} />
       <KeyDoes name={keys.delete} what={counterText.givesBack} />
     </>

@@ -1,15 +1,14 @@
 import { useState } from 'react'
-import { formatMoney } from '#shared/domain/money'
 import type { HouseFacts } from '../../../stores/house'
 import { priceKeyCount } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
 import { Kbd } from '../../../ui/kbd'
+import { counterText, formatMoney, named } from '../../../ui/text'
 import { pressPrice } from '../acts'
 import type { Choice } from '../choice'
 import { useDesk } from '../desk'
 import { useOwnKeys } from '../tender/use-own-keys'
-import { counterText } from '../text'
 
 export const toggleMorePrices = () =>
   useDesk.setState(({ isMorePrices }) => ({ isMorePrices: !isMorePrices }))
@@ -54,7 +53,7 @@ export function MorePrices({ choice }: { choice: Choice<HouseFacts> }) {
             )}
           >
             {n < 9 && <Kbd>{n + 1}</Kbd>}
-            <span className="min-w-0 grow truncate">{name}</span>
+            <span className="min-w-0 grow truncate">{named(name)}</span>
             <span className="tabular-nums">
               {price
                 ? formatMoney(price.priceMinor, choice.house.event.currency, 'short')

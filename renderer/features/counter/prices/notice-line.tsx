@@ -3,10 +3,10 @@ import { notify } from '../../../till/page-till'
 import type { Notice } from '../../../till/rules/notices'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
+import { counterText } from '../../../ui/text'
 import { remedy } from '../acts'
 import { otherOfferKeys } from '../keys/key-table'
 import { useIsEnterTaken } from '../tender/use-own-keys'
-import { counterText } from '../text'
 
 const looks = {
   warn: { box: 'border-warn-line bg-warn-soft', words: 'text-warn' },

@@ -1,15 +1,14 @@
-import { formatMoney } from '#shared/domain/money'
 import type { HouseFacts } from '../../../stores/house'
 import { useBill, useCurrentBasket, useTill } from '../../../till/page-till'
 import { countByPriceType } from '../../../till/rules/bill'
 import { priceKeyCount } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
 import { Kbd } from '../../../ui/kbd'
+import { counterText, formatMoney, named } from '../../../ui/text'
 import { pressPrice } from '../acts'
 import { type Choice, useChoice } from '../choice'
 import { type Gathering, useDesk } from '../desk'
 import { behindKeys } from '../keys/in-turn'
-import { counterText } from '../text'
 import { useSelling } from '../use-selling'
 import { MorePrices, toggleMorePrices } from './more-prices'
 
@@ -49,7 +48,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
               index === 4 && 'ml-1.5',
             )}
           >
-            <span className="truncate font-semibold text-meta">{name}</span>
+            <span className="truncate font-semibold text-meta">{named(name)}</span>
             <span className="flex flex-wrap items-end justify-between gap-x-1 text-meta">
               <KeyCap name={`F${index + 1}`} isMarked={isMarked} />
               <span className="tabular-nums">{priceText(price?.priceMinor, house.event.currency)}</span>

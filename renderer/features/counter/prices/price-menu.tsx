@@ -1,11 +1,10 @@
 import { Menu } from '@base-ui/react/menu'
 import { Check } from 'lucide-react'
 import type { Price } from '#shared/domain/event'
-import { formatMoney } from '#shared/domain/money'
 import type { TicketLine } from '#shared/domain/order'
 import { MenuPanel, menuItemLook } from '../../../ui/menu'
+import { counterText, formatMoney, named } from '../../../ui/text'
 import { retypeLine } from '../acts'
-import { counterText } from '../text'
 import { PriceName, priceLook } from './price-name'
 
 /** The prices that a seat in the basket can have. */
@@ -20,10 +19,10 @@ export function PriceMenu(props: {
     <Menu.Root>
       <Menu.Trigger
         disabled={disabled}
-        aria-label={counterText.retype(seat.placeLabel, seat.priceName)}
+        aria-label={counterText.retype(named(seat.placeLabel), named(seat.priceName))}
         className={priceLook}
       >
-        <PriceName name={seat.priceName} />
+        <PriceName name={named(seat.priceName)} />
       </Menu.Trigger>
       <MenuPanel>
         <Menu.RadioGroup value={seat.priceType}>
@@ -38,7 +37,7 @@ export function PriceMenu(props: {
               <Menu.RadioItemIndicator className="absolute left-2">
                 <Check size={15} aria-hidden />
               </Menu.RadioItemIndicator>
-              <span className="grow">{name}</span>
+              <span className="grow">{named(name)}</span>
               <span className="pl-4 text-ink-soft tabular-nums">
                 {formatMoney(priceMinor, currency, 'short')}
               </span>

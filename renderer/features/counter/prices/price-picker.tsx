@@ -2,6 +2,7 @@ import { lazy, Suspense } from 'react'
 import type { TicketLine } from '#shared/domain/order'
 import { useHouse } from '../../../stores/house'
 import { useTill } from '../../../till/page-till'
+import { named } from '../../../ui/text'
 import { PriceName, priceLook } from './price-name'
 
 /** Loads with the first seats. Until then, the price's name is the placeholder. */
@@ -11,12 +12,13 @@ const PriceMenu = lazy(async () => ({ default: (await import('./price-menu')).Pr
 export function PricePicker({ seat, disabled }: { seat: TicketLine; disabled: boolean }) {
   const { prices, currency } = usePrices(seat)
   const isOpen = useTill(state => state.sale.step === 'open')
-  if (prices.length < 2 || !isOpen) return <span className="text-ink-soft text-meta">{seat.priceName}</span>
+  if (prices.length < 2 || !isOpen)
+    return <span className="text-ink-soft text-meta">{named(seat.priceName)}</span>
   return (
     <Suspense
       fallback={
         <span className={priceLook}>
-          <PriceName name={seat.priceName} />
+          <PriceName name={named(seat.priceName)} />
         </span>
       }
     >

@@ -1,8 +1,8 @@
 import { Clock } from 'lucide-react'
 import { useTimeZone } from '../../../stores/terminal'
 import { clockTime } from '../../../ui/dates'
+import { counterText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { counterText } from '../text'
 
 /** Below this, the age is shown in seconds. */
 const secondsUntilMs = 120_000

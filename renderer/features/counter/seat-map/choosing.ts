@@ -3,8 +3,8 @@ import { toPlan } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import type { Frame } from '../../../seat-map/use-gestures'
 import { labelOf, type Plan, rowOf } from '../../../seat-plan/plan'
+import { mapText } from '../../../ui/text'
 import { look } from './looks'
-import { mapText } from './text'
 
 /** Seats that were chosen together: those to ask for, and those that somebody else has. */
 export interface Chosen {

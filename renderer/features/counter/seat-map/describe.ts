@@ -1,10 +1,8 @@
-import { formatMoney } from '#shared/domain/money'
 import { slotState } from '#shared/domain/occupancy'
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { placeText } from '../../../seat-map/text'
 import { areaOf, labelOf, rowOf, seatKinds } from '../../../seat-plan/plan'
 import { type Offer, offerForZone, priceFor } from '../../../till/rules/offers'
-import { counterText } from '../text'
+import { counterText, formatMoney, named, placeText, translated } from '../../../ui/text'
 import type { Board } from './board'
 import { type AreaView, look } from './looks'
 
@@ -20,7 +18,7 @@ export function describeSeat(facts: SeatFacts, index: number): SeatWords {
   const { plan } = facts.board
   const note = counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat']
   return {
-    title: placeText.seat(areaOf(plan, index).name, rowOf(plan, index).label, labelOf(plan, index)),
+    title: placeText.seat(named(areaOf(plan, index).name), rowOf(plan, index).label, labelOf(plan, index)),
     ...stateWords(facts, index),
     ...(note && { note }),
   }
@@ -58,7 +56,11 @@ function offerWords(facts: SeatFacts, index: number): string {
   const offer = offerForZone(facts.offers, zoneOf(facts, index))
   if (!offer) return counterText.seatLook.free
   const price = priceFor(offer.type)
-  return counterText.offer(offer.type.name, price.name, formatMoney(price.priceMinor, facts.currency))
+  return counterText.offer(
+    named(offer.type.name),
+    named(price.name),
+    formatMoney(price.priceMinor, facts.currency),
+  )
 }
 
 function whyNotOnSale(facts: SeatFacts, index: number): string {
@@ -81,7 +83,7 @@ function stateOf(facts: SeatFacts, index: number): string {
 function blockWords(facts: SeatFacts, index: number): string {
   const why = viewOf(facts, index)?.blocks?.[slotOf(facts, index)]
   if (!why) return counterText.seatLook.blocked
-  return counterText.blockedFor(counterText.blockKind[why.kind], why.reason)
+  return counterText.blockedFor(counterText.blockKind[why.kind], translated(why.reason))
 }
 
 function holderWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'till'> {

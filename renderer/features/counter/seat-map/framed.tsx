@@ -1,6 +1,6 @@
 import type { Frame } from '../../../seat-map/use-gestures'
+import { mapText } from '../../../ui/text'
 import type { Chosen } from './choosing'
-import { mapText } from './text'
 
 /** The selection rectangle, with the number of seats that releasing it would hold. */
 export function Framed({ frame, chosen }: { frame: Frame; chosen: Chosen }) {

@@ -1,10 +1,9 @@
 import { Shapes, X } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
 import { classes } from '../../../ui/classes'
-import { counterText } from '../text'
+import { counterText, mapText } from '../../../ui/text'
 import { clearFilter, isSame, type LegendEntry, toggleFilter, useMapFilter } from './filter'
 import type { LegendPlace } from './legend-place'
-import { mapText } from './text'
 
 const text = counterText.legendEntries
 

@@ -1,6 +1,7 @@
 import { type Size, toScreen } from '../../../seat-map/camera'
 import type { SectionOutline } from '../../../seat-map/outlines'
 import type { Context, Scene } from '../../../seat-map/scene'
+import { named } from '../../../ui/text'
 import type { Board } from './board'
 import type { MapFilter } from './filter'
 
@@ -110,7 +111,7 @@ function paintWords(ctx: Context, scene: Scene, { board }: SectionsShown, outlin
   const height = (box.bottom - box.top + plan.pitch) * camera.scale
   const x = (outline.x - camera.left) * camera.scale
   const y = (outline.y - camera.top) * camera.scale
-  const name = plan.areas[outline.area]?.name ?? ''
+  const name = named(plan.areas[outline.area]?.name ?? '')
   const figure = String(board.areas[outline.area]?.left ?? 0)
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'

@@ -1,7 +1,6 @@
 import { memo, useMemo } from 'react'
 import type { Plan } from '../../../seat-plan/plan'
-import { counterText } from '../text'
-import { mapText } from './text'
+import { counterText, mapText } from '../../../ui/text'
 
 /**
  * Jumps to a row by section and name. Visible only with keyboard focus. Lists one section's rows at a time, since a

@@ -8,12 +8,12 @@ import { meansSeats } from '../../../seat-map/scene'
 import { SeatOptions, type SeatOptionsProps, seatOptionId } from '../../../seat-map/seat-options'
 import { SeatTip } from '../../../seat-map/seat-tip'
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { placeText } from '../../../seat-map/text'
 import { type Frame, useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { ZoomButtons, type ZoomPlace } from '../../../seat-map/zoom-buttons'
 import { areaOf, type Plan, rowOf } from '../../../seat-plan/plan'
 import { classes } from '../../../ui/classes'
+import { mapText, named, placeText } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { type Board, standingOf } from './board'
 import { type Chosen, chosenOf, seatsBetween, seatsInFrame } from './choosing'
@@ -25,7 +25,6 @@ import { Legend, LegendStrip, ShowAll } from './legend'
 import { layOutWithLegend } from './legend-place'
 import { type Look, look } from './looks'
 import { RowPicker } from './row-picker'
-import { mapText } from './text'
 import { useBoard } from './use-board'
 
 export interface SeatMapProps {
@@ -164,7 +163,7 @@ export function SeatMap(props: SeatMapProps) {
         id={seatMapId}
         role="listbox"
         tabIndex={0}
-        aria-label={placeText.row(areaOf(plan, cursor).name, row.label)}
+        aria-label={placeText.row(named(areaOf(plan, cursor).name), row.label)}
         aria-description={mapText.keys}
         aria-multiselectable="true"
         aria-activedescendant={seatOptionId(cursor)}

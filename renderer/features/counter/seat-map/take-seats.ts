@@ -4,12 +4,11 @@ import type { SeatChoice } from '../../../till/basket/places'
 import { currentBasket, notify, places } from '../../../till/page-till'
 import { offerForZone, priceFor } from '../../../till/rules/offers'
 import { mostAtOnce } from '../../../till/rules/picks'
+import { counterText, mapText } from '../../../ui/text'
 import { canChange } from '../acts'
 import { currentChoice } from '../choice'
 import { stillWantedNow } from '../exchange'
-import { counterText } from '../text'
 import { type Chosen, seatsInWords } from './choosing'
-import { mapText } from './text'
 
 /**
  * Holds the chosen seats that are free, in one step, each at its first price. A notice lists the seats that were

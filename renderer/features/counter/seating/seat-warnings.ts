@@ -6,9 +6,9 @@ import {
   ordinarySeatsNotice,
   partedNotice,
 } from '../../../till/rules/notices'
+import { counterText } from '../../../ui/text'
 import type { Choice } from '../choice'
 import { useDesk } from '../desk'
-import { counterText } from '../text'
 import { finder } from './find-seats'
 import { groupLines } from './seat-group'
 

@@ -1,12 +1,13 @@
 import type { TicketLine } from '#shared/domain/order'
+import { seatOf } from '#shared/domain/place-label'
 import type { Seating } from '#shared/domain/why-best'
 import { numbersInWords } from '../../../till/rules/bill'
-import { counterText } from '../text'
+import { counterText, named } from '../../../ui/text'
 
 /** A seat's area and ticket name, preceded by its kind if it is not an ordinary seat. */
 export function whereInWords({ seatKind, areaName, ticketName }: TicketLine): string {
   const kind = seatKind && counterText.seatKind[seatKind]
-  return [kind, areaName, ticketName].filter(Boolean).join(' · ')
+  return [kind, named(areaName), named(ticketName)].filter(Boolean).join(' · ')
 }
 
 /** Summarizes where a group sits: `row F, 9–11`, its consecutive rows, or the number of separate parts. */
@@ -20,8 +21,7 @@ export function groupInWords({ pieces, patches }: Seating): string {
 }
 
 /** `D` of `Row D, seat 9`. */
-export const rowOfLine = ({ placeLabel }: TicketLine) =>
-  /^Row (.+), seat /.exec(placeLabel)?.[1] ?? placeLabel
+export const rowOfLine = ({ placeLabel }: TicketLine) => seatOf(placeLabel)?.row ?? placeLabel
 
 /** `D–H`, or `D, E` for two. */
 export function rowsInWords(rows: readonly string[]): string {

@@ -1,8 +1,8 @@
-import { formatMoney, typedMinor } from '#shared/domain/money'
+import { typedMinor } from '#shared/domain/money'
 import { classes } from '../../../ui/classes'
+import { counterText, formatMoney } from '../../../ui/text'
 import { confirm } from '../acts'
 import { useDesk } from '../desk'
-import { counterText } from '../text'
 import type { TypedTender } from './cash'
 
 /** The field for the cash received. It gets digits typed anywhere at the counter, and can be tapped. */

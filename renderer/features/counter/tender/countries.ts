@@ -1,3 +1,5 @@
+import { format } from '../../../ui/text'
+
 const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ']
 
 /** JavaScript engines expose the time zones as a property, a method, or both. */
@@ -13,7 +15,7 @@ let known: readonly Country[] | undefined
 
 /** The countries that the runtime knows, by name. */
 export function countries(): readonly Country[] {
-  const names = new Intl.DisplayNames('en', { type: 'region', fallback: 'none' })
+  const names = new Intl.DisplayNames(format.locale, { type: 'region', fallback: 'none' })
   known ??= letters
     .flatMap(first => letters.map(second => first + second))
     .flatMap(code => {
@@ -24,7 +26,7 @@ export function countries(): readonly Country[] {
       const isCountry = locale.region === code && (timeZones.length > 0 || code === 'XK')
       return name && isCountry ? [{ code, name, timeZones }] : []
     })
-    .sort((one, other) => one.name.localeCompare(other.name, 'en'))
+    .sort((one, other) => one.name.localeCompare(other.name, format.locale))
   return known
 }
 

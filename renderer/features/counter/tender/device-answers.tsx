@@ -5,8 +5,8 @@ import type { DeviceWord } from '../../../till/payment/card-device'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { TextField } from '../../../ui/field'
+import { tenderText } from '../../../ui/text'
 import { Problem } from './panel'
-import { tenderText } from './text'
 import { useOwnKeys } from './use-own-keys'
 
 const text = tenderText.card

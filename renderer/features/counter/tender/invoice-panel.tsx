@@ -1,5 +1,4 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { formatMoney } from '#shared/domain/money'
 import { useTimeZone } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
@@ -9,14 +8,13 @@ import { shortDay } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
 import { Select } from '../../../ui/select'
+import { commonText, counterText, formatMoney, tenderText } from '../../../ui/text'
 import { focusProblem } from '../../../ui/use-form'
-import { counterText } from '../text'
 import { issueInvoice } from './acts'
 import { ChoiceRow } from './choice-row'
 import { countries, countryOfTimeZone } from './countries'
 import { dueChoices, emptyInvoice, type InvoiceForm, invoiceProblems, invoiceTo } from './invoice-form'
 import { Problem, TenderPanel } from './panel'
-import { tenderText } from './text'
 
 const text = tenderText.invoice
 
@@ -125,5 +123,7 @@ function sentenceOf(problems: ReturnType<typeof invoiceProblems>, isTried: boole
     if (typeof problem === 'object') return text.tooLong(text[field], problem.atMost)
   }
   const missing = fields.filter(field => problems[field] === 'missing')
-  return isTried ? text.missing(missing.map(field => text[field].toLowerCase()).join(', ')) : undefined
+  return isTried
+    ? text.missing(missing.map(field => commonText.inSentence(text[field])).join(', '))
+    : undefined
 }

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { Button } from '../../../ui/button'
-import { counterText } from '../text'
+import { counterText, tenderText } from '../../../ui/text'
 import { showPanel } from './tender-store'
-import { tenderText } from './text'
 import { type OwnKeys, useOwnKeys } from './use-own-keys'
 
 /**

@@ -7,14 +7,12 @@ import { Button } from '../../../ui/button'
 import { DateTimeField } from '../../../ui/date-time-field'
 import { dayAndTime } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
-import { commonText } from '../../../ui/text/common'
+import { commonText, counterText, tenderText } from '../../../ui/text'
 import { isPhoneOrEmpty, PhoneField } from '../basket/buyer/phone-field'
-import { counterText } from '../text'
 import { reserve } from './acts'
 import { ChoiceRow } from './choice-row'
 import { TenderPanel } from './panel'
 import { type UntilChoice, untilChoices } from './reserve-until'
-import { tenderText } from './text'
 
 const text = tenderText.reserve
 const mostName = 80

@@ -1,17 +1,16 @@
 import { Banknote, CreditCard, Gift, X } from 'lucide-react'
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { formatMoney, typedMinor } from '#shared/domain/money'
+import { typedMinor } from '#shared/domain/money'
 import { isRefusal } from '#shared/errors/refusals'
 import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
 import { controlLook } from '../../../ui/field'
+import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../keys/use-form-action'
-import { counterText } from '../text'
 import { Problem, TenderPanel } from './panel'
 import { cashOf, dueMinor, type Part, withPart } from './split'
 import { showPanel, useTender } from './tender-store'
-import { tenderText } from './text'
 
 const text = tenderText.split
 const icons = { cash: Banknote, card: CreditCard, gift: Gift }

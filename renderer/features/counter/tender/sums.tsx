@@ -1,8 +1,6 @@
-import { formatMoney } from '#shared/domain/money'
 import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
-import { counterText } from '../text'
-import { tenderText } from './text'
+import { counterText, formatMoney, tenderText } from '../../../ui/text'
 
 /** The breakdown of the total: tickets, discounts, fees and included tax. Omits lines that do not apply. */
 export function Sums({ bill, currency }: { bill: Bill; currency: string }) {

@@ -1,6 +1,6 @@
 import { GraduationCap } from 'lucide-react'
 import { useTerminal } from '../../../stores/terminal'
-import { tenderText } from './text'
+import { tenderText } from '../../../ui/text'
 
 /** Warns that card payments move no money while this till's device is simulated. */
 export function TrainingStrip() {

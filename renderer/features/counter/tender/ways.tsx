@@ -1,10 +1,10 @@
 import { useTill } from '../../../till/page-till'
 import { classes } from '../../../ui/classes'
+import { tenderText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { inTurn } from '../keys/in-turn'
 import { payByCard, togglePanel } from './acts'
 import { useTender } from './tender-store'
-import { tenderText } from './text'
 
 const others = ['split', 'gift', 'reserve', 'invoice'] as const
 

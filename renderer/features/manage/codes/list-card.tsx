@@ -3,8 +3,8 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
+import { codesText } from '../../../ui/text'
 import type { ActionState } from '../../../ui/use-action'
-import { codesText } from '../text/codes'
 
 /** The frame of a list of codes: the search field, the list, and a button that shows more. */
 export function ListCard(props: {

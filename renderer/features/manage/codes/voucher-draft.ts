@@ -1,11 +1,11 @@
 import { type VoucherSettings, type VoucherView, voucherSettings } from '#shared/contract/codes'
 import { id } from '#shared/domain/ids'
 import { instantAt, localAt } from '#shared/domain/local-time'
-import { amountText, typedMinor, typedPrice } from '#shared/domain/money'
+import { typedMinor, typedPrice } from '#shared/domain/money'
 import { momentProblem } from '../../../ui/moment-problem'
 import { typedCount } from '../../../ui/number-field'
+import { amountText, codesText, count } from '../../../ui/text'
 import { textProblem } from '../../../ui/text-problem'
-import { codesText } from '../text/codes'
 import { drawCode } from './draw-code'
 
 /** A voucher's form: every value as it is typed, times as a clock in the venue shows them. */
@@ -43,7 +43,7 @@ export function voucherDraftOf(voucher: VoucherView, timeZone: string, currency:
   const local = (instant: string | undefined) => (instant ? localAt(Date.parse(instant), timeZone) : '')
   const figure =
     discount.kind === 'percentage'
-      ? String(discount.basisPoints / 100)
+      ? count(discount.basisPoints / 100)
       : amountText(discount.kind === 'amount' ? discount.amountMinor : discount.priceMinor, currency)
   return {
     code,

@@ -5,7 +5,7 @@ import { Card } from '../../../ui/card'
 import { Chip } from '../../../ui/chip'
 import { TextField } from '../../../ui/field'
 import { NumberField } from '../../../ui/number-field'
-import { eventsText } from '../text/events'
+import { eventsText } from '../../../ui/text'
 import { type AreaDraft, blankArea } from './draft'
 import type { Problems } from './problems'
 

@@ -3,8 +3,8 @@ import type { Event } from '#shared/domain/event'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { eventsText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { eventsText } from '../text/events'
 import type { Totals } from './totals'
 
 const text = eventsText.cancel

@@ -3,7 +3,7 @@ import type { EventChoices } from '#shared/contract/make-events'
 import { placeCount } from '#shared/domain/event'
 import { detailsOf, type EventField } from '#shared/domain/event-details'
 import { instantAt, isSkipped } from '#shared/domain/local-time'
-import { amountText } from '#shared/domain/money'
+import { amountText, commonText } from '../../../ui/text'
 import { byField, fieldKinds } from './field-kinds'
 
 /** An area in an event's form. A seated area takes the rest from its section. */
@@ -49,13 +49,23 @@ const columnsAtFirst = 2
 /** The initial draft of a new event: a standing area with one ticket. */
 export function emptyDraft(choices: EventChoices): EventDraft {
   const columns = choices.priceTypes.slice(0, columnsAtFirst)
-  const area = { areaId: 'floor', kind: 'general-admission' as const, name: 'Floor', capacity: '' }
+  const area = {
+    areaId: 'floor',
+    kind: 'general-admission' as const,
+    name: commonText.firstNames.area,
+    capacity: '',
+  }
   return {
     details: { ...byField(() => ''), currency: choices.currency },
     areas: [area],
     columns,
     tickets: [
-      { ...blankTicket([]), name: 'Standing', type: 'standing', sells: { by: 'area', areaId: 'floor' } },
+      {
+        ...blankTicket([]),
+        name: commonText.firstNames.ticket,
+        type: 'standing',
+        sells: { by: 'area', areaId: 'floor' },
+      },
     ],
   }
 }

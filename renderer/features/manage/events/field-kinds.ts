@@ -1,8 +1,8 @@
 import { type EventDetails, type EventField, eventDetails, eventFields } from '#shared/domain/event-details'
 import { instantAt, localAt } from '#shared/domain/local-time'
 import { momentProblem } from '../../../ui/moment-problem'
+import { eventsText } from '../../../ui/text'
 import { textProblem } from '../../../ui/text-problem'
-import { eventsText } from '../text/events'
 
 /** Converts a value to the text of its field, and back. */
 interface FieldKind<Value> {

@@ -4,9 +4,8 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { counted } from '../../../ui/text/common'
+import { eventsText, ordersText } from '../../../ui/text'
 import { useLatest } from '../../../ui/use-latest'
-import { eventsText } from '../text/events'
 
 const text = eventsText.holders
 
@@ -34,7 +33,7 @@ export function HoldersCard({ eventId }: { eventId: string }) {
               <p className="text-ink-soft text-meta">
                 {[
                   number,
-                  counted(events.find(own => own.eventId === eventId)?.tickets ?? 0, 'ticket'),
+                  ordersText.tickets(events.find(own => own.eventId === eventId)?.tickets ?? 0),
                   customerPhone ?? buyer?.phone,
                   buyer?.email,
                 ]

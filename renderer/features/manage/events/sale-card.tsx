@@ -2,16 +2,14 @@ import { Ban, Copy, Lock, LockOpen, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import type { House } from '#shared/contract/events'
-import { meanings } from '#shared/domain/reports'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Tag, type Tone } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Meter } from '../../../ui/meter'
-import { count } from '../../../ui/text/common'
+import { count, eventsText, meaningOf } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { eventsText } from '../text/events'
 import { CancelForm } from './cancel-form'
 import { totalsOf } from './totals'
 
@@ -115,7 +113,7 @@ export function SaleCard({ house }: { house: House }) {
 function Figure({ label, value, strong = false }: { label: string; value: number; strong?: boolean }) {
   return (
     <>
-      <dt className="text-ink-soft" title={meanings[label]}>
+      <dt className="text-ink-soft" title={meaningOf(label)}>
         {label}
       </dt>
       <dd className={strong ? 'text-right text-label' : 'text-right'}>{count(value)}</dd>

@@ -1,6 +1,6 @@
 import type { EventChoices } from '#shared/contract/make-events'
 import { Chip } from '../../../ui/chip'
-import { eventsText } from '../text/events'
+import { eventsText } from '../../../ui/text'
 import type { EventDraft, SellsDraft } from './draft'
 
 const text = eventsText.tickets

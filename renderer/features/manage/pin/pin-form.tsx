@@ -7,10 +7,8 @@ import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { isOwnPasswordWrong, OwnPasswordField } from '../../../ui/own-password-field'
-import { ownPasswordText } from '../../../ui/text/own-password'
-import { pinText } from '../../../ui/text/pin'
+import { ownPasswordText, pinText, settingsText } from '../../../ui/text'
 import { useForm } from '../../../ui/use-form'
-import { settingsText } from '../text/settings'
 
 const text = settingsText.pin
 const emptyDraft = { present: '', pin: '', repeat: '' }

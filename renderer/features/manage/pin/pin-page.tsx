@@ -1,6 +1,6 @@
 import { Card } from '../../../ui/card'
 import { Page } from '../../../ui/page'
-import { settingsText } from '../text/settings'
+import { settingsText } from '../../../ui/text'
 import { PinForm } from './pin-form'
 
 const text = settingsText.pin

@@ -1,13 +1,13 @@
 import { type SellingSettings, sellingSettings } from '#shared/contract/settings'
-import { amountText, typedMinor, typedPrice } from '#shared/domain/money'
+import { typedMinor, typedPrice } from '#shared/domain/money'
 import { terminal } from '../../../transport'
 import { CheckBox } from '../../../ui/check-box'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
+import { amountText, count, settingsText } from '../../../ui/text'
 import { textProblem } from '../../../ui/text-problem'
 import { useAction } from '../../../ui/use-action'
 import type { Problems } from '../../../ui/use-form'
-import { settingsText } from '../text/settings'
 import { typedBasisPoints } from './numbers'
 import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
@@ -32,7 +32,7 @@ const chargesOf = ({ fee, tax, roundsEuro }: SellingSettings): ChargesDraft => (
   fee: fee ? amountText(fee.perTicketMinor, fee.currency) : '',
   hasTax: tax !== null,
   taxName: tax?.name ?? '',
-  rate: tax ? String(tax.basisPoints / 100) : '',
+  rate: tax ? count(tax.basisPoints / 100) : '',
 })
 
 const withCharges = (selling: SellingSettings, draft: ChargesDraft, currency: string): SellingSettings => ({

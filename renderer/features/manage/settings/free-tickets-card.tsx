@@ -1,9 +1,9 @@
 import type { SellingSettings } from '#shared/contract/settings'
 import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'
+import { settingsText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import type { Problems } from '../../../ui/use-form'
-import { settingsText } from '../text/settings'
 import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
 

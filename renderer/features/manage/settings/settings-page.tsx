@@ -1,37 +1,26 @@
-import { useEffect, useState } from 'react'
-import type { HouseSettings, SellingSettings } from '#shared/contract/settings'
 import { mayCall } from '#shared/domain/roles'
 import { useUser } from '../../../stores/session'
-import { useTerminal } from '../../../stores/terminal'
-import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
-import { useAction } from '../../../ui/use-action'
-import { settingsText } from '../text/settings'
+import { settingsText } from '../../../ui/text'
 import { CardDeviceCard } from './card-device-card'
 import { ChargesCard } from './charges-card'
 import { FreeTicketsCard } from './free-tickets-card'
 import { HouseCard } from './house-card'
+import { LanguagesCard } from './languages-card'
 import { PrinterCard } from './printer-card'
 import { SummariesCard } from './summaries-card'
 import { TicketKeysCard } from './ticket-keys-card'
 import { TimesCard } from './times-card'
+import { useSettings } from './use-settings'
 
 const text = settingsText
 
 /** The settings of the house, and those of this till. */
 export function SettingsPage() {
-  const [settings, setSettings] = useState<{ house: HouseSettings | undefined; selling: SellingSettings }>()
+  const { settings, setSettings, state, run } = useSettings()
   const user = useUser()
-  const changedAt = useTerminal(state => state.status?.welcomeRevision)
-  const { state, run } = useAction(async () => {
-    const { house, selling } = await terminal.settings.read()
-    setSettings({ house, selling })
-  })
-  // Settings may be changed at another till. Reload them, so that unedited cards show the current values.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
-  useEffect(() => void run(), [run, changedAt])
   return (
     <Page title={text.title} intro={text.intro}>
       <div className="-mx-4 -mb-4 min-h-0 grow overflow-y-auto px-4 pb-4">
@@ -55,6 +44,7 @@ export function SettingsPage() {
                 now={settings.selling}
                 onSaved={selling => setSettings({ ...settings, selling })}
               />
+              <LanguagesCard />
             </>
           )}
           <PrinterCard />

@@ -9,10 +9,10 @@ import { Tag } from '../../../ui/chip'
 import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
+import { settingsText } from '../../../ui/text'
 import { textProblem } from '../../../ui/text-problem'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
-import { settingsText } from '../text/settings'
 
 const text = settingsText.ticketKeys
 

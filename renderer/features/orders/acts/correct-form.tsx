@@ -1,10 +1,9 @@
 import { useState } from 'react'
-import { formatMoney } from '#shared/domain/money'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
+import { commonText, formatMoney, ordersText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { correctable } from '../rules/acts'
-import { ordersText } from '../text'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form } from './form'
 import { leaveWhenDone, steps } from './steps'
@@ -58,8 +57,8 @@ export function CorrectForm({ view: { order, limits }, busy, onLeave }: ActFormP
         {ordersText.correctTo(
           payment.amountMinor,
           currency,
-          names[payment.method].toLowerCase(),
-          names[to].toLowerCase(),
+          commonText.inSentence(names[payment.method]),
+          commonText.inSentence(names[to]),
         )}
       </p>
     </Form>

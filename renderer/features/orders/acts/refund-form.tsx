@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { amountText, typedMinor } from '#shared/domain/money'
+import { typedMinor } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
 import {
   feesBorneMinor,
@@ -14,8 +14,8 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
+import { amountText, ordersText } from '../../../ui/text'
 import { placesOf } from '../rules/refund'
-import { ordersText } from '../text'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form } from './form'
 import { leaveWhenDone, steps, withStoredCode } from './steps'

@@ -7,11 +7,11 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
+import { named, ordersText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useAction } from '../../../ui/use-action'
 import { placesOf } from '../rules/refund'
 import { ticketKey } from '../rules/ticket-key'
-import { ordersText } from '../text'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form } from './form'
 import { leaveWhenDone, steps } from './steps'
@@ -32,7 +32,7 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
     const [place] = placesOf([mine])
     const [otherPlace] = placesOf([theirs])
     if (!place || !otherPlace) return
-    const did = ordersText.did.swap(mine.placeLabel, `${theirs.placeLabel}, ${other.number}`)
+    const did = ordersText.did.swap(named(mine.placeLabel), `${named(theirs.placeLabel)}, ${other.number}`)
     void steps
       .run(
         { orderId, act: `swap ${ticketKey(mine)} ${other.orderId} ${ticketKey(theirs)}`, did },
@@ -67,13 +67,13 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
       ) : (
         mine && (
           <p className="rounded-control bg-sunken px-3 py-2">
-            {mine.placeLabel} · {mine.priceName}
+            {named(mine.placeLabel)} · {named(mine.priceName)}
           </p>
         )
       )}
       <FindOther mineId={orderId} onFound={setOther} />
       {other && mine && fitting.length === 0 && (
-        <Callout tone="warn" title={ordersText.swapNotTheSame(other.number, mine.ticketName)} />
+        <Callout tone="warn" title={ordersText.swapNotTheSame(other.number, named(mine.ticketName))} />
       )}
       {other && theirs && (
         <Choices
@@ -91,8 +91,8 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
 
 const ticketChoice = (line: TicketLine) => ({
   value: ticketKey(line),
-  label: line.placeLabel,
-  hint: `${line.areaName} · ${line.priceName}`,
+  label: named(line.placeLabel),
+  hint: `${named(line.areaName)} · ${named(line.priceName)}`,
 })
 
 /** The tickets of another order that this ticket can be swapped with. */

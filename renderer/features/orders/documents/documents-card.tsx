@@ -7,8 +7,8 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { showDocument } from '../../../ui/documents'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { documentsText as text } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { documentsText as text } from './text'
 
 /** The order's PDFs: the chosen tickets (one per page, or three for an office printer), receipt and invoice. */
 export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonly TicketLine[] }) {

@@ -3,8 +3,8 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { Callout } from '../../../ui/banner'
 import { Chip } from '../../../ui/chip'
 import { Spinner } from '../../../ui/spinner'
+import { named, ordersText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
-import { ordersText } from '../text'
 import { refresh, search, showRecent, useFinding } from './finding'
 import { type ListHandle, OrderList } from './order-list'
 import { SearchBar } from './search-bar'
@@ -71,9 +71,9 @@ function NotSold() {
     <ul className="grid shrink-0 gap-0.5 border-line border-b bg-sunken px-4 py-2 text-ink-soft">
       {notSold.map(({ eventId, eventName, placeLabel, state }) => (
         <li key={`${eventId} ${placeLabel}`}>
-          <span className="font-[550]">{eventName}</span>
+          <span className="font-[550]">{named(eventName)}</span>
           {': '}
-          {ordersText.notSold[state](placeLabel)}
+          {ordersText.notSold[state](named(placeLabel))}
         </li>
       ))}
     </ul>

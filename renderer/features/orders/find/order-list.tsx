@@ -7,10 +7,10 @@ import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
+import { named, ordersText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { rowsOf } from '../rules/row-seats'
+import { placesInWords } from '../rules/row-seats'
 import { StatusTag } from '../status-tag'
-import { ordersText } from '../text'
 import { showMore, useFinding } from './finding'
 
 const minuteMs = 60_000
@@ -126,7 +126,7 @@ function Row({ row }: { row: OrderRow }) {
         {event && (
           <>
             <span className="flex gap-1 text-label">
-              <span className="truncate">{event.eventName}</span>
+              <span className="truncate">{named(event.eventName)}</span>
               <time dateTime={event.eventStart} className="shrink-0 font-normal text-ink-faint">
                 {`· ${dayAndTime(event.eventStart, now, timeZone)}`}
               </time>
@@ -176,6 +176,6 @@ function Row({ row }: { row: OrderRow }) {
 /** Seats by their names; standing places, which have none, by their area and how many. */
 function placesInShort({ areaName, places, tickets }: OrderRow['events'][number]): string {
   return places.every(place => place === areaName)
-    ? ordersText.standing(areaName, tickets)
-    : `${areaName} · ${ordersText.places(rowsOf(places), places.length, tickets)}`
+    ? ordersText.standing(named(areaName), tickets)
+    : `${named(areaName)} · ${placesInWords(places, tickets)}`
 }

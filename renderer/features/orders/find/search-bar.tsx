@@ -5,7 +5,7 @@ import { IconButton } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
 import { keysWaitFor } from '../../../ui/next-screen'
 import { orderPath } from '../../../ui/paths'
-import { ordersText } from '../text'
+import { ordersText } from '../../../ui/text'
 import { refresh, search, settled, useFinding } from './finding'
 
 /** The field for typing or scanning an order search. `/` focuses it from anywhere on the screen. */

@@ -3,8 +3,8 @@ import type { OrderView } from '#shared/contract/find-orders'
 import type { OrderStep } from '#shared/domain/order'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
+import { ordersText } from '../../../ui/text'
 import { steps } from '../acts/steps'
-import { ordersText } from '../text'
 
 /** Says that somebody else changed the order while it was open. The page already shows the new state. */
 export function ChangedElsewhere({ view: { order, people } }: { view: OrderView }) {

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { handedMinor, roundingIn } from '#shared/domain/cash'
-import { formatMoney } from '#shared/domain/money'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/domain/order'
 import { capturedMinor, dueBackMinor, returnedMinor, taxesIn } from '#shared/domain/order-rules'
 import { orderStates } from '#shared/domain/order-states'
@@ -9,8 +8,8 @@ import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
+import { commonText, formatMoney, ordersText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { ordersText } from '../text'
 
 const minuteMs = 60_000
 
@@ -108,7 +107,7 @@ function RefundRow({ refund, currency }: { refund: Refund; currency: string }) {
   const parts = [reference, receipt, status === 'due' && ordersText.refundDue, reason]
   return (
     <Row
-      name={`${status === 'due' ? ordersText.dueBackSum : ordersText.givenBack}, ${ordersText.methods[method].toLowerCase()}`}
+      name={`${status === 'due' ? ordersText.dueBackSum : ordersText.givenBack}, ${commonText.inSentence(ordersText.methods[method])}`}
       detail={<Details at={refund.at} parts={parts} />}
       minor={-amountMinor}
       currency={currency}

@@ -7,9 +7,9 @@ import { Tag } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
+import { named, ordersText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { ticketKey } from '../rules/ticket-key'
-import { ordersText } from '../text'
 
 const minuteMs = 60_000
 
@@ -59,7 +59,7 @@ export function TicketsCard({
       {byEvent(ticketsOf(order)).map(({ eventId, eventName, eventStart, tickets }) => (
         <div key={eventId}>
           <h3 className="flex justify-between gap-2 bg-sunken px-4 py-1.5 font-[550] text-ink-soft text-meta">
-            <span className="truncate">{eventName}</span>
+            <span className="truncate">{named(eventName)}</span>
             <time dateTime={eventStart} className="shrink-0">
               {dayAndTime(eventStart, now, timeZone)}
             </time>
@@ -118,20 +118,20 @@ function TicketRow({
         )}
       >
         <span className={classes('min-w-0', gone && 'text-ink-faint line-through')}>
-          <span className="block truncate text-label leading-4.25">{title}</span>
+          <span className="block truncate text-label leading-4.25">{named(title)}</span>
           <span className="block truncate text-ink-faint text-meta leading-3.75">
-            {title === ticketName ? areaName : `${areaName} · ${ticketName}`}
+            {title === ticketName ? named(areaName) : `${named(areaName)} · ${named(ticketName)}`}
           </span>
         </span>
         {gone ? <Tag>{ordersText.gone[gone]}</Tag> : <span />}
-        <span className="truncate text-ink-soft text-meta">{priceName}</span>
+        <span className="truncate text-ink-soft text-meta">{named(priceName)}</span>
         <span className={classes('text-right text-label', gone && 'text-ink-faint line-through')}>
           <Money minor={priceMinor} currency={currency} />
         </span>
         {onToggle && (
           <input
             type="checkbox"
-            aria-label={ordersText.choose(`${title}, ${priceName}`)}
+            aria-label={ordersText.choose(`${named(title)}, ${named(priceName)}`)}
             checked={chosen ?? false}
             onChange={onToggle}
             className="size-4 accent-accent-fill"

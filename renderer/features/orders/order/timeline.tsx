@@ -3,9 +3,9 @@ import type { OrderView } from '#shared/contract/find-orders'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'
+import { ordersText, translated } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { type Happening, timelineOf } from '../rules/timeline'
-import { ordersText } from '../text'
 
 const minuteMs = 60_000
 const { detail } = ordersText
@@ -83,6 +83,6 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
     number && detail.with(number),
     word?.by && detail.word[word.by],
     approver && detail.approved(approver),
-    reason && detail.reason(reason),
+    reason && detail.reason(translated(reason)),
   ].flatMap(line => line || [])
 }

@@ -3,8 +3,8 @@ import { inRuns, rowsOf } from './row-seats'
 
 it('names a row once with its seats', () => {
   expect(rowsOf(['Row M, seat 3', 'Row M, seat 4', 'Row A, seat 12'])).toEqual([
-    { row: 'Row M', seats: ['3', '4'] },
-    { row: 'Row A', seats: ['12'] },
+    { row: 'M', seats: ['3', '4'] },
+    { row: 'A', seats: ['12'] },
   ])
 })
 

@@ -1,3 +1,5 @@
+import { seatOf } from '#shared/domain/place-label'
+import { named, placeText } from '../../../ui/text'
 /** The places of one row. A place that is not a numbered seat becomes a row without seats. */
 export interface RowSeats {
   row: string
@@ -8,7 +10,7 @@ export interface RowSeats {
 export function rowsOf(placeLabels: readonly string[]): RowSeats[] {
   const rows = new Map<string, RowSeats>()
   for (const label of placeLabels) {
-    const [, row = label, seat] = /^(.+), seat (\S+)$/.exec(label) ?? []
+    const { row = label, seat } = seatOf(label) ?? {}
     const known = rows.get(row) ?? { row, seats: [] }
     rows.set(row, known)
     if (seat !== undefined) known.seats.push(seat)
@@ -25,4 +27,14 @@ export function inRuns(seats: readonly string[]): string {
     else runs.push([seat])
   }
   return runs.map(run => (run.length > 2 ? `${run[0]}–${run.at(-1)}` : run.join(', '))).join(', ')
+}
+
+/** `Row F, seats 9–11 and 3 more`, from the labels of the first places and the number of all. */
+export function placesInWords(placeLabels: readonly string[], all: number): string {
+  const rows = rowsOf(placeLabels).map(({ row, seats }) =>
+    seats.length === 0 ? named(row) : placeText.inRow(row, inRuns(seats), seats.length),
+  )
+  return all > placeLabels.length
+    ? placeText.andMore(rows.join('; '), all - placeLabels.length)
+    : rows.join('; ')
 }

@@ -1,9 +1,9 @@
 import type { ReportName, TableColumn } from '#shared/domain/reports'
+import { booksText, reportsText } from '../../../ui/text'
 import type { ChartPlan } from '../pages'
 import { placeInDay } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
 import { type Telling, valueText, wholeMoneyText } from '../rules/value-text'
-import { reportsText } from '../text'
 import { type ChartPoint, pointsOf } from './points'
 
 /** What was sold in an hour of a weekday; 1 is Monday. */
@@ -71,10 +71,13 @@ export function chartOf(source: ChartSource): ChartData | undefined {
   const all = pointsOf(source, value)
   const points = plan.as === 'bars' ? all.slice(0, mostBars) : all
   const described = points.map(point => `${point.label} ${text(point.value ?? 0)}`)
-  const description = reportsText.chart.described(value.title, described, all.length)
+  const description = reportsText.chart.described(booksText.headings[value.heading], described, all.length)
   // A label that is a bare number needs its column's title.
   const [by] = plan.by.map(key => columnOf(name, key)).filter(({ kind }) => kind === 'count')
-  const more = { ...(value.kind === 'share' && { most: 1 }), ...(by && { by: by.title }) }
+  const more = {
+    ...(value.kind === 'share' && { most: 1 }),
+    ...(by && { by: booksText.headings[by.heading] }),
+  }
   return { as: plan.as, points, text, exact, description, ...more }
 }
 

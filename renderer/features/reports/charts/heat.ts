@@ -1,5 +1,5 @@
 import type { EChartsOption } from 'echarts'
-import { weekdays } from '#shared/domain/reports'
+import { booksText } from '../../../ui/text'
 import type { Heat } from './chart-data'
 import { hiddenAxis, type Look } from './look'
 
@@ -7,7 +7,7 @@ import { hiddenAxis, type Look } from './look'
 export function heatOption({ cells, hours }: Heat, look: Look): EChartsOption {
   const most = Math.max(1, ...cells.map(({ value }) => value))
   const sold = new Map(cells.map(({ weekday, hour, value }) => [`${weekday} ${hour}`, value]))
-  const all = weekdays.flatMap((_, day) =>
+  const all = booksText.weekdays.flatMap((_, day) =>
     hours.map((hour, at) => {
       const value = sold.get(`${day + 1} ${hour}`) ?? 0
       const empty = { visualMap: false, itemStyle: { color: look.none } }
@@ -21,7 +21,7 @@ export function heatOption({ cells, hours }: Heat, look: Look): EChartsOption {
     yAxis: {
       ...axis,
       inverse: true,
-      data: [...weekdays],
+      data: [...booksText.weekdays],
       axisLabel: { align: 'left', margin: 36, color: look.inkSoft, interval: 0 },
     },
     visualMap: { show: false, min: 0, max: most, inRange: { color: [...look.steps] } },

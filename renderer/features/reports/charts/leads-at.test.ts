@@ -11,7 +11,7 @@ const told = { currency: 'EUR', timeZone: 'UTC', businessDayStartsAt: '04:00' }
 function drawn(name: keyof typeof reportPages, row: ReportRow) {
   const page = reportPages[name]
   const hrefOf = leadOf(name, page, { period: 'week' })
-  expect(row).toHaveLength(Object.keys(reports[name].columns).length)
+  expect(row).toHaveLength(Object.keys(reports[name]).length)
   const chart =
     page.chart && chartOf({ name, plan: page.chart, rows: [row], until: '2026-11-20', told, hrefOf })
   if (!chart) throw new Error(`${name} has no chart`)

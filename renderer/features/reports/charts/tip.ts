@@ -1,4 +1,4 @@
-import { reportsText } from '../text'
+import { reportsText } from '../../../ui/text'
 import type { ChartData } from './chart-data'
 
 /** Where the pointer is, as ECharts reports it. */

@@ -1,8 +1,14 @@
 import { expect, it } from 'vitest'
+import { catalogues } from '#shared/languages/all'
 import { csvOf } from './csv'
 import { fileNameOf } from './file-name'
 
-const told = { currency: 'EUR', timeZone: 'Europe/Dublin', businessDayStartsAt: '04:00' }
+const told = {
+  books: catalogues.en,
+  currency: 'EUR',
+  timeZone: 'Europe/Dublin',
+  businessDayStartsAt: '04:00',
+}
 const linesOf = (csv: string) => csv.replace('\uFEFF', '').trimEnd().split('\r\n')
 
 it('tells amounts as figures that can be added up, and times as the house’s clock shows them', () => {

@@ -1,9 +1,8 @@
 import type { ReportValue } from '#shared/contract/reports'
 import { localAt } from '#shared/domain/local-time'
-import { amountText } from '#shared/domain/money'
-import { columnsOf, type ReportName, type TableColumn, totalRow } from '#shared/domain/reports'
+import { exportedDay, type ToldReport } from '#shared/domain/report-sheet'
+import { columnsOf, type ReportName, type TableColumn, totalRow, valueInWords } from '#shared/domain/reports'
 import type { ReportRow } from '../rules/table'
-import { type Telling, valueText } from '../rules/value-text'
 
 /** A spreadsheet reads a text that begins like this as a formula, so such a text gets a leading apostrophe. */
 const formula = /^[=+\-@\t\r]/
@@ -12,35 +11,41 @@ const formula = /^[=+\-@\t\r]/
  * A table as CSV: column names, rows and sums, with amounts without a currency sign. It begins with a byte order mark,
  * without which some spreadsheets guess the wrong encoding.
  */
-export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Telling): string {
+export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Context): string {
+  const { booksText: text, format } = told.books
+  // Spreadsheets expect semicolons where the comma is the decimal mark.
+  const separator = format.decimalMark === ',' ? ';' : ','
+  const quoted = (cell: string) =>
+    /["\r\n]/.test(cell) || cell.includes(separator) ? `"${cell.replaceAll('"', '""')}"` : cell
   const columns = columnsOf(name)
-  const head = columns.map(({ title, kind }) =>
-    quoted(kind === 'money' ? `${title} (${told.currency})` : title),
+  const head = columns.map(
+    ({ heading, kind }) => text.headings[heading] + (kind === 'money' ? ` (${told.currency})` : ''),
   )
   const lines = rows.map(row => columns.map(column => field(row[column.at] ?? null, column, told)))
-  const total = totalRow(columns, rows)
+  const total = totalRow(columns, rows, text.total)
   if (total)
-    lines.push(
-      columns.map((column, n) => (n === 0 ? String(total[n]) : field(total[n] ?? null, column, told))),
-    )
-  return `\uFEFF${[head, ...lines].map(line => `${line.join(',')}\r\n`).join('')}`
+    lines.push(columns.map((column, n) => (n === 0 ? text.total : field(total[n] ?? null, column, told))))
+  return `\uFEFF${[head, ...lines].map(line => `${line.map(quoted).join(separator)}\r\n`).join('')}`
 }
 
-function field(value: ReportValue, { kind }: TableColumn, told: Telling): string {
+type Context = Pick<ToldReport, 'currency' | 'timeZone' | 'books'>
+
+function field(value: ReportValue, { kind }: TableColumn, { currency, timeZone, books }: Context): string {
   if (value === null) return ''
   switch (kind) {
     case 'money':
-      return amountText(Number(value), told.currency)
+      return books.format.amountText(Number(value), currency)
+    case 'day':
+      return exportedDay(String(value), books)
     case 'instant':
-      return localAt(Date.parse(String(value)), told.timeZone).replace('T', ' ')
-    case 'text':
-    case 'weekday': {
-      const text = valueText(value, kind, told)
-      return quoted(formula.test(text) ? `'${text}` : text)
+      return exportedDay(localAt(Date.parse(String(value)), timeZone), books)
+    case 'weekday':
+      return books.booksText.weekdays[Number(value) - 1] ?? ''
+    case 'text': {
+      const text = valueInWords(value, books.booksText)
+      return formula.test(text) ? `'${text}` : text
     }
     default:
-      return String(value)
+      return String(value).replace('.', books.format.decimalMark)
   }
 }
-
-const quoted = (text: string) => (/[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text)

@@ -10,14 +10,22 @@ import {
   Table2,
 } from 'lucide-react'
 import type { ReportPage } from '#shared/contract/reports'
+import { languageFor } from '#shared/domain/house-languages'
 import { parquetOf } from '#shared/domain/report-parquet'
-import { type ReportName, reports } from '#shared/domain/reports'
+import { exportedDay } from '#shared/domain/report-sheet'
+import type { ReportName } from '#shared/domain/reports'
+import type { Catalogue } from '#shared/languages/index'
+import { useTerminal } from '../../../stores/terminal'
 import type { DesktopBridge } from '../../../transport/message-port'
 import { MenuPanel, menuItemLook } from '../../../ui/menu'
+import { booksText, reportsText } from '../../../ui/text'
+import { catalogueOf, language } from '../../../ui/text/language'
 import type { ChartData } from '../charts/chart-data'
+import type { Asked } from '../rules/asked'
 import type { Days } from '../rules/days'
+import { narrowedTo } from '../rules/narrowed'
 import type { Telling } from '../rules/value-text'
-import { reportsText } from '../text'
+import { useAsked } from '../use-asked'
 import { rowsOf } from '../use-reports'
 import { csvOf } from './csv'
 import { type Ending, fileNameOf } from './file-name'
@@ -43,15 +51,30 @@ const menuClosed = () => new Promise(resolve => setTimeout(resolve, 100))
 
 /** Exports the page's report as a table, as a picture, or on paper. */
 export function ExportMenu({ page, name, when, event, days, chart, told }: ExportMenuProps) {
+  const [asked] = useAsked()
   const { revision, at } = page
   const rows = rowsOf(page, name)
-  const report = { ...told, name, rows, when, revision, at }
+  const booksLanguage = useTerminal(state => languageFor('books', state.welcome?.languages))
+  /** Tables are in the language of the house's books, whatever the screen shows. */
+  const report = async () => {
+    const books = await catalogueOf(booksLanguage)
+    return {
+      ...told,
+      name,
+      rows,
+      revision,
+      at,
+      books,
+      when: booksLanguage === language ? when : subjectIn(books, asked, days, event),
+    }
+  }
   const save = async (ending: Ending, content: Blob | Promise<Blob>) =>
     saveFile(await content, fileNameOf({ name, event, days, revision }, ending))
-  const csv = () => new Blob([csvOf(name, rows, told)], { type: 'text/csv;charset=utf-8' })
-  const parquet = async () => new Blob([await parquetOf(report)], { type: 'application/vnd.apache.parquet' })
+  const csv = async () => new Blob([csvOf(name, rows, await report())], { type: 'text/csv;charset=utf-8' })
+  const parquet = async () =>
+    new Blob([await parquetOf(await report())], { type: 'application/vnd.apache.parquet' })
   const picture = (data: ChartData) =>
-    pictureOf(data, reports[name].question, `${when} · ${reportsText.stamp.revision(revision)}`)
+    pictureOf(data, booksText.reports[name].question, `${when} · ${reportsText.stamp.revision(revision)}`)
   const { ticketcd: desktop } = window
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {
     await menuClosed()
@@ -65,7 +88,7 @@ export function ExportMenu({ page, name, when, event, days, chart, told }: Expor
         {text.label}
       </Menu.Trigger>
       <MenuPanel>
-        <Item icon={Sheet} label={text.workbook} onPick={() => save('xlsx', workbookOf(report))} />
+        <Item icon={Sheet} label={text.workbook} onPick={() => save('xlsx', report().then(workbookOf))} />
         <Item icon={Table2} label={text.table} onPick={() => save('csv', csv())} />
         <Item icon={Database} label={text.parquet} onPick={() => save('parquet', parquet())} />
         {chart && <Item icon={ChartColumn} label={text.chart} onPick={() => save('png', picture(chart))} />}
@@ -98,4 +121,18 @@ function saveFile(content: Blob, fileName: string): void {
   link.click()
   // The browser has read the content by then.
   setTimeout(() => URL.revokeObjectURL(address), 60_000)
+}
+
+/** The report's filter in another language than the screen's. */
+function subjectIn(
+  books: Catalogue,
+  asked: Asked,
+  days: Days | undefined,
+  event: string | undefined,
+): string {
+  const { filter } = books.reportsText
+  const period = days
+    ? `${exportedDay(days.from, books)} – ${exportedDay(days.until, books)}`
+    : filter.asItStands
+  return [event, asked.eventType, ...narrowedTo(asked, filter.narrowed), period].filter(Boolean).join(' · ')
 }

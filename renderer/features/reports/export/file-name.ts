@@ -1,5 +1,6 @@
 import { folded } from '#shared/domain/folded'
-import { type ReportName, reports } from '#shared/domain/reports'
+import type { ReportName } from '#shared/domain/reports'
+import { booksText } from '../../../ui/text'
 import type { Days } from '../rules/days'
 
 /** The export formats of a report. */
@@ -19,10 +20,10 @@ interface Told {
  * `report-who-sells-how-much_2026-11-14_2026-11-20_r1284907.csv`.
  */
 export function fileNameOf({ name, event, days, revision }: Told, ending: Ending): string {
-  const question = reports[name].question
+  const question = booksText.reports[name].question
     .toLowerCase()
-    .replace(/[^a-z]+/g, '-')
+    .replace(/\P{L}+/gu, '-')
     .replace(/^-|-$/g, '')
   const when = days ? [...new Set([days.from, days.until])] : []
-  return `${[`report-${question}`, ...(event ? [[...folded(event).replaceAll(' ', '-')].slice(0, 50).join('')] : []), ...when, `r${revision}`].join('_')}.${ending}`
+  return `${[`${booksText.fileName}-${question}`, ...(event ? [[...folded(event).replaceAll(' ', '-')].slice(0, 50).join('')] : []), ...when, `r${revision}`].join('_')}.${ending}`
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react'
-import { readLocal } from '#shared/domain/typed-time'
 import { dayAndYear } from '../../../ui/dates'
 import { TypedDay } from '../../../ui/typed-day'
+import { readTyped } from '../../../ui/typed-moment'
 
 export interface DayFieldProps {
   label: string
@@ -15,7 +15,7 @@ export interface DayFieldProps {
 /** A date field. An unreadable or out-of-range day does not change the filter. */
 export function DayField({ label, day, least = '', most = '9999', onDay }: DayFieldProps) {
   const [isBad, setBad] = useState(false)
-  const read = (typed: string) => readLocal(typed, `${day}T00:00`, `${day}T00:00`)?.slice(0, 10)
+  const read = (typed: string) => readTyped(typed, `${day}T00:00`, `${day}T00:00`)?.slice(0, 10)
   return (
     <TypedDay
       label={label}

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
+import { reportsText } from '../../../ui/text'
 import type { Asked } from '../rules/asked'
 import { narrowedTo } from '../rules/narrowed'
-import { reportsText } from '../text'
 
 const text = reportsText.filter.narrowed
 

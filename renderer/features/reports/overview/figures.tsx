@@ -2,15 +2,13 @@ import { ArrowDown, ArrowUp } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import type { ReportPage } from '#shared/contract/reports'
-import { meanings } from '#shared/domain/reports'
 import { classes } from '../../../ui/classes'
-import { count } from '../../../ui/text/common'
+import { count, decimal, meaningOf, reportsText } from '../../../ui/text'
 import { pathOf } from '../pages'
 import { changeOf, type Sold, soldByNow } from '../rules/compare'
 import type { HouseMoment } from '../rules/days'
 import { columnOf } from '../rules/table'
 import { moneyText, shareText, type Telling, wholeMoneyText } from '../rules/value-text'
-import { reportsText } from '../text'
 import { rowsOf } from '../use-reports'
 
 export interface FiguresProps {
@@ -60,7 +58,7 @@ export function Figures({ now, earlier, upTo, told }: FiguresProps) {
         <Change now={sold.tickets} before={before?.tickets} text={count} />
       </Figure>
       <Figure name={text.orders} value={count(orders)}>
-        {orders > 0 && text.perOrder((tickets / orders).toFixed(1))}
+        {orders > 0 && text.perOrder(decimal(tickets / orders, 1))}
       </Figure>
       <Figure name={text.reserved} {...amount(reserved)}>
         {text.noRevenue}
@@ -94,7 +92,7 @@ interface FigureProps {
 function Figure({ name, value, exact, children }: FigureProps) {
   return (
     <div className="-mt-px -ml-px min-w-0 border-line border-t border-l px-3.5 py-2.5">
-      <dt className="truncate text-ink-soft text-meta" title={meanings[name]}>
+      <dt className="truncate text-ink-soft text-meta" title={meaningOf(name)}>
         {name}
       </dt>
       <dd className="truncate text-figure" title={exact}>

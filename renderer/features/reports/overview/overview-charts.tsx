@@ -3,12 +3,12 @@ import { Link } from 'wouter'
 import type { ReportPage } from '#shared/contract/reports'
 import type { ReportName } from '#shared/domain/reports'
 import { Card } from '../../../ui/card'
+import { reportsText } from '../../../ui/text'
 import { Chart } from '../charts/chart'
 import { chartOf } from '../charts/chart-data'
 import { Legend, type LegendProps } from '../charts/legend'
 import { type ChartPlan, pathOf } from '../pages'
 import type { Telling } from '../rules/value-text'
-import { reportsText } from '../text'
 import { rowsOf } from '../use-reports'
 
 export interface OverviewChartsProps {

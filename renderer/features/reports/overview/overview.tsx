@@ -1,7 +1,8 @@
 import type { ReportQuestion } from '#shared/contract/reports'
-import { type ReportName, reports } from '#shared/domain/reports'
+import type { ReportName } from '#shared/domain/reports'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { booksText, reportsText } from '../../../ui/text'
 import { ExportMenu } from '../export/export-menu'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
@@ -15,7 +16,6 @@ import { leadOf } from '../rules/leads'
 import { daysText, nameOfComparison, nameOfPeriod, periodText } from '../rules/period-text'
 import { Stamp } from '../stamp'
 import { ReportTable } from '../table/report-table'
-import { reportsText } from '../text'
 import { useAsked } from '../use-asked'
 import { useHouseMoment, useTelling } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
@@ -46,7 +46,11 @@ export function Overview() {
   const when = periodText(period, moment.day)
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-2.5 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
-      <ReportHead title={reports.overview.question} about={reports.overview.about} when={when}>
+      <ReportHead
+        title={booksText.reports.overview.question}
+        about={booksText.reports.overview.about}
+        when={when}
+      >
         <Stamp page={now} onAgain={again} />
         {now && rows.length > 0 && (
           <ExportMenu page={now} name="by-event" days={filter} chart={undefined} {...{ when, told }} />

@@ -1,10 +1,11 @@
-import { reportsText } from '../text'
+import { reportsText } from '../../../ui/text'
 import type { Asked } from './asked'
 
-const text = reportsText.filter.narrowed
-
 /** Labels for the filters that narrow the page to one row of another report: `Seller mira`, `Fri 18–19`. */
-export function narrowedTo({ seller, terminalId, method, priceKey, weekday, hour }: Asked): string[] {
+export function narrowedTo(
+  { seller, terminalId, method, priceKey, weekday, hour }: Asked,
+  text = reportsText.filter.narrowed,
+): string[] {
   return [
     seller !== undefined && text.seller(seller),
     terminalId !== undefined && text.terminal(terminalId),

@@ -1,5 +1,6 @@
 import type { ReportValue } from '#shared/contract/reports'
 import { columnsOf, type ReportName, type TableColumn } from '#shared/domain/reports'
+import { format } from '../../../ui/text'
 
 /** A row as the terminal returns it, with its values in the order of the report's columns. */
 export type ReportRow = readonly ReportValue[]
@@ -21,7 +22,7 @@ export interface Order {
   direction: 'ascending' | 'descending'
 }
 
-const texts = new Intl.Collator('en', { numeric: true })
+const texts = new Intl.Collator(format.locale, { numeric: true })
 
 /** Sorts the rows by a column. Unknown values come last in both directions. */
 export function sortRows(rows: readonly ReportRow[], { at }: TableColumn, direction: Order['direction']) {

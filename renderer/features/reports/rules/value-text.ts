@@ -1,9 +1,8 @@
 import type { ReportValue } from '#shared/contract/reports'
 import { currencyDigits } from '#shared/domain/currencies'
-import { formatMoney } from '#shared/domain/money'
-import { type ReportColumnKind, reportWords, weekdays } from '#shared/domain/reports'
+import { type ReportColumnKind, valueInWords } from '#shared/domain/reports'
 import { shortDay, timeOfDay } from '../../../ui/dates'
-import { count } from '../../../ui/text/common'
+import { booksText, count, format, formatMoney } from '../../../ui/text'
 import type { HouseDays } from './days'
 
 /** The currency and time settings for formatting a page's values. */
@@ -12,15 +11,15 @@ export interface Telling extends HouseDays {
 }
 
 const nothing = '–'
-const shares = new Intl.NumberFormat('en-GB', { style: 'percent', maximumFractionDigits: 0 })
-const smallShares = new Intl.NumberFormat('en-GB', { style: 'percent', maximumFractionDigits: 1 })
+const shares = new Intl.NumberFormat(format.locale, { style: 'percent', maximumFractionDigits: 0 })
+const smallShares = new Intl.NumberFormat(format.locale, { style: 'percent', maximumFractionDigits: 1 })
 
 /** A value as people read it, whatever it is: `€1,284.00`, `56%`, `Fri 20 Nov`. */
 export function valueText(value: ReportValue, kind: ReportColumnKind, told: Telling): string {
   if (value === null) return nothing
   switch (kind) {
     case 'text':
-      return reportWords[String(value)] ?? String(value)
+      return valueInWords(value, booksText)
     case 'count':
       return withMinus(count(Number(value)))
     case 'money':
@@ -32,7 +31,7 @@ export function valueText(value: ReportValue, kind: ReportColumnKind, told: Tell
     case 'instant':
       return `${dayText(String(value), told.timeZone)} ${timeOfDay(String(value), told.timeZone)}`
     case 'weekday':
-      return weekdays[Number(value) - 1] ?? nothing
+      return booksText.weekdays[Number(value) - 1] ?? nothing
     case 'hour':
       return `${String(value).padStart(2, '0')}:00`
   }

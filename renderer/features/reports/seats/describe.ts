@@ -1,9 +1,7 @@
-import { formatMoney } from '#shared/domain/money'
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { placeText } from '../../../seat-map/text'
 import { areaOf, labelOf, rowOf } from '../../../seat-plan/plan'
+import { booksText, formatMoney, placeText, reportsText } from '../../../ui/text'
 import { type Telling, valueText } from '../rules/value-text'
-import { reportsText } from '../text'
 import { held, reserved, type SeatSales, unsold } from './seat-sales'
 
 /** A seat in words: which one, and when and for how much it was sold, or why it was not. */
@@ -23,7 +21,7 @@ function stateOf({ condition, soldAt, paidMinor, heldFor }: SeatSales, told: Tel
     case reserved:
       return text.reserved
     case held:
-      return text.heldFor(heldFor.get(index) ?? '')
+      return text.heldFor(booksText.blockedFor[heldFor.get(index) ?? ''] ?? heldFor.get(index) ?? '')
     default: {
       const when = valueText(new Date(soldAt[index] ?? 0).toISOString(), 'instant', told)
       return text.sold(when, formatMoney(paidMinor[index] ?? 0, told.currency))

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { saleRanges } from '#shared/domain/sale-ranges'
-import { count } from '../../../ui/text/common'
+import { booksText, count, reportsText } from '../../../ui/text'
 import { columnOf, type ReportRow, sumOf } from '../rules/table'
-import { reportsText } from '../text'
 
 /** The colours of shared/domain/sale-ranges, for SVG shapes: printing omits backgrounds, but keeps shapes. */
 export const rangeLooks = [
@@ -27,11 +26,13 @@ export function SalesLegend({ rows }: { rows: readonly ReportRow[] }) {
     <section aria-label={text.legend}>
       <h2 className="pb-1 text-label">{text.legend}</h2>
       <ul>
-        {saleRanges.map(({ title }, range) => (
-          <Entry key={title} name={title} places={sumOf(rows, columns.ranges[range] ?? columns.left)}>
-            <rect x="1.5" y="1.5" width="11" height="11" rx="3" className={rangeLooks[range]} />
-          </Entry>
-        ))}
+        {saleRanges
+          .map(({ key }) => booksText.headings[key])
+          .map((title, range) => (
+            <Entry key={title} name={title} places={sumOf(rows, columns.ranges[range] ?? columns.left)}>
+              <rect x="1.5" y="1.5" width="11" height="11" rx="3" className={rangeLooks[range]} />
+            </Entry>
+          ))}
         <Entry name={text.unsold} places={sumOf(rows, columns.left)}>
           <Outline />
         </Entry>

@@ -7,12 +7,11 @@ import type { SeatDrawing } from '../../../seat-map/scene'
 import { SeatOptions, seatOptionId } from '../../../seat-map/seat-options'
 import { SeatTip } from '../../../seat-map/seat-tip'
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { placeText } from '../../../seat-map/text'
 import { useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { ZoomButtons } from '../../../seat-map/zoom-buttons'
 import { areaOf, type Plan, rowOf } from '../../../seat-plan/plan'
-import { reportsText } from '../text'
+import { placeText, reportsText } from '../../../ui/text'
 
 export interface SalesMapProps {
   plan: Plan

@@ -1,6 +1,6 @@
 import { saleRanges } from '#shared/domain/sale-ranges'
+import { reportsText } from '../../../ui/text'
 import { columnOf, type ReportRow } from '../rules/table'
-import { reportsText } from '../text'
 import { rangeLooks } from './legend'
 
 const [area, capacity, sold] = ['area', 'capacity', 'sold'].map(key => columnOf('seats', key).at) as [

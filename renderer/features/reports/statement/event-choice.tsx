@@ -4,15 +4,15 @@ import type { reports } from '#shared/domain/reports'
 import { Card } from '../../../ui/card'
 import { CheckBox } from '../../../ui/check-box'
 import { TextField } from '../../../ui/field'
+import { reportsText } from '../../../ui/text'
 import { columnOf, type ReportRow } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
-import { reportsText } from '../text'
 
 const text = reportsText.statement
 /** How many of the latest events are listed; typing finds the others. */
 const mostListed = 100
 
-export const valueIn = (row: ReportRow, key: keyof typeof reports.statement.columns) =>
+export const valueIn = (row: ReportRow, key: keyof typeof reports.statement) =>
   row[columnOf('statement', key).at] ?? null
 
 interface EventChoiceProps {

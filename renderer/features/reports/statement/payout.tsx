@@ -3,8 +3,8 @@ import { typedMinor } from '#shared/domain/money'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
+import { reportsText } from '../../../ui/text'
 import { moneyText } from '../rules/value-text'
-import { reportsText } from '../text'
 
 const text = reportsText.statement
 

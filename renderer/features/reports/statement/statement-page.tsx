@@ -1,17 +1,16 @@
 import { useState } from 'react'
-import { reports } from '#shared/domain/reports'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { booksText, reportsText } from '../../../ui/text'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
 import { ReportHead } from '../report-head'
 import { filterOf } from '../rules/asked'
 import { Stamp } from '../stamp'
 import { ReportTable } from '../table/report-table'
-import { reportsText } from '../text'
 import { useAsked } from '../use-asked'
 import { useHouseMoment, useTelling } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
@@ -42,7 +41,7 @@ export function StatementPage() {
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
       <ReportHead
         title={text.title}
-        about={reports.statement.about}
+        about={booksText.reports.statement.about}
         when={`${text.between(house ?? '', presenters)}, ${dayAndYear(today, 'UTC')}`}
       >
         <Stamp page={answer} onAgain={again} />

@@ -1,6 +1,7 @@
 import { useMemo, useRef, useState } from 'react'
-import { columnsOf, type ReportName, reports } from '#shared/domain/reports'
+import { columnsOf, type ReportName } from '#shared/domain/reports'
 import { classes } from '../../../ui/classes'
+import { booksText } from '../../../ui/text'
 import { useIsPrinting } from '../../../ui/use-printing'
 import { useVirtualRows } from '../../../ui/use-virtual-rows'
 import { isFigure, nameOf, type Order, type ReportRow, sortRows } from '../rules/table'
@@ -45,7 +46,7 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
   const items = virtual.getVirtualItems()
   const first = isPrinting ? 0 : (items[0]?.index ?? 0)
   const end = isPrinting ? shown.length : (items.at(-1)?.index ?? -1) + 1
-  const { question } = reports[name]
+  const { question } = booksText.reports[name]
   return (
     <section
       ref={scrollRef}

@@ -1,8 +1,8 @@
 import type { TableColumn } from '#shared/domain/reports'
 import { classes } from '../../../ui/classes'
+import { reportsText } from '../../../ui/text'
 import { isFigure, type ReportRow, sumOf } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
-import { reportsText } from '../text'
 
 /** The totals, pinned below the rows. A table with a single row has none. */
 export function SumRow({

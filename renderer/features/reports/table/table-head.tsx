@@ -1,7 +1,7 @@
 import { ArrowDown, ArrowUp } from 'lucide-react'
 import type { TableColumn } from '#shared/domain/reports'
-import { meanings } from '#shared/domain/reports'
 import { classes } from '../../../ui/classes'
+import { booksText, meaningOf } from '../../../ui/text'
 import { isFigure, type Order } from '../rules/table'
 
 export interface TableHeadProps {
@@ -29,7 +29,7 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
             >
               <button
                 type="button"
-                title={meanings[column.title]}
+                title={meaningOf(booksText.headings[column.heading])}
                 onClick={() => onOrder({ key: column.key, direction: next })}
                 className={classes(
                   // Chromium omits buttons from a table head that it repeats on later printed pages.
@@ -37,7 +37,7 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
                   isFigure(column) && 'flex-row-reverse',
                 )}
               >
-                {column.title}
+                {booksText.headings[column.heading]}
                 {direction && <Arrow size={13} aria-hidden className="shrink-0 text-accent" />}
               </button>
             </th>

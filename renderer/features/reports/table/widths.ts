@@ -1,4 +1,5 @@
 import type { TableColumn } from '#shared/domain/reports'
+import { booksText } from '../../../ui/text'
 import { type ReportRow, sumOf } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 
@@ -20,12 +21,12 @@ const shortTexts: Record<string, number | undefined> = {
 
 /** How wide a column is, in pixels; undefined for names, which share the room that is left. */
 export function widthOf(column: TableColumn, rows: readonly ReportRow[], told: Telling): number | undefined {
-  const { kind, key, title } = column
+  const { kind, key, heading } = column
   if (kind === 'text') return shortTexts[key]
   if (kind !== 'count' && kind !== 'money') return fixed[kind]
   // No figure of a column is longer than their sum.
   const longest = valueText(sumOf(rows, column), kind, told).length
-  return Math.round(Math.max(title.length * letter, longest * figure) + around)
+  return Math.round(Math.max(booksText.headings[heading].length * letter, longest * figure) + around)
 }
 
 /** The least that a column of names needs. */

@@ -6,12 +6,13 @@ import { basketActs, useTill } from '../../../../till/page-till'
 import { Button, IconButton } from '../../../../ui/button'
 import { classes } from '../../../../ui/classes'
 import { controlLook } from '../../../../ui/field'
+import { buyerText } from '../../../../ui/text'
 import { failureSentence } from '../../../../ui/text/failures'
 import { useFormAction } from '../../keys/use-form-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
 import { closeTool, toggleTool, useBasketTool } from '../basket-tool'
+import { TicketLanguage } from '../ticket-language'
 import { NewCustomerForm } from './new-customer-form'
-import { buyerText } from './text'
 
 /** The basket's buyer, found by typing or newly created. A walk-up sale needs no buyer. */
 export function BuyerField() {
@@ -50,6 +51,7 @@ export function BuyerField() {
           {buyerText.add}
         </button>
       )}
+      <TicketLanguage />
     </div>
   )
 }

@@ -6,10 +6,10 @@ import { terminal } from '../../../../transport'
 import { Button } from '../../../../ui/button'
 import { FailureCallout } from '../../../../ui/failure-callout'
 import { TextField } from '../../../../ui/field'
+import { buyerText } from '../../../../ui/text'
 import { useFormAction } from '../../keys/use-form-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
 import { isPhoneOrEmpty, PhoneField } from './phone-field'
-import { buyerText } from './text'
 
 /** Creates a customer from a name and optional contact details. */
 export function NewCustomerForm(props: { name: string; onMade(customer: BuyerName): void; onBack(): void }) {

@@ -1,6 +1,6 @@
 import { phoneNumber } from '#shared/contract/customers'
 import { TextField } from '../../../../ui/field'
-import { buyerText } from './text'
+import { buyerText } from '../../../../ui/text'
 
 export const isPhoneOrEmpty = (typed: string) => typed.trim() === '' || phoneNumber.safeParse(typed).success
 

@@ -8,8 +8,8 @@ import { Button } from '../../../../ui/button'
 import { classes } from '../../../../ui/classes'
 import { timeOfDay } from '../../../../ui/dates'
 import { orderPath } from '../../../../ui/paths'
+import { cutShortText as text } from '../../../../ui/text'
 import { tellingOf } from './telling'
-import { cutShortText as text } from './text'
 
 /**
  * The sales and steps that were interrupted when this till stopped. They stay until a cashier at any window dismisses

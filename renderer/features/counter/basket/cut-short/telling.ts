@@ -1,9 +1,6 @@
 import type { CutShort } from '#shared/contract/selling'
 import type { Deal, DealPart } from '#shared/domain/deal'
-import { formatMoney } from '#shared/domain/money'
-import { tenderText } from '../../tender/text'
-import { counterText } from '../../text'
-import { cutShortText as text } from './text'
+import { counterText, formatMoney, tenderText, cutShortText as text } from '../../../../ui/text'
 
 /** The message about a sale or step that was interrupted when the till stopped. */
 export interface Telling {

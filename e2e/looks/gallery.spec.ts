@@ -1,0 +1,48 @@
+import { expect } from '@playwright/test'
+import { catalogues } from '#shared/languages/all'
+import { pretended } from '#shared/languages/pretend'
+import { untranslated } from '../../electron/testing/english-words'
+import { sizes, states } from '../../renderer/gallery/states'
+import { textsOf } from '../drivers/page-texts'
+import { cutOff } from './cut-off'
+import { test } from './gallery'
+
+/** These draw the pictures alike. Other versions and other systems may draw letters differently. */
+const drawnBy = ['linux 150', 'linux 156']
+
+for (const [name, { shows }] of Object.entries(states)) {
+  test(`${name} looks as it was approved`, async ({ gallery: { page, open, errors } }) => {
+    await open(name, 'en', shows(catalogues.en))
+    expect(errors()).toEqual([])
+    const here = `${process.platform} ${page.context().browser()?.version().split('.')[0]}`
+    test.skip(
+      !drawnBy.includes(here),
+      `the pictures are those of Chromium on ${drawnBy.join(' and ')}, and this is ${here}`,
+    )
+    const isMain = /^(counter|order|health)\/(full|change|no-quorum|failing)|overview/.test(name)
+    for (const colorScheme of isMain ? (['light', 'dark'] as const) : (['light'] as const)) {
+      await page.emulateMedia({ colorScheme })
+      await expect(page).toHaveScreenshot(`${name.replace('/', '-')}-${colorScheme}.png`)
+    }
+  })
+
+  test(`${name} is whole in German, and fits`, async ({ gallery: { page, open, errors } }) => {
+    await open(name, 'de', shows(catalogues.de))
+    for (const size of sizes) {
+      await page.setViewportSize(size)
+      await expect.poll(async () => (await cutOff(page)).spilled, `at ${size.width}`).toEqual([])
+    }
+    expect(untranslated(await textsOf(page))).toEqual([])
+    expect(errors()).toEqual([])
+  })
+}
+
+test('the checks find English words, and the pretend language finds what is cut', async ({
+  gallery: { page, open },
+}) => {
+  await open('counter/empty', 'en', catalogues.en.counterText.emptyBasket)
+  expect(untranslated(await textsOf(page))).toContain('nothing, chosen, yet in: Nothing chosen yet')
+  await open('settings/full', 'long', pretended(catalogues.en).settingsText.intro)
+  await page.setViewportSize({ width: 960, height: 600 })
+  expect((await cutOff(page)).shortened).toContain(pretended(catalogues.en).settingsText.intro)
+})

@@ -1,0 +1,61 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { test as base, expect, type Page } from '@playwright/test'
+import { build, preview } from 'vite'
+import { pageConfig } from '../../electron.vite.config'
+import { launchBrowser } from '../drivers/browser-host'
+
+interface Gallery {
+  page: Page
+  /** Opens a state at 1280 by 720, and waits until it shows this text. */
+  open(state: string, language: string, shows: string): Promise<void>
+  /** What the page has thrown since the last call. */
+  errors(): string[]
+}
+
+/** Builds the gallery once for each worker, and opens one window on it. */
+export const test = base.extend<object, { gallery: Gallery }>({
+  gallery: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a function's fixtures from this pattern.
+    async ({}, use) => {
+      const outDir = await mkdtemp(join(tmpdir(), 'box-office-gallery-'))
+      const { root, plugins } = pageConfig()
+      const config = {
+        root,
+        logLevel: 'error',
+        build: {
+          outDir,
+          reportCompressedSize: false,
+          rollupOptions: { input: join(root, 'gallery/screen.html') },
+        },
+      } as const
+      await build({ ...config, plugins })
+      const server = await preview({
+        ...config,
+        preview: { host: '127.0.0.1', port: 0, headers: { 'Cache-Control': 'max-age=3600' } },
+      })
+      const browser = await launchBrowser()
+      const page = await browser.newPage({ reducedMotion: 'reduce', timezoneId: 'UTC' })
+      const errors: string[] = []
+      page.on('pageerror', ({ message }) => errors.push(message))
+      await use({
+        page,
+        errors: () => errors.splice(0),
+        async open(state, language, shows) {
+          await page.setViewportSize({ width: 1280, height: 720 })
+          await page.emulateMedia({ colorScheme: 'light' })
+          await page.goto(
+            `${server.resolvedUrls?.local[0]}gallery/screen.html?state=${state}&language=${language}`,
+          )
+          await expect(page.locator('[data-keys=pressed] body')).toContainText(shows)
+          await page.evaluate(() => document.fonts.ready)
+        },
+      })
+      await browser.close()
+      await server.close()
+      await rm(outDir, { recursive: true })
+    },
+    { scope: 'worker', timeout: 120_000 },
+  ],
+})

@@ -1,0 +1,27 @@
+import { languageFor, namesIn } from '#shared/domain/house-languages'
+import { catalogues } from '#shared/languages/all'
+import type { PaperHouse } from './house'
+
+/** The words and formats of a paper, in its language. Dates are on the house's clock. */
+export function wordingOf({ language, languages, timeZone }: PaperHouse) {
+  const { paperText: text, format, methodWords, stateWords } = catalogues[language]
+  const ofHouse = catalogues[languageFor('books', languages)].paperText
+  const dated = (options: Intl.DateTimeFormatOptions) => (instant: string) =>
+    format.date(instant, timeZone, options)
+  return {
+    text,
+    methodWords,
+    stateWords,
+    formatMoney: format.formatMoney,
+    named: namesIn(language, languages.names),
+    /** A foreign ticket has the house's word too, for the staff at the door: `Reihe / Row`. */
+    forDoor: (label: 'row' | 'seat' | 'entry' | 'date') =>
+      [...new Set([text[label], ofHouse[label]])].join(' / '),
+    /** `Friday 20 November 2026` */
+    longDate: dated({ weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' }),
+    /** `20 Nov 2026` */
+    shortDate: dated({ dateStyle: 'medium' }),
+    timeOfDay: dated({ hour: '2-digit', minute: '2-digit' }),
+    countryName: (code: string) => new Intl.DisplayNames(format.locale, { type: 'region' }).of(code) ?? code,
+  }
+}

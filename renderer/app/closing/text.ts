@@ -1,9 +1,0 @@
-export const closingText = {
-  title: 'Closing this window stops every till',
-  body: 'This computer runs the cluster’s nodes. The application goes on in the background until you stop it here.',
-  selling: (tills: readonly string[]) =>
-    `Selling through it now: ${new Intl.ListFormat('en-GB').format(tills)}.`,
-  stay: 'Keep it open',
-  hide: 'Run in the background',
-  end: 'Stop every till',
-}

@@ -1,0 +1,36 @@
+import { knownLanguage, type Language } from '#shared/languages/index'
+import { useSession } from '../stores/session'
+import { useTerminal } from '../stores/terminal'
+import { isCallFailure, terminal } from '../transport'
+import { computerLanguage, showIn } from '../ui/text/language'
+import { setOwnNames } from '../ui/text/own-names'
+
+const storageName = 'ticketcd.language-followed'
+
+/** Shows each user their own language, and the computer's to everybody who has not chosen one. */
+export function followLanguage(): void {
+  useTerminal.subscribe(({ welcome }, before) => {
+    if (welcome !== before.welcome) setOwnNames(welcome?.languages?.names ?? [])
+  })
+  useSession.subscribe(session => {
+    // A reload would hide why the user was signed out.
+    if (session.status === 'unknown' || (session.status === 'signed-out' && session.why)) return
+    const user = session.status === 'signed-in' ? session.user : undefined
+    const wanted = knownLanguage(user?.language) ?? computerLanguage()
+    // Only a change is followed, so that a choice which could not be saved still lasts for this session.
+    const followed = `${user?.username} ${wanted}`
+    if (sessionStorage.getItem(storageName) === followed) return
+    sessionStorage.setItem(storageName, followed)
+    showIn(wanted)
+  })
+}
+
+/** Makes this the signed-in user's language at every till. */
+export async function chooseLanguage(language: Language): Promise<void> {
+  try {
+    await terminal.session.setLanguage({ language })
+  } catch (failure) {
+    if (!isCallFailure(failure)) throw failure
+  }
+  showIn(language)
+}

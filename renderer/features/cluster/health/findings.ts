@@ -1,0 +1,23 @@
+import type { ClusterTask, Finding } from '#shared/contract/cluster'
+import { findingSentence, findingText } from '../../../ui/text'
+
+/** The maintenance task that fixes a finding. A safe task helps at once, and does not disturb selling. */
+export const remedies: Partial<Record<Finding['is'], { helps: ClusterTask['task']; isSafe?: true }>> = {
+  full: { helps: 'make-room', isSafe: true },
+  silent: { helps: 'start', isSafe: true },
+  corrupt: { helps: 'replace' },
+  'little-space': { helps: 'make-room' },
+  'much-unused': { helps: 'make-room' },
+}
+
+/** The findings, the most urgent first, each with the nodes it concerns. */
+export function foundAt(nodes: readonly { name: string; findings?: readonly Finding[] | undefined }[]) {
+  const kinds = Object.keys(findingText) as Finding['is'][]
+  return kinds.flatMap(is => {
+    const of = ({ findings = [] }: (typeof nodes)[number]) => findings.find(finding => finding.is === is)
+    const concerned = nodes.filter(of)
+    const finding = concerned[0] && of(concerned[0])
+    const names = concerned.map(({ name }) => name)
+    return finding ? { is, names, says: findingSentence(finding, names) } : []
+  })
+}

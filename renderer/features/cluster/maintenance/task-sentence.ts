@@ -1,0 +1,12 @@
+import type { TaskState } from '#shared/contract/cluster'
+import { maintenanceText, translated } from '../../../ui/text'
+
+/** The longest that a cashier should have to wait for a leader election. */
+const longPauseMs = 5_000
+
+/** A task's current step, or its outcome. */
+export function taskSentence({ phase, step, pauseMs, problem }: TaskState): string {
+  if (phase === 'running') return step ? maintenanceText.steps[step.is](step.node ?? '') : ''
+  if (phase === 'failed') return translated(problem ?? '')
+  return pauseMs === undefined ? '' : maintenanceText.pause(pauseMs, pauseMs < longPauseMs)
+}

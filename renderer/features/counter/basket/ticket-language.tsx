@@ -1,0 +1,36 @@
+import { languageFor } from '#shared/domain/house-languages'
+import { languageNames, languages } from '#shared/languages/index'
+import { useTerminal } from '../../../stores/terminal'
+import { useTill } from '../../../till/page-till'
+import { Button } from '../../../ui/button'
+import { classes } from '../../../ui/classes'
+import { languagesText } from '../../../ui/text'
+
+/** Gives this customer's tickets the next language. The next customer gets the house's again. */
+export function nextTicketLanguage(): void {
+  const usual = languageFor('tickets', useTerminal.getState().welcome?.languages)
+  useTill.setState(({ language = usual }) => {
+    const next = languages[(languages.indexOf(language) + 1) % languages.length]
+    return { language: next === usual ? undefined : next }
+  })
+}
+
+export function TicketLanguage() {
+  const usual = useTerminal(state => languageFor('tickets', state.welcome?.languages))
+  const chosen = useTill(state => state.language)
+  const name = languageNames[chosen ?? usual]
+  return (
+    <span className="ml-auto flex shrink-0" title={languagesText.ofTickets(name)}>
+      {/* The focus stays where it is, so that Enter still sells. */}
+      <Button
+        kind="quiet"
+        size="tight"
+        keys="T"
+        onMouseDown={event => event.preventDefault()}
+        onClick={nextTicketLanguage}
+      >
+        <span className={classes(chosen && 'text-accent')}>{name}</span>
+      </Button>
+    </span>
+  )
+}

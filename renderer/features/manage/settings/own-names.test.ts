@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest'
+import { linesOf, readLines } from './own-names'
+
+it('reads names as people type and paste them', () => {
+  const { names } = readLines('\uFEFFStalls=Parkett\r\n\n Balcony \t Rang\t\nE=mc² = Die Formel', 'de')
+  expect(linesOf(names, 'de')).toBe('Stalls = Parkett\nBalcony = Rang\nE=mc² = Die Formel')
+})
+
+it.each(['Balcony', 'Balcony =', '= Rang', `Balcony = ${'x'.repeat(201)}`])('names the line of %s', line => {
+  expect(readLines(`Stalls = Parkett\n\n${line}`, 'de').wrongLine).toBe(3)
+})

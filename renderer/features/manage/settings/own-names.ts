@@ -1,0 +1,19 @@
+import { type OwnName, ownName } from '#shared/domain/house-languages'
+
+/** A language's names as the manager edits them: `Stalls = Parkett`, one a line. */
+export const linesOf = (names: readonly OwnName[], language: string): string =>
+  names.flatMap(own => (own.language === language ? `${own.name} = ${own.text}` : [])).join('\n')
+
+/** Reads such lines, or two columns pasted from a spreadsheet. `wrongLine` is the first that cannot be read, from 1. */
+export function readLines(typed: string, language: string): { names: OwnName[]; wrongLine?: number } {
+  const names: OwnName[] = []
+  for (const [at, line] of typed.split('\n').entries()) {
+    if (line.trim() === '') continue
+    const mark = ['\t', ' = '].find(each => line.trim().includes(each)) ?? '='
+    const [name, ...rest] = line.trim().split(mark)
+    const read = ownName.safeParse({ language, name, text: rest.join(mark) })
+    if (!read.success) return { names, wrongLine: at + 1 }
+    names.push(read.data)
+  }
+  return { names }
+}

@@ -1,0 +1,66 @@
+import { useEffect, useState } from 'react'
+import type { Computer } from '#shared/contract/readiness'
+import { useTimeZone } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { dayAndYear, timeOfDay } from '../../../ui/dates'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { setupText } from '../../../ui/text'
+import { useAction } from '../../../ui/use-action'
+import { useNow } from '../../../ui/use-now'
+
+const text = setupText.computer
+
+/** What this computer's clock, disk and firewall would stop, and the remedy. */
+export function ComputerStep() {
+  const [computer, setComputer] = useState<Computer>()
+  const { state, busy, run } = useAction(async () => setComputer(await terminal.readiness.computer({})))
+  useEffect(() => void run(), [run])
+  return (
+    <Card
+      title={setupText.steps.computer}
+      aside={
+        <Button size="small" busy={busy} onClick={() => void run()}>
+          {text.again}
+        </Button>
+      }
+    >
+      <div className="grid gap-2 p-4">
+        <FailureCallout state={state} />
+        {computer && <Findings computer={computer} />}
+      </div>
+    </Card>
+  )
+}
+
+function Findings({ computer: { isClockSet, freeBytes, hasRoom, firewall } }: { computer: Computer }) {
+  const now = useNow(10_000)
+  const timeZone = useTimeZone()
+  return (
+    <>
+      <Callout
+        tone={isClockSet ? 'ok' : 'warn'}
+        title={text.clock(`${dayAndYear(now, timeZone)}, ${timeOfDay(now, timeZone)} (${timeZone})`)}
+      >
+        {isClockSet ? text.clockIsSet : text.clockIsNotSet}
+      </Callout>
+      <Callout tone={hasRoom ? 'ok' : 'warn'} title={text.disk(freeBytes)}>
+        {hasRoom ? text.diskIsEnough : text.diskIsShort}
+      </Callout>
+      {firewall ? (
+        <Callout tone="warn" title={text.firewall(firewall.name)}>
+          {firewall.command ? text.firewallCommand : text.firewallProgram}
+          <code className="block break-all pt-1 font-mono text-ink">
+            {firewall.command ?? firewall.program}
+          </code>
+        </Callout>
+      ) : (
+        <Callout tone="ok" title={text.noFirewall}>
+          {text.noFirewallNext}
+        </Callout>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,55 @@
+import { useState } from 'react'
+import { newId } from '#shared/domain/ids'
+import { usePaper } from '../../../stores/paper'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { showDocument } from '../../../ui/documents'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { setupText } from '../../../ui/text'
+import { useAction } from '../../../ui/use-action'
+import { PrinterCard } from '../settings/printer-card'
+
+const text = setupText.tryOut
+
+async function printTicket(): Promise<string | undefined> {
+  const { base64 } = await terminal.paper.testTicket({})
+  if (base64) showDocument({ fileName: 'test.pdf', base64 })
+  return base64 ? undefined : text.printed
+}
+
+async function openDrawer(): Promise<string> {
+  const { opened } = await terminal.paper.openDrawer({ operationId: newId(), reason: text.reason })
+  return opened ? text.opened : text.notOpened
+}
+
+export function PrinterStep() {
+  const hasPrinter = usePaper(paper => paper.known && paper.printer.settings !== undefined)
+  const [outcome, setOutcome] = useState<string>()
+  const { state, busy, run } = useAction(async (test: () => Promise<string | undefined>) =>
+    setOutcome(await test()),
+  )
+  return (
+    <>
+      <PrinterCard />
+      <Card title={text.title}>
+        <div className="grid gap-3 p-4">
+          <div className="flex flex-wrap gap-2">
+            <Button disabled={busy} onClick={() => void run(printTicket)}>
+              {hasPrinter ? text.ticket : text.ticketAsPdf}
+            </Button>
+            <Button disabled={busy || !hasPrinter} onClick={() => void run(openDrawer)}>
+              {text.drawer}
+            </Button>
+          </div>
+          {outcome && (
+            <p role="status" className="text-ink-soft">
+              {outcome}
+            </p>
+          )}
+          <FailureCallout state={state} />
+        </div>
+      </Card>
+    </>
+  )
+}

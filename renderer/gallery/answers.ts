@@ -1,0 +1,44 @@
+import type { ReportQuestion } from '#shared/contract/reports'
+import recorded from './recorded.json?raw'
+import { type Recording, recordedAt } from './recording'
+import type { State } from './state'
+
+export function recordingFor({ names = {}, hasBasket, change }: State): Recording {
+  const recording: Recording = JSON.parse(
+    recorded,
+    (_, value) => (typeof value === 'string' && names[value]) || value,
+  )
+  if (hasBasket) recording.answers['selling.baskets'].value.baskets.push(recording.basket)
+  change?.(recording)
+  return recording
+}
+
+/** What each procedure answers in a state. A function answers by the input; a feed's answer is its only item. */
+export function answersIn(state: State): Record<string, unknown> {
+  const { answers, seated, standing, basket, reports } = recordingFor(state)
+  const user = answers['users.list'].find(({ role }) => role === (state.role ?? 'admin'))
+  const views = [answers['orders.view'].value.order, answers['selling.sellAtOnce'].order]
+  return {
+    ...answers,
+    ...(user && { 'session.resume': { token: 'gallery', user }, 'session.standing': { is: 'open', user } }),
+    'selling.quote': { ...basket, discounts: [] },
+    'events.house': ({ eventId }: { eventId: string }) =>
+      eventId === standing.value.event.eventId ? standing : seated,
+    'orders.view': ({ orderId }: { orderId: string }) => {
+      const view = answers['orders.view']
+      return {
+        ...view,
+        value: { ...view.value, order: views.find(order => order.orderId === orderId) ?? views[0] },
+      }
+    },
+    'reports.read': (questions: ReportQuestion[]) =>
+      questions.map(({ names }) => ({
+        revision: answers['reports.state'].revision,
+        at: recordedAt,
+        currency: basket.currency,
+        currencies: [basket.currency],
+        reports: reports.filter(({ name }) => names.includes(name)),
+      })),
+    ...state.answers,
+  }
+}

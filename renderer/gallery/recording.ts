@@ -1,0 +1,120 @@
+import type { TerminalClient } from '#shared/contract/index'
+import { newId } from '#shared/domain/ids'
+import { reportNames } from '#shared/domain/reports'
+
+/** A Thursday morning. The recording is made at this time, and the gallery's clock stands a little later. */
+export const recordedAt = '2026-03-12T09:00:00.000Z'
+
+/** What a real till of the demonstration house answered. `npm run gallery:record` writes it to recorded.json. */
+export type Recording = Awaited<ReturnType<typeof record>>
+
+/** The first item of a feed that is wanted. */
+async function first<Item>(feed: Promise<AsyncIterable<Item>>, isWanted = (_: Item) => true): Promise<Item> {
+  for await (const item of await feed) if (isWanted(item)) return item
+  throw new Error('A feed ended too early')
+}
+
+const snapshot = async <Item extends { kind: string }>(feed: Promise<AsyncIterable<Item>>) =>
+  (await first(feed)) as Extract<Item, { kind: 'snapshot' }>
+
+/** @param till signed in as an admin */
+export async function record(till: TerminalClient) {
+  const events = await snapshot(till.events.feed({}))
+  const houseOf = (name: string) =>
+    snapshot(
+      till.events.house({ eventId: events.value.events.find(event => event.name === name)?.eventId ?? '' }),
+    )
+  const standing = await houseOf('Night Freight')
+  const offerOf = ({ value: { event, ticketTypes } }: typeof standing) => {
+    const [type] = ticketTypes
+      .filter(({ salesUntil }) => !salesUntil)
+      .sort((one, other) => one.rank - other.rank)
+    const { priceType = '', priceMinor = 0 } = type?.prices[0] ?? {}
+    return { wanted: { eventId: event.eventId, ticketType: type?.type ?? '', priceType }, priceMinor }
+  }
+  const { wanted, priceMinor } = offerOf(standing)
+  const sale = await till.selling.sellAtOnce({
+    orderId: newId(),
+    wanted: [{ ...wanted, pick: 'any', count: 2 }],
+    expectedMinor: 2 * priceMinor,
+    payments: [{ method: 'cash', amountMinor: 2 * priceMinor, tenderedMinor: 100_00 }],
+  })
+  const seats = [{ ...offerOf(await houseOf('The Salt Road')).wanted, pick: 'best', count: 3 } as const]
+  const sold = { basketId: newId(), orderId: newId() }
+  const { totalMinor } = await till.selling.hold({ ...sold, wanted: seats })
+  await till.selling.commit({
+    ...sold,
+    payments: [{ method: 'cash', amountMinor: totalMinor, tenderedMinor: totalMinor }],
+  })
+  const ofCounter = {
+    'events.feed': events,
+    'selling.baskets': await snapshot(till.selling.baskets({})),
+    'selling.prepare': {},
+    'selling.sellAtOnce': sale,
+    'selling.overdue': await till.selling.overdue({ eventId: wanted.eventId }),
+    'baskets.aside': await snapshot(till.baskets.aside({})),
+    'paper.jobs': await snapshot(till.paper.jobs({})),
+    'approvals.approvers': await till.approvals.approvers(),
+    'orders.find': await till.orders.find({ of: { by: 'recent', at: 'all' } }),
+    'orders.view': await snapshot(till.orders.view({ orderId: sold.orderId })),
+  }
+  const basket = await till.selling.hold({ basketId: newId(), orderId: newId(), wanted: seats })
+  const answers = { ...ofCounter, ...(await ofOffice(till)), ...(await ofCluster(till)) }
+  const seated = await houseOf('The Salt Road')
+  return { answers, seated, standing, basket, reports: await reportsOf(till, seated.value.event.eventId) }
+}
+
+async function ofOffice(till: TerminalClient) {
+  const discount = { kind: 'percentage', basisPoints: 1_250 } as const
+  await till.codes.setVoucher({ operationId: newId(), code: 'CLUB26', wanted: { name: 'Club', discount } })
+  await till.codes.issueGift({ operationId: newId(), code: 'K7M4-92XP', amountMinor: 50_00, currency: 'EUR' })
+  return {
+    'codes.vouchers': await till.codes.vouchers({}),
+    'codes.gifts': await till.codes.gifts({}),
+    'events.choices': await till.events.choices(),
+    'users.list': await till.users.list(),
+    'settings.read': await till.settings.read(),
+    'summaries.state': await first(till.summaries.state()),
+    'paper.ticketKeys': await till.paper.ticketKeys({}),
+    'reports.state': await first(till.reports.state(), ({ phase }) => phase === 'live'),
+    'reports.schema': await till.reports.schema({}),
+  }
+}
+
+async function ofCluster(till: TerminalClient) {
+  await till.backups.backUp({})
+  await till.proof.begin({})
+  return {
+    'backups.state': await first(till.backups.state(), ({ lastVerified, task }) =>
+      Boolean(lastVerified && !task),
+    ),
+    'backups.missing': await first(till.backups.missing()),
+    'proof.state': await first(till.proof.state(), ({ result }) => result !== undefined),
+    'cluster.health': await first(till.cluster.health(), ({ lastBackup }) => lastBackup !== undefined),
+    'cluster.history': await till.cluster.history(),
+    'readiness.look': await till.readiness.look({}),
+    'readiness.computer': await till.readiness.computer({}),
+    'access.state': await till.access.state(),
+    'invitations.state': { ...(await first(till.invitations.state())), addresses: ['192.0.2.7'] },
+    'updates.state': await first(till.updates.state()),
+    'admin.unreadable': await snapshot(till.admin.unreadable({})),
+    'system.welcome': await till.system.welcome(),
+    'system.status': await snapshot(till.system.status({})),
+  }
+}
+
+/** Enough to fill a table, and a week of hours. */
+const rowsKept = 90
+
+/** Every report of the last 28 days. Those that need an event are about this one. */
+async function reportsOf(till: TerminalClient, eventId: string) {
+  const ofEvent = ['seats', 'seats-packed', 'pace', 'settlement']
+  const filter = { from: '2026-02-13', until: recordedAt.slice(0, 10) }
+  const pages = await till.reports.read([
+    { names: reportNames.filter(name => !ofEvent.includes(name)), filter },
+    { names: reportNames.filter(name => ofEvent.includes(name)), filter: { ...filter, eventId } },
+  ])
+  return pages
+    .flatMap(page => page.reports)
+    .map(({ name, rows }) => ({ name, rows: rows.slice(0, rowsKept) }))
+}

@@ -1,0 +1,48 @@
+/** The real page in one state: `screen.html?state=counter/full&theme=dark&language=de`. */
+import { connectBy } from '../transport'
+import { answersIn, recordingFor } from './answers'
+import { lineOf } from './line'
+import { states } from './states'
+
+const asked = new URLSearchParams(location.search)
+const state = states[asked.get('state') ?? '']
+if (!state) throw new Error(`The gallery has no state ${asked.get('state')}`)
+const { seated, standing, basket, answers } = recordingFor(state)
+
+const nowMs = Date.parse(answers['readiness.look'].at)
+Date.now = () => nowMs
+sessionStorage.clear()
+if (state.role !== 'nobody') sessionStorage.setItem('ticketcd.session', 'gallery')
+if (state.hasBasket)
+  sessionStorage.setItem(
+    'ticketcd.till',
+    JSON.stringify({ basketId: basket.basketId, orderId: basket.orderId, picks: [] }),
+  )
+localStorage.setItem('ticketcd.theme', asked.get('theme') ?? 'system')
+const path = state.path
+  .replace(':seated', seated.value.event.eventId)
+  .replace(':standing', standing.value.event.eventId)
+  .replace(':order', answers['orders.view'].value.order.orderId)
+history.replaceState(null, '', `#${path}`)
+connectBy(async () => lineOf(answersIn(state)))
+
+/** Slower than a scanner, whose keys the page would take for a code. */
+const nextKey = () => new Promise(resolve => setTimeout(resolve, 80))
+
+async function press(keys: string[]) {
+  while (keys.length > 0 && !document.querySelector('main h1')) await nextKey()
+  for (const chord of keys) {
+    await nextKey()
+    const key = {
+      key: chord.replace('Ctrl+', ''),
+      ctrlKey: chord.startsWith('Ctrl+'),
+      bubbles: true,
+      cancelable: true,
+    }
+    for (const type of ['keydown', 'keyup'])
+      document.activeElement?.dispatchEvent(new KeyboardEvent(type, key))
+  }
+  document.documentElement.dataset.keys = 'pressed'
+}
+
+void import('../main').then(() => press(state.keys ?? []))

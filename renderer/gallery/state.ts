@@ -1,0 +1,24 @@
+import type { Role } from '#shared/domain/roles'
+import type { Refusal } from '#shared/errors/refusals'
+import type { Catalogue } from '#shared/languages/index'
+import type { Recording } from './recording'
+
+/** One state of one screen: the recording, with what is different. */
+export interface State {
+  /** The screen's address. `:seated` and `:standing` are the recorded events, `:order` the recorded order. */
+  path: string
+  /** Who is signed in; an admin unless told. */
+  role?: Role | 'nobody'
+  /** The till has the recorded basket of three seats. */
+  hasBasket?: true
+  /** Changes a copy of the recording. */
+  change?(recording: Recording): unknown
+  /** Replaces these names wherever they occur. */
+  names?: Record<string, string>
+  /** Further answers and refusals, by procedure. */
+  answers?: Record<string, object | Refusal>
+  /** Pressed once the screen is there. */
+  keys?: string[]
+  /** Text that the screen must show in this state. */
+  shows(words: Catalogue): string
+}

@@ -1,0 +1,12 @@
+import { clusterStates } from './cluster'
+import { counterStates } from './counter'
+import { officeStates } from './office'
+
+/** Every state that the gallery shows and e2e/looks tests, as `screen/state`. */
+export const states = { ...counterStates, ...officeStates, ...clusterStates }
+
+export const sizes = [
+  { width: 1280, height: 720 },
+  { width: 960, height: 600 },
+  { width: 1920, height: 1080 },
+]

@@ -1,0 +1,32 @@
+import { Refusal } from '#shared/errors/refusals'
+import type { Recording } from '../recording'
+
+export const refused = new Refusal('NO_QUORUM', {})
+
+/** Two of the three nodes are silent. */
+export function loseQuorum({ answers }: Recording): void {
+  const status = answers['system.status'].value
+  const health = answers['cluster.health']
+  Object.assign(status, { phase: 'no-quorum', syncedAt: status.since })
+  health.quorum = 'lost'
+  for (const node of [...status.nodes.slice(1), ...health.nodes.slice(1)])
+    Object.assign(node, { answers: false, since: status.since, findings: [{ is: 'silent' }] })
+}
+
+export const longTitle =
+  'Die Verfolgung und Ermordung Jean Paul Marats, dargestellt durch die Schauspielgruppe des Hospizes'
+export const longNames = {
+  'The Salt Road': longTitle,
+  'Stalls centre': 'Hochparkett Mitte hinter dem Orchestergraben',
+  'Zone A': 'Premierenabonnement mit Sektempfang',
+  Adult: 'Fördervereinsmitgliedschaftsermäßigung',
+  'Nora Keane': 'Maximiliane Leutheusser-Schnarrenberger',
+}
+
+export const arabicTitle = 'ألف ليلة وليلة (٢)'
+export const rightToLeft = {
+  'The Salt Road': arabicTitle,
+  'Stalls centre': 'אולם מרכזי',
+  Adult: 'מבוגר',
+  'Nora Keane': 'نورا كين',
+}

@@ -1,0 +1,9 @@
+import './app/zod-without-code-generation'
+import '@fontsource-variable/inter/opsz.css'
+import './ui/base.css'
+import { applyTheme } from './app/theme'
+import { loadLanguage } from './ui/text/language'
+
+applyTheme()
+// Screens read their words while their modules load, so the language comes first.
+void loadLanguage().then(() => import('./start'))

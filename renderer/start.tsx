@@ -1,0 +1,20 @@
+import { StrictMode } from 'react'
+import { createRoot } from 'react-dom/client'
+import { App } from './app/app'
+import { followLanguage } from './app/language'
+import { startStores } from './stores/start'
+import { followTerminal } from './till/follow'
+import { pageTill } from './till/page-till'
+import { hasAccess, terminal } from './transport'
+
+followLanguage()
+followTerminal(pageTill, terminal)
+if (hasAccess()) startStores()
+
+const root = document.getElementById('root')
+if (!root) throw new Error('index.html has no #root')
+createRoot(root).render(
+  <StrictMode>
+    <App />
+  </StrictMode>,
+)

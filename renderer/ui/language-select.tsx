@@ -1,0 +1,25 @@
+import { type Language, languageNames, languages } from '#shared/languages/index'
+import { Select, type SelectProps } from './select'
+import { languagesText } from './text'
+import { chooseForComputer, language } from './text/language'
+
+const options = languages.map(value => ({ value, label: languageNames[value] }))
+
+export function LanguageSelect(props: Omit<SelectProps<Language>, 'options'>) {
+  return <Select {...props} options={options} />
+}
+
+/** The language of this computer, in the corner of a screen on which nobody is signed in. */
+export function ComputerLanguage() {
+  return (
+    <div className="absolute top-3 right-3">
+      <LanguageSelect
+        label={languagesText.own}
+        labelShown={false}
+        size="small"
+        value={language}
+        onValue={chooseForComputer}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,22 @@
+import { namesIn, type OwnName } from '#shared/domain/house-languages'
+import { seatOf } from '#shared/domain/place-label'
+import { catalogue, language } from './language'
+
+let ownWord = (name: string) => name
+
+export function setOwnNames(names: readonly OwnName[]): void {
+  ownWord = namesIn(language, names)
+}
+
+/** A stored name or seat label in this page's language: `Stalls` is `Parkett` if the house says so. */
+export function named(stored: string): string {
+  const { placeText } = catalogue
+  const seat = seatOf(stored)
+  if (seat) return placeText.inRow(seat.row, seat.seat, 1)
+  // Lists of places put the area or the event before the label.
+  const [, before, letter, row = '', label = ''] = /^(.+), (r)ow (.+), seat (.+)$/i.exec(stored) ?? []
+  if (before === undefined) return ownWord(stored)
+  return letter === 'r'
+    ? placeText.seat(ownWord(before), row, label)
+    : `${ownWord(before)}, ${placeText.inRow(row, label, 1)}`
+}

@@ -1,0 +1,8 @@
+/** A seat's label as orders store it. It is always English; screens and papers take it apart and translate it. */
+export const seatLabel = (row: string, seat: string): string => `Row ${row}, seat ${seat}`
+
+/** Row and seat of a stored label; undefined for a standing place. */
+export function seatOf(placeLabel: string): { row: string; seat: string } | undefined {
+  const [, row, seat] = /^Row (.+), seat (.+)$/s.exec(placeLabel) ?? []
+  return row !== undefined && seat !== undefined ? { row, seat } : undefined
+}

@@ -1,0 +1,18 @@
+const isGroup = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+/** The paths of the words that `model` has and `own` lacks or leaves empty, such as `appText.menu.signOut`. */
+export function missingWords(model: unknown, own: unknown, path: string[] = []): string[] {
+  if (isGroup(model))
+    return Object.keys(model).flatMap(key =>
+      missingWords(model[key], isGroup(own) ? own[key] : undefined, [...path, key]),
+    )
+  return model && (!own || typeof own !== typeof model) ? [path.join('.')] : []
+}
+
+/** `own`, with its gaps filled from `model`. A translator can so look at a language that is half done. */
+export function completed<Words>(model: Words, own: unknown): Words {
+  if (!isGroup(model) || !isGroup(own)) return (own || model) as Words
+  const filled = Object.keys(model).map(key => [key, completed(model[key], own[key])])
+  return { ...own, ...Object.fromEntries(filled) }
+}

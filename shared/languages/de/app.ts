@@ -1,0 +1,166 @@
+import type { Catalogue } from '..'
+import { count, decimal, duration, isOne } from './format'
+
+const off = (aheadMs: number) => `${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'nach' : 'vor'}`
+
+export const appText: Catalogue['appText'] = {
+  screens: {
+    counter: 'Verkauf',
+    orders: 'Aufträge',
+    reports: 'Berichte',
+    manage: 'Verwaltung',
+    cluster: 'Cluster',
+    admin: 'Admin',
+  },
+  navigation: 'Bereiche',
+  findOrDo: 'Suchen…',
+  keySheet: {
+    title: 'Tasten',
+    close: 'Liste der Tasten schließen',
+    or: 'oder',
+    map: 'Im Saalplan nimmt Umschalt mit Klick alle Plätze ab dem letzten; Umschalt mit Ziehen nimmt ein Rechteck.',
+    scanner: 'Ein Scanner braucht keine Taste: Ein gescannter Code öffnet überall seinen Auftrag.',
+  },
+  scans: {
+    opensNothing: code =>
+      `Der Code ${code} ist hier unbekannt. Scannen Sie ein Ticket oder einen Beleg dieses Hauses, oder suchen Sie den Auftrag mit Strg+K.`,
+    failed: (code, what) => `Der Code ${code} ließ sich nicht nachschlagen. ${what}`,
+    tookLong: 'Die Seite hat zu lange gebraucht.',
+    keysForgotten: 'Die Tasten seitdem blieben ohne Wirkung.',
+    dismiss: 'Schließen',
+  },
+  skipToScreen: 'Zum Inhalt springen',
+  terminal: 'Diese Kasse',
+  phase: {
+    starting: 'startet',
+    'kept-out': 'ausgesperrt',
+    selling: 'verkauft',
+    electing: 'wählt Leitknoten',
+    'no-quorum': 'gestoppt',
+    full: 'voll',
+    corrupt: 'gestoppt',
+    refused: 'nicht erlaubt',
+    stale: 'holt auf',
+  },
+  chip: {
+    nodes: (answering, all) => `${answering}/${all} Knoten`,
+    confirmation: ms => `${decimal(Math.max(ms, 0.1), ms < 1 ? 1 : 0)} ms`,
+    disconnected: 'nicht verbunden',
+    well: 'Alles gut',
+    tell: 'Admin rufen',
+    label: 'Ob dieses Haus verkaufen kann',
+  },
+  well: {
+    title: 'Diese Kasse',
+    well: 'Alles funktioniert.',
+    warned: 'Sie können weiter verkaufen. Ein Admin sollte etwas prüfen: Sagen Sie bei Gelegenheit Bescheid.',
+    stopped: 'Sie kann gerade nicht verkaufen. Die Zeile oben nennt den Grund; es geht von selbst weiter.',
+  },
+  nodes: {
+    title: 'Knoten des Clusters',
+    leader: 'Leitknoten',
+    answers: 'antwortet',
+    silent: 'antwortet nicht',
+    confirmation: 'Bestätigung beim Speichern',
+    confirmationNone: 'noch nicht gemessen',
+    revision: 'Revision',
+    synced: 'Zuletzt aktualisiert',
+    warnings: 'Ein Admin sollte prüfen',
+    none: 'Noch keine Knoten bekannt.',
+  },
+  clocks: {
+    wrong: (terminalId, aheadMs) =>
+      `Die Uhr von ${terminalId} geht ${off(aheadMs)}.${aheadMs < 0 ? ' Die Kasse gibt abgelaufene Reservierungen entsprechend später frei.' : ''}`,
+    differ: (terminalId, aheadMs) =>
+      `Die Uhren dieser Kasse und von ${terminalId} weichen um ${duration(Math.abs(aheadMs))} ab`,
+    own: aheadMs => `Die Uhr dieser Kasse geht ${off(aheadMs)}`,
+    ownNext:
+      'Sie können weiter verkaufen, doch die Verkäufe erhalten eine falsche Zeit. Stellen Sie die Uhr des Computers, oder rufen Sie einen Admin.',
+    differNext:
+      'Sie können weiter verkaufen, doch eine der Kassen bucht mit falscher Zeit. Vergleichen Sie beide mit einem Handy, und stellen Sie die falsche Uhr.',
+  },
+  alerts: {
+    title: 'Kasse',
+    stopped: 'Der Verkauf ist gestoppt.',
+    goesOn: 'Sie können wieder verkaufen.',
+    silent: (node, sells) => `${node} antwortet nicht.${sells ? ' Sie können weiter verkaufen.' : ''}`,
+    back: node => `${node} antwortet wieder.`,
+    dismiss: 'Schließen',
+  },
+  disconnected: {
+    title: 'Keine Verbindung zur Kasse',
+    body: since => `Seit ${since}. Die Verbindung wird neu aufgebaut; die Anzeige kann veraltet sein.`,
+    hint: 'Falls das Programm beendet wurde, starten Sie es wieder.',
+  },
+  noQuorum: {
+    title: (answering, all) =>
+      answering === 0
+        ? 'Verkauf gestoppt: Kein Knoten antwortet'
+        : `Verkauf gestoppt: Nur ${count(answering)} von ${count(all)} Knoten ${isOne(answering) ? 'antwortet' : 'antworten'}`,
+    titleUnconfirmed: 'Verkauf gestoppt: Der Cluster bestätigt nicht rechtzeitig',
+    since: at => `Seit ${at}.`,
+    missing: 'Ohne Antwort:',
+    needed: needed => (isOne(needed) ? 'Einer ist nötig.' : `${count(needed)} sind nötig.`),
+    promise: 'Kein Verkauf geht verloren, und es geht von selbst weiter.',
+    closed: terminalId => `Verkauf gestoppt: ${terminalId} wurde beendet`,
+    startAgain: terminalId =>
+      `Alle Kassen verkaufen über das Programm an ${terminalId}: Starten Sie es dort wieder.`,
+    runsAt: terminalId =>
+      `Die Knoten laufen mit dem Programm an ${terminalId}: Prüfen Sie, ob es dort läuft und ob dieser Computer verbunden ist.`,
+  },
+  shutOut: {
+    title: 'Verkauf gestoppt: Ein Admin hat diese Kasse ausgesperrt',
+    body: since =>
+      `Seit ${since}. Verkauftes bleibt verkauft. Ein Admin lässt sie mit einem neuen Code wieder zu: am Computer mit den Knoten unter Cluster → Kassen.`,
+    enter: 'Code eingeben',
+  },
+  full: {
+    title: 'Verkauf gestoppt: Der Cluster ist voll',
+    body: since =>
+      `Seit ${since}. Kein Verkauf ging verloren. Ein Admin drückt „Jetzt Platz schaffen“ unter Cluster → Zustand; dann geht es von selbst weiter.`,
+  },
+  corrupt: {
+    title: 'Verkauf gestoppt: Die Daten eines Knotens sind beschädigt',
+    body: since =>
+      `Seit ${since}. Alle Verkäufe liegen sicher auf den anderen Knoten. Ein Admin ersetzt den Knoten unter Cluster → Wartung.`,
+  },
+  refused: {
+    title: 'Verkauf gestoppt: Der Cluster lässt diese Kasse nicht speichern',
+    body: since =>
+      `Seit ${since}. Ihr Konto oder Zertifikat gilt nicht mehr. Ein Admin behebt das unter Cluster → Zugang; dann geht es von selbst weiter.`,
+  },
+  stale: {
+    title: 'Die Anzeige kann veraltet sein',
+    body: at => `Stand ${at}, wird neu geladen. Jeder Verkauf wird trotzdem geprüft.`,
+    bodyUnknown: 'Wird neu geladen. Jeder Verkauf wird trotzdem geprüft.',
+  },
+  menu: {
+    label: name => `${name}: Darstellung und Abmelden`,
+    theme: 'Darstellung',
+    themes: { light: 'Hell', dark: 'Dunkel', system: 'Wie der Computer' },
+    password: 'Passwort ändern',
+    pin: 'Ihre PIN',
+    signOut: 'Abmelden',
+  },
+  crash: {
+    title: 'Diese Seite funktioniert nicht mehr',
+    body: 'Das übrige Programm läuft weiter, und kein Verkauf ist betroffen.',
+    details: 'Einzelheiten',
+    again: 'Erneut öffnen',
+  },
+  noKey: {
+    title: 'Diese Seite braucht ihre vollständige Adresse',
+    body: 'Die Adresse enthält einen Schlüssel, damit niemand sonst an dieser Kasse verkaufen kann.',
+  },
+  foreignKey: {
+    title: 'Diese Adresse öffnet diese Kasse nicht',
+    body: 'Ihr Schlüssel ist veraltet oder gehört einer anderen Kasse. Lief hier ein Verkauf, zeigt das Fenster seiner Kasse, was aus ihm wurde.',
+  },
+  rightAddress:
+    'Nutzen Sie das Fenster des Programms, oder kopieren Sie die ganze ausgegebene Adresse, auch alles nach dem Fragezeichen.',
+  noScreens: {
+    title: role => `Für die Rolle ${role} gibt es hier nichts`,
+    body: 'Dieses Programm ist für das Personal des Hauses. Melden Sie sich ab, damit sich das Kassenpersonal anmelden kann.',
+  },
+  connecting: { title: 'Verbindung zur Kasse wird aufgebaut' },
+}

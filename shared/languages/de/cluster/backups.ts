@@ -1,0 +1,168 @@
+import type { Catalogue } from '../..'
+import { count, counted, decimal, formatMoney, isOne, listOf, tickets } from '../format'
+import { ordersText } from '../orders'
+
+const size = (value: number) => `${decimal(value / 1e6, value < 1e7 ? 1 : 0)} MB`
+
+export const backupsText: Catalogue['backupsText'] = {
+  title: 'Sicherungen',
+  intro: 'Eine Kopie von allem: Veranstaltungen, Verkäufe, Personen und Einstellungen.',
+  size,
+  last: {
+    title: 'Letzte geprüfte Sicherung',
+    never: 'Noch keine',
+    neverMore: 'Sichern Sie jetzt. Zur Prüfung wird die Sicherung in einem Testcluster wiederhergestellt.',
+    now: 'Gerade eben',
+    ago: minutes =>
+      minutes < 120
+        ? `Vor ${count(minutes)} Min.`
+        : minutes < 48 * 60
+          ? `Vor ${count(Math.floor(minutes / 60))} Stunden`
+          : `Vor ${count(Math.floor(minutes / (24 * 60)))} Tagen`,
+    more: (taken, sizeBytes, keys, terminalId) =>
+      `Erstellt ${taken} von ${terminalId}: ${size(sizeBytes)}, ${count(keys)} Schlüssel, wiederhergestellt und geprüft, keine Fehler.`,
+    next: at => `Nächste Sicherung ${at}.`,
+    notHere: 'Diese Kasse sichert nicht automatisch. Wählen Sie dafür einen Ordner.',
+    backUp: 'Jetzt sichern und prüfen',
+  },
+  steps: {
+    saving: 'Die Sicherung wird geschrieben',
+    checking: 'Sie wird in einem Testcluster wiederhergestellt und geprüft',
+    preparing: 'Die Daten der Knoten werden vorbereitet',
+    replacing: 'Der Cluster wird ersetzt. Die Kassen verbinden sich von selbst',
+  },
+  problems: {
+    missing: {
+      what: 'Der Sicherungsordner existiert nicht',
+      next: 'Verbinden Sie Laufwerk oder Netzwerk, oder wählen Sie einen anderen Ordner.',
+    },
+    silent: {
+      what: 'Der Sicherungsordner antwortet nicht',
+      next: 'Sie können weiter verkaufen. Prüfen Sie Laufwerk oder Netzwerk, oder wählen Sie einen anderen Ordner.',
+    },
+    denied: {
+      what: 'Diese Kasse darf nicht in den Sicherungsordner schreiben',
+      next: 'Ändern Sie die Rechte des Ordners, oder wählen Sie einen anderen.',
+    },
+    'not-root': {
+      what: 'Nur der Benutzer „root“ kann diesen Cluster sichern',
+      next: 'Sichern Sie dort, wo die Knoten laufen, oder melden Sie diese Kasse unter Cluster → Zugang als root an.',
+    },
+    full: {
+      what: 'Der Speicherplatz reicht nicht',
+      next: 'Schaffen Sie Platz, oder wählen Sie einen Ordner auf einem anderen Laufwerk.',
+    },
+    damaged: {
+      what: 'Eine Sicherung ist beschädigt',
+      next: 'Nutzen Sie eine andere, und lassen Sie das Laufwerk prüfen.',
+    },
+    'no-backup': { what: 'Diese Datei ist keine Sicherung', next: 'Nutzen Sie eine andere.' },
+    'no-tool': {
+      what: 'Die Sicherung ist gespeichert, lässt sich hier aber nicht prüfen',
+      next: 'Installieren Sie etcdutl neben etcd, und versuchen Sie es erneut.',
+    },
+    undone: {
+      what: 'Die Wiederherstellung ist gescheitert: Alles ist wie zuvor',
+      next: 'Sie können weiter verkaufen. Versuchen Sie es zu einer ruhigen Zeit oder mit einer anderen Sicherung.',
+    },
+    stopped: {
+      what: 'Der Cluster startet nicht mehr, und kein Verkauf ist möglich',
+      next: 'Starten Sie das Programm an dieser Kasse neu.',
+    },
+    failed: {
+      what: 'Die Sicherung ist gescheitert',
+      next: 'Der Verkauf ist nicht betroffen. Versuchen Sie es erneut.',
+    },
+  },
+  list: {
+    title: 'Sicherungen in diesem Ordner',
+    caption: 'Sicherungen, die neueste zuerst',
+    taken: 'Erstellt',
+    by: 'Von',
+    till: (terminalId, isForeign) => (isForeign ? `${terminalId}, anderes Haus` : terminalId),
+    size: 'Größe',
+    orders: 'Aufträge',
+    state: 'Geprüft',
+    verified: 'fehlerfrei',
+    violations: n => `${count(n)} Fehler`,
+    untried: 'noch nicht',
+    restore: 'Einspielen…',
+    restoreOf: taken => `Sicherung von ${taken} einspielen`,
+    empty: 'In diesem Ordner liegt noch keine Sicherung.',
+  },
+  folder: {
+    title: 'Wo und wann',
+    field: 'Ordner',
+    hint: 'Vollständiger Pfad. Leer: der Datenordner dieser Kasse.',
+    wrong: 'Geben Sie den vollständigen Pfad ein, etwa /mnt/sicherungen oder D:\\Sicherungen.',
+    own: 'Diese Kasse betreibt den Cluster und sichert ihn daher stündlich und am Ende jedes Geschäftstags.',
+    named: 'Diese Kasse sichert den Cluster stündlich und am Ende jedes Geschäftstags.',
+    none: 'Ein anderer Computer betreibt den Cluster. Wählen Sie einen Ordner, dann sichert diese Kasse ihn stündlich.',
+    restoredThere:
+      'Sicherungen spielen Sie an der Kasse ein, die diese eingeladen hat: Sie betreibt den Cluster.',
+    kept: 'Aufbewahrt: die letzten 24, dann 14 Tage lang eine pro Tag und 8 Wochen lang eine pro Woche.',
+    elsewhere:
+      'Nutzen Sie möglichst ein anderes Laufwerk: Eine Sicherung auf diesem Computer geht mit ihm verloren.',
+    save: 'Speichern',
+  },
+  restore: {
+    title: taken => `Sicherung von ${taken} einspielen?`,
+    looking: 'Die Verkäufe seitdem werden ermittelt',
+    nothing: 'Seitdem wurde nichts verkauft.',
+    orders: (orders, sold) =>
+      `${counted(orders, 'Auftrag', 'Aufträge')} mit ${tickets(sold)} ${isOne(orders) ? 'geht' : 'gehen'} verloren`,
+    money: money => listOf(Object.entries(money).map(([currency, minor]) => formatMoney(minor, currency))),
+    changed: n =>
+      `${counted(n, 'Erstattung oder andere Änderung wird', 'Erstattungen, Umtausche und andere Änderungen werden')} zurückgenommen`,
+    listed:
+      'Danach listet jede Kasse hier ihre Verkäufe auf. Die Plätze bleiben belegt, bis Sie die Verkäufe zurückholen.',
+    rest: 'Auch Veranstaltungen, Preise, Personen und Einstellungen gehen auf diesen Stand zurück.',
+    stands: 'Etwa eine halbe Minute lang kann keine Kasse verkaufen.',
+    wayBack: 'Der jetzige Stand wird vorher gesichert. Scheitert das Einspielen, kommt er von selbst zurück.',
+    word: 'einspielen',
+    confirm: word => `Zur Bestätigung „${word}“ eingeben`,
+    keep: 'Alles so lassen',
+    go: 'Einspielen',
+  },
+  byHand: {
+    title: taken => `${taken} von Hand einspielen`,
+    why: 'Diese Kasse betreibt den Cluster nicht; jeder Knoten wird an seinem Computer wiederhergestellt.',
+    first: 'Kopieren Sie die Datei auf jeden Computer, und beenden Sie etcd überall.',
+    second: 'Führen Sie für jeden Knoten den Befehl aus:',
+    last: 'Starten Sie jedes etcd mit diesem Datenordner. Die Kassen verbinden sich von selbst und listen hier ihre späteren Verkäufe auf. Starten Sie alle vorhandenen Kassen vor einer neuen, damit jede ihre Nummer behält.',
+    copy: node => `Befehl für ${node} kopieren`,
+    copied: 'Kopiert',
+    close: 'Schließen',
+  },
+  restored: {
+    what: (at, taken) => `Wiederhergestellt ${at} aus der Sicherung von ${taken}`,
+    aside: (path, terminalId) =>
+      `Die früheren Daten liegen an ${terminalId} in ${path}. Löschen Sie sie, wenn Sie sie nicht mehr brauchen.`,
+  },
+  awaited: {
+    title: 'Kassen, deren Verkäufe fehlen könnten',
+    about:
+      'Der Cluster hat Verkäufe verloren, und diese Kassen haben ihre noch nicht abgeglichen: Plätze können frei erscheinen. Starten Sie die Kassen; jede listet hier auf, was fehlt.',
+    giveUp: 'Sie kommt nicht wieder',
+  },
+  lost: {
+    title: 'Fehlende Verkäufe',
+    caption: 'Fehlende Verkäufe',
+    about:
+      'Kunden haben diese Tickets. Holen Sie die Verkäufe zurück, damit sie wieder gelten. Bis dahin oder bis Sie „Erledigt“ drücken, bleiben die Plätze belegt. Hat jemand anderes einen Platz, rufen Sie den Kunden an.',
+    sale: 'Verkauf',
+    places: 'Plätze',
+    who: 'Wer',
+    total: 'Betrag',
+    step: action => `verloren: ${ordersText.what[action] ?? ordersText.otherStep}`,
+    stepNext:
+      'Drücken Sie „Erledigt“, und wiederholen Sie den Schritt im Auftrag, ohne erneut Geld zu bewegen.',
+    notPaid: 'noch nicht bezahlt',
+    noTickets: 'Kein Ticket: Dieses Geld muss erstattet werden.',
+    bringBack: n => (isOne(n) ? 'Verkauf zurückholen' : `${count(n)} Verkäufe zurückholen`),
+    settle: 'Erledigt',
+    settleOf: number => `${number} als erledigt markieren`,
+    settled: by => `von ${by}`,
+    broughtBack: 'zurückgeholt',
+  },
+}

@@ -1,0 +1,182 @@
+import type { Catalogue } from '../..'
+import { bytes, count, counted, duration, isOne, listOf } from '../format'
+import { findingSentence } from './findings'
+
+const nodes = (howMany: number) => `${count(howMany)} Knoten`
+
+const onComputers = (howMany: number) =>
+  isOne(howMany) ? 'auf einem Computer' : `auf ${count(howMany)} Computern`
+
+const lasted = (ms: number | undefined) => (ms === undefined ? '' : ` (Pause: ${duration(ms)})`)
+
+const safe = 'Alle bisherigen Verkäufe sind sicher.'
+
+export const healthText: Catalogue['healthText'] = {
+  title: 'Zustand',
+  intro: (howMany, on) => `${nodes(howMany)} ${onComputers(on)}`,
+  measured: (ago, terminalId) => `Von ${terminalId} ${ago} gemessen`,
+  now: 'gerade',
+  ago: ms => `vor ${duration(ms).replace('Tage', 'Tagen')}`,
+  answers: 'Auf einen Blick',
+  notTold: 'Der Benutzer dieser Kasse darf das nicht sehen.',
+  canSell: {
+    question: 'Verkauf möglich?',
+    yes: 'Ja',
+    no: 'Nein',
+    soon: 'Gleich',
+    confirmed: (ms, ago) => `Ein Schreibtest wurde ${ago} in ${duration(ms)} bestätigt.`,
+    notKnown: 'Unbekannt',
+    tooOld: ago => `Der letzte Schreibtest wurde ${ago} bestätigt.`,
+    unconfirmed: `Die Knoten bestätigen nicht rechtzeitig. ${safe}`,
+    noQuorum: (answering, all, needed) =>
+      isOne(all)
+        ? `Der einzige Knoten antwortet nicht. ${safe}`
+        : `${count(answering)} von ${nodes(all)} ${isOne(answering) ? 'antwortet' : 'antworten'}; ${needed} sind nötig. ${safe}`,
+    notReached:
+      'Kein Knoten, dessen Adresse diese Kasse kennt, bestätigt Verkäufe. Andere Kassen verkaufen vielleicht noch: Ergänzen Sie die Knoten unter Zugang.',
+    'kept-out': 'Diese Kasse wurde ausgesperrt. Andere Kassen verkaufen vielleicht noch.',
+    full: `Der Cluster ist voll. ${safe}`,
+    corrupt: `Die Daten eines Knotens sind beschädigt. ${safe}`,
+    refused: `Der Cluster lässt diese Kasse nicht speichern. ${safe}`,
+    electing: 'Die Knoten wählen einen Leitknoten; Verkäufe warten darauf.',
+    unknown: 'Der erste Schreibtest läuft.',
+  },
+  mayFail: {
+    question: 'Was darf ausfallen?',
+    computers: howMany => `${count(howMany)} Computer`,
+    nodes,
+    nothing: 'Nichts',
+    unknown: 'Unbekannt',
+    asked: (asked, all) =>
+      `Diese Kasse kennt die Adresse von ${count(asked)} der ${nodes(all)}. Ergänzen Sie die anderen unter Zugang.`,
+    nothingMore: 'Nichts mehr',
+    spread: (all, on, needed) => `${nodes(all)} ${onComputers(on)}; ${needed} müssen laufen.`,
+    together: all =>
+      isOne(all)
+        ? 'Es gibt nur einen Knoten.'
+        : `Nicht der Computer selbst: Alle ${all} Knoten laufen auf ihm.`,
+    withTill: (all, terminalId) =>
+      `Nicht ${terminalId}: Mit dem Programm dort ${isOne(all) ? 'endet der einzige Knoten' : `enden alle ${all} Knoten`}, und jede Kasse stoppt.`,
+    needed: (needed, all) => `Ein Verkauf braucht ${needed} von ${nodes(all)}.`,
+  },
+  confirmation: {
+    question: 'Dauer eines Verkaufs?',
+    unknown: 'Noch offen',
+    evidence: slowMs => `Das langsamste Prozent der letzten 15 Min. brauchte ${duration(slowMs)}.`,
+    unknownWhy: 'In den letzten 15 Min. wurde nichts bestätigt.',
+  },
+  space: {
+    question: 'Reicht der Speicher?',
+    unknown: 'Unbekannt',
+    silent: 'Kein Knoten antwortet.',
+    free: share => `${Math.floor(share * 100)} % frei`,
+    none: 'Er ist voll',
+    steady: 'Jahrelang',
+    days: days => (days < 1 ? 'Keinen Tag' : counted(days, 'Tag', 'Tage')),
+    used: used => `${bytes(used)} belegt; die Grenze ist unbekannt.`,
+    usedOf: (used, quota) => `${bytes(used)} von ${bytes(quota)} belegt.`,
+    file: (file, quota, used) =>
+      `Die Datenbankdatei belegt ${bytes(file)} von ${bytes(quota)}; ${bytes(used)} sind in Gebrauch. Platz schaffen verkleinert sie.`,
+    tooEarly: 'Das Wachstum ist nach einer Stunde bekannt.',
+    growth: perDay => (perDay <= 0 ? 'Es kommt nichts hinzu.' : `Täglich kommen ${bytes(perDay)} hinzu.`),
+  },
+  backup: {
+    question: 'Letzte Sicherung?',
+    none: 'Nie',
+    noneWhy: 'Es gibt keine geprüfte Sicherung',
+    next: 'Sichern Sie jetzt. Sie können weiter verkaufen.',
+    soon: 'Noch keine',
+    soonWhy: at => `Die erste entsteht automatisch um ${at}.`,
+    evidence: (at, size, keys) =>
+      `${at}, ${bytes(size)}. Testweise wiederhergestellt: Alle ${count(keys)} Werte stimmen.`,
+  },
+  toDo: 'Jetzt zu tun',
+  startNext: 'Sobald er wieder läuft, kopiert er das Verpasste von den anderen. Kein Verkauf geht verloren.',
+  startAgain: node => `${node} wieder starten`,
+  disk: {
+    says: free =>
+      free < 1e6
+        ? 'Das Laufwerk dieses Computers ist voll'
+        : `Auf dem Laufwerk dieses Computers sind nur ${bytes(free)} frei`,
+    next: 'Löschen oder verschieben Sie jetzt Dateien: Ein volles Laufwerk stoppt die Knoten.',
+  },
+  clocks: {
+    wrong: (terminalId, aheadMs) =>
+      `Die Uhr von ${terminalId} geht ${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'nach' : 'vor'}`,
+    wrongNext:
+      'Die Verkäufe dort erhalten eine falsche Zeit. Schalten Sie an dem Computer die automatische Uhrzeit ein.',
+    differ: (terminalId, aheadMs) =>
+      `Die Uhren dieser Kasse und von ${terminalId} weichen um ${duration(Math.abs(aheadMs))} ab`,
+    differNext:
+      'Vergleichen Sie beide mit einem Handy: Eine Kasse bucht mit falscher Zeit. Schalten Sie dort die automatische Uhrzeit ein.',
+  },
+  notSaving: {
+    says: 'Die Knoten antworten, speichern aber keine Verkäufe',
+    next: 'Prüfen Sie ihre Laufwerke: Eines ist vielleicht defekt oder ausgelastet. Sobald sie wieder speichern, geht es von selbst weiter.',
+  },
+  missing: {
+    says: n => `${counted(n, 'Verkauf fehlt', 'Verkäufe fehlen')} im Cluster`,
+    next: 'Kunden haben diese Tickets. Ihre Plätze bleiben belegt, bis Sie entschieden haben.',
+  },
+  notCompared: {
+    says: tills => `An ${listOf(tills)} verkaufte Plätze können frei erscheinen`,
+    next: 'Der Cluster hat Verkäufe verloren. Starten Sie diese Kassen: Nur sie wissen, was sie verkauft haben.',
+  },
+  didNotHelp: 'Das hat nicht geholfen.',
+  atInviter:
+    'Die Knoten laufen an der Kasse, die diese eingeladen hat: Sehen Sie dort unter Cluster → Zustand nach.',
+  onlyRoot: 'Fragen Sie den Betreiber des Clusters: Diese Kasse darf das nicht.',
+  nodes: 'Knoten',
+  advanced: 'Erweitert',
+  roles: { leader: 'leitet', follower: 'folgt', learner: 'holt auf' },
+  states: { well: 'gut', silent: 'stumm', look: 'prüfen', stopped: 'gestoppt', unknown: 'nicht gefragt' },
+  thisComputer: 'dieser Computer',
+  silentSince: at => `Keine Antwort seit ${at}.`,
+  notAsked: 'Dieser Knoten gehört zum Cluster, doch diese Kasse kennt seine Adresse nicht.',
+  roundTrip: 'Antwortet in',
+  fsync: 'Speichert in',
+  database: 'Datenbank',
+  used: (used, quota) => (quota === undefined ? bytes(used) : `${bytes(used)} von ${bytes(quota)}`),
+  advised: limit => `(gut: unter ${duration(limit)})`,
+  unknown: 'unbekannt',
+  none: '–',
+  raft: {
+    commit: 'Backend-Commit, p99',
+    peers: 'Laufzeit zu anderen, p99',
+    size: 'Datenbankdatei',
+    behind: 'Rückstand des Index',
+    leaderChanges: 'Leitwechsel, 15 Min.',
+    proposalsFailed: 'Gescheiterte Anträge, 15 Min.',
+    proposalsPending: 'Offene Anträge',
+    slowApplies: 'Langsame Schritte, 15 Min.',
+    alarms: 'Alarme',
+    noAlarm: 'keine',
+    term: 'Wahlperiode',
+    memberId: 'Mitglied',
+    endpoint: 'Adresse',
+  },
+  events: {
+    title: 'Verlauf',
+    list: 'Das Neueste zuerst',
+    empty: 'Keine Warnungen.',
+    all: 'Alle',
+    notifyMe: 'Auch außerhalb des Fensters melden',
+    warnings: 'Warnungen',
+  },
+  happened: {
+    'quorum-lost': ({ closedTill }) =>
+      `Verkauf gestoppt: ${closedTill ? `${closedTill} wurde beendet` : 'Die Knoten bestätigen nicht'}`,
+    'quorum-back': ({ lastedMs }) => `Der Verkauf geht weiter${lasted(lastedMs)}`,
+    leader: ({ node = '' }) => `${node} ist jetzt Leitknoten`,
+    'node-silent': ({ node = '' }) => `${node} antwortet nicht`,
+    'node-back': ({ node = '', lastedMs }) => `${node} antwortet wieder${lasted(lastedMs)}`,
+    joined: ({ node = '' }) => `${node} ist dem Cluster beigetreten`,
+    left: ({ node = '' }) => `${node} hat den Cluster verlassen`,
+    found: ({ node = '', finding }) => (finding ? findingSentence(finding, [node]) : ''),
+    mended: ({ node = '', lastedMs }) =>
+      `${node} ist wieder in Ordnung${lastedMs === undefined ? '' : ` (Dauer: ${duration(lastedMs)})`}`,
+    'till-started': ({ lastedMs }) => `Diese Kasse wurde gestartet${lasted(lastedMs)}`,
+    'till-closed': () => 'Diese Kasse wurde beendet',
+    'till-cut-off': () => 'Diese Kasse fiel aus: Stromausfall oder Absturz',
+  },
+}

@@ -1,0 +1,17 @@
+import type { Catalogue } from '../..'
+import { count } from '../format'
+
+export const joinText: Catalogue['joinText'] = {
+  title: 'Laufenden Kassen beitreten',
+  code: 'Einladungscode',
+  hint: 'Ein Admin erstellt ihn an der ersten Kasse unter Cluster → Kassen.',
+  submit: 'Beitreten',
+  joined: 'Diese Kasse ist beigetreten.',
+  restart: 'Starten Sie sie neu, um mit den anderen zu verkaufen.',
+  starting: 'Sie startet neu und verkauft dann mit den anderen.',
+  blocked: 'Der Code wurde angenommen, doch die Verbindung zum Cluster ist blockiert.',
+  missing: letters =>
+    `${count(Math.abs(letters))} Zeichen ${letters > 0 ? 'zu wenig' : 'zu viel'}: Ein Code hat acht Fünfergruppen.`,
+  wrongGroup: (group, number) =>
+    `In Gruppe ${number}, „${group}“, ist ein Tippfehler. Vergleichen Sie mit der anderen Kasse.`,
+}

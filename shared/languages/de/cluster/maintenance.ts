@@ -1,0 +1,119 @@
+import type { Catalogue } from '../..'
+import { counted, duration } from '../format'
+
+export const maintenanceText: Catalogue['maintenanceText'] = {
+  title: 'Wartung',
+  intro: 'Alles, was Sie hier tun, steht im Protokoll.',
+  closed: 'Diese Kasse darf nur verkaufen',
+  closedWhy:
+    'Einen Cluster mit Benutzern darf nur root warten. Bitten Sie den Betreiber, das mit etcdctl zu tun.',
+  atInviter:
+    'Die Knoten laufen an der Kasse, die diese eingeladen hat. Dort können Sie ihre Zahl ändern und sie ersetzen, stoppen oder starten.',
+  groups: { practice: 'Übung und Speicher', nodes: 'Knoten verwalten', advanced: 'Erweitert' },
+  selling: baskets => `${counted(baskets, 'Verkauf läuft', 'Verkäufe laufen')} gerade`,
+  sellingWaits:
+    'Die Kassen können bei jedem Knoten einige Sekunden stocken. Warten Sie besser, bis niemand verkauft.',
+  noneFits: 'Dafür kommt gerade kein Knoten infrage.',
+  node: 'Knoten',
+  size: 'Knoten',
+  cancel: 'Nicht jetzt',
+  callOff: 'Abbrechen',
+  running: name => `${name}: läuft`,
+  failed: name => `${name}: gescheitert`,
+  pause: (ms, wentOn) =>
+    `Die längste Pause dauerte ${duration(ms)}. ${wentOn ? 'Der Verkauf ging weiter, und der Knoten ist zurück.' : 'Das hat den Verkauf gestoppt: Ein weiterer Knoten fiel aus, oder der Computer ist zu langsam. Der Knoten ist zurück.'}`,
+  peerUrl: 'Adresse für die anderen Knoten',
+  peerUrlHint: 'Etwa http://10.0.0.4:2380',
+  sizes: {
+    '1': '1 (keiner darf ausfallen)',
+    '3': '3 (einer darf ausfallen)',
+    '5': '5 (zwei dürfen ausfallen)',
+  },
+  steps: {
+    compacting: () => 'Alte Änderungen werden gelöscht…',
+    defragmenting: node => `${node} gibt Speicher frei…`,
+    disarming: () => 'Der Alarm wird aufgehoben…',
+    leading: node => `${node} übernimmt die Leitung…`,
+    down: node => `${node} ist aus. Der Verkauf läuft über die anderen…`,
+    starting: node => `${node} startet wieder…`,
+    joining: node => `${node} tritt bei…`,
+    'catching-up': node => `${node} kopiert alles von den anderen…`,
+    leaving: node => `${node} scheidet aus…`,
+    awaited: node =>
+      `Starten Sie jetzt etcd auf ${node} mit diesem Befehl. Der Knoten zählt, sobald er aufgeholt hat.`,
+  },
+  tasks: {
+    drill: {
+      name: 'Übung: einen Knoten ausfallen lassen',
+      says: 'Stoppt einen Knoten für zehn Sekunden und misst die Pause an den Kassen. Kunden warten vielleicht ein, zwei Sekunden.',
+      begin: 'Ausfallen lassen',
+      done: 'Die Übung ist vorbei',
+    },
+    resize: {
+      name: 'Zahl der Knoten ändern',
+      says: 'Sie können weiter verkaufen. Mehrere Knoten auf einem Computer schützen vor dem Absturz eines Prozesses, nicht vor dem Verlust des Computers.',
+      begin: 'Ändern',
+      done: 'Der Cluster hat seine neue Größe',
+    },
+    replace: {
+      name: 'Knoten ersetzen',
+      says: 'Bei beschädigten Daten: Ein leerer Knoten tritt an die Stelle und kopiert alles von den anderen. Sie können weiter verkaufen.',
+      begin: 'Ersetzen',
+      done: 'Der Knoten wurde ersetzt',
+    },
+    'add-member': {
+      name: 'Knoten hinzufügen',
+      says: 'Auf einem anderen Computer: Sie erhalten den Befehl, der ihn dort startet. Sie können weiter verkaufen.',
+      begin: 'Hinzufügen',
+      done: 'Der neue Knoten gehört zum Cluster',
+    },
+    'remove-member': {
+      name: 'Knoten entfernen',
+      says: 'Endgültig: Mit seinen alten Daten kann er nicht zurück. Entfernen Sie einen toten Knoten, bevor Sie einen neuen hinzufügen.',
+      begin: 'Entfernen',
+      done: 'Der Knoten ist entfernt',
+    },
+    'make-room': {
+      name: 'Platz schaffen',
+      says: 'Löscht alte Änderungen und gibt ihren Speicher frei. Jeder Knoten ist der Reihe nach einige Sekunden beschäftigt; bei nur einem Knoten stockt der Verkauf.',
+      begin: 'Jetzt Platz schaffen',
+      done: 'Es ist wieder Platz',
+    },
+    compact: {
+      name: 'Verdichten',
+      says: 'Löscht alte Änderungen. Der Cluster tut das stündlich von selbst.',
+      begin: 'Verdichten',
+      done: 'Alte Änderungen sind gelöscht',
+    },
+    defragment: {
+      name: 'Defragmentieren',
+      says: 'Gibt Knoten für Knoten Speicher frei, am Leitknoten zuletzt. Am besten, wenn niemand verkauft.',
+      begin: 'Defragmentieren',
+      done: 'Alle Knoten sind defragmentiert',
+    },
+    disarm: {
+      name: 'Alarme aufheben',
+      says: 'Lässt den Cluster wieder speichern, nachdem er voll war und Platz geschaffen wurde.',
+      begin: 'Aufheben',
+      done: 'Die Alarme sind aufgehoben',
+    },
+    'move-leader': {
+      name: 'Leitknoten wechseln',
+      says: 'Übergibt die Leitung an einen anderen Knoten. Der Verkauf stockt weniger als eine Sekunde.',
+      begin: 'Leitung übergeben',
+      done: 'Ein anderer Knoten leitet',
+    },
+    stop: {
+      name: 'Knoten stoppen',
+      says: 'Er bleibt aus, bis jemand ihn hier startet oder das Programm neu startet. Ein weiterer Ausfall kann dann den Verkauf stoppen.',
+      begin: 'Stoppen',
+      done: 'Der Knoten ist aus',
+    },
+    start: {
+      name: 'Knoten starten',
+      says: 'Er holt das Verpasste auf und zählt wieder mit.',
+      begin: 'Starten',
+      done: 'Der Knoten antwortet',
+    },
+  },
+}

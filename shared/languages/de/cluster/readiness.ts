@@ -1,0 +1,174 @@
+import type { ReadinessFinding } from '../../../contract/readiness'
+import type { Catalogue } from '../..'
+import { bytes, count, counted, duration, isOne, listOf } from '../format'
+
+const listed = ({ names = [] }: ReadinessFinding) =>
+  listOf(names.length > 3 ? [...names.slice(0, 3), `${count(names.length - 3)} weitere`] : names)
+
+const namesOne = ({ names = [] }: ReadinessFinding) => names.length === 1
+
+const printerStates: Record<string, string> = {
+  off: 'Der Drucker ist aus oder nicht angeschlossen',
+  'out-of-paper': 'Der Drucker hat kein Papier',
+  'cover-open': 'Der Deckel des Druckers ist offen',
+  'paper-low': 'Das Papier des Druckers geht zur Neige',
+}
+
+const stoppedStates: Record<string, { says: string; next: string }> = {
+  'kept-out': {
+    says: 'Hier ist kein Verkauf möglich: Diese Kasse wurde ausgesperrt',
+    next: 'Ein Admin erstellt an der Kasse mit den Knoten einen neuen Code.',
+  },
+  'no-quorum': {
+    says: 'Kein Verkauf möglich: Der Cluster bestätigt nicht',
+    next: 'Ein Admin findet Ursache und Abhilfe unter Cluster → Zustand.',
+  },
+  full: {
+    says: 'Kein Verkauf möglich: Der Cluster ist voll',
+    next: 'Ein Admin drückt „Jetzt Platz schaffen“ unter Cluster → Zustand.',
+  },
+  corrupt: {
+    says: 'Kein Verkauf möglich: Die Daten eines Knotens sind beschädigt',
+    next: 'Ein Admin ersetzt ihn unter Cluster → Wartung.',
+  },
+  refused: {
+    says: 'Kein Verkauf möglich: Der Cluster lässt diese Kasse nicht speichern',
+    next: 'Ein Admin prüft Konto und Zertifikat unter Cluster → Zugang.',
+  },
+}
+
+export const readinessText: Catalogue['readinessText'] = {
+  ask: 'Bereit zum Einlass?',
+  looking: 'Alles wird geprüft',
+  yes: 'Ja, der Einlass kann beginnen',
+  mind: 'Ja, aber prüfen Sie dies',
+  no: 'Noch nicht',
+  again: 'Erneut prüfen',
+  checks: {
+    selling: {
+      ready: ({ figure = 0 }) =>
+        figure === 0
+          ? 'Der Cluster bestätigt Verkäufe'
+          : `Der Cluster bestätigt einen Verkauf in ${count(figure)} ms`,
+      wrong: ({ figure = 0, state = '' }) =>
+        stoppedStates[state]?.says ?? `Der Cluster braucht ${count(figure)} ms für einen Verkauf`,
+      next: ({ state = '' }) =>
+        stoppedStates[state]?.next ?? 'Ein Admin findet die Ursache unter Cluster → Zustand.',
+      unanswered: 'Der Cluster antwortet nicht: kein Verkauf möglich',
+    },
+    nodes: {
+      ready: ({ figure = 0 }) =>
+        isOne(figure) ? 'Der einzige Knoten antwortet' : `Alle ${count(figure)} Knoten antworten`,
+      wrong: finding =>
+        finding.state === 'no-address'
+          ? `Diese Kasse hat keine Adresse für ${listed(finding)}`
+          : `${listed(finding)} ${namesOne(finding) ? 'antwortet' : 'antworten'} nicht`,
+      next: ({ state }) =>
+        state === 'no-address'
+          ? 'Ein Admin ergänzt sie unter Cluster → Zugang. Bis dahin hängt diese Kasse von den anderen Knoten ab.'
+          : 'Ein Admin startet ihn unter Cluster → Zustand: Der nächste Ausfall kann den Verkauf stoppen.',
+      unanswered: 'Der Zustand der Knoten ist unbekannt',
+    },
+    disks: {
+      ready: ({ figure = 0, state }) =>
+        state === 'unknown'
+          ? 'Diese Kasse weiß nicht, wie schnell die Laufwerke der Knoten sind'
+          : `Die Laufwerke der Knoten speichern in höchstens ${duration(figure)}`,
+      wrong: finding =>
+        `Das Speichern auf ${listed(finding)} dauerte bis zu ${duration(finding.figure ?? 0)}`,
+      next: 'Verkäufe warten darauf. Beenden Sie, was sonst auf das Laufwerk schreibt, etwa ein Update oder eine Kopie.',
+      unanswered: 'Die Laufwerke der Knoten ließen sich nicht prüfen',
+    },
+    space: {
+      ready: ({ figure = 0, state }) =>
+        state === 'unknown'
+          ? 'Diese Kasse weiß nicht, wie viel Speicher der Cluster noch hat'
+          : `${Math.floor((1 - figure) * 100)} % des Speichers im Cluster sind frei`,
+      wrong: ({ figure = 0 }) => `Nur ${Math.floor((1 - figure) * 100)} % des Speichers im Cluster sind frei`,
+      next: 'Ein Admin schafft Platz unter Cluster → Wartung. Ist der Speicher voll, stoppt der Verkauf.',
+      unanswered: 'Der Speicher des Clusters ließ sich nicht prüfen',
+    },
+    picture: {
+      ready: () => 'Diese Kasse zeigt jede Änderung sofort',
+      wrong: () => 'Die Anzeige dieser Kasse ist veraltet',
+      next: ({ is }) =>
+        is === 'unanswered'
+          ? 'Sie holt von selbst auf, sobald der Cluster wieder antwortet.'
+          : 'Prüfen Sie das Netzwerkkabel. Dauert es länger als eine Minute, starten Sie die Kasse neu.',
+      unanswered: 'Die Anzeige dieser Kasse kann veraltet sein',
+    },
+    clocks: {
+      ready: () => 'Die Uhren aller Kassen stimmen überein',
+      wrong: finding => `Die Uhrzeit an ${listed(finding)} weicht von den anderen ab`,
+      next: 'Schalten Sie in den Systemeinstellungen die automatische Uhrzeit ein.',
+      unanswered: 'Die Uhren ließen sich nicht vergleichen',
+    },
+    backups: {
+      ready: ({ figure = 0 }) => `Die letzte geprüfte Sicherung ist ${duration(figure)} alt`,
+      wrong: ({ figure = 0, state }) =>
+        state === 'none'
+          ? 'Es gibt keine geprüfte Sicherung'
+          : `Die letzte geprüfte Sicherung ist ${duration(figure)} alt`,
+      next: 'Ein Admin sichert unter Cluster → Sicherungen. Sie können weiter verkaufen.',
+      unanswered: 'Die Sicherungen ließen sich nicht prüfen',
+    },
+    missing: {
+      ready: () => 'Der Cluster hat jeden Verkauf, den die Kassen kennen',
+      wrong: finding => `${listed(finding)} ${namesOne(finding) ? 'fehlt' : 'fehlen'} im Cluster`,
+      next: 'Die Kunden behalten ihre Plätze. Ein Admin holt die Verkäufe unter Cluster → Sicherungen zurück.',
+      unanswered: 'Ob Verkäufe fehlen, ließ sich nicht prüfen',
+    },
+    tills: {
+      ready: () => 'Von keiner anderen Kasse können Verkäufe fehlen',
+      wrong: finding => `An ${listed(finding)} verkaufte Plätze können frei erscheinen`,
+      next: finding =>
+        `Der Cluster hat Verkäufe verloren. Starten Sie diese ${namesOne(finding) ? 'Kasse' : 'Kassen'}: Nur dort ist bekannt, was verkauft wurde.`,
+      unanswered: 'Ob Verkäufe anderer Kassen fehlen, ließ sich nicht prüfen',
+    },
+    events: {
+      ready: ({ figure = 0 }) =>
+        figure === 0
+          ? 'In den nächsten 24 Stunden beginnt keine Veranstaltung'
+          : isOne(figure)
+            ? 'Die Veranstaltung der nächsten 24 Stunden ist im Verkauf'
+            : `Alle ${count(figure)} Veranstaltungen der nächsten 24 Stunden sind im Verkauf`,
+      wrong: finding =>
+        `${listed(finding)} ${namesOne(finding) ? 'beginnt bald und ist' : 'beginnen bald und sind'} nicht im Verkauf`,
+      next: 'Öffnen Sie den Verkauf unter Verwaltung → Veranstaltungen.',
+      unanswered: 'Die Veranstaltungen ließen sich nicht prüfen',
+    },
+    printer: {
+      ready: ({ state }) =>
+        state === 'none'
+          ? 'Diese Kasse hat keinen Drucker: Tickets öffnen sich als Dokument'
+          : 'Der Drucker ist bereit',
+      wrong: ({ state = '' }) => printerStates[state] ?? 'Der Drucker druckt nicht',
+      next: 'Beheben Sie das, und drucken Sie eine Testseite unter Verwaltung → Einstellungen.',
+      unanswered: 'Der Drucker antwortet nicht',
+    },
+    cards: {
+      ready: () => 'Kartenzahlungen laufen über das Kartenterminal',
+      wrong: () => 'Kartenzahlungen werden nur simuliert: Es fließt kein Geld',
+      next: 'Wählen Sie vor der ersten Kartenzahlung das echte Terminal unter Verwaltung → Einstellungen.',
+      unanswered: 'Das Kartenterminal ließ sich nicht prüfen',
+    },
+    disk: {
+      ready: ({ figure = 0 }) => `Auf diesem Computer sind ${bytes(figure)} frei`,
+      wrong: ({ figure = 0 }) => `Auf diesem Computer sind nur ${bytes(figure)} frei`,
+      next: 'Löschen oder verschieben Sie Dateien: Ein volles Laufwerk stoppt die Kasse.',
+      unanswered: 'Das Laufwerk dieses Computers antwortet nicht',
+    },
+    values: {
+      ready: () => 'Alles im Cluster ist lesbar',
+      wrong: ({ figure = 0 }) => `${counted(figure, 'Wert ist', 'Werte sind')} unlesbar`,
+      next: 'Ein Admin findet sie unter Admin → Unlesbare Werte.',
+      unanswered: 'Die Werte ließen sich nicht prüfen',
+    },
+    reports: {
+      ready: () => 'Die Berichte sind verfügbar',
+      wrong: () => 'Die Berichte lassen sich nicht lesen',
+      next: 'Öffnen Sie Berichte, und bauen Sie sie dort neu auf. Der Verkauf hängt nicht davon ab.',
+      unanswered: 'Die Berichte antworten nicht',
+    },
+  },
+}

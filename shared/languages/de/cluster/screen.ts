@@ -1,0 +1,13 @@
+import type { Catalogue } from '../..'
+
+export const clusterText: Catalogue['clusterText'] = {
+  navigation: 'Der Cluster',
+  pages: {
+    health: 'Zustand',
+    backups: 'Sicherungen',
+    proof: 'Prüfung',
+    maintenance: 'Wartung',
+    tills: 'Kassen',
+    access: 'Zugang',
+  },
+}

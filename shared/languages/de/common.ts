@@ -1,0 +1,75 @@
+import type { Catalogue } from '..'
+import { count } from './format'
+
+export const commonText: Catalogue['commonText'] = {
+  product: 'TickETCD',
+  productTail: 'Box Office',
+  roles: { customer: 'Kunde', cashier: 'Kasse', manager: 'Leitung', admin: 'Admin' },
+  placesLeft: left => (left === 0 ? 'Ausverkauft' : `${count(left)} frei`),
+  loading: 'Lädt',
+  close: 'Schließen',
+  calendar: 'Kalender',
+  dateExample: '26.12. 19:00',
+  clockOf: city => `Ortszeit ${city}`,
+  noDate: 'Das ist kein Datum mit Uhrzeit. Schreiben Sie etwa 26.12. 19:00.',
+  skippedTime: 'Diese Zeit gibt es wegen der Zeitumstellung nicht. Wählen Sie eine Stunde später.',
+  today: 'Heute',
+  tomorrow: 'Morgen',
+  inSentence: noun => noun,
+  keyCaps: { Ctrl: 'Strg', Shift: 'Umsch', Delete: 'Entf', Page: 'Bild' },
+  firstNames: {
+    adult: 'Vollpreis',
+    child: 'Kind',
+    concession: 'Ermäßigt',
+    carer: 'Begleitung',
+    infant: 'Kleinkind',
+    area: 'Saal',
+    ticket: 'Stehplatz',
+  },
+}
+
+export const methodWords: Catalogue['methodWords'] = {
+  cash: 'Bar',
+  card: 'Karte',
+  voucher: 'Gutschein',
+  gift: 'Geschenkkarte',
+  invoice: 'Rechnung',
+  transfer: 'Überweisung',
+  other: 'Sonstiges',
+}
+
+export const stateWords: Catalogue['stateWords'] = {
+  paying: 'Zahlung offen',
+  reserved: 'Reserviert',
+  sold: 'Verkauft',
+  released: 'Freigegeben',
+  void: 'Storniert',
+  other: 'Sonstiges',
+}
+
+export const failureText: Catalogue['failureText'] = {
+  brokeAfterSending: {
+    what: 'Die Verbindung zur Kasse brach vor der Antwort ab: Ob es gebucht wurde, ist offen.',
+    next: 'Warten Sie auf die Verbindung, und prüfen Sie die Anzeige, bevor Sie es wiederholen.',
+  },
+  notConnected: {
+    what: 'Es besteht keine Verbindung zur Kasse.',
+    next: 'Nichts wurde gesendet. Sie verbindet sich von selbst; wiederholen Sie es dann.',
+  },
+  bug: {
+    what: 'In der Kasse ist ein Fehler aufgetreten.',
+    next: 'Versuchen Sie es noch einmal. Passiert es wieder, rufen Sie einen Admin: Die Logdatei nennt den Grund.',
+  },
+  callAdmin: 'Rufen Sie einen Admin.',
+}
+
+export const typedWords: Catalogue['typedWords'] = {
+  heute: 'today',
+  morgen: 'tomorrow',
+  um: 'at',
+  uhr: '',
+  reihe: 'row',
+  platz: 'seat',
+  sitz: 'seat',
+  mrz: 'mar',
+}

@@ -1,0 +1,7 @@
+import type { Catalogue } from '../..'
+import { audit } from './audit'
+import { schema } from './schema'
+import { things } from './things'
+import { till } from './till'
+
+export const coreText: Catalogue['coreText'] = { things, sentences: { ...till, ...audit, ...schema } }

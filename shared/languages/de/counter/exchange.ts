@@ -1,0 +1,64 @@
+import type { Catalogue } from '../..'
+import { methodWords } from '../common'
+import { count, counted, formatMoney, isOne, tickets } from '../format'
+import { ordersText } from '../orders'
+
+const { inMethod } = ordersText
+
+export const exchangeText: Catalogue['exchangeText'] = {
+  title: 'Umtausch',
+  of: (n, number) => `Umtausch von ${tickets(n)} aus Auftrag ${number}`,
+  choose: n => `${isOne(n) ? 'neuen Platz' : 'neue Plätze'} wählen, hier oder in einer anderen Veranstaltung`,
+  waits: (n, number) => `${tickets(n)} aus Auftrag ${number} umzutauschen`,
+  waitsFor: 'Verkaufen oder parken Sie zuerst den Warenkorb.',
+  chosen: (n, all) => `${count(n)} von ${count(all)} gewählt`,
+  leave: 'Abbrechen',
+  leaveHint: 'Die Tickets bleiben, wie sie sind',
+  comesBack: 'Kommt zurück',
+  noneYet: 'Noch kein neuer Platz gewählt',
+  noneYetHint: n =>
+    isOne(n) ? 'Anklicken, oder B für den besten.' : `Anklicken, oder B für die besten ${count(n)} zusammen.`,
+  noneStandingHint: 'F1 fügt einen Vollpreis hinzu, oder + neben einem Preis.',
+  newTickets: n => counted(n, 'neues Ticket', 'neue Tickets'),
+  oldTickets: n => `${tickets(n)} zurück`,
+  besides: 'Gebühren und Rabatte',
+  due: 'Zu zahlen',
+  nothingDue: 'Nichts zu zahlen',
+  goesBack: 'Zu erstatten',
+  exchange: 'Umtauschen',
+  exchangeNow: 'tauscht um, nichts zu zahlen',
+  giveBack: 'Erstatten',
+  gives: (minor, currency, method) =>
+    `tauscht um und erstattet ${formatMoney(minor, currency)} ${inMethod[method]}`,
+  forCash: (minor, currency) => `tauscht um, bar passend ${formatMoney(minor, currency)}`,
+  waysBack: 'Wohin das Geld zurückgeht',
+  inWay: methodWords,
+  wayKeys: { cash: undefined, card: 'F9', gift: 'G', transfer: undefined },
+  fewer: (given, taken) => ({
+    what: `Erst ${count(taken)} von ${count(given)} neuen Tickets gewählt.`,
+    next: 'Wählen Sie die übrigen, oder tauschen Sie trotzdem um.',
+  }),
+  fewerDo: (given, taken) => `${count(given)} gegen ${count(taken)} tauschen`,
+  card: {
+    why: 'Die neuen Plätze sind gehalten. Der Umtausch gilt, sobald Sie die Zahlung bestätigen.',
+    isCharged: amount => `${amount} wurden belastet, doch noch ist nichts umgetauscht`,
+    isChargedWhy:
+      'Versuchen Sie den Umtausch erneut, oder erstatten Sie am Kartenterminal und wählen Sie neu.',
+    again: 'Erneut umtauschen',
+    givenBack: 'Erstattet',
+  },
+  sending: 'Umtausch läuft',
+  checking: 'Der Umtausch wird geprüft',
+  checkingWhy: 'Die Antwort ging verloren. Der Umtausch kann nicht doppelt geschehen.',
+  wait: 'Bitten Sie den Kunden zu warten.',
+  waitWhy:
+    'Hat es geklappt, werden die neuen Tickets gedruckt, und Sie sehen es hier. Sonst ist nichts geändert.',
+  done: n => `${tickets(n)} umgetauscht`,
+  doneChecked: n => `Die Antwort ging verloren, doch es hat geklappt: ${tickets(n)} umgetauscht`,
+  changeDue: 'Rückgeld',
+  handBack: method => (method === 'cash' ? 'Auszahlen' : `Erstattet ${inMethod[method]}`),
+  paidExact: 'Bar, passend',
+  even: 'Nichts zu zahlen',
+  dismiss: 'Schließen',
+  keys: { enter: 'Enter', escape: 'Esc' },
+}

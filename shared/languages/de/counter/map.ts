@@ -1,0 +1,14 @@
+import type { Catalogue } from '../..'
+import { count, seats } from '../format'
+
+export const mapText: Catalogue['mapText'] = {
+  keys: 'Die Pfeiltasten gehen von Platz zu Platz, Enter oder Leertaste nimmt einen, Umschalt+Enter alle ab dem letzten. Plus und Minus zoomen; Z zeigt den Block, dann den Platz, dann wieder den ganzen Saal.',
+  goToSection: 'Zum Block',
+  showAll: 'Alle zeigen',
+  bringOut: name => `Im Plan hervorheben: ${name}`,
+  framed: (free, notFree) => `${seats(free)}${notFree > 0 ? ` · ${count(notFree)} nicht frei` : ''}`,
+  held: n => (n === 0 ? 'Nichts wurde gehalten.' : `${seats(n)} gehalten.`),
+  notFree: places => `Nicht frei: ${places}.`,
+  andMore: n => `und ${count(n)} weitere`,
+  rowSeats: (row, labels) => `Reihe ${row}, ${labels}`,
+}

@@ -1,0 +1,54 @@
+import type { PaperJob } from '../../../contract/paper'
+import type { Catalogue } from '../..'
+import { count, counted, isOne, tickets } from '../format'
+
+const papers = (job: PaperJob) =>
+  job.tickets === 0 ? 'Beleg' : `${tickets(job.tickets)}${job.receipt ? ' und Beleg' : ''}`
+
+const all = (job: PaperJob) => job.tickets + (job.receipt ? 1 : 0)
+
+const problems = {
+  off: 'Der Drucker ist aus oder nicht angeschlossen.',
+  slow: 'Der Drucker ist langsam.',
+  'out-of-paper': 'Der Drucker hat kein Papier. Legen Sie eine Rolle ein: Er druckt von selbst weiter.',
+  'cover-open': 'Der Deckel des Druckers ist offen. Schließen Sie ihn: Er druckt von selbst weiter.',
+  fault: 'Der Drucker meldet eine Störung.',
+  'no-order': 'Der Auftrag lässt sich gerade nicht lesen.',
+  'key-revoked':
+    'Der Ticketschlüssel dieser Kasse wurde widerrufen. Ein Admin erstellt in den Einstellungen einen neuen; drucken Sie dann.',
+}
+
+const documentNames = { tickets: 'Tickets', receipt: 'Reservierung', invoice: 'Rechnung' }
+
+export const printingText: Catalogue['printingText'] = {
+  label: 'Druck',
+  again: 'Drucken',
+  againKey: 'Strg P',
+  leave: 'Nicht drucken',
+  all: n => `Alle ${count(n)} drucken`,
+  leaveAll: 'Keinen drucken',
+  several: n => `${count(n)} Verkäufe sind nicht gedruckt`,
+  others: n =>
+    `Sehen Sie auch für ${isOne(n) ? 'einen weiteren Verkauf' : `${count(n)} weitere Verkäufe`} am Drucker nach.`,
+  document: 'PDF',
+  documentKey: 'D',
+  asDocument: what => `${documentNames[what]} als PDF`,
+  ticketsOf: number => `Tickets von ${number} als PDF`,
+  noJob: (what, hasPrinter) =>
+    what !== 'tickets' ? documentNames[what] : hasPrinter ? 'Nicht automatisch gedruckt' : 'Kein Drucker',
+  title: job => {
+    const { number, state, sent, printed } = job
+    if (state === 'printed') return `${papers(job)} gedruckt · ${number}`
+    if (state === 'waiting') return `${papers(job)} zu drucken · ${number}`
+    if (state === 'printing') return `Druckt ${Math.min(printed + 1, all(job))} von ${all(job)} · ${number}`
+    if (state === 'failed') return `Nicht gedruckt: ${papers(job)} · ${number}`
+    return `${counted(sent - printed, 'Ausdruck', 'Ausdrucke')} von ${number} vielleicht schon gedruckt`
+  },
+  detail: ({ state, problem, sent, printed }) => {
+    if (state === 'unsure')
+      return printed > 0
+        ? `Sicher gedruckt: ${printed}, vielleicht bis zu ${sent}. Sehen Sie zuerst am Drucker nach.`
+        : 'Sehen Sie am Drucker nach: Drucken Sie nur, wenn nichts herauskam.'
+    return state === 'printed' || !problem ? undefined : problems[problem]
+  },
+}

@@ -1,0 +1,90 @@
+import type { Catalogue } from '../..'
+import { count, formatMoney, isOne, seats, tickets } from '../format'
+
+const handBack = (cash: string | undefined) => (cash ? `Geben Sie die ${cash} in bar zurück. ` : '')
+
+export const tillText: Catalogue['tillText'] = {
+  tickets,
+  isPutAside: customerName => ({
+    what: `Der Warenkorb ist für ${customerName} geparkt.`,
+    next: 'Strg ↑ holt ihn an jeder Kasse.',
+  }),
+  holdAgain: n => (isOne(n) ? 'Erneut halten' : `${count(n)} erneut halten`),
+  nothingSoldYet: 'Noch nicht verkauft.',
+  sellFor: (minor, currency) => `Für ${formatMoney(minor, currency)} verkaufen`,
+  take: seat => `${seat} nehmen`,
+  nearest: 'In der Nähe frei:',
+  ordinarySeats: { what: 'Das sind normale Plätze, keine Rollstuhlplätze.', next: 'Rollstuhlplätze:' },
+  parted: (n, patches) => ({
+    what: `${seats(n)} in ${count(patches)} getrennten Gruppen.`,
+    next: 'Zusammen:',
+    nowhere: 'In keiner Zone ist Platz für alle zusammen.',
+  }),
+  noOtherSeats: (zoneName, n) => ({
+    what: `${zoneName} hat ${isOne(n) ? 'keinen anderen Platz' : `keine anderen ${seats(n)} zusammen`}.`,
+    next: 'Stattdessen:',
+    nowhere: 'Diese bleiben im Warenkorb.',
+  }),
+  notBeside: (place, beside, n) => ({
+    what:
+      beside === 0
+        ? `Neben ${place} ist nichts frei.`
+        : `Neben ${place} war nur Platz für ${count(beside)} von ${count(n)}.`,
+    next: isOne(n - beside)
+      ? 'Der andere Platz ist der nächstgelegene.'
+      : 'Die anderen Plätze sind die nächstgelegenen.',
+  }),
+  released: (whose, since, number) => ({
+    what: `Reservierung ${whose === '' ? number : `von ${whose}`} freigegeben, abgelaufen seit ${since}.`,
+    next: whose === '' ? 'Ihre Plätze wurden hier gebraucht.' : `${number} kann nicht mehr abgeholt werden.`,
+  }),
+  elsewhere: 'Stattdessen:',
+  takeFewer: ({ ticketName, left }) => `${count(left)} nehmen · ${ticketName}`,
+  takeElsewhere: ({ ticketName, left }) => `${ticketName} · ${count(left)} frei`,
+  cancelledMeanwhile: eventName => ({
+    what: `${eventName} wurde abgesagt.`,
+    next: 'Die Plätze wurden aus dem Warenkorb genommen. Bieten Sie etwas anderes an.',
+  }),
+  holdEnded: {
+    what: 'Die Zeit ist abgelaufen: Die Plätze sind wieder im Verkauf.',
+    next: 'Halten Sie sie erneut, oder wählen Sie andere.',
+  },
+  takeAgain: n => (isOne(n) ? 'Erneut nehmen' : `${count(n)} erneut nehmen`),
+  letGo: n => ({ what: `Der Warenkorb wurde geleert: ${tickets(n)}.`, next: '' }),
+  tender: {
+    notMade: {
+      what: 'Die Antwort ging verloren. Es wurde sicher nichts gebucht.',
+      next: 'Nichts wurde kassiert, und der Warenkorb ist noch da. Versuchen Sie es erneut.',
+    },
+    wordNotTaken: {
+      what: 'Ihre Antwort wurde nicht gespeichert.',
+      next: 'Nichts ist geändert. Geben Sie das Ergebnis des Terminals erneut ein.',
+    },
+    letGo: (number, inHand) => ({
+      what: `${number} ist freigegeben: Nichts wurde belastet, die Plätze sind wieder im Verkauf.`,
+      next: `${handBack(inHand)}Halten Sie sie erneut, oder bedienen Sie den nächsten Kunden.`,
+    }),
+    stillReserved: (number, inHand) => ({
+      what: `${number} ist nicht bezahlt und bleibt reserviert: Nichts wurde belastet.`,
+      next: `${handBack(inHand)}Die Abholung ist im Auftrag weiter möglich.`,
+    }),
+    refundDue: (number, minor, currency, inHand) => ({
+      what: `${formatMoney(minor, currency)} müssen auf die Karte zurück: ${number} ist als „zu erstatten“ markiert.`,
+      next: `${handBack(inHand)}Erstatten Sie am Kartenterminal; die Leitung bucht es dann als ausgezahlt.`,
+    }),
+  },
+  exchange: {
+    notMade: {
+      what: 'Der Umtausch kam sicher nicht zustande.',
+      next: 'Die alten Tickets gelten weiter. Versuchen Sie es erneut, oder brechen Sie ab.',
+    },
+    leftOpen: number => ({
+      what: `Auftrag ${number} wartet auf seine Kartenzahlung: Noch ist nichts umgetauscht.`,
+      next: 'Prüfen Sie das Kartenterminal, und antworten Sie im Auftrag.',
+    }),
+    overtaken: number => ({
+      what: `Auftrag ${number} wurde anderswo geändert: Es ist nichts mehr umzutauschen.`,
+      next: 'Sehen Sie sich den Auftrag an.',
+    }),
+  },
+}

@@ -1,0 +1,11 @@
+import type { Catalogue } from '..'
+import { isOne, tickets } from './format'
+
+export const documentsText: Catalogue['documentsText'] = {
+  title: 'Als PDF öffnen',
+  tickets: chosen => (isOne(chosen) ? 'Ticket' : tickets(chosen)),
+  sheets: 'Drei je Seite',
+  receipt: { paid: 'Beleg', reserved: 'Reservierung' },
+  invoice: 'Rechnung',
+  opens: (what, name) => (what === 'sheets' ? 'Tickets, drei je Seite, als PDF' : `${name} als PDF`),
+}

@@ -1,0 +1,12 @@
+import type { Catalogue } from '../..'
+
+export const manageText: Catalogue['manageText'] = {
+  navigation: 'Verwaltung',
+  pages: {
+    events: 'Veranstaltungen',
+    vouchers: 'Gutscheine',
+    gifts: 'Geschenkkarten',
+    settings: 'Einstellungen',
+    pin: 'Ihre PIN',
+  },
+}

@@ -1,0 +1,56 @@
+import type { Catalogue } from '../..'
+import { bytes } from '../format'
+
+export const setupText: Catalogue['setupText'] = {
+  title: 'Kasse einrichten',
+  intro: 'Vier kurze Schritte. Sie können jeden überspringen und später unter Verwaltung nachholen.',
+  steps: { house: 'Haus', printer: 'Drucker', scanner: 'Scanner', computer: 'Computer' },
+  firstEvent: 'Veranstaltung anlegen',
+  secondTill: 'Zweite Kasse einladen',
+  tryOut: {
+    title: 'Ausprobieren',
+    ticket: 'Testticket drucken',
+    ticketAsPdf: 'Testticket als PDF',
+    printed: 'Das Testticket ist gesendet. Heben Sie es für den Scanner auf.',
+    drawer: 'Lade öffnen',
+    reason: 'Test bei der Einrichtung',
+    opened: 'Der Befehl ist gesendet. Bleibt die Lade zu, prüfen Sie ihr Schloss und ihr Kabel zum Drucker.',
+    notOpened: 'Der Drucker antwortet nicht, daher blieb die Lade zu. Prüfen Sie Strom, Kabel und Adresse.',
+  },
+  scanner: {
+    field: 'Hier klicken, dann das Testticket scannen',
+    hint: 'Der Scanner muss als Tastatur arbeiten und am Ende Enter senden.',
+    heard: {
+      right: {
+        what: 'Der Scanner funktioniert',
+        next: 'Ein gescanntes Ticket öffnet überall seinen Auftrag.',
+      },
+      layout: {
+        what: 'Der Scanner tippt falsche Zeichen',
+        next: 'Stellen Sie ihn auf die Tastaturbelegung dieses Computers ein, und schalten Sie die Feststelltaste aus.',
+      },
+      other: {
+        what: 'Ein Code kam an, aber nicht der des Testtickets',
+        next: 'Scannen Sie das Testticket aus Schritt 2.',
+      },
+    },
+  },
+  computer: {
+    again: 'Erneut prüfen',
+    clock: now => `Die Uhr zeigt ${now}`,
+    clockIsSet: 'Sie wird automatisch gestellt.',
+    clockIsNotSet:
+      'Vergleichen Sie sie mit einem Handy, und schalten Sie die automatische Uhrzeit ein. Eine falsche Uhr bucht Verkäufe am falschen Tag und sperrt andere Kassen aus.',
+    disk: free => `${bytes(free)} sind frei`,
+    diskIsEnough: 'Das genügt. Ein volles Laufwerk würde den Verkauf stoppen.',
+    diskIsShort:
+      'Ein volles Laufwerk stoppt den Verkauf. Löschen oder verschieben Sie Dateien, bis 5 GB frei sind.',
+    noFirewall: 'Keine Firewall gefunden',
+    noFirewallNext:
+      'Kann eine zweite Kasse nicht beitreten, prüfen Sie, ob das Netzwerk Computer voneinander trennt, wie Gäste-WLANs es tun.',
+    firewall: name => `Die Firewall (${name}) kann eine zweite Kasse aussperren`,
+    firewallCommand: 'Diese Kasse verkauft trotzdem. Lassen Sie jede weitere mit ihrer IP-Adresse zu:',
+    firewallProgram:
+      'Diese Kasse verkauft trotzdem. Erlauben Sie für weitere Kassen eingehende Verbindungen für dieses Programm:',
+  },
+}

@@ -1,0 +1,187 @@
+import type { TerminalStatus } from '../../contract/system'
+import { count, duration, isOne } from './format'
+
+/** What the shell around the screens says. */
+export const appText = {
+  screens: {
+    counter: 'Counter',
+    orders: 'Orders',
+    reports: 'Reports',
+    manage: 'Manage',
+    cluster: 'Cluster',
+    admin: 'Admin',
+  },
+  navigation: 'Screens',
+  findOrDo: 'Find or do…',
+  keySheet: {
+    title: 'Keys',
+    close: 'Close the list of keys',
+    or: 'or',
+    map: 'On the map, Shift and a click takes all seats from the last one on; Shift and a drag takes a rectangle of seats.',
+    scanner: 'A barcode scanner needs no key: a code scanned on any screen opens its order.',
+  },
+  scans: {
+    opensNothing: (code: string) =>
+      `The code ${code} is not known here. Scan a ticket or receipt from this venue, or find the order with Ctrl+K.`,
+    failed: (code: string, what: string) => `The code ${code} could not be looked up. ${what}`,
+    tookLong: 'The screen took too long to open.',
+    keysForgotten: 'Keys pressed since then did nothing.',
+    dismiss: 'Dismiss',
+  },
+  skipToScreen: 'Skip to the screen',
+  terminal: 'This till',
+
+  phase: {
+    starting: 'starting',
+    'kept-out': 'shut out',
+    selling: 'selling',
+    electing: 'choosing a leader',
+    'no-quorum': 'stopped',
+    full: 'full',
+    corrupt: 'stopped',
+    refused: 'not allowed',
+    stale: 'catching up',
+  } satisfies Record<TerminalStatus['phase'], string>,
+  chip: {
+    nodes: (answering: number, all: number) => `${answering}/${all} nodes`,
+    confirmation: (ms: number) => `${milliseconds(ms)}`,
+    disconnected: 'not connected',
+    well: 'All well',
+    tell: 'Tell an admin',
+    label: 'Whether this house can sell',
+  },
+  /** What sellers see instead of the list of nodes. */
+  well: {
+    title: 'This till',
+    well: 'Everything works.',
+    warned: 'You can go on selling. Something behind the scenes needs an admin: tell them when you can.',
+    stopped: 'It cannot sell at the moment. The line above says why, and it goes on by itself.',
+  },
+  nodes: {
+    title: 'Nodes of the cluster',
+    leader: 'leader',
+    answers: 'answers',
+    silent: 'does not answer',
+    confirmation: 'Confirmation of a write',
+    confirmationNone: 'not measured yet',
+    revision: 'Revision',
+    synced: 'Last updated',
+    warnings: 'An admin should check',
+    none: 'No nodes known yet.',
+  },
+
+  clocks: {
+    /** @param aheadMs below zero: it is behind */
+    wrong: (terminalId: string, aheadMs: number) =>
+      aheadMs < 0
+        ? `The clock of ${terminalId} is ${duration(-aheadMs)} behind. It releases expired reservations that much later.`
+        : `The clock of ${terminalId} is ${duration(aheadMs)} ahead.`,
+    differ: (terminalId: string, aheadMs: number) =>
+      `The clocks of this till and ${terminalId} differ by ${duration(Math.abs(aheadMs))}`,
+    own: (aheadMs: number) =>
+      `This till’s clock is ${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'behind' : 'ahead'}`,
+    ownNext:
+      'You can keep selling, but its sales are recorded at the wrong time. Set the time in this computer’s settings, or call an admin.',
+    differNext:
+      'You can keep selling, but one of the two records its sales at the wrong time. Compare both with a phone, and set the wrong one right.',
+  },
+
+  alerts: {
+    title: 'Box office',
+    stopped: 'Selling has stopped.',
+    goesOn: 'You can sell again.',
+    silent: (node: string, sells: boolean) =>
+      `${node} does not answer.${sells ? ' You can keep selling.' : ''}`,
+    back: (node: string) => `${node} answers again.`,
+    dismiss: 'Dismiss',
+  },
+
+  disconnected: {
+    title: 'Not connected to the till',
+    body: (since: string) => `Since ${since}. Reconnecting; what you see may be out of date.`,
+    hint: 'If the application was closed, start it again.',
+  },
+  noQuorum: {
+    title: (answering: number, all: number) =>
+      answering === 0
+        ? 'Selling is stopped: no node answers'
+        : `Selling is stopped: only ${count(answering)} of ${count(all)} nodes ${isOne(answering) ? 'answers' : 'answer'}`,
+    /** Enough nodes answer health checks, but no write is confirmed. */
+    titleUnconfirmed: 'Selling is stopped: the cluster does not confirm in time',
+    since: (at: string) => `Since ${at}.`,
+    missing: 'Missing:',
+    needed: (needed: number) =>
+      `${isOne(needed) ? 'One is' : `${numerals[needed] ?? count(needed)} are`} needed.`,
+    promise: 'Nothing sold is lost, and selling resumes by itself.',
+    closed: (terminalId: string) => `Selling is stopped: ${terminalId} was closed`,
+    startAgain: (terminalId: string) =>
+      `All tills sell through the application on ${terminalId}: start it there again.`,
+    runsAt: (terminalId: string) =>
+      `The nodes run with the application on ${terminalId}: check that it is open there, and that this computer is connected.`,
+  },
+  shutOut: {
+    title: 'Selling is stopped: an admin shut this till out',
+    body: (since: string) =>
+      `Since ${since}. What it sold stays sold. An admin can let it in again with a new code from the computer that runs the nodes, under Cluster → Tills.`,
+    enter: 'Enter a code',
+  },
+  full: {
+    title: 'Selling is stopped: the cluster is full',
+    body: (since: string) =>
+      `Since ${since}. No sale was lost. An admin presses “Make room now” under Cluster → Health; selling then resumes by itself.`,
+  },
+  corrupt: {
+    title: 'Selling is stopped: a node’s data is damaged',
+    body: (since: string) =>
+      `Since ${since}. Everything sold is safe on the other nodes. An admin replaces this one under Cluster → Maintenance.`,
+  },
+  refused: {
+    title: 'Selling is stopped: the cluster does not let this till save',
+    body: (since: string) =>
+      `Since ${since}. Its account or certificate is no longer accepted. An admin fixes that under Cluster → Access; selling then resumes by itself.`,
+  },
+  stale: {
+    title: 'What you see may be out of date',
+    body: (at: string) =>
+      `Last updated at ${at}, reloading now. Every sale is still checked before it goes through.`,
+    bodyUnknown: 'Reloading now. Every sale is still checked before it goes through.',
+  },
+
+  menu: {
+    label: (name: string) => `${name}: appearance and sign-out`,
+    theme: 'Appearance',
+    themes: { light: 'Light', dark: 'Dark', system: 'Same as computer' },
+    password: 'Change password',
+    pin: 'Your PIN',
+    signOut: 'Sign out',
+  },
+
+  crash: {
+    title: 'This screen has stopped working',
+    body: 'The rest of the application still works, and no sale is affected.',
+    details: 'Details',
+    again: 'Open it again',
+  },
+  noKey: {
+    title: 'This page needs its full address',
+    body: 'The address contains a key, so that nobody else can sell on this till.',
+  },
+  foreignKey: {
+    title: 'This address does not open this till',
+    body: 'Its key is an old one, or another till’s. If a sale was under way on this page, its till’s own window says what became of it.',
+  },
+  rightAddress:
+    'Use the window that the application opened, or copy the whole address it printed, including everything after the question mark.',
+  noScreens: {
+    title: (role: string) => `There is nothing here for the role ${role}`,
+    body: 'This application is for venue staff. Sign out, and ask a cashier to sign in.',
+  },
+  connecting: { title: 'Connecting to the till' },
+}
+
+/** A sentence does not begin with a figure. */
+const numerals: Record<number, string> = { 2: 'Two', 3: 'Three', 4: 'Four', 5: 'Five' }
+
+function milliseconds(ms: number): string {
+  return `${ms < 10 ? Math.max(ms, 0.1).toFixed(ms < 1 ? 1 : 0) : count(Math.round(ms))} ms`
+}

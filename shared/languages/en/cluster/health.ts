@@ -1,0 +1,189 @@
+import type { ClusterEvent, ClusterNode } from '../../../contract/cluster'
+import { bytes, count, counted, duration, isOne, listOf } from '../format'
+import { findingSentence } from './findings'
+
+const nodes = (howMany: number) => counted(howMany, 'node')
+const computers = (howMany: number) => counted(howMany, 'computer')
+const lasted = (ms: number | undefined) => (ms === undefined ? '' : ` after ${duration(ms)}`)
+
+export const healthText = {
+  title: 'Health',
+  intro: (howMany: number, on: number) =>
+    `${nodes(howMany)} on ${isOne(on) ? 'one computer' : computers(on)}`,
+  measured: (ago: string, terminalId: string) => `Measured ${ago} from ${terminalId}`,
+  now: 'now',
+  ago: (ms: number) => `${duration(ms)} ago`,
+  answers: 'At a glance',
+  notTold: 'This till’s user is not allowed to see it.',
+
+  canSell: {
+    question: 'Can we sell?',
+    yes: 'Yes',
+    no: 'No',
+    soon: 'In a moment',
+    confirmed: (ms: number, ago: string) => `A test write was confirmed in ${duration(ms)}, ${ago}.`,
+    notKnown: 'Not known',
+    tooOld: (ago: string) => `The last test write was confirmed ${ago}.`,
+    unconfirmed: 'The nodes do not confirm in time. Everything sold so far is safe.',
+    noQuorum: (answering: number, all: number, needed: number) =>
+      isOne(all)
+        ? 'The only node does not answer. Everything sold so far is safe.'
+        : `${count(answering)} of ${nodes(all)} ${isOne(answering) ? 'answers' : 'answer'}; ${needed} are needed. Everything sold so far is safe.`,
+    notReached:
+      'No node that this till knows the address of confirms a sale. Other tills may still sell: add the other nodes under Access.',
+    'kept-out': 'This till was shut out of its cluster. Other tills may still sell.',
+    full: 'The cluster is full. Everything sold so far is safe.',
+    corrupt: 'A node’s data is damaged. Everything sold so far is safe on the others.',
+    refused: 'The cluster does not let this till save. Everything sold so far is safe.',
+    electing: 'The nodes are choosing a leader; sales wait for it.',
+    unknown: 'The first test write is in progress.',
+  },
+  mayFail: {
+    question: 'What can still fail?',
+    computers: (howMany: number) => computers(howMany),
+    nodes: (howMany: number) => nodes(howMany),
+    nothing: 'Nothing',
+    unknown: 'Not known',
+    asked: (asked: number, all: number) =>
+      `This till knows the address of ${count(asked)} of ${nodes(all)}. Add the others under Access.`,
+    nothingMore: 'Nothing more',
+    spread: (all: number, on: number, needed: number) =>
+      `${nodes(all)} on ${computers(on)}; ${needed} must stay up.`,
+    together: (all: number) =>
+      isOne(all) ? 'There is only one node.' : `Not the computer itself: all ${all} nodes run on it.`,
+    withTill: (all: number, terminalId: string) =>
+      `Not ${terminalId}: when its application is closed, ${isOne(all) ? 'the only node ends' : `all ${all} nodes end`} and every till stops.`,
+    needed: (needed: number, all: number) => `${needed} of ${nodes(all)} must answer for a sale.`,
+  },
+  confirmation: {
+    question: 'How fast is a sale?',
+    unknown: 'Not known yet',
+    evidence: (slowMs: number) => `The slowest 1 % of the last 15 min took ${duration(slowMs)}.`,
+    unknownWhy: 'No write was confirmed in the last 15 min.',
+  },
+  space: {
+    question: 'How long will space last?',
+    unknown: 'Not known',
+    silent: 'No node answers.',
+    free: (share: number) => `${Math.floor(share * 100)} % free`,
+    none: 'None is left',
+    steady: 'For years',
+    days: (days: number) => (days < 1 ? 'Less than a day' : counted(days, 'day')),
+    used: (used: number) => `${bytes(used)} used; the limit is not known.`,
+    usedOf: (used: number, quota: number) => `${bytes(used)} of ${bytes(quota)} used.`,
+    file: (file: number, quota: number, used: number) =>
+      `The database file takes ${bytes(file)} of ${bytes(quota)}; ${bytes(used)} are in use. Making room shrinks it.`,
+    tooEarly: 'Growth is known after an hour.',
+    growth: (perDay: number) => (perDay <= 0 ? 'It is not growing.' : `It grows by ${bytes(perDay)} a day.`),
+  },
+  backup: {
+    question: 'Last backup?',
+    none: 'Never',
+    noneWhy: 'There is no verified backup',
+    next: 'Take one now. You can keep selling.',
+    soon: 'Not yet',
+    soonWhy: (at: string) => `The first one is taken automatically at ${at}.`,
+    evidence: (at: string, size: number, keys: number) =>
+      `${at}, ${bytes(size)}. Restored as a test: all ${count(keys)} values are correct.`,
+  },
+
+  toDo: 'To do now',
+  startNext: 'When it is back, it copies what it missed from the others. No sale is lost.',
+  startAgain: (node: string) => `Start ${node} again`,
+  disk: {
+    says: (free: number) =>
+      free < 1e6 ? 'This computer’s disk is full' : `Only ${bytes(free)} are free on this computer’s disk`,
+    next: 'Delete or move files now: the nodes stop when the disk is full.',
+  },
+  clocks: {
+    wrong: (terminalId: string, aheadMs: number) =>
+      `The clock of ${terminalId} is ${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'behind' : 'ahead'}`,
+    wrongNext:
+      'Its sales are recorded at the wrong time. Turn on automatic time in that computer’s settings.',
+    differ: (terminalId: string, aheadMs: number) =>
+      `The clocks of this till and ${terminalId} differ by ${duration(Math.abs(aheadMs))}`,
+    differNext:
+      'Compare both with a phone: the wrong one records its sales at the wrong time. Turn on automatic time in its computer’s settings.',
+  },
+  notSaving: {
+    says: 'The nodes answer, but do not save what is sold',
+    next: 'Look at their disks: one may be failing, or something else keeps it busy. Once they save again, selling resumes by itself.',
+  },
+  missing: {
+    says: (n: number) => `${counted(n, 'sale is', 'sales are')} missing from the cluster`,
+    next: 'Customers hold these tickets. Their places are kept until you have decided.',
+  },
+  notCompared: {
+    says: (tills: readonly string[]) => `Places sold at ${listOf(tills)} may look free`,
+    next: 'The cluster lost sales. Start these tills: only there is known what they had sold.',
+  },
+  didNotHelp: 'That did not help.',
+  atInviter: 'The nodes run on the till that invited this one: see to it there, under Cluster → Health.',
+  onlyRoot: 'Ask whoever runs the cluster: this till is not allowed to.',
+
+  nodes: 'Nodes',
+  advanced: 'Advanced',
+  roles: { leader: 'leader', follower: 'follower', learner: 'catching up' } satisfies Record<
+    NonNullable<ClusterNode['role']>,
+    string
+  >,
+  states: {
+    well: 'well',
+    silent: 'silent',
+    look: 'check it',
+    stopped: 'stopped',
+    unknown: 'not asked',
+  },
+  thisComputer: 'this computer',
+  silentSince: (at: string) => `No answer since ${at}.`,
+  notAsked: 'This node belongs to the cluster, but this till does not know its address.',
+  roundTrip: 'Answers in',
+  fsync: 'Saves in',
+  database: 'Database',
+  used: (used: number, quota: number | undefined) =>
+    quota === undefined ? bytes(used) : `${bytes(used)} of ${bytes(quota)}`,
+  advised: (limit: number) => `(best below ${duration(limit)})`,
+  unknown: 'not known',
+  none: '–',
+
+  /** Etcd's own names for its metrics, for experts. */
+  raft: {
+    commit: 'Backend commit, p99',
+    peers: 'Peer round trip, p99',
+    size: 'Database file',
+    behind: 'Index behind',
+    leaderChanges: 'Leader changes, 15 min',
+    proposalsFailed: 'Failed proposals, 15 min',
+    proposalsPending: 'Pending proposals',
+    slowApplies: 'Slow applies, 15 min',
+    alarms: 'Alarms',
+    noAlarm: 'none',
+    term: 'Term',
+    memberId: 'Member',
+    endpoint: 'Address',
+  },
+
+  events: {
+    title: 'What happened',
+    list: 'The newest first',
+    empty: 'No warnings.',
+    all: 'All',
+    notifyMe: 'Notify me outside this window',
+    warnings: 'Warnings',
+  },
+  happened: {
+    'quorum-lost': ({ closedTill }) =>
+      `Selling stopped: ${closedTill ? `${closedTill} was closed` : 'the nodes do not confirm'}`,
+    'quorum-back': ({ lastedMs }) => `Selling continues${lasted(lastedMs)}`,
+    leader: ({ node = '' }) => `${node} is now the leader`,
+    'node-silent': ({ node = '' }) => `${node} does not answer`,
+    'node-back': ({ node = '', lastedMs }) => `${node} answers again${lasted(lastedMs)}`,
+    joined: ({ node = '' }) => `${node} joined the cluster`,
+    left: ({ node = '' }) => `${node} left the cluster`,
+    found: ({ node = '', finding }) => (finding ? findingSentence(finding, [node]) : ''),
+    mended: ({ node = '', lastedMs }) => `${node} is well again${lasted(lastedMs)}`,
+    'till-started': ({ lastedMs }) => `This till started${lasted(lastedMs)}`,
+    'till-closed': () => 'This till was closed',
+    'till-cut-off': () => 'This till stopped without being closed: a power cut or a crash',
+  } satisfies Record<ClusterEvent['is'], (event: ClusterEvent) => string>,
+}

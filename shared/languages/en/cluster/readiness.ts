@@ -1,0 +1,180 @@
+import type { ReadinessCheck, ReadinessFinding } from '../../../contract/readiness'
+import { count, counted, duration, isOne } from '../format'
+
+/** The sentences for one check: its results, and what to do. */
+export interface CheckText {
+  ready(finding: ReadinessFinding): string
+  wrong(finding: ReadinessFinding): string
+  next: string | ((finding: ReadinessFinding) => string)
+  /** Shown when the check timed out. */
+  unanswered: string
+}
+
+const listed = ({ names = [] }: ReadinessFinding) =>
+  names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${count(names.length - 3)} more` : names.join(', ')
+const gigabytes = ({ figure = 0 }: ReadinessFinding) =>
+  `${(figure / 1_000_000_000).toFixed(figure < 1e10 ? 1 : 0)} GB`
+const namesOne = ({ names = [] }: ReadinessFinding) => names.length === 1
+
+const printerStates: Record<string, string> = {
+  off: 'The printer is off, or its cable is out',
+  'out-of-paper': 'The printer has no paper',
+  'cover-open': 'The printer’s cover is open',
+  'paper-low': 'The printer is almost out of paper',
+}
+
+const stoppedStates: Record<string, { says: string; next: string }> = {
+  'kept-out': {
+    says: 'Nothing can be sold here: this till was shut out',
+    next: 'An admin creates a new code on the till that runs the nodes.',
+  },
+  'no-quorum': {
+    says: 'Nothing can be sold: the cluster does not confirm it',
+    next: 'An admin finds out what is wrong, and what helps, under Cluster → Health.',
+  },
+  full: {
+    says: 'Nothing can be sold: the cluster has no space left',
+    next: 'An admin presses “Make room now” under Cluster → Health.',
+  },
+  corrupt: {
+    says: 'Nothing can be sold: the data of a node is damaged',
+    next: 'An admin replaces it under Cluster → Maintenance.',
+  },
+  refused: {
+    says: 'Nothing can be sold: the cluster does not let this till save',
+    next: 'An admin checks its account and certificate under Cluster → Access.',
+  },
+}
+
+const checks: Record<ReadinessCheck, CheckText> = {
+  selling: {
+    // There is no measurement until the first heartbeat has returned.
+    ready: ({ figure = 0 }) =>
+      figure === 0 ? 'The cluster confirms sales' : `The cluster confirms a sale in ${count(figure)} ms`,
+    wrong: ({ figure = 0, state = '' }) =>
+      stoppedStates[state]?.says ?? `The cluster takes ${count(figure)} ms to confirm a sale`,
+    next: ({ state = '' }) =>
+      stoppedStates[state]?.next ?? 'An admin finds out what slows it down under Cluster → Health.',
+    unanswered: 'The cluster does not answer: nothing can be sold',
+  },
+  nodes: {
+    ready: ({ figure = 0 }) =>
+      isOne(figure) ? 'The only node answers' : `All ${count(figure)} nodes answer`,
+    wrong: finding =>
+      finding.state === 'no-address'
+        ? `This till has no address for ${listed(finding)}`
+        : `${listed(finding)} ${namesOne(finding) ? 'does' : 'do'} not answer`,
+    next: ({ state }) =>
+      state === 'no-address'
+        ? 'An admin adds it under Cluster → Access. Until then, this till depends on the other nodes.'
+        : 'An admin starts it again under Cluster → Health: the next failure may stop selling.',
+    unanswered: 'The nodes’ state is not known',
+  },
+  disks: {
+    ready: ({ figure = 0, state }) =>
+      state === 'unknown'
+        ? 'How fast the nodes’ disks are is not known to this till'
+        : `The nodes’ disks save a change in ${duration(figure)} or less`,
+    wrong: finding =>
+      `The ${namesOne(finding) ? 'disk' : 'disks'} of ${listed(finding)} took up to ${duration(finding.figure ?? 0)} to save a change`,
+    next: 'Sales wait for it. Stop whatever else writes to that disk, such as an update or a copy.',
+    unanswered: 'The nodes’ disks could not be checked',
+  },
+  space: {
+    ready: ({ figure = 0, state }) =>
+      state === 'unknown'
+        ? 'How much space the cluster has left is not known to this till'
+        : `${Math.floor((1 - figure) * 100)} % of the cluster’s space is free`,
+    wrong: ({ figure = 0 }) => `Only ${Math.floor((1 - figure) * 100)} % of the cluster’s space is free`,
+    next: 'An admin makes room under Cluster → Maintenance. Selling stops when it is full.',
+    unanswered: 'The cluster’s space could not be checked',
+  },
+  picture: {
+    ready: () => 'This till shows every change at once',
+    wrong: () => 'What this till shows is out of date',
+    next: ({ is }) =>
+      is === 'unanswered'
+        ? 'It catches up by itself when the cluster answers again.'
+        : 'Check its network cable. If this lasts longer than a minute, restart the till.',
+    unanswered: 'What this till shows may be out of date',
+  },
+  clocks: {
+    ready: () => 'The clocks of all tills agree',
+    wrong: finding =>
+      `The ${namesOne(finding) ? 'clock of' : 'clocks of'} ${listed(finding)} ${namesOne(finding) ? 'differs' : 'differ'} from the others`,
+    next: 'Turn on automatic time in the computers’ system settings.',
+    unanswered: 'The clocks could not be compared',
+  },
+  backups: {
+    ready: ({ figure = 0 }) => `The last verified backup is ${duration(figure)} old`,
+    wrong: ({ figure = 0, state }) =>
+      state === 'none'
+        ? 'There is no verified backup'
+        : `The last verified backup is ${duration(figure)} old`,
+    next: 'An admin takes one under Cluster → Backups. You can keep selling.',
+    unanswered: 'The backups could not be checked',
+  },
+  missing: {
+    ready: () => 'The cluster has every sale that the tills know of',
+    wrong: finding => `${listed(finding)} ${namesOne(finding) ? 'is' : 'are'} missing from the cluster`,
+    next: 'The customers keep their places. An admin recovers the sales under Cluster → Backups.',
+    unanswered: 'Whether sales are missing could not be checked',
+  },
+  tills: {
+    ready: () => 'No other till may have lost sales',
+    wrong: finding => `Places sold at ${listed(finding)} may look free`,
+    next: finding =>
+      `The cluster lost sales. Start ${namesOne(finding) ? 'that till' : 'those tills'}: only there is known what was sold.`,
+    unanswered: 'Whether other tills lost sales could not be checked',
+  },
+  events: {
+    ready: ({ figure = 0 }) =>
+      figure === 0
+        ? 'No event begins within 24 hours'
+        : `${isOne(figure) ? 'The event' : `All ${count(figure)} events`} of the next 24 hours can be sold`,
+    wrong: finding => `${listed(finding)} ${namesOne(finding) ? 'begins' : 'begin'} soon and cannot be sold`,
+    next: 'Open sales under Manage → Events.',
+    unanswered: 'The events could not be checked',
+  },
+  printer: {
+    ready: ({ state }) =>
+      state === 'none' ? 'This till has no printer: tickets open as documents' : 'The printer is ready',
+    wrong: ({ state = '' }) => printerStates[state] ?? 'The printer does not print',
+    next: 'Fix it, then print a test page under Manage → Settings.',
+    unanswered: 'The printer does not answer',
+  },
+  cards: {
+    ready: () => 'Card payments are taken on the card terminal',
+    wrong: () => 'Card payments are only simulated: no money moves',
+    next: 'Choose the real card terminal under Manage → Settings before you take the first card.',
+    unanswered: 'The card terminal could not be checked',
+  },
+  disk: {
+    ready: finding => `${gigabytes(finding)} are free on this computer`,
+    wrong: finding => `Only ${gigabytes(finding)} are free on this computer`,
+    next: 'Delete or move files: a full disk stops the till.',
+    unanswered: 'This computer’s disk does not answer',
+  },
+  values: {
+    ready: () => 'Everything in the cluster can be read',
+    wrong: ({ figure = 0 }) => `${counted(figure, 'value')} cannot be read`,
+    next: 'An admin finds them under Admin → Unreadable values.',
+    unanswered: 'The values could not be checked',
+  },
+  reports: {
+    ready: () => 'The reports are available',
+    wrong: () => 'The reports cannot be read',
+    next: 'Open Reports and rebuild them there. Selling does not depend on them.',
+    unanswered: 'The reports do not answer',
+  },
+}
+
+export const readinessText = {
+  ask: 'Ready to open the doors?',
+  looking: 'Checking everything',
+  yes: 'Yes, the doors can open',
+  mind: 'Yes, but check this',
+  no: 'Not yet',
+  again: 'Check again',
+  checks,
+}

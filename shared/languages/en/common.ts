@@ -1,0 +1,82 @@
+import type { PaymentMethod } from '../../domain/order'
+import type { OrderStateName } from '../../domain/order-states'
+import type { Role } from '../../domain/roles'
+import { count } from './format'
+
+/** Words that several screens use. */
+export const commonText = {
+  product: 'TickETCD',
+  productTail: 'Box Office',
+  roles: { customer: 'Customer', cashier: 'Cashier', manager: 'Manager', admin: 'Admin' } satisfies Record<
+    Role,
+    string
+  >,
+  placesLeft: (left: number) => (left === 0 ? 'Sold out' : `${count(left)} left`),
+  loading: 'Loading',
+  close: 'Close',
+  calendar: 'Calendar',
+  dateExample: '26 Dec 19:00',
+  clockOf: (city: string) => `${city} time`,
+  noDate: 'This is no date and time. Type it like 26 Dec 19:00.',
+  skippedTime: 'This time does not exist: the clocks go forward. Choose one an hour later.',
+  today: 'Today',
+  tomorrow: 'Tomorrow',
+  /** A label as it is written in the middle of a sentence. */
+  inSentence: (noun: string) => noun.toLowerCase(),
+  /** What a keyboard of this language has printed on these keys. */
+  keyCaps: { Ctrl: 'Ctrl', Shift: 'Shift', Delete: 'Delete', Page: 'Page' },
+  /** The names that a new house is offered for its price types, first area and first ticket. */
+  firstNames: {
+    adult: 'Adult',
+    child: 'Child',
+    concession: 'Concession',
+    carer: 'Carer',
+    infant: 'Infant',
+    area: 'Floor',
+    ticket: 'Standing',
+  },
+}
+
+export const methodWords = {
+  cash: 'Cash',
+  card: 'Card',
+  voucher: 'Voucher',
+  gift: 'Gift card',
+  invoice: 'Invoice',
+  transfer: 'Transfer',
+  other: 'Other',
+} satisfies Record<PaymentMethod, string>
+
+export const stateWords = {
+  paying: 'Waiting for payment',
+  reserved: 'Reserved',
+  sold: 'Sold',
+  released: 'Released',
+  void: 'Void',
+  other: 'Other',
+} satisfies Record<OrderStateName, string>
+
+export const failureText = {
+  brokeAfterSending: {
+    what: 'The connection to the till broke before the answer came: it may have been done, or not.',
+    next: 'Wait until it is back and look at what the screen shows before doing it again.',
+  },
+  notConnected: {
+    what: 'There is no connection to the till.',
+    next: 'Nothing was sent. It reconnects by itself; then do it again.',
+  },
+  bug: {
+    what: 'Something went wrong inside the till.',
+    next: 'Try it once more. If it happens again, call an admin: the log of this till says what it was.',
+  },
+  callAdmin: 'Call an admin.',
+}
+
+/** Words that people type in dates and searches, with their English meaning. The platform adds months and weekdays. */
+export const typedWords: Record<string, string> = {}
+
+/**
+ * The core writes some sentences in English, because logs and commands print them too. Other languages translate them here,
+ * by the English text; `{}` stands for a name or a number. `things` are the nouns in refusals.
+ */
+export const coreText: Record<'things' | 'sentences', Record<string, string>> = { things: {}, sentences: {} }

@@ -1,0 +1,61 @@
+import { counted } from '../format'
+
+/** The strings of the basket's tools. */
+export const basketText = {
+  tools: 'Basket tools',
+  extend: 'Extend',
+  extendKey: 'E',
+
+  voucher: 'Discount',
+  voucherKey: 'V',
+  voucherCode: 'Voucher or discount code',
+  voucherHint: 'Scan it, or type it and press Enter',
+  apply: 'Apply',
+  removeVoucher: (code: string) => `Remove ${code}`,
+  noSuchVoucher: (code: string) => `There is no voucher “${code}”. Check the code.`,
+
+  price: {
+    tool: 'Price',
+    key: 'P',
+    title: 'Another price',
+    of: (seat: string) => `Another price for ${seat}`,
+    ofAll: 'Another price for each ticket',
+    each: 'Each',
+    reason: 'Reason',
+    noAmount: 'An amount, or 0',
+    noReason: 'Say why: the reason is kept with the order.',
+    comp: 'Give free',
+    set: 'Set price',
+    listed: 'Listed price',
+    why: (reason: string) => `Comp · ${reason}`,
+    whyReduced: (listed: string, reason: string) => `Listed ${listed} · ${reason}`,
+  },
+
+  cashCorrection: {
+    open: 'Correct cash',
+    title: 'Cash really received',
+    change: 'Change due',
+    correct: 'Correct',
+  },
+
+  yes: {
+    title: 'A supervisor must approve this',
+    comps: 'Tickets are given away for free.',
+    money: 'Money goes back to the customer, or tickets are given away.',
+    approve: 'Approve',
+  },
+
+  putAside: 'Put aside',
+  putAsideKey: 'Ctrl ↓',
+  forWhom: 'For whom?',
+  forWhomMissing: 'Say who will come back for it.',
+  nameTooLong: (most: number) => `At most ${most} characters.`,
+
+  recallKey: 'Ctrl ↑',
+  recallTitle: 'Put aside',
+  recallNone: 'Nothing is put aside.',
+  recallOne: (name: string) => `Recall the basket of ${name}`,
+  at: (terminalId: string, until: string) => `${terminalId} · until ${until}`,
+  waiting: (n: number) => counted(n, 'basket is put aside', 'baskets are put aside'),
+  cancel: 'Cancel',
+}

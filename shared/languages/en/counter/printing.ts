@@ -1,0 +1,66 @@
+import type { PaperJob } from '../../../contract/paper'
+import { count, counted, isOne } from '../format'
+
+type LastDocument = 'tickets' | 'receipt' | 'invoice'
+
+const papers = (job: PaperJob) => {
+  const tickets = counted(job.tickets, 'ticket')
+  return job.tickets === 0 ? 'Receipt' : job.receipt ? `${tickets} and receipt` : tickets
+}
+const all = (job: PaperJob) => job.tickets + (job.receipt ? 1 : 0)
+const problems: Record<NonNullable<PaperJob['problem']>, string> = {
+  off: 'The printer is off or not connected.',
+  slow: 'The printer is slow.',
+  'out-of-paper': 'The printer is out of paper. Put in a new roll: it continues by itself.',
+  'cover-open': 'The printer’s cover is open. Close it: it continues by itself.',
+  fault: 'The printer reports a fault.',
+  'no-order': 'Its order cannot be read right now.',
+  'key-revoked': 'This till’s ticket key was revoked. An admin creates a new one in Settings; then print.',
+}
+
+const documentNames: Record<LastDocument, string> = {
+  tickets: 'Tickets',
+  receipt: 'Reservation',
+  invoice: 'Invoice',
+}
+
+export const printingText = {
+  label: 'Printing',
+  again: 'Print',
+  againKey: 'Ctrl P',
+  leave: 'Leave it',
+  all: (n: number) => `Print all ${count(n)}`,
+  leaveAll: 'Leave them',
+  several: (n: number) => `${count(n)} sales are not printed`,
+  others: (n: number) =>
+    isOne(n)
+      ? 'Another sale needs a look at the printer.'
+      : `${count(n)} other sales need a look at the printer.`,
+  document: 'PDF',
+  documentKey: 'D',
+  asDocument: (what: LastDocument) => `${documentNames[what]} as PDF`,
+  ticketsOf: (number: string) => `Tickets of ${number} as PDF`,
+  /** Shown when nothing was printed automatically. */
+  noJob: (what: LastDocument, hasPrinter: boolean) =>
+    what !== 'tickets'
+      ? documentNames[what]
+      : hasPrinter
+        ? 'Not printed automatically'
+        : 'No printer at this till',
+  title: (job: PaperJob): string => {
+    const { number, state, sent, printed } = job
+    if (state === 'printed') return `${papers(job)} printed · ${number}`
+    if (state === 'waiting') return `${papers(job)} to be printed · ${number}`
+    if (state === 'printing') return `Printing ${Math.min(printed + 1, all(job))} of ${all(job)} · ${number}`
+    if (state === 'failed') return `Not printed: ${papers(job).toLowerCase()} · ${number}`
+    const asked = isOne(sent - printed) ? 'One item' : `${sent - printed} items`
+    return `${asked} of ${number} may already be printed`
+  },
+  detail: ({ state, problem, sent, printed }: PaperJob): string | undefined => {
+    if (state === 'unsure')
+      return printed > 0
+        ? `${printed} certainly came out, up to ${sent} may have. Check the printer first.`
+        : 'Check the printer: print only if nothing came out.'
+    return state === 'printed' || !problem ? undefined : problems[problem]
+  },
+}

@@ -1,0 +1,95 @@
+import { count, formatMoney, isOne, seats, tickets } from '../format'
+
+const handBack = (cash: string | undefined) => (cash ? `Give the ${cash} cash back. ` : '')
+
+/** The strings of a till's notices. */
+export const tillText = {
+  tickets,
+  isPutAside: (customerName: string) => ({
+    what: `The basket has been put aside for ${customerName}.`,
+    next: 'Ctrl ↑ recalls it at any till.',
+  }),
+  holdAgain: (n: number) => (isOne(n) ? 'Hold it again' : `Hold ${count(n)} again`),
+  nothingSoldYet: 'Not sold yet.',
+  sellFor: (totalMinor: number, currency: string) => `Sell for ${formatMoney(totalMinor, currency)}`,
+  take: (seat: string) => `Take ${seat}`,
+  nearest: 'Nearest free:',
+  ordinarySeats: {
+    what: 'These are ordinary seats, not wheelchair places.',
+    next: 'Wheelchair places:',
+  },
+  parted: (n: number, patches: number) => ({
+    what: `${seats(n)} in ${count(patches)} separate groups.`,
+    next: 'Together:',
+    nowhere: 'No zone has room for all of them together.',
+  }),
+  noOtherSeats: (zoneName: string, n: number) => ({
+    what: `${zoneName} has no other ${seats(n)}${isOne(n) ? '' : ' together'}.`,
+    next: 'Instead:',
+    nowhere: 'These stay in the basket.',
+  }),
+  notBeside: (place: string, beside: number, n: number) => ({
+    what:
+      beside === 0
+        ? `No seat is free beside ${place}.`
+        : `Only ${count(beside)} of ${count(n)} could sit beside ${place}.`,
+    next: isOne(n - beside) ? 'The other seat is the nearest one.' : 'The other seats are the nearest ones.',
+  }),
+  released: (whose: string, since: string, number: string) => ({
+    what: `Released ${whose === '' ? `reservation ${number}` : `${whose}’s reservation`}, over since ${since}.`,
+    next: whose === '' ? 'Its places were needed here.' : `${number} cannot be picked up any more.`,
+  }),
+  elsewhere: 'Instead:',
+  takeFewer: ({ ticketName, left }: { ticketName: string; left: number }) =>
+    `Take ${count(left)} · ${ticketName}`,
+  takeElsewhere: ({ ticketName, left }: { ticketName: string; left: number }) =>
+    `${ticketName} · ${count(left)} left`,
+  cancelledMeanwhile: (eventName: string) => ({
+    what: `${eventName} was cancelled.`,
+    next: 'Its places were taken out of the basket. Offer another event.',
+  }),
+  holdEnded: {
+    what: 'The time to pay ran out: the places are on sale again.',
+    next: 'Hold them again, or choose others.',
+  },
+  takeAgain: (n: number) => (isOne(n) ? 'Take it again' : `Take ${count(n)} again`),
+  letGo: (n: number) => ({ what: `The basket was emptied: ${tickets(n)}.`, next: '' }),
+
+  tender: {
+    notMade: {
+      what: 'The answer was lost. It did not go through: this is certain.',
+      next: 'No money was taken, and the basket is still there. Try again.',
+    },
+    wordNotTaken: {
+      what: 'Your answer was not saved.',
+      next: 'Nothing has changed. Enter again what the card terminal did.',
+    },
+    letGo: (number: string, inHand?: string) => ({
+      what: `${number} was released: nothing was charged, and its places are on sale again.`,
+      next: `${handBack(inHand)}Hold them again, or serve the next customer.`,
+    }),
+    stillReserved: (number: string, inHand?: string) => ({
+      what: `${number} is not paid and stays reserved: nothing was charged.`,
+      next: `${handBack(inHand)}It can still be collected on its page.`,
+    }),
+    refundDue: (number: string, dueMinor: number, currency: string, inHand?: string) => ({
+      what: `${formatMoney(dueMinor, currency)} must be refunded to the card: ${number} is marked “refund due”.`,
+      next: `${handBack(inHand)}Refund it on the card terminal; a manager then records it as paid back.`,
+    }),
+  },
+
+  exchange: {
+    notMade: {
+      what: 'The exchange did not go through: this is certain.',
+      next: 'The old tickets are still valid. Try again, or leave it.',
+    },
+    leftOpen: (number: string) => ({
+      what: `Order ${number} is waiting for its card payment: nothing is exchanged yet.`,
+      next: 'Check the card terminal, then answer on the order’s page.',
+    }),
+    overtaken: (number: string) => ({
+      what: `Order ${number} was changed elsewhere: there is nothing left to exchange.`,
+      next: 'Look at the order as it is now.',
+    }),
+  },
+}

@@ -1,0 +1,13 @@
+import type { DocumentKind } from '../../contract/paper'
+import { isOne } from './format'
+import { ordersText } from './orders'
+
+export const documentsText = {
+  title: 'Open as PDF',
+  tickets: (chosen: number) => (isOne(chosen) ? 'Ticket' : ordersText.tickets(chosen)),
+  sheets: 'Three on a page',
+  receipt: { paid: 'Receipt', reserved: 'Reservation' },
+  invoice: 'Invoice',
+  opens: (what: DocumentKind, name: string) =>
+    what === 'sheets' ? 'Tickets, three on a page, as PDF' : `${name} as PDF`,
+}

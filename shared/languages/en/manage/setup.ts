@@ -1,0 +1,50 @@
+import { bytes } from '../format'
+
+export const setupText = {
+  title: 'Set up this till',
+  intro: 'Four short steps. You can skip any of them, and come back under Manage.',
+  steps: { house: 'House', printer: 'Printer', scanner: 'Scanner', computer: 'Computer' },
+  firstEvent: 'Create an event',
+  secondTill: 'Invite a second till',
+  tryOut: {
+    title: 'Try it out',
+    ticket: 'Print a test ticket',
+    ticketAsPdf: 'Test ticket as PDF',
+    printed: 'The test ticket was sent. Keep it for the scanner.',
+    drawer: 'Open the drawer',
+    reason: 'Test while setting up',
+    opened: 'The command was sent. If the drawer stays shut, check its lock and its cable to the printer.',
+    notOpened: 'The printer does not answer, so the drawer stayed shut. Check its power, cable and address.',
+  },
+  scanner: {
+    field: 'Click here, then scan the test ticket',
+    hint: 'The scanner must work as a keyboard, and send Enter at the end.',
+    heard: {
+      right: { what: 'The scanner works', next: 'A scanned ticket opens its order on any screen.' },
+      layout: {
+        what: 'The scanner types wrong characters',
+        next: 'Set it to this computer’s keyboard layout, and turn Caps Lock off.',
+      },
+      other: {
+        what: 'A code arrived, but not the test ticket’s',
+        next: 'Scan the test ticket from step 2.',
+      },
+    },
+  },
+  computer: {
+    again: 'Check again',
+    clock: (now: string) => `The clock shows ${now}`,
+    clockIsSet: 'It is set automatically.',
+    clockIsNotSet:
+      'Compare it with a phone, and turn on automatic time. A wrong clock books sales on the wrong day, and keeps other tills out.',
+    disk: (free: number) => `${bytes(free)} are free`,
+    diskIsEnough: 'That is enough. A full disk would stop selling.',
+    diskIsShort: 'A full disk stops selling. Delete or move files until 5 GB are free.',
+    noFirewall: 'No firewall was found',
+    noFirewallNext:
+      'If a second till cannot join, check whether the network keeps computers apart, as guest Wi-Fi does.',
+    firewall: (name: string) => `The firewall (${name}) may keep a second till out`,
+    firewallCommand: 'This till sells anyway. Let each other till in by its IP address:',
+    firewallProgram: 'This till sells anyway. For other tills, allow incoming connections to this program:',
+  },
+}

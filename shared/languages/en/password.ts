@@ -1,0 +1,11 @@
+export const passwordText = {
+  title: 'Change your password',
+  password: 'New password',
+  passwordHint: 'At least 8 characters.',
+  repeat: 'Repeat the new password',
+  differs: 'The two passwords do not match.',
+  save: 'Change password',
+  cancel: 'Cancel',
+  done: 'Your new password works at every till.',
+  doneHint: 'You were signed out everywhere but here.',
+}

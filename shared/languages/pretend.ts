@@ -1,0 +1,22 @@
+import type { Catalogue } from '.'
+
+const growth = 0.4
+const filler = ' löng'
+
+/** The names of keys, and groups that hold no words for people. */
+const untouched =
+  /^(format|coreText|typedWords|keyCaps|inSentence|dayPattern|example|word|product\w*)$|[kK]eys?$/
+
+/** A pretend language whose texts are 40 % longer than those of `model`. It shows what a real language would cut off. */
+export const pretended = (model: Catalogue): Catalogue => longer(model) as Catalogue
+
+function longer(words: unknown): unknown {
+  if (typeof words === 'string')
+    return words.padEnd(Math.round(words.length * (1 + growth)), filler).replace(/ $/, 'ö')
+  if (typeof words === 'function') return (...given: unknown[]) => longer(words(...given))
+  if (Array.isArray(words)) return words.map(longer)
+  if (typeof words !== 'object' || words === null) return words
+  return Object.fromEntries(
+    Object.entries(words).map(([key, own]) => [key, untouched.test(key) ? own : longer(own)]),
+  )
+}

@@ -1,0 +1,31 @@
+import type { Catalogue } from '.'
+
+/** Each day in January 2023 from the first is another weekday, and 32 days on is another month. */
+const sampleDays = (n: number, step: number) =>
+  Array.from({ length: n }, (_, at) => Date.UTC(2023, 0, 1 + at * step))
+
+/**
+ * Makes a function that puts the words of a typed date or seat into English, which the parsers read: `Sa. 26. Dez.` becomes
+ * `sat 26. dec`. Other words stay.
+ */
+export function toEnglishFrom({ format, typedWords }: Catalogue): (typed: string) => string {
+  if (format.locale.startsWith('en')) return typed => typed
+  const words = new Map(Object.entries(typedWords))
+  for (const [part, days] of [
+    ['weekday', sampleDays(7, 1)],
+    ['month', sampleDays(12, 32)],
+  ] as const)
+    for (const day of days) {
+      const english = new Date(day).toLocaleString('en', { [part]: 'short', timeZone: 'UTC' }).toLowerCase()
+      for (const length of ['long', 'short'])
+        words.set(
+          format
+            .date(day, 'UTC', { [part]: length })
+            .toLowerCase()
+            .replace('.', ''),
+          english,
+        )
+    }
+  return typed =>
+    typed.replace(/(\p{L}+)\.?/gu, (whole, word: string) => words.get(word.toLowerCase()) ?? whole)
+}

@@ -52,7 +52,10 @@ export default defineConfig({
       rollupOptions: {
         input: resolve(root, 'renderer/index.html'),
         output: {
-          codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: initialChunkOf }] },
+          codeSplitting: {
+            includeDependenciesRecursively: false,
+            groups: [{ name: initialChunkOf, debugName: 'initial' }],
+          },
         },
       },
     },

@@ -8,9 +8,37 @@ import { cutOff } from './cut-off'
 import { test } from './gallery'
 
 /** These draw the pictures alike. Other versions and other systems may draw letters differently. */
-const drawnBy = ['linux 150', 'linux 156']
+const drawnBy = ['linux 156']
 
-for (const [name, { shows }] of Object.entries(states)) {
+/** A picture adds 130 kB to the repository at each change, so only the main states have one. */
+const inBothThemes = [
+  'counter/full',
+  'counter/change',
+  'counter/no-quorum',
+  'order/full',
+  'reports/overview',
+  'health/no-quorum',
+]
+const pictured = [
+  ...inBothThemes,
+  'counter/tender',
+  'counter/hold-ending',
+  'counter/failing',
+  'counter/long-names',
+  'counter/right-to-left',
+  'orders/full',
+  'reports/seats',
+  'event/full',
+  'setup/failing',
+  'sign-in/full',
+  'first-start/empty',
+  'backups/failing',
+  'tills/update',
+]
+
+test.describe.configure({ mode: 'parallel' })
+
+for (const [name, { shows }] of Object.entries(states).filter(([name]) => pictured.includes(name))) {
   test(`${name} looks as it was approved`, async ({ gallery: { page, open, errors } }) => {
     await open(name, 'en', shows(catalogues.en))
     expect(errors()).toEqual([])
@@ -19,13 +47,19 @@ for (const [name, { shows }] of Object.entries(states)) {
       !drawnBy.includes(here),
       `the pictures are those of Chromium on ${drawnBy.join(' and ')}, and this is ${here}`,
     )
-    const isMain = /^(counter|order|health)\/(full|change|no-quorum|failing)|overview/.test(name)
+    const isMain = inBothThemes.includes(name)
     for (const colorScheme of isMain ? (['light', 'dark'] as const) : (['light'] as const)) {
       await page.emulateMedia({ colorScheme })
-      await expect(page).toHaveScreenshot(`${name.replace('/', '-')}-${colorScheme}.png`)
+      // Parts of a screen load later. A comparison is repeated until they are there, but a new picture is taken only once.
+      if (test.info().config.updateSnapshots !== 'missing') await page.waitForTimeout(700)
+      await expect(() =>
+        expect(page).toHaveScreenshot(`${name.replace('/', '-')}-${colorScheme}.png`),
+      ).toPass({ timeout: 15_000 })
     }
   })
+}
 
+for (const [name, { shows }] of Object.entries(states)) {
   test(`${name} is whole in German, and fits`, async ({ gallery: { page, open, errors } }) => {
     await open(name, 'de', shows(catalogues.de))
     for (const size of sizes) {

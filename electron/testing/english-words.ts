@@ -36,10 +36,10 @@ function textsIn(folder: string): string[] {
 const isComparison = (node: ts.Node) =>
   ts.isBinaryExpression(node) && /[=!]==/.test(node.operatorToken.getText())
 
-/** Quotations, SQL and words with digits, paths or underscores are code, in any language. */
+/** Leaves out quotations, SQL, initials, the platform's currency names, and words with digits, slashes or underscores. */
 const wordsOf = (text: string): string[] =>
   text
-    .replace(/„.*?“|^SELECT .*|\S*[\d_/@]\S*/gs, ' ')
+    .replace(/„.*?“|^SELECT .*|^[A-Z]{2}$|^[A-Z]{3} · .*|\S*[\d_/@]\S*/gs, ' ')
     .toLowerCase()
     .match(/\p{L}{2,}/gu) ?? []
 
@@ -47,7 +47,7 @@ const german = new Set(['do', ...textsIn('shared/languages/de').flatMap(wordsOf)
 const calendar = Array.from({ length: 12 }, (_, month) =>
   new Date(2026, month, 1).toLocaleDateString('en', { dateStyle: 'full' }),
 )
-const sameInGerman = ['april', 'august', 'september', 'november']
+const sameInGerman = ['april', 'august', 'september', 'november', 'demonstration']
 const english = new Set(
   [...textsIn('shared/languages/en'), ...calendar]
     .flatMap(wordsOf)
@@ -56,15 +56,15 @@ const english = new Set(
 
 /** The demonstration's own names and descriptions, the longest first. Ids in small letters are not among them. */
 const ofDemo = textsIn('resources/demo')
-  .filter(text => /[A-Z ]/.test(text))
+  .filter(text => text.length > 3 && /[A-Z ]/.test(text))
   .sort((one, other) => other.length - one.length)
 
 /** The texts that have a word which the English catalogue uses and the German one does not, each with those words. */
 export function untranslated(texts: readonly string[]): string[] {
   return [...new Set(texts)].flatMap(text => {
-    const words = wordsOf(ofDemo.reduce((rest, name) => rest.replaceAll(name, ' '), text)).filter(word =>
-      english.has(word),
-    )
+    const words = wordsOf(
+      [...ofDemo, 'Isle of Man'].reduce((rest, name) => rest.replaceAll(name, ' '), text),
+    ).filter(word => english.has(word))
     return words.length > 0 ? `${words.join(', ')} in: ${text.slice(0, 120)}` : []
   })
 }

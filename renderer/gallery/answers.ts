@@ -4,10 +4,11 @@ import { type Recording, recordedAt } from './recording'
 import type { State } from './state'
 
 export function recordingFor({ names = {}, hasBasket, change }: State): Recording {
-  const recording: Recording = JSON.parse(
+  const renamed = Object.entries(names).reduce(
+    (json, [name, other]) => json.replaceAll(name, other),
     recorded,
-    (_, value) => (typeof value === 'string' && names[value]) || value,
   )
+  const recording: Recording = JSON.parse(renamed)
   if (hasBasket) recording.answers['selling.baskets'].value.baskets.push(recording.basket)
   change?.(recording)
   return recording

@@ -47,7 +47,7 @@ export async function record(till: TerminalClient) {
     payments: [{ method: 'cash', amountMinor: totalMinor, tenderedMinor: totalMinor }],
   })
   const ofCounter = {
-    'events.feed': events,
+    'events.feed': await snapshot(till.events.feed({})),
     'selling.baskets': await snapshot(till.selling.baskets({})),
     'selling.prepare': {},
     'selling.sellAtOnce': sale,

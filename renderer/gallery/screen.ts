@@ -1,4 +1,5 @@
 /** The real page in one state: `screen.html?state=counter/full&theme=dark&language=de`. */
+import './fonts.css'
 import { connectBy } from '../transport'
 import { answersIn, recordingFor } from './answers'
 import { lineOf } from './line'

@@ -1,4 +1,5 @@
 import type { Box } from '../seat-plan/plan'
+import { named } from '../ui/text'
 import { grown, type Size, toPlan, toScreen } from './camera'
 import type { PlanLabel } from './labels'
 import { type Context, isPlain, pitchOf, type Scene, sectionsInstead } from './scene'
@@ -45,7 +46,7 @@ function paintStages(ctx: Context, scene: Scene) {
       corners.reduce((sum, corner) => sum + corner[axis], 0) / corners.length
     ctx.fillStyle = palette.ink
     ctx.font = `600 ${wordPx(scene, 12)}px ${palette.font}`
-    ctx.fillText(label, middle('x'), middle('y'))
+    ctx.fillText(named(label), middle('x'), middle('y'))
   }
 }
 

@@ -21,7 +21,7 @@ export function NothingToShow(props: {
   return (
     <div role="status" className="grid grow place-content-center justify-items-center gap-1 text-center">
       <CalendarSearch size={28} strokeWidth={1.5} aria-hidden className="mb-1 text-ink-off" />
-      <p className="text-label">{isOfNow ? text.nothingNow : none.title}</p>
+      <p className="text-label">{isOfNow && !props.none ? text.nothingNow : none.title}</p>
       <p className="text-ink-faint text-meta">{none.body}</p>
       {wider && (
         <Button className="mt-2" onClick={() => navigate(addressOf(path, { ...asked, period: wider }))}>

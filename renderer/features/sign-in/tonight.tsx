@@ -70,7 +70,7 @@ function EventRow({ event, when }: { event: EventSummary; when: string }) {
       <span className="min-w-0 grow">
         <b className="block truncate text-panel">{named(event.name)}</b>
         <span className="block truncate text-ink-faint text-meta">
-          {event.type} · {event.location}
+          {named(event.type)} · {named(event.location)}
         </span>
       </span>
       <span className={classes('shrink-0 text-label', gone && 'text-ink-faint')}>{placesText(event)}</span>

@@ -1,5 +1,6 @@
 import type { TerminalStatus } from '#shared/contract/system'
 import { Refusal } from '#shared/errors/refusals'
+import { recordedAt } from '../recording'
 import type { State } from '../state'
 import { loseQuorum } from './troubles'
 
@@ -64,7 +65,7 @@ export const clusterStates: Record<string, State> = {
     path: '/cluster/backups',
     change: ({ answers }) =>
       Object.assign(answers['backups.state'], {
-        problem: { reason: 'silent', detail: '/srv/foyer does not answer.' },
+        problem: { reason: 'silent', at: recordedAt, detail: '/srv/foyer does not answer.' },
       }),
     shows: ({ backupsText }) => backupsText.problems.silent.what,
   },

@@ -1,5 +1,5 @@
 import type { State } from '../state'
-import { longNames, longTitle, refused } from './troubles'
+import { longTitle, refused } from './troubles'
 
 /** One report for each way of drawing, and those with words in their rows. */
 const reports = {
@@ -17,7 +17,10 @@ const reportStates = Object.entries(reports).map(([name, filter]): [string, Stat
 ])
 
 export const officeStates: Record<string, State> = {
-  'reports/overview': { path: '/reports/overview', shows: ({ reportsText }) => reportsText.cards.types },
+  'reports/overview': {
+    path: '/reports/overview?period=28-days',
+    shows: ({ reportsText }) => reportsText.cards.types,
+  },
   ...Object.fromEntries(reportStates),
   'reports/statement': { path: '/reports/statement', shows: () => 'Night Freight' },
   'reports/empty': { path: '/reports/due-back', shows: ({ reportsText }) => reportsText.none.dueBack.title },
@@ -26,7 +29,11 @@ export const officeStates: Record<string, State> = {
     answers: { 'reports.state': { phase: 'failed', problem: 'ENOSPC' } },
     shows: ({ reportsText }) => reportsText.copy.failed,
   },
-  'reports/long-names': { path: '/reports/by-ticket-type', names: longNames, shows: () => longTitle },
+  'reports/long-names': {
+    path: '/reports/by-event',
+    names: { 'Night Freight': longTitle },
+    shows: () => longTitle,
+  },
   'events/full': { path: '/manage/events', shows: () => 'Night Freight' },
   'events/empty': {
     path: '/manage/events',

@@ -8,7 +8,7 @@ export function loseQuorum({ answers }: Recording): void {
   const status = answers['system.status'].value
   const health = answers['cluster.health']
   Object.assign(status, { phase: 'no-quorum', syncedAt: status.since })
-  health.quorum = 'lost'
+  Object.assign(health, { quorum: 'lost', mayFail: { computers: 0, nodes: 0 } })
   for (const node of [...status.nodes.slice(1), ...health.nodes.slice(1)])
     Object.assign(node, { answers: false, since: status.since, findings: [{ is: 'silent' }] })
 }

@@ -10,7 +10,8 @@ export let catalogue: Catalogue = english
 /** The tab remembers what it shows; the browser remembers what was chosen for this computer. */
 const storageName = 'ticketcd.language'
 
-const others = () => import.meta.glob(['../../../shared/languages/*/index.ts', '!**/en/*'])
+const others = () =>
+  import.meta.glob(['../../../shared/languages/*/index.ts', '!../../../shared/languages/en/*'])
 
 export const catalogueOf = async (wanted: Language): Promise<Catalogue> =>
   completed<Catalogue>(english, await others()[`../../../shared/languages/${wanted}/index.ts`]?.())

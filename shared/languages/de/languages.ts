@@ -9,7 +9,7 @@ export const languagesText: Catalogue['languagesText'] = {
   tickets: 'Tickets',
   hint: 'Die Sprache des Bildschirms wählt jede Person selbst. Im Verkauf wechselt T die Sprache der Tickets für einen Kunden.',
   names: language => `Ihre Bezeichnungen: ${language}`,
-  namesHint: 'Eine je Zeile: gespeicherter Name = Übersetzung',
+  namesHint: 'Eine je Zeile, etwa Parkett = Stalls',
   wrongLine: line => `Zeile ${line}: Schreiben Sie Name = Übersetzung, jeweils bis zu 200 Zeichen.`,
   tooMany: most => `Höchstens ${count(most)} Bezeichnungen.`,
 }

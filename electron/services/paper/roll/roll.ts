@@ -128,13 +128,11 @@ export function createRoll(widthMm: WidthMm): Roll {
       }
       const indent = (text: string) => Math.max(0, Math.floor((half - text.length) / 2))
       const [from, then] = [indent(one), half + indent(other)]
-      write(
-        ' '
-          .repeat(from * size)
-          .concat(left.name)
-          .padEnd(then * size) + right.name,
-        {},
-      )
+      // A name in two languages begins further left, so that it stays in its half.
+      const startOf = (at: number, name: string, end: number) =>
+        Math.max(0, Math.min(at * size, end - name.length))
+      const first = ' '.repeat(startOf(from, left.name, columns / 2 - 1)) + left.name
+      write(first.padEnd(startOf(then, right.name, columns)) + right.name, {})
       write(' '.repeat(from).concat(one).padEnd(then) + other, { size, bold: true })
     },
     async text(text, style = {}, most = 1) {

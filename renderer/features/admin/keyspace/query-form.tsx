@@ -109,7 +109,7 @@ export function QueryForm({ busy, onAsk }: { busy: boolean; onAsk(draft: QueryDr
               ask()
             }}
           >
-            {prefix}
+            <code className="font-sans">{prefix}</code>
           </Chip>
         ))}
       </fieldset>

@@ -34,7 +34,9 @@ export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, on
       role="option"
       tabIndex={-1}
       aria-selected={isChosen}
-      aria-label={[shortDay(event.start, timeZone), time, named(event.name), event.type, left].join(', ')}
+      aria-label={[shortDay(event.start, timeZone), time, named(event.name), named(event.type), left].join(
+        ', ',
+      )}
       onClick={() => onChoose(eventId)}
       className={classes(
         'relative mx-2 grid h-full cursor-pointer grid-cols-[--spacing(10.5)_minmax(0,1fr)] gap-x-2 rounded-control px-2 py-1.5',
@@ -56,7 +58,7 @@ export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, on
       <div className="min-w-0">
         <div className={classes('truncate text-label', isOver && 'text-ink-faint')}>{named(event.name)}</div>
         <div className="flex items-center gap-2 text-meta">
-          <span className="min-w-0 grow truncate text-ink-faint">{event.type}</span>
+          <span className="min-w-0 grow truncate text-ink-faint">{named(event.type)}</span>
           <span
             className={classes(
               'min-w-14 shrink-0 whitespace-nowrap text-right',

@@ -21,7 +21,7 @@ export function EventHead({ house: { event } }: { house: HouseFacts }) {
     dayAndTime(event.start, now, timeZone),
     event.end && counterText.until(dayAndTime(event.end, now, timeZone)),
     event.doors && counterText.doors(timeOfDay(event.doors, timeZone)),
-    event.location,
+    named(event.location),
     event.presenter,
     event.description,
   ]

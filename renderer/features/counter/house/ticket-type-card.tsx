@@ -80,7 +80,7 @@ function notes(type: TicketType): string {
   const { perOrder } = type.limits
   return [
     type.validOn?.map(day => shortDay(day, timeZoneNow())).join(', '),
-    type.note,
+    type.note && named(type.note),
     perOrder && counterText.perOrder(perOrder),
   ]
     .filter(Boolean)

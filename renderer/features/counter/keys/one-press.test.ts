@@ -8,6 +8,7 @@ beforeEach(() => {
 })
 
 it('takes a key that answered a question for one answer, however quickly the next question comes', () => {
+  isAnswerAgain(press('N', 1_000))
   carriesOut(press('N', 1_000))
   answersQuestion()
   expect(isAnswerAgain(press('N', 1_150))).toBe(true)
@@ -22,4 +23,11 @@ it('hears the same key again behind another one, and any that answered nothing',
   expect(isAnswerAgain(press('Enter', 1_100))).toBe(false)
   carriesOut(press('F1', 1_200))
   expect(isAnswerAgain(press('F1', 1_250))).toBe(false)
+})
+
+it('takes Enter, F1, Enter for two presses, also when the first Enter had to wait for its turn', () => {
+  for (const key of ['Enter', 'F1']) isAnswerAgain(press(key, 9_000))
+  carriesOut(press('Enter', 9_000))
+  answersQuestion()
+  expect(isAnswerAgain(press('Enter', 9_200))).toBe(false)
 })

@@ -9,6 +9,8 @@ interface Press {
 }
 
 let latest: Press | undefined
+/** The key that was pressed last. It differs from `latest` while earlier keys wait for their turn. */
+let lastPressed: string | undefined
 let answer: Press | undefined
 
 /** Records `event` as the key being handled. */
@@ -23,7 +25,9 @@ export function answersQuestion(): void {
 
 /** Whether `event` is a quick second press of the key that just answered a question. */
 export function isAnswerAgain(event: KeyboardEvent): boolean {
-  const isAgain = answer?.chord === chordOf(event) && event.timeStamp - answer.at < onePressMs
+  const chord = chordOf(event)
+  const isAgain = lastPressed === chord && answer?.chord === chord && event.timeStamp - answer.at < onePressMs
+  lastPressed = chord
   if (!isAgain) answer = undefined
   return isAgain
 }

@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react'
 import type { Plan } from '../../../seat-plan/plan'
-import { counterText, mapText } from '../../../ui/text'
+import { counterText, mapText, named } from '../../../ui/text'
 
 /**
  * Jumps to a row by section and name. Visible only with keyboard focus. Lists one section's rows at a time, since a
@@ -28,7 +28,7 @@ export const RowPicker = memo(function RowPicker({
         <select value={area} onChange={event => toSection(Number(event.target.value))} className="h-7">
           {plan.areas.map(({ areaId, name }, index) => (
             <option key={areaId} value={index}>
-              {name}
+              {named(name)}
             </option>
           ))}
         </select>

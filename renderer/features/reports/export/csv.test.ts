@@ -42,3 +42,23 @@ it('names a file by question, days and revision', () => {
     'report-how-full-will-each-house-be_r7.png',
   )
 })
+
+it('writes semicolons, decimal commas and German days for a German house', () => {
+  const row = [
+    'ferry',
+    'Fähre; spät',
+    '2026-07-20T18:30:00.000Z',
+    'Tanz, neu',
+    3,
+    123_450,
+    -1_000,
+    0,
+    122_450,
+    0.5,
+  ]
+  expect(linesOf(csvOf('by-event', [row], { ...told, books: catalogues.de }))).toEqual([
+    'Veranstaltungs-ID;Veranstaltung;Vorstellung;Sparte;Tickets;Einnahmen (EUR);Erstattet (EUR);Zu erstatten (EUR);Erlös (EUR);Auslastung',
+    'ferry;"Fähre; spät";20.07.2026 19:30;Tanz, neu;3;1234,50;-10,00;0,00;1224,50;0,5',
+    'Summe;;;;3;1234,50;-10,00;0,00;1224,50;',
+  ])
+})

@@ -2,7 +2,7 @@ import type { ReportValue } from '#shared/contract/reports'
 import { currencyDigits } from '#shared/domain/currencies'
 import { type ReportColumnKind, valueInWords } from '#shared/domain/reports'
 import { shortDay, timeOfDay } from '../../../ui/dates'
-import { booksText, count, format, formatMoney } from '../../../ui/text'
+import { booksText, count, format, formatMoney, named } from '../../../ui/text'
 import type { HouseDays } from './days'
 
 /** The currency and time settings for formatting a page's values. */
@@ -19,7 +19,7 @@ export function valueText(value: ReportValue, kind: ReportColumnKind, told: Tell
   if (value === null) return nothing
   switch (kind) {
     case 'text':
-      return valueInWords(value, booksText)
+      return named(valueInWords(value, booksText))
     case 'count':
       return withMinus(count(Number(value)))
     case 'money':

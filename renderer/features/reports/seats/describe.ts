@@ -1,6 +1,6 @@
 import type { SeatWords } from '../../../seat-map/seat-words'
 import { areaOf, labelOf, rowOf } from '../../../seat-plan/plan'
-import { booksText, formatMoney, placeText, reportsText } from '../../../ui/text'
+import { booksText, formatMoney, named, placeText, reportsText } from '../../../ui/text'
 import { type Telling, valueText } from '../rules/value-text'
 import { held, reserved, type SeatSales, unsold } from './seat-sales'
 
@@ -8,7 +8,7 @@ import { held, reserved, type SeatSales, unsold } from './seat-sales'
 export function describeSale(sales: SeatSales, told: Telling, index: number): SeatWords {
   const { plan } = sales
   return {
-    title: placeText.seat(areaOf(plan, index).name, rowOf(plan, index).label, labelOf(plan, index)),
+    title: placeText.seat(named(areaOf(plan, index).name), rowOf(plan, index).label, labelOf(plan, index)),
     state: stateOf(sales, told, index),
   }
 }

@@ -11,7 +11,7 @@ import { useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { ZoomButtons } from '../../../seat-map/zoom-buttons'
 import { areaOf, type Plan, rowOf } from '../../../seat-plan/plan'
-import { placeText, reportsText } from '../../../ui/text'
+import { named, placeText, reportsText } from '../../../ui/text'
 
 export interface SalesMapProps {
   plan: Plan
@@ -68,7 +68,7 @@ export function SalesMap({ plan, grid, drawing, describe }: SalesMapProps) {
         ref={boxRef}
         role="listbox"
         tabIndex={0}
-        aria-label={placeText.row(areaOf(plan, cursor).name, row.label)}
+        aria-label={placeText.row(named(areaOf(plan, cursor).name), row.label)}
         aria-description={reportsText.seats.keys}
         aria-activedescendant={seatOptionId(cursor)}
         onKeyDown={onKeyDown}

@@ -1,4 +1,12 @@
 export const schema = {
+  'Every order as it stands now, whatever became of it.': 'Jeder Auftrag nach aktuellem Stand.',
+  'What tickets are sold for, as it is called now.': 'Die Veranstaltungen mit ihren aktuellen Namen.',
+  'The houses that events are in.': 'Die Spielstätten.',
+  'The parts of each event’s house.': 'Die Bereiche jeder Veranstaltung.',
+  'What was on sale for each event.': 'Die Ticketarten jeder Veranstaltung.',
+  'Places that the house keeps back now.': 'Plätze, die gerade gesperrt sind.',
+  'Who sells, and who buys with a name.': 'Personal und Kunden mit Namen.',
+  'The tills of the house.': 'Die Kassen des Hauses.',
   'Below zero what became due back; above zero when that was paid. paid_minor + due_minor is kept.':
     'Negativ, wenn eine Erstattung fällig wurde; positiv bei ihrer Auszahlung. paid_minor + due_minor ist der Erlös.',
   'Concert, theatre…': 'Konzert, Theater…',

@@ -8,7 +8,7 @@ export const counterText: Catalogue['counterText'] = {
   seats,
   left: commonText.placesLeft,
   events: 'Veranstaltungen',
-  searchEvents: 'Veranstaltung suchen',
+  searchEvents: 'Im Spielplan suchen',
   clearSearch: 'Suche leeren',
   all: 'Alle',
   hasSeats: 'Verfügbar',

@@ -137,7 +137,7 @@ export const tenderText: Catalogue['tenderText'] = {
     country: 'Land',
     taxId: 'USt-IdNr.',
     reference: 'Kundenzeichen',
-    due: 'Zahlungsziel',
+    due: 'Fällig',
     days: n => `${n} Tage`,
     missing: fields => `Bitte ausfüllen: ${fields}.`,
     tooLong: (field, most) => `${field}: höchstens ${most} Zeichen.`,

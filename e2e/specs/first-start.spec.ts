@@ -1,0 +1,86 @@
+import { readFile } from 'node:fs/promises'
+import { startFakePrinter } from '../../electron/testing/fake-printer/index'
+import { scan } from '../drivers/scanner'
+import { expect, test } from '../fixtures'
+
+test('a German house sets up its till, sells to an English guest, and keeps German books', async ({
+  startTill,
+}) => {
+  await using printer = await startFakePrinter()
+  const till = await startTill({ nodes: 1 })
+  const page = await till.openWindow()
+  const field = (label: string) => page.getByLabel(label, { exact: true }).and(page.locator('input, select'))
+  const click = (name: string) => page.getByRole('button', { name }).click()
+
+  await test.step('the first admin and the house', async () => {
+    await page.getByRole('combobox', { name: 'Language' }).selectOption('Deutsch')
+    await field('Ihr Name').fill('Jürgen Groß')
+    await field('Benutzername').fill('juergen')
+    await field('Passwort').fill('leuchtturm-7')
+    await click('Admin anlegen')
+    await field('Name').fill('Kammerspiele')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('Gespeichert. Es gilt an jeder Kasse.')).toBeVisible()
+  })
+
+  await test.step('printer, drawer, scanner and computer', async () => {
+    await page.getByRole('combobox', { name: 'Anschluss' }).selectOption('Im Netzwerk')
+    await field('Adresse').fill('127.0.0.1')
+    await field('Port').fill(String(printer.port))
+    await page.keyboard.press('Enter')
+    await click('Testticket drucken')
+    await printer.printed(1)
+    expect(printer.sheets[0]?.lines.join()).toMatch(/KAMMERSPIELE.*Testticket.*Kein Einlass/)
+    await click('Lade öffnen')
+    await printer.kicked(1)
+    const code = printer.sheets[0]?.code ?? ''
+    await page.getByLabel('das Testticket scannen').click()
+    await scan(page, code.replace('YZ', 'ZY'))
+    await expect(page.getByText('Der Scanner tippt falsche Zeichen')).toBeVisible()
+    await scan(page, code)
+    await expect(page.getByText('Der Scanner funktioniert')).toBeVisible()
+    await expect(page.getByRole('listitem', { name: 'Computer' })).toContainText(
+      /Die Uhr zeigt.*sind frei.*Firewall/,
+    )
+  })
+
+  await test.step('an event, typed the German way', async () => {
+    await click('Veranstaltung anlegen')
+    await field('Beginn').fill('morgen 19.30 Uhr')
+    await field('Name').fill('Die Räuber')
+    await field('Art').fill('Schauspiel')
+    await field('Ort').fill('Saal')
+    await field('Plätze in Bereich 1').fill('80')
+    await page.getByRole('textbox', { name: /Vollpreis/ }).fill('12,50')
+    await click('Anlegen und verkaufen')
+    await expect(page.getByRole('button', { name: 'Verkauf schließen' })).toBeVisible()
+  })
+
+  await test.step('a basket outlasts a change of the screen’s language', async () => {
+    await page.getByRole('link', { name: 'Verkauf', exact: true }).click()
+    await expect(page.getByRole('region', { name: 'Die Räuber' })).toBeVisible()
+    for (const key of ['F1', 't']) await page.keyboard.press(key)
+    await click('Darstellung und Abmelden')
+    await page.getByRole('menuitemradio', { name: 'English' }).click()
+    await expect(page.getByRole('button', { name: /Cash, exact.*€12.50/ })).toBeEnabled()
+    for (const key of ['Enter', 'F1', 'Enter']) await page.keyboard.press(key)
+    await printer.printed(3)
+    expect(printer.sheets[1]?.lines.join()).toMatch(/19:30.*€12\.50.*Admits one person/)
+    expect(printer.sheets[2]?.lines.join()).toMatch(/19:30.*12,50 €.*Gilt einmal/)
+  })
+
+  await test.step('the user’s language comes back with them, and the books stay German', async () => {
+    await click('appearance and sign-out')
+    await page.getByRole('menuitem', { name: 'Sign out' }).click()
+    await field('Benutzername').fill('juergen')
+    await field('Passwort').fill('leuchtturm-7')
+    await page.keyboard.press('Enter')
+    await page.getByRole('link', { name: 'Reports' }).click()
+    await page.getByRole('link', { name: 'Payment methods' }).click()
+    await expect(page.getByRole('row', { name: /Cash.*€25.00/ })).toBeVisible({ timeout: 30_000 })
+    await click('Export')
+    const download = page.waitForEvent('download')
+    await page.getByRole('menuitem', { name: 'Table as CSV' }).click()
+    expect(await readFile(await (await download).path(), 'utf8')).toContain('Bar;2;25,00;0,00;25,00')
+  })
+})

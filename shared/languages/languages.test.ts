@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest'
+import { daysNamed } from '../domain/day-words'
+import { sheetOf } from '../domain/report-sheet'
+import { readLocal } from '../domain/typed-time'
+import { catalogues } from './all'
+import { completed } from './compare'
+import { translatorOf } from './core-text'
+import { gapsIn } from './gaps'
+import { pretended } from './pretend'
+import { toEnglishFrom } from './typed'
+
+const { en, de } = catalogues
+
+describe('a language that lacks half of its words', () => {
+  const half = {
+    ...Object.fromEntries(Object.entries(de).filter(([name]) => name < 'm')),
+    zoomText: { ...de.zoomText, in: '' },
+  }
+
+  it('has each of them named, which fails the build', () => {
+    expect(gapsIn(catalogues)).toEqual([])
+    const gaps = gapsIn({ en, de, nl: { ...half, coreText: en.coreText } })
+    expect(gaps).toEqual(
+      expect.arrayContaining(['nl: ordersText.what.refund', 'nl: zoomText.in', 'nl: coreText.things.order']),
+    )
+    expect(gaps).not.toContain('nl: zoomText.out')
+  })
+
+  it('shows English in their place while somebody works on it', () => {
+    const { zoomText, ordersText } = completed(en, half)
+    expect([zoomText.in, zoomText.out, ordersText.title]).toEqual(['Zoom in', 'Verkleinern', 'Orders'])
+  })
+})
+
+it('writes German plurals, lists and money', () => {
+  expect([1, 1_200].map(de.counterText.seats)).toEqual(['1 Platz', '1.200 Plätze'])
+  expect(de.format.listOf(['T01', 'T02', 'T03'])).toBe('T01, T02 und T03')
+  expect(de.format.formatMoney(123_450, 'EUR')).toBe('1.234,50\u00a0€')
+})
+
+it('writes a German sheet with the symbol behind the amount', () => {
+  const about = {
+    currency: 'EUR',
+    timeZone: 'UTC',
+    when: '',
+    revision: 1,
+    at: '2026-12-25T10:00:00Z',
+    books: de,
+  }
+  const { sheet, data } = sheetOf({ ...about, name: 'by-method', rows: [['gift', 1, 12_50, 0, 12_50]] })
+  expect(sheet).toBe('Nach Zahlart')
+  expect(data[4]?.slice(0, 3)).toMatchObject([
+    { value: 'Geschenkkarte' },
+    { value: 1 },
+    { value: 12.5, format: '#,##0.00 [$€];-#,##0.00 [$€]' },
+  ])
+})
+
+it.each([
+  ['26.12. 19:00', '2026-12-26T19:00'],
+  ['Mi 3. März 2027, 19:30', '2027-03-03T19:30'],
+  ['Sa., 2. Okt. um 20 Uhr', '2027-10-02T20:00'],
+  ['5. Sept. 2027 18:00', '2027-09-05T18:00'],
+  ['morgen 19.30 Uhr', '2026-12-26T19:30'],
+  ['Dienstag 20:00', '2026-12-29T20:00'],
+  ['1 May 7pm', '2027-05-01T19:00'],
+])('reads %s on a German screen', (typed, local) => {
+  expect(readLocal(toEnglishFrom(de)(typed), '2026-12-25T10:00')).toBe(local)
+})
+
+it('finds events by German days', () => {
+  const days = daysNamed('so Samstag', Date.parse('2026-12-25'), 'UTC')
+  expect(days?.rest).toBe('so')
+  expect(['2026-12-26', '2026-12-27'].map(start => days?.isOn({ start }))).toEqual([true, false])
+})
+
+it('translates the core’s sentences one by one, and leaves names and strangers alone', () => {
+  expect(
+    translatorOf(de.coreText.sentences)(
+      '/mnt/a $& b does not answer. etcdserver: too busy. It was called off.',
+    ),
+  ).toBe('/mnt/a $& b antwortet nicht. etcdserver: too busy. Es wurde abgebrochen.')
+})
+
+it('pretends texts that are 40 % longer, with the same keys', () => {
+  const { counterText, basketText } = pretended(en)
+  expect([counterText.tickets(12), basketText.putAsideKey]).toEqual(['12 tickets lön', 'Ctrl ↓'])
+})

@@ -25,6 +25,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 2, does: ['PageUp'] },
   { often: 2, does: ['b'] },
   { often: 1, does: ['w'] },
+  { often: 1, does: ['F1', 't'] },
   // Ways to pay.
   { often: 2, does: ['F1', 'F9', 'Enter'] },
   { often: 2, does: ['F1', 'F9', 'd'] },

@@ -86,6 +86,8 @@ function browserArguments(url: string, profile: string): string[] {
     `--user-data-dir=${profile}`,
     // Ties the window to its menu entry and icon.
     `--class=${programName}`,
+    // A Chromium without its language packs would tell the page that this computer speaks English.
+    `--accept-lang=${Intl.DateTimeFormat().resolvedOptions().locale}`,
     '--disable-features=Translate',
     '--no-first-run',
     '--no-default-browser-check',

@@ -15,15 +15,16 @@ async function startTill(): Promise<URL> {
   const ofNode = flags.filter(flag => flag.startsWith('--inspect'))
   const own = flags.filter(flag => !ofNode.includes(flag))
   const usual = ['--headless', '--nodes', '1', '--data-dir', join(project, 'out', 'dev-till')]
-  const script = [
-    ...ofNode,
-    '--import',
-    'tsx',
-    'electron/host.ts',
-    ...usual,
-    ...(own.length > 0 ? own : ['--demo']),
+  const script = [...ofNode, 'electron/host.ts', ...usual, ...(own.length > 0 ? own : ['--demo'])]
+  // A restart signs everybody out, which a changed word is not worth.
+  const watch = [
+    'node_modules/tsx/dist/cli.mjs',
+    'watch',
+    '--clear-screen=false',
+    '--exclude',
+    'shared/languages/**',
   ]
-  const till = spawn(process.execPath, ['--watch', '--watch-preserve-output', ...script], {
+  const till = spawn(process.execPath, [...watch, ...script], {
     cwd: project,
     stdio: ['ignore', 'pipe', 'inherit'],
   })

@@ -20,7 +20,10 @@ export async function layOutLinux(folder: string): Promise<void> {
     ...ownNode(),
     etcd: etcd.path,
     etcdutl: join(dirname(etcd.path), 'etcdutl'),
-    'LICENSE.etcd': firstFile(join(dirname(etcd.path), 'LICENSE'), '/usr/share/common-licenses/Apache-2.0'),
+    'LICENSE-etcd.txt': firstFile(
+      join(dirname(etcd.path), 'LICENSE'),
+      '/usr/share/common-licenses/Apache-2.0',
+    ),
   }
   for (const [name, path] of Object.entries(runtime))
     await cp(path, join(folder, runtimeFolder, name), { dereference: true })
@@ -43,7 +46,7 @@ function ownNode() {
     )
   const prefix = dirname(dirname(process.execPath))
   const licence = firstFile(join(prefix, 'LICENSE'), join(prefix, 'share/doc/nodejs/LICENSE'))
-  return { node: process.execPath, 'LICENSE.node': licence }
+  return { node: process.execPath, 'LICENSE-nodejs.txt': licence }
 }
 
 function firstFile(...paths: string[]): string {

@@ -1,9 +1,8 @@
-/** `npm run package [-- deb tar.gz zip] [--windows-node DIR]` writes the packages to `dist`. It runs on Linux. */
+/** `npm run package [-- deb tar.gz zip]` writes the packages to `dist`. It runs on Linux. */
 import { createHash } from 'node:crypto'
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import { version } from '../../package.json'
 import { programName } from '../installation'
 import { type Release, releaseFileName, thisPlatform } from '../installation/release'
@@ -25,15 +24,11 @@ async function pack(name: string, folder: string, make: (folder: string, file: s
 }
 
 async function packAll(work: string): Promise<void> {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: { 'windows-node': { type: 'string' } },
-  })
+  const asked = process.argv.slice(2)
   if (process.platform !== 'linux')
     throw new Error('These packages are made on Linux. Elsewhere, use electron-builder.')
-  if (positionals.some(kind => !kinds.includes(kind)))
-    throw new Error(`The packages are ${kinds.join(', ')}.`)
-  const wants = (kind: string) => positionals.length === 0 || positionals.includes(kind)
+  if (asked.some(kind => !kinds.includes(kind))) throw new Error(`The packages are ${kinds.join(', ')}.`)
+  const wants = (kind: string) => asked.length === 0 || asked.includes(kind)
   const [linux, windows] = [join(work, 'linux', programName), join(work, 'windows', programName)]
   const archives: Release['archives'] = {}
   await mkdir(dist, { recursive: true })
@@ -46,7 +41,7 @@ async function packAll(work: string): Promise<void> {
     )
   if (wants('deb')) await pack(`${programName}_${version}_${debianArch}.deb`, linux, makeDeb)
   if (wants('zip')) {
-    await layOutWindows(windows, values['windows-node'])
+    await layOutWindows(windows)
     archives['win32-x64'] = await pack(`${programName}-${version}-windows-x64.zip`, windows, makeZip)
   }
   await writeFile(join(dist, 'SHA256SUMS'), sums.join(''))

@@ -5,36 +5,44 @@ import { runTool } from '../cluster/local/obtain/run-tool'
 import { runtimeFolder } from '../installation'
 import { copyApplication, inProject } from './application'
 
-const nodeVersion = '22.22.2'
+/** What is taken from conda-forge, and where it goes. */
+const fetched = [
+  { name: 'nodejs', version: '22.22.2', files: ['node.exe'], licence: 'LICENSE', into: runtimeFolder },
+  // The password library needs Microsoft's C runtime. A fresh Windows lacks it, and installing it takes an administrator.
+  {
+    name: 'vc14_runtime',
+    version: '14',
+    files: ['vcruntime140.dll', 'vcruntime140_1.dll'],
+    licence: 'LICENSE.TXT',
+    into: 'node_modules/@node-rs/argon2-win32-x64-msvc',
+  },
+]
 
-/**
- * Fills `folder` with everything that a Windows computer needs, except etcd, which the first start downloads.
- * @param nodeFolder an unpacked Node for Windows; without it, micromamba fetches conda-forge's
- */
-export async function layOutWindows(folder: string, nodeFolder?: string): Promise<void> {
-  const from = nodeFolder ?? (await fetchNode(`${folder}-node`))
-  await cp(join(from, 'node.exe'), join(folder, runtimeFolder, 'node.exe'), { dereference: true })
-  await cp(join(from, 'LICENSE'), join(folder, runtimeFolder, 'LICENSE.node'), { dereference: true })
+/** Fills `folder` with everything that a Windows computer needs, except etcd, which the first start downloads. */
+export async function layOutWindows(folder: string): Promise<void> {
+  const from = `${folder}-fetched`
+  const source = ['--override-channels', '-c', 'conda-forge', '--platform', 'win-64', '--no-deps']
+  const wanted = fetched.map(({ name, version }) => `${name}=${version}`)
+  await runTool('micromamba', ['create', '-y', '-p', from, ...source, ...wanted]).catch(cause => {
+    throw new Error(`The zip needs micromamba, which fetches Node for Windows: ${cause.message}.`, { cause })
+  })
   await copyApplication(folder, 'win32', 'x64')
+  for (const { name, files, licence, into } of fetched) {
+    for (const file of files) await cp(join(from, file), join(folder, into, file), { dereference: true })
+    await cp(
+      join(await cacheOf(name, from), 'info/licenses', licence),
+      join(folder, into, `LICENSE-${name}.txt`),
+    )
+  }
   await cp(inProject('resources/package/windows'), folder, { recursive: true })
   await cp(inProject('resources/icons/icon.ico'), join(folder, 'icon.ico'))
 }
 
-async function fetchNode(into: string): Promise<string> {
-  const source = ['--override-channels', '-c', 'conda-forge', '--platform', 'win-64']
-  await runTool('micromamba', ['create', '-y', '-p', into, ...source, `nodejs=${nodeVersion}`]).catch(
-    cause => {
-      throw new Error(
-        `${cause.message}. Install micromamba, or name a Node for Windows with --windows-node.`,
-        { cause },
-      )
-    },
-  )
-  // Conda keeps a package's licence in its cache, not among the installed files.
-  const [record = ''] = (await readdir(join(into, 'conda-meta'))).filter(name => name.startsWith('nodejs-'))
-  const cache = JSON.parse(await readFile(join(into, 'conda-meta', record), 'utf8')).extracted_package_dir
-  await cp(join(cache, 'info/licenses/LICENSE'), join(into, 'LICENSE'))
-  return into
+/** Conda keeps a package's licence in its cache, not among the installed files. */
+async function cacheOf(name: string, environment: string): Promise<string> {
+  const records = join(environment, 'conda-meta')
+  const record = (await readdir(records)).find(file => file.startsWith(`${name}-`)) ?? ''
+  return JSON.parse(await readFile(join(records, record), 'utf8')).extracted_package_dir
 }
 
 export async function makeZip(folder: string, file: string): Promise<void> {

@@ -37,20 +37,8 @@ export function App() {
     <CSPProvider disableStyleElements>
       <Router hook={useHashAddress}>
         <ErrorBoundary>{hasAccess() ? <Gate /> : <WrongAddress why="noKey" />}</ErrorBoundary>
-        <Closing />
       </Router>
     </CSPProvider>
-  )
-}
-
-function Closing() {
-  const tills = useTerminal(state => state.status?.closing)
-  return (
-    tills && (
-      <Suspense>
-        <ClosingQuestion tills={tills} />
-      </Suspense>
-    )
   )
 }
 
@@ -63,6 +51,13 @@ function Gate() {
   const welcome = useTerminal(state => state.welcome)
 
   if (isForeign) return <WrongAddress why="foreignKey" />
+  // It stands alone, so that no field behind it takes the focus.
+  if (status?.closing)
+    return (
+      <Suspense>
+        <ClosingQuestion tills={status.closing} />
+      </Suspense>
+    )
   if (session.status === 'signed-in' && welcome) return <Shell user={session.user} />
   if (!welcome || session.status === 'unknown') {
     if (connecting && !status) return <Connecting />

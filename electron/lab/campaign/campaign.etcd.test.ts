@@ -22,7 +22,7 @@ const short = {
 const shortMs = 240_000
 
 /** The last release but one in docs/FORMATS.md. */
-const releaseBefore = 'f98c5d3'
+const releaseBefore = 'e1cb059'
 
 async function toldRun(seed: number): Promise<CampaignResult> {
   const beside = hasCommit(releaseBefore) ? releaseBefore : undefined

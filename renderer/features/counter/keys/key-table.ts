@@ -56,7 +56,7 @@ const canChoose = (now: Situation) => canChange(now) && now.house !== 'none'
 
 /**
  * Every key of the counter, once: what it does, in which words, and when it applies. The keyboard, the sheet of keys
- * and the command palette all read this table; a new key is a row here, its words in `text.ts`, and an entry in
+ * and the command palette all read this table; a new key is a row here, its words in each language, and an entry in
  * `commands.ts`.
  */
 export const keyTable = [

@@ -23,7 +23,7 @@ const mayImport = {
     'electron/replica',
     'electron/warehouse',
   ],
-  // It reads the reports to compare them, and takes none of their arithmetic.
+  // The book-keeper reads the reports to compare them, but uses none of their arithmetic.
   'electron/book-keeper': [
     'electron/cluster',
     'electron/keyspace',
@@ -33,7 +33,7 @@ const mayImport = {
     'electron/warehouse/summary/workbook.ts',
   ],
   'electron/demo': ['electron/cluster', 'electron/keyspace', 'electron/services', 'resources/demo'],
-  // Reports are read as they are: a service between router and warehouse would have nothing to do.
+  // The router reads reports straight from the warehouse: a service between them would have nothing to do.
   'electron/router': [
     'electron/services',
     'electron/replica',
@@ -51,7 +51,7 @@ const mayImport = {
     'electron/services',
     'electron/warehouse',
   ],
-  // How the cluster is reached is said on the command line.
+  // Hosting parses the command line, which includes the flags for reaching the cluster.
   'electron/hosting': [
     'electron/installation',
     'electron/app',
@@ -112,7 +112,7 @@ const mayImport = {
   'renderer/seat-plan': [],
   'renderer/stores': ['renderer/seat-plan', 'renderer/transport'],
   'renderer/seat-map': ['renderer/seat-plan', 'renderer/stores', 'renderer/ui'],
-  // A till draws nothing: of `ui` it takes words only.
+  // `renderer/till` draws nothing, so it imports only texts and date formats from `ui`.
   'renderer/till': [
     'renderer/seat-plan',
     'renderer/stores',
@@ -141,13 +141,13 @@ const mayImport = {
   'renderer/testing': ['renderer/'],
 }
 
-/** Packages that belong to one part alone, by name. */
+/** Packages that only the listed parts may import. */
 const packageHomes = {
   electron: ['electron/main.ts', 'electron/preload.ts', 'electron/desktop'],
-  // A bench measures ours beside the bare client; a campaign's witness reads a bare watch, and its faults administer.
-  // Tests make users, which the application never does.
+  // Benches compare our client with plain etcd3. The campaign uses it for its witness's watch and for faults that
+  // administer the cluster. Tests create etcd users, which the application never does.
   etcd3: ['electron/cluster', 'electron/lab/bench', 'electron/lab/campaign', 'electron/testing'],
-  // A bench repeats what was sold until its copy has millions of tickets: no store writes that.
+  // A bench duplicates sales until its reporting copy has millions of tickets. The store has no such operation.
   '@duckdb': ['electron/warehouse', 'electron/lab/bench'],
   ws: ['electron/browser-host', 'electron/router', 'electron/testing'],
   'pino(-roll)?': [
@@ -161,7 +161,7 @@ const packageHomes = {
 }
 
 const test = '\\.test\\.tsx?$'
-/** A folder's whole content, or one file. */
+/** Returns a pattern that matches everything in a folder, or one file. */
 const pattern = path => `^${path.replaceAll('.', '\\.')}${/(\.tsx?|\/)$/.test(path) ? '' : '/'}`
 
 const layers = Object.entries(mayImport).map(([layer, allowed]) => ({
@@ -170,7 +170,7 @@ const layers = Object.entries(mayImport).map(([layer, allowed]) => ({
   from: { path: pattern(layer), pathNot: test },
   to: {
     path: '^(electron|renderer|e2e|resources)/',
-    // The type of what is handed in for logging may be named anywhere; that it is a type alone is a rule of its own.
+    // Every part may import the logger's type. A separate rule checks that it imports only the type.
     pathNot: [layer, ...allowed].map(pattern).concat('^electron/logging/log\\.ts$'),
   },
 }))

@@ -9,7 +9,7 @@ const configuration: Configuration = {
   directories: { output: 'dist', buildResources: 'resources/icons' },
   // `out` also holds types and reports of the tests.
   files: ['package.json', 'out/main/**/*', 'out/preload/**/*', 'out/renderer/**/*', '!**/*.{map,ts,mts,cts}'],
-  // A native library is loaded by the system, which cannot look into an archive.
+  // The operating system loads native libraries, and cannot read them from an archive.
   asarUnpack: [
     'node_modules/@duckdb/node-bindings*/**/*',
     'node_modules/@node-rs/**/*',
@@ -44,7 +44,7 @@ const configuration: Configuration = {
     category: 'public.app-category.business',
     icon: 'icon.icns',
   },
-  // A Debian package names a home; whoever publishes the project puts theirs.
+  // A Debian package needs a homepage. Replace this one when you publish the project.
   extraMetadata: { homepage: 'https://ticketcd.example/box-office' },
 }
 

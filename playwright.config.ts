@@ -13,22 +13,22 @@ export default defineConfig({
   testDir: './e2e',
   testMatch: '**/*.spec.ts',
   outputDir: './test-results',
-  // Each starts three etcd processes and a Chromium, and waits half of its time for a hand that types as people do.
+  // Each worker starts three etcd processes and a Chromium, and spends half its time typing at human speed.
   workers: 2,
   timeout: 60_000,
   expect: {
     timeout: 10_000,
     toHaveScreenshot: {
-      // Letters are drawn otherwise on each system: one set of pictures each, where somebody made one.
+      // Each platform renders text differently, so each has its own screenshots, if any were recorded there.
       pathTemplate: '{testDir}/looks/{platform}/{arg}{ext}',
       animations: 'disabled',
-      // A figure that is renewed every second is 0.04 % of a window; a button four pixels taller moves 1 % or more.
+      // A figure that updates every second covers 0.04 % of a window; a button four pixels taller changes 1 % or more.
       maxDiffPixelRatio: 0.005,
     },
   },
   forbidOnly: process.env.CI !== undefined,
   reporter: 'list',
-  // Recording takes a third of a story's time: only the second try is, which `npm test` gives to what fails.
+  // Tracing takes a third of a test's time, so only retries are traced. `npm test` retries a failed test once.
   use: { trace: 'on-first-retry' },
   projects: [
     { name: 'browser-host', metadata: { host: 'browser' } },

@@ -1,16 +1,17 @@
 import { defineConfig } from 'vitest/config'
 
 /**
- * What starts processes, cuts lines and waits for elections gets a second try where a machine is shared with strangers.
- * The reporter names it; at a desk there is none.
+ * Tests that start processes, cut connections and wait for elections get one retry on CI, whose machines are shared.
+ * The reporter names retried tests. Local runs have no retry.
  */
 const retry = process.env.CI ? 1 : 0
 
 /**
- * `unit` needs nothing but Node; `etcd` runs against real etcd processes, one single-node cluster a worker
- * (electron/testing/worker-cluster.ts); `campaign` does, too, and has the machine to itself, since too little happens in
- * one on a busy machine; `built` starts what was built, and builds it first. The suffix of a test file, or its folder,
- * says which it is.
+ * A test file's suffix or folder decides its project:
+ * - `unit` needs only Node.
+ * - `etcd` runs against real etcd processes, one single-node cluster per worker (electron/testing/worker-cluster.ts).
+ * - `campaign` also uses real etcd. It runs alone, because a campaign gets too little done on a busy machine.
+ * - `built` builds the application, then starts that build.
  */
 const campaign = 'electron/lab/campaign/**/*.etcd.test.ts'
 
@@ -32,14 +33,14 @@ export default defineConfig({
           name: 'etcd',
           include: ['electron/**/*.etcd.test.ts'],
           exclude: [campaign, '**/node_modules/**'],
-          // The application's modules are read once a worker, and its node is started once.
+          // Each worker loads the application's modules once, and starts its etcd node once.
           isolate: false,
           globalSetup: 'electron/testing/clusters-folder.ts',
           setupFiles: 'electron/testing/etcd-file.ts',
-          // Most of their time they wait: for a lease, a deadline, a process.
+          // These tests mostly wait for a lease, a deadline or a process.
           maxWorkers: 3,
           sequence: { groupOrder: 1 },
-          // What comes by the watch takes milliseconds, and on a busy machine seconds.
+          // A watch delivers a change in milliseconds, but can take seconds on a busy machine.
           expect: { poll: { timeout: 15_000 } },
           testTimeout: 60_000,
           hookTimeout: 60_000,

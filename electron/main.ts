@@ -24,7 +24,7 @@ let ending = false
 /** Ends what this process has started so far. */
 let close = async () => {}
 let forgetDocuments = () => {}
-/** Whoever quits otherwise, such as the system, is not asked. */
+/** Only closing the last window may ask for confirmation. Other ways to quit, such as a system shutdown, do not. */
 let lastWindowClosed = () => app.quit()
 
 /** The desktop host: the application in Electron. */
@@ -35,7 +35,7 @@ async function run(flags: Flags): Promise<void> {
   return runOwned(flags, launched)
 }
 
-/** This process is the application. */
+/** Runs the application in this process, which owns the data folder. */
 async function runOwned(flags: Flags, launched: Launch): Promise<void> {
   const { dataDir } = flags
   const { log } = launched
@@ -58,7 +58,7 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
   await terminal.ready
 }
 
-/** A browser host is the application: this process only opens a window on it. */
+/** A browser host already runs the application, so this process only opens a window on it. */
 async function showRunning({ dataDir }: Flags, { address, pid }: RunRecord): Promise<void> {
   if (address === undefined)
     throw new Error(`Process ${pid} is already using ${dataDir}: use its window, or close it.`)
@@ -71,8 +71,8 @@ async function showRunning({ dataDir }: Flags, { address, pid }: RunRecord): Pro
 }
 
 /**
- * Opens the first window, and others when they are asked for: by the menu, or by a second start.
- * @returns how to open another one
+ * Opens the first window, and another whenever the menu or a second start asks for one.
+ * @returns a function that opens another window
  */
 function openWindows(options: WindowOptions): () => void {
   const open = () => void openWindow(options)
@@ -91,7 +91,7 @@ function tell(error: unknown): void {
 }
 
 function fail(error: unknown): void {
-  // What is cut off by the end fails, and nobody has to hear of it.
+  // Shutting down makes unfinished work fail. The user need not see those errors.
   if (ending) return
   tell(error)
   app.quit()
@@ -100,7 +100,7 @@ function fail(error: unknown): void {
 app.enableSandbox()
 protocol.registerSchemesAsPrivileged([PAGE_SCHEME])
 app.on('window-all-closed', () => lastWindowClosed())
-// Electron would exit in the middle of a sale: what runs is ended first.
+// Close the terminal first, or Electron could exit in the middle of a sale.
 app.once('will-quit', event => {
   event.preventDefault()
   ending = true
@@ -112,7 +112,7 @@ app.once('will-quit', event => {
 try {
   const flags = parseFlags(process.argv.slice(1), 'ignored')
   keepUserDataIn(flags.dataDir)
-  // The first one opens a window for us.
+  // If another instance has the lock, that instance opens a new window.
   if (!app.requestSingleInstanceLock()) app.quit()
   else run(flags).catch(error => fail(startFailure(flags.dataDir, error)))
 } catch (error) {

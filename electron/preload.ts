@@ -6,7 +6,7 @@ declare const window: {
   postMessage(message: string, targetOrigin: string, transfer: readonly unknown[]): void
 }
 
-// A port can cross to the page only by a message of its window.
+// Only `window.postMessage` can transfer a port to the page.
 ipcRenderer.on('ticketcd:port', ({ ports }) => {
   window.postMessage('ticketcd:port', window.location.origin, ports)
 })
@@ -14,6 +14,6 @@ ipcRenderer.on('ticketcd:port', ({ ports }) => {
 contextBridge.exposeInMainWorld('ticketcd', {
   /** Answered by a message `ticketcd:port` to the window, with one MessagePort. */
   requestPort: () => ipcRenderer.send('ticketcd:request-port'),
-  /** The page as a PDF, as it would be printed; undefined when none could be made, which the person was told. */
+  /** Returns the page as a PDF, as it would be printed. Undefined on failure, which the user has already been shown. */
   pageAsPdf: () => ipcRenderer.invoke('ticketcd:page-as-pdf'),
 })

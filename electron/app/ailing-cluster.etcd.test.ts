@@ -39,8 +39,8 @@ afterEach(async () => {
 const start = () => startApp({ endpoints: [node.endpoint] }, { namespace, dataDir })
 
 /**
- * What a till leaves that is killed when its sale is done and nobody has told it: seat 0 is sold, and the journal does not say
- * so. It holds seat 1.
+ * Leaves the state of a till that was killed after its sale was committed, but before the answer arrived: seat 0 is
+ * sold, and the journal does not record that. The till also holds seat 1.
  */
 async function leaveOpen() {
   await openSmallHouse(keys)
@@ -67,7 +67,7 @@ async function journal() {
     .map(line => JSON.parse(line))
 }
 
-/** Writes until etcd itself says that there is no more room, and forgets the past, as it does by itself after an hour. */
+/** Writes until etcd reports that it is full, then compacts the history, as etcd does by itself after an hour. */
 async function fill() {
   const text = 'x'.repeat(500_000)
   const writing = async () => {
@@ -78,7 +78,7 @@ async function fill() {
   await keys.compact(revision)
 }
 
-/** The first that a feed shows for which `is` holds. */
+/** Returns the feed's first item that satisfies `is`. */
 async function shown<T>(feed: AsyncIterable<T>, is: (item: T) => boolean): Promise<T> {
   for await (const item of feed) if (is(item)) return item
   throw new Error('the feed ended')
@@ -117,7 +117,7 @@ it('comes up on a full cluster, says so, and settles what its last life left as 
 })
 
 it('does not come up from a copy of its folder beside the original, also where neither can say that it runs', async () => {
-  // Twenty seconds of patience are one here.
+  // This clock runs fast: a wait of twenty seconds takes one.
   const clock = { ...systemClock, monotonic: () => 20 * systemClock.monotonic() }
   const own = { connection: keys, terminalId: 'T01', folder: 'till:/box-office', clock, log: quietLog }
   const original = await keepPresence({ ...own, lastLife: keptInMemory(), onBeat() {} })

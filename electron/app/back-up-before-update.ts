@@ -5,12 +5,12 @@ import type { Connection } from '../cluster/model'
 import { keptIn } from '../data-folder'
 import type { TerminalOptions } from './start-terminal'
 
-/** One for an update, and one for the way back from it. */
+/** One for an update, and one for its rollback. */
 const backupsKept = 2
 
 /**
- * Saves the till's own cluster before another version than the last one writes to it. Where that fails, the till sells all the
- * same, and its next start tries again.
+ * Backs up the till's own cluster before a different version of the application writes to it. If the backup fails, the
+ * till still sells, and tries again at its next start.
  */
 export async function backUpBeforeUpdate(
   connection: Connection,

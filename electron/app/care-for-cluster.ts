@@ -13,7 +13,7 @@ import type { Enrolled } from './join-cluster'
 import type { Running } from './running'
 import type { TerminalOptions } from './start-terminal'
 
-/** What keeps the cluster well, lets others into it, and says how it is. */
+/** Starts the services that maintain the cluster, admit other tills to it and report its health. */
 export function careForCluster(
   terminal: Enrolled & { house(): Welcome },
   options: TerminalOptions,
@@ -37,7 +37,7 @@ export function careForCluster(
   )
   const health = running.add(watchHealth({ connection, nameOf }))
   status.attach({ health, replica, terminalId })
-  // Who finds the cluster by the data folder, such as a command, is told when a node was replaced.
+  // Publish the new endpoints when a node is replaced: commands find the cluster through the data folder.
   let told = connection.endpoints
   running.atEnd(
     health.onChange(() => {

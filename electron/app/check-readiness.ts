@@ -10,7 +10,7 @@ import type { Enrolled } from './join-cluster'
 import type { Counter } from './open-counter'
 import type { Reports } from './start-reports'
 
-/** Looks at everything that has to be well before the doors open: whoever knows a domain gives its own checks. */
+/** Runs every check that must pass before the doors open. Each domain supplies its own checks. */
 export function checkReadiness(
   terminal: Enrolled & Counter & Reports & { cluster: ClusterPanel },
   status: StatusBoard,

@@ -42,7 +42,7 @@ it('lists what is missing, and keeps its places, when the nodes of a till that r
     await rm(dataDir, { recursive: true })
     await cp(older, dataDir, { recursive: true })
     nodes = await startNodes()
-    // Nobody restored it: it is the same cluster, and knows less.
+    // This was no restore: the cluster keeps its identity, but has lost its latest changes.
     for await (const { sales } of await page.backups.missing())
       if (sales.length === 2) {
         expect(sales.map(({ number }) => number).sort()).toEqual(numbers)

@@ -3,7 +3,7 @@ import { keyspace } from '../keyspace'
 import type { StatusBoard } from '../services/terminal/status'
 import type { Enrolled } from './join-cluster'
 
-/** The demonstration house is the same everywhere, but for its dates. */
+/** A fixed seed makes the demonstration house the same everywhere, except for its dates. */
 const seed = 1
 
 /**
@@ -14,7 +14,7 @@ export async function fillWithDemo(
   { connection, replica, clock, log }: Enrolled,
   status: StatusBoard,
 ): Promise<number> {
-  // Its texts and seat plans are needed once in the life of a cluster.
+  // Loaded on demand: a cluster needs the demo's texts and seat plans only once.
   const { loadDemo } = await import('../demo')
   const onProgress = (sentence: string) => status.starting(sentence)
   const loaded = await loadDemo({ connection, now: clock.now(), seed, log, onProgress })

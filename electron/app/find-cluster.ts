@@ -4,19 +4,19 @@ import type { StatusBoard } from '../services/terminal/status'
 import type { AppOptions } from '.'
 import type { Running } from './running'
 
-/** Where the cluster is that this terminal uses. */
+/** The cluster that this terminal uses. */
 export interface FoundCluster {
   endpoints: readonly string[]
-  /** The nodes, where this application runs them. */
+  /** The nodes, if this application runs them. */
   nodes?: RestartableCluster
-  /** What a node is called, by its endpoint. */
+  /** Returns the name of the node at this endpoint. */
   nameOf(endpoint: string): string
 }
 
-/** etcd's client takes 0.3 s to load: it does so while the nodes start, not before. */
+/** etcd's client takes 0.3 s to load, so it is loaded while the nodes start, not before. */
 export const loadClient = () => import('../cluster/connection')
 
-/** The cluster that a start names, or else the one of this computer, which is started. */
+/** Returns the cluster at the given endpoints. Without endpoints, starts this computer's own cluster. */
 export async function findCluster(
   { dataDir, endpoints, nodes: count = 3, log }: AppOptions,
   status: StatusBoard,

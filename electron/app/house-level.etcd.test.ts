@@ -20,7 +20,7 @@ const valuesOf = async (prefix: string) =>
 const versionsOf = async (prefix: string) => (await valuesOf(prefix)).map(versionOf)
 const write = (key: string, text: string) => house.keys.txn({ compare: [], success: [put(key, text)] })
 const startTill = () => startApp(house.cluster, { namespace: house.namespace })
-/** As release 0.3.0 says that it runs. */
+/** Writes a presence key as release 0.3.0 does. */
 const olderTillStarts = () =>
   write('presence:T09', '{"v":1,"terminalId":"T09","folder":"x","clock":"2026-12-01T19:00:00Z","beat":0}')
 

@@ -10,17 +10,17 @@ import { beginLife, type Life } from './life'
 export interface AppOptions extends Partial<ClusterAccess> {
   /** This terminal's own folder; the caller has claimed it. */
   dataDir: string
-  /** Below it, what the terminal is in this cluster, apart from what it is in others; the data folder itself unless told. */
+  /** The subfolder of `dataDir` with the terminal's files for this cluster. Default: the data folder itself. */
   folder?: string | undefined
-  /** Who keeps the password of a cluster that an admin saves here. */
+  /** Protects the cluster password that an admin saves on this till. */
   secrets?: SecretKeeper | undefined
   /** Fill an empty cluster with the demonstration house. */
   demo?: boolean | undefined
   /** How many etcd processes the embedded cluster has. */
   nodes?: 1 | 3 | 5 | undefined
-  /** Somebody sees the page, and decides there what is done when the nodes of this computer do not start. */
+  /** A person is at the page, and can decide what to do if this computer's nodes do not start. */
   isAttended?: boolean | undefined
-  /** Told which cluster is used and how it is reached, whenever that changes. */
+  /** Called with the cluster's access details whenever they change. */
   onCluster?: ((access: ClusterAccess) => void) | undefined
   version: string
   log: Log
@@ -30,22 +30,22 @@ export interface AppOptions extends Partial<ClusterAccess> {
 /** One terminal, running. */
 export interface App {
   readonly router: AppRouter
-  /** @param drop ends the page's connection, when the terminal is started again: the page makes another one */
+  /** @param drop closes the page's connection when the terminal restarts; the page then reconnects */
   openPage(drop?: () => void): Page
   afterLastWindow: StatusBoard['afterLastWindow']
   /** Resolves when a person has confirmed that the application must end, or an update needs a restart. */
   readonly endWanted: Promise<'end' | 'restart'>
   /** The cluster's endpoints, as soon as they are known. */
   readonly endpoints: Promise<readonly string[]>
-  /** Settles when the terminal can sell; rejects with a sentence for a person when it never will. */
+  /** Resolves when the terminal can sell. Rejects with a message for the user if the start fails for good. */
   readonly ready: Promise<void>
   close(): Promise<void>
 }
 
-/** The page that asks for the end gets its answer within this time. */
+/** Delays the shutdown, so that the page that asked for it still gets its answer. */
 const answerMs = 200
 
-/** Starts a terminal. Returns at once: a page may connect, and is told what is being done. */
+/** Starts a terminal. Returns at once, so that a page can connect and show the progress. */
 export function createApp(options: AppOptions): App {
   const { dataDir, secrets, log } = options
   const pages = new Set<() => void>()
@@ -58,7 +58,7 @@ export function createApp(options: AppOptions): App {
   let turn = Promise.resolve()
   let closed = false
 
-  /** What is saved by now goes before what the first start was told. */
+  /** Restarts the terminal. The saved cluster settings override the options of the first start. */
   const startAgain = async () => {
     const access = await accessInUse(dataDir, { endpoints: [] }, secrets)
     await life.close()
@@ -68,10 +68,10 @@ export function createApp(options: AppOptions): App {
       'the till starts again with its new settings',
     )
     life = beginLife({ ...options, ...unsaid, ...access, restart })
-    // Nothing that a page knows is true any more: it connects anew, and asks.
+    // The pages' state is now out of date: make them reconnect and load it again.
     for (const drop of [...pages]) drop()
   }
-  /** A life that ended for the next one was not the one that was waited for. */
+  /** Waits for `wanted` across restarts: if it fails because the terminal restarted, waits for it in the new life. */
   const ofLasting = async <T>(wanted: (life: Life) => Promise<T>): Promise<T> => {
     const begun = life
     try {

@@ -16,13 +16,13 @@ import { unlessAborted, untilReached } from './patience'
 import type { Running } from './running'
 import type { TerminalOptions } from './start-terminal'
 
-/** A terminal that has its place in the cluster: what all its parts are built on. */
+/** A terminal that is enrolled in the cluster. All its services are built on these parts. */
 export interface Enrolled extends TerminalParts {
-  /** Where the terminal keeps what it is in this cluster. */
+  /** The folder with the terminal's files for this cluster. */
   ownDir: string
 }
 
-/** Connects to the cluster, waiting for it where need be, takes this terminal's place in it and copies what it holds. */
+/** Connects to the cluster, waiting for it if necessary, enrols this terminal and loads the replica. */
 export async function joinCluster(options: TerminalOptions, running: Running): Promise<Enrolled> {
   const { cluster, access, clock, status, log, signal } = options
   const ownDir = join(options.dataDir, options.folder ?? '')
@@ -41,7 +41,7 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
   const replica = running.add(createReplica({ connection, log, now: () => clock.now() }))
 
   const folder = `${hostname()}:${ownDir}`
-  // Drawn only when a till joins another cluster, so that computers cloned before that get an id each.
+  // The folder id is created only when a till joins another cluster, so computers cloned earlier each get their own.
   const dataFolder = cluster.nodes
     ? { folder }
     : { folder, folderId: await keptIn(options.dataDir).folderId() }

@@ -16,19 +16,19 @@ import { startTerminal, type TerminalOptions } from './start-terminal'
 export interface Life {
   readonly status: StatusBoard
   readonly access: Access
-  /** Undefined while it comes up. */
+  /** Undefined while the terminal starts. */
   services(): Services | undefined
-  /** Only where the nodes of this computer did not start, and somebody is there to decide. */
+  /** Defined only if this computer's nodes did not start and a person is there to decide what to do. */
   rescue(): Rescue | undefined
   readonly endpoints: Promise<readonly string[]>
   readonly ready: Promise<void>
   close(): Promise<void>
 }
 
-/** Somebody has to say what is done with the data that is there. */
+/** Failures after which a person must decide what happens to the existing data. */
 const needsDecision: readonly LocalClusterReason[] = ['not-started', 'data-lost']
 
-/** Where nobody sees the page that offers it. */
+/** Advice for a headless start, where nobody sees the rescue page. */
 const whatToDo = `Start the application without --headless to decide what is done, or restore a backup: ${cliCommand()} restore FILE.`
 
 export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>): Life {
@@ -50,11 +50,11 @@ export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>
     const { openRescue } = await import('./open-rescue')
     rescue = running.add(openRescue(options, clock))
     status.notStarted(failure.message)
-    // Whatever is decided begins another life.
+    // Every rescue action restarts the terminal, so this life only waits to be closed.
     return unlessAborted(new Promise<never>(() => {}), closing.signal)
   })
   const endpoints = cluster.then(found => found.endpoints)
-  // Whoever waits for them hears of a failure.
+  // Callers that await `endpoints` get the failure, so it is ignored here.
   endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})
   const ready = cluster.then(async found => {
     const parts = { clock, status, access, cluster: found, signal: closing.signal }
@@ -63,7 +63,7 @@ export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>
   ready.catch((error: unknown) => {
     if (closing.signal.aborted) return
     log.error({ 'event.action': 'terminal-failed', err: error }, 'the till does not start')
-    // Where nobody else waits for it, its pages say why.
+    // Show the reason on the pages, because no caller may be awaiting `ready`.
     status.starting(error instanceof Error ? error.message : String(error))
   })
 
@@ -77,7 +77,7 @@ export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>
     async close() {
       closing.abort()
       services = undefined
-      // What still comes up fails at once without its connection, and is closed when it has.
+      // The first close drops the connection, so parts that are still starting fail at once. The second closes them.
       await running.close()
       await ready.catch(() => {})
       await running.close()

@@ -6,7 +6,10 @@ import type { Services } from '../router'
 import { type Access, createAccess } from '../services/access'
 import type { AppOptions } from '.'
 
-/** Which cluster the terminal uses: known, and open to change, also while that keeps it out. */
+/**
+ * Opens the service that shows and changes which cluster the terminal uses. It works even while that cluster refuses
+ * the terminal.
+ */
 export function openAccess(options: AppOptions, services: () => Services | undefined): Access {
   const { dataDir, folder = '', secrets = fileSecrets, log } = options
   const { endpoints = [], namespace = defaultNamespace, credentials, hosts } = options

@@ -18,7 +18,9 @@ import { untilReached, untilReachedOrMended } from './patience'
 import type { Running } from './running'
 import type { TerminalOptions } from './start-terminal'
 
-/** Everything that is done at a counter, and to what is sold there. What an earlier life left open is settled first. */
+/**
+ * Starts the services for selling and for handling sold orders. First settles the work that an earlier run left open.
+ */
 export async function openCounter(terminal: Enrolled, options: TerminalOptions, running: Running) {
   const { connection, replica, book, clock, log, ownDir: dataDir } = terminal
   const limits = () => ({

@@ -7,7 +7,7 @@ import type { Clock } from '../services/clock'
 import { journalName, lastSalesIn } from '../services/selling/journal'
 import type { AppOptions } from '.'
 
-/** The ways out for whoever is at a till whose nodes do not start. */
+/** Opens the recovery actions for a till whose nodes do not start. */
 export function openRescue(options: AppOptions, clock: Clock): Rescue {
   const { dataDir, folder = '', namespace = defaultNamespace, log } = options
   const ownDir = join(dataDir, folder)

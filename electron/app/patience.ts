@@ -3,7 +3,7 @@ import { untilAnswered } from '../cluster/until-answered'
 import type { Log } from '../logging/log'
 import type { StatusBoard } from '../services/terminal/status'
 
-/** What `promise` settles to; rejects when `signal` aborts first. */
+/** Settles like `promise`, but rejects if `signal` aborts first. */
 export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const abort = () => reject(signal.reason)
@@ -22,12 +22,12 @@ export function untilReached<T>(
   return untilAnswered(() => unlessAborted(work(), signal), { signal, onWait })
 }
 
-/** Between two looks whether a cluster was mended. */
+/** The pause between two tries while the cluster needs repair. */
 const mendedAgainMs = 500
 
 /**
- * Does `work` before the terminal is up, or, where the cluster has to be mended first, as soon as it is: only a till that is
- * up shows an admin what is wrong, and mends it.
+ * Runs `work` during the terminal's start. If the cluster needs repair first, the start goes on and `work` runs after
+ * the repair, because an admin can see and fix the problem only on a running till.
  */
 export function untilReachedOrMended(
   work: () => Promise<void>,

@@ -9,7 +9,7 @@ import { createApp } from '.'
 
 const soon = { timeout: 60_000, interval: 100 }
 
-/** A till of one node with somebody at it. */
+/** Starts an attended till with one node. */
 function startAttended(dataDir: string) {
   const app = createApp({ dataDir, nodes: 1, isAttended: true, version: '0.0.0-test', log })
   const page: TerminalClient = createRouterClient(app.router, { context: app.openPage() })

@@ -18,7 +18,7 @@ it('clears away at its start what a change of the cluster’s size left that was
   const before = connectTo(cluster.endpoints)
   const { peerUrl } = await cluster.addNode()
   await before.care.addLearner(peerUrl)
-  // One more, of which the cluster was not told.
+  // Another node, which is never registered as a member.
   await cluster.addNode()
   before.close()
   await cluster.stop()

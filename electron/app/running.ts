@@ -1,8 +1,8 @@
-/** What is running, in the order it was started; closed from its end. */
+/** The running parts. They are closed in the reverse order of their start. */
 export class Running {
   private readonly stops: (() => void | Promise<void>)[] = []
 
-  /** @returns the part itself, which ends with the rest */
+  /** @returns the same part, which will be closed with the others */
   add<Part extends { close(): void | Promise<void> }>(part: Part): Part {
     this.atEnd(() => part.close())
     return part

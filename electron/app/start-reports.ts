@@ -7,7 +7,7 @@ import { createWarehouse } from '../warehouse'
 import type { Enrolled } from './join-cluster'
 import type { Running } from './running'
 
-/** What is read from all that was sold: each has a process of its own, and the counter does not wait for it. */
+/** Starts the services that read all sales. They work in separate processes, so the counter does not wait for them. */
 export function startReports(terminal: Enrolled & { house(): Welcome }, running: Running) {
   const { connection, replica, terminalId, ownDir, log } = terminal
   const kept = keptIn(ownDir)

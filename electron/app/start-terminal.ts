@@ -30,7 +30,7 @@ export interface TerminalOptions extends AppOptions {
   restart(): void
 }
 
-/** Wires everything a terminal does, once; what it starts is added to what is running. */
+/** Wires all services of a terminal, once, and adds the parts that it starts to `running`. */
 export async function startTerminal(options: TerminalOptions, running: Running): Promise<Services> {
   const { status, access, clock, version, log } = options
   const terminal = await joinCluster(options, running)

@@ -46,7 +46,7 @@ it('reaches its cluster itself, whatever web proxy the computer has: to sell, re
   for await (const { phase } of await page.reports.state()) if (phase === 'live') break
   expect(proxy.asked).toBe(0)
 
-  // A client that was not told would ask it, and complain.
+  // A client with default settings does use the proxy, and logs an error.
   vi.spyOn(console, 'error').mockReturnValue()
   onTestFinished(() => void vi.restoreAllMocks())
   const other = new Etcd3({ hosts: endpoints[0] ?? '' })

@@ -2,7 +2,7 @@ import type { Welcome } from '#shared/contract/system'
 import { cliCommand } from '../installation'
 import { houseCharges, type ReplicaState, settingOf, venueOf } from '../replica'
 
-/** What a page is told before anybody signed in. Passwords stand here only for a cluster of demonstration data. */
+/** The data that a page gets before sign-in. It includes passwords only for a cluster of demonstration data. */
 export function welcomeOf(state: ReplicaState, terminal: { version: string; terminalId: string }): Welcome {
   const venue = venueOf(state)
   const demo = settingOf(state, 'demo')

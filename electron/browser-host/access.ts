@@ -2,26 +2,26 @@ import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypt
 import type { IncomingHttpHeaders } from 'node:http'
 import { hostProof } from '#shared/contract/host-proof'
 
-/** Why a request was turned away: the words of the log, never of the answer. */
+/** Why a request was denied. The reason goes into the log, never into the response. */
 export type Denial = 'wrong-host' | 'wrong-origin' | 'wrong-token'
 
-/** Who may talk to a browser host: pages it served itself, opened by whoever knows its token. */
+/** A browser host admits only pages that it served itself and that know its token. */
 export interface Access {
-  /** For anything that asks for a file: the page itself holds no secret. */
+  /** Checks a request for a file. It needs no token, because the page's files hold no secret. */
   toFiles(headers: IncomingHttpHeaders): Denial | undefined
-  /** For a WebSocket, which may do everything that the signed-in user may. */
+  /** Checks a request for a WebSocket, which may do everything that the signed-in user may. */
   toSocket(headers: IncomingHttpHeaders, token: string | null): Denial | undefined
-  /** Proves to a page that asks for it that the token is known here, without telling it. */
+  /** Answers a page's challenge: proves that this host knows the token, without revealing it. */
   proofFor(headers: IncomingHttpHeaders): string | undefined
 }
 
 /** 256 random bits. */
 export const newToken = () => randomBytes(32).toString('base64url')
 
-/** @param port where the host listens: a page of another program on this computer has another one. */
+/** @param port the host's port, which tells its pages from those of other programs on this computer */
 export function accessOn(port: number, token: string): Access {
   const hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`])
-  // A name that was made to point here (DNS rebinding) carries its own name in Host.
+  // Stops DNS rebinding: a request to a foreign name that resolves to this computer has that name in Host.
   const ourHost = ({ host }: IncomingHttpHeaders) => host !== undefined && hosts.has(host)
   const ourOrigin = ({ host, origin }: IncomingHttpHeaders) => origin === `http://${host}`
   return {
@@ -41,7 +41,7 @@ export function accessOn(port: number, token: string): Access {
   }
 }
 
-/** Compares in a time that says nothing about where the texts differ, nor about their lengths. */
+/** Compares in constant time, which reveals neither where the texts differ nor their lengths. */
 function sameText(left: string, right: string): boolean {
   const digest = (text: string) => createHash('sha256').update(text).digest()
   return timingSafeEqual(digest(left), digest(right))

@@ -261,7 +261,7 @@ describe('a connection to the router', () => {
 
   it('ends when the page falls silent', async () => {
     await host.close()
-    // So slow that a busy machine answers in time.
+    // The interval is long enough for a busy machine to answer in time.
     host = await start({ pingEveryMs: 300 })
     const silent = await dialed(undefined, { origin: origin(), autoPong: false })
     const cut = once(silent, 'close')

@@ -2,7 +2,7 @@ import { accessSync, constants, realpathSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { posix, win32 } from 'node:path'
 
-/** What finding a browser depends on; this machine unless told. */
+/** The facts about a machine that the search for a browser needs. Default: this machine. */
 export interface Machine {
   platform: NodeJS.Platform
   environment: NodeJS.ProcessEnv
@@ -15,7 +15,7 @@ export interface Machine {
 
 export interface Browser {
   path: string
-  /** A browser that Ubuntu's snap keeps in a box: it may write to one folder of its own only. */
+  /** Set for a browser that Ubuntu's snap confines: the only folder that it may write to. */
   boxedFolder?: string
 }
 

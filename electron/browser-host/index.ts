@@ -12,25 +12,25 @@ import { serveFiles } from './serve-files'
 import { serveSockets } from './serve-sockets'
 
 export interface BrowserHostOptions {
-  /** 0 draws a free one. */
+  /** 0 picks a free port. */
   port: number
-  /** What a page has to know to be let in; a new one unless told. */
+  /** The secret that a page needs to connect. Default: a new one. */
   token?: string | undefined
   files: PageFiles
   servePage(port: PagePort): void
   log: Log
-  /** A page that lets two pings pass in silence is cut. 30 s unless told. */
+  /** A page that has not answered a ping by the next one is disconnected. Default: 30 s. */
   pingEveryMs?: number
 }
 
 export interface BrowserHost {
-  /** What to open in a browser, token and all. */
+  /** The URL to open in a browser, including the token. */
   address: string
   pages: Pages
   close(): Promise<void>
 }
 
-/** The port asked for is not to be had; the message is a sentence. */
+/** The requested port is not available. The message is for the user. */
 export class PortTaken extends Error {
   override readonly name = 'PortTaken'
 }

@@ -1,8 +1,8 @@
 import type { WebSocket, WebSocketServer } from 'ws'
 
 /**
- * Ends sockets whose other end went away without a word, such as a page of a computer that fell asleep: one that did
- * not answer the last ping is cut. @returns what stops the pinging.
+ * Closes every socket that did not answer the last ping, such as that of a page whose computer fell asleep.
+ * @returns a function that stops the pinging
  */
 export function keepAlive(sockets: WebSocketServer, everyMs: number): () => void {
   const silent = new WeakSet<WebSocket>()

@@ -4,10 +4,10 @@ import { type BrowserHost, type BrowserHostOptions, PortTaken, startBrowserHost 
 type Options = Omit<BrowserHostOptions, 'port' | 'token'>
 
 /**
- * Starts at the address that this data folder had the last time, so that open pages find their till again, and what a
- * browser keeps by the page's port, such as the theme, is there.
+ * Starts the host at the address that this data folder used last. Open pages then find their till again, and the
+ * browser keeps the settings that it stores per port, such as the theme.
  *
- * @param port where to listen; 0 for the port of the last time, or a free one when there is none or it is taken now
+ * @param port where to listen; 0 for the last port, or for a free one if there is no last port or it is taken
  * @throws PortTaken
  */
 export async function startAtOwnAddress(
@@ -34,7 +34,7 @@ async function startAt(
     return await startBrowserHost({ ...options, port: last.port, token: last.token })
   } catch (error) {
     if (port !== 0 || !(error instanceof PortTaken)) throw error
-    // The token stays behind with the port: whoever has that now may have been shown it by a page that was loaded anew.
+    // Use a new token too: a reloaded page may have sent the old one to the program that now has the port.
     return startBrowserHost({ ...options, port: 0 })
   }
 }

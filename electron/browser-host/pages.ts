@@ -5,9 +5,9 @@ import type { WebSocketServer } from 'ws'
 export interface Pages {
   /** How many have connected so far. */
   readonly seen: number
-  /** Resolves when more than so many have connected. */
+  /** Resolves when more than `seen` pages have connected. */
   moreThan(seen: number): Promise<void>
-  /** Resolves when there has been no page for `forMs`: a page that is loaded again is away for a moment only. */
+  /** Resolves when no page has been connected for `forMs`. The delay gives a reloading page time to come back. */
   gone(forMs: number): Promise<void>
 }
 

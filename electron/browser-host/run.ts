@@ -41,7 +41,7 @@ function pageFolder(): string {
   return existsSync(beside) ? beside : join(import.meta.dirname, '..', '..', 'renderer')
 }
 
-/** This process is the application. */
+/** Runs the application in this process, which owns the data folder. */
 async function runOwned(flags: Flags, launched: Launch): Promise<number> {
   const { log, folder } = launched
   try {
@@ -75,7 +75,7 @@ async function runOwned(flags: Flags, launched: Launch): Promise<number> {
   }
 }
 
-/** Another process is the application: this one only opens a window on it. */
+/** Another process already runs the application, so this process only opens a window on it. */
 async function showRunning(flags: Flags, running: RunRecord): Promise<void> {
   if (running.address === undefined)
     throw new Error(
@@ -92,7 +92,7 @@ function announce(url: string, endpoints: readonly string[]): Promise<void> {
   return print(JSON.stringify({ url, endpoints }))
 }
 
-/** Resolves at the first signal to end; a second one ends the process at once, and etcd with it. */
+/** Resolves at the first termination signal. Repeating the signal ends the process at once, and etcd with it. */
 function signalled(): Promise<void> {
   return new Promise(resolve => {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => resolve())

@@ -5,7 +5,7 @@ import { SECURITY_HEADERS } from '../hosting/security-headers'
 import type { Log } from '../logging/log'
 import type { Access } from './access'
 
-/** Answers requests for the files of the page, and nothing else; to a page that asks, with the proof that this is its till. */
+/** Serves the page's files, and nothing else. If the page sends a challenge, adds the proof that this is its till. */
 export function serveFiles(files: PageFiles, access: Access, log: Log): RequestListener {
   return async (request, response) => {
     const { status, headers, body } = await answer(request)
@@ -20,7 +20,7 @@ export function serveFiles(files: PageFiles, access: Access, log: Log): RequestL
       return empty(403)
     }
     if (method !== 'GET' && method !== 'HEAD') return empty(405, { allow: 'GET, HEAD' })
-    // As it was sent, not decoded: a path is in the list of files, or there is nothing.
+    // The path is not decoded: it must match an entry in the list of files exactly.
     const address = url.split('?', 1)[0] ?? ''
     const file = await files.get(address)
     if (!file) return address === '/' ? beingReplaced : empty(404)
@@ -49,7 +49,7 @@ interface Answer {
   body: Buffer
 }
 
-/** A build takes its folder's old files away before it writes the new ones: the browser asks again by itself. */
+/** The response while a build has removed the old files and not yet written the new ones. The browser retries. */
 const beingReplaced: Answer = {
   status: 503,
   headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store', refresh: '1' },

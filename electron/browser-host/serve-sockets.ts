@@ -6,7 +6,7 @@ import type { PagePort } from '../router/serve'
 import { overWebSocket } from '../router/serve-web-socket'
 import type { Access } from './access'
 
-/** Turns upgrades of `/rpc` into pages that are served, and everything else away before a socket exists. */
+/** Accepts WebSocket upgrades of `/rpc` and serves their pages. Refuses all others before a WebSocket exists. */
 export function serveSockets(
   sockets: WebSocketServer,
   access: Access,
@@ -27,7 +27,7 @@ export function serveSockets(
       return refuse(socket, 403)
     }
     sockets.handleUpgrade(request, socket, head, connected => {
-      // Such as a message that is too large; ws closes the socket itself.
+      // For example, a message is too large. ws closes the socket itself.
       connected.on('error', error => {
         log.warn({ 'event.action': 'page-connection-failed', err: error }, 'a page’s connection failed')
       })
@@ -38,7 +38,7 @@ export function serveSockets(
 }
 
 function refuse(socket: Duplex, status: number): void {
-  // Whoever was turned away may be gone before it hears so.
+  // The client may disconnect before it gets the refusal.
   socket.on('error', () => socket.destroy())
   socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`)
 }

@@ -7,7 +7,7 @@ import { withCluster } from './cluster-access'
 import type { Command } from './command'
 import { fileOf } from './file-argument'
 
-/** `cli backup FILE`: everything the cluster has in one file, tried out. */
+/** `cli backup FILE`: saves the whole cluster to one file and verifies that file. */
 export const backupCommand: Command = {
   usage: 'FILE',
   help: `Saves the whole cluster to FILE, restores it to a temporary cluster and audits it there. Selling continues meanwhile. An

@@ -2,7 +2,7 @@ import { checkFigures, traced } from '../book-keeper'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'
 
-/** `cli check-figures`: the second book-keeper on a house's own data. */
+/** `cli check-figures`: has the book-keeper recompute a house's reports from its orders. */
 export const checkFiguresCommand: Command = {
   usage: '',
   help: `Works the reports out again from the orders alone, with other code, and names each figure that differs. The first

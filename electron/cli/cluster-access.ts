@@ -18,19 +18,19 @@ import { defaultNamespace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { CommandFailure, type Invocation } from './command'
 
-/** An application that was just started says where its cluster is within this time. */
+/** How long to wait for a starting application to publish its cluster's endpoints. */
 const startingMs = 60_000
 
 /**
- * Runs `work` on the cluster the flags name: its endpoints, the running application's, or the data folder's own,
- * which is then started before and stopped after.
+ * Runs `work` on the cluster that the flags select: the given or saved endpoints, the running application's cluster, or
+ * the data folder's own. The last is started for `work` and stopped afterwards.
  */
 export async function withCluster<T>(
   { flags, io }: Pick<Invocation, 'flags' | 'io'>,
   work: (connection: Connection, log: Log) => Promise<T>,
 ): Promise<T> {
   const { endpoints, dataDir } = flags
-  // What a person has to know is told in sentences.
+  // Log only errors: messages for the user go through `io`.
   const log = pino({ level: 'error' }, pino.destination(2))
   const onCluster = async (
     at: readonly string[],
@@ -47,7 +47,8 @@ export async function withCluster<T>(
 
   const running = await readRunning(dataDir)
   const saved = (await readAccess(dataDir))?.endpoints
-  // What an application was started with otherwise, its flags say, and so must ours.
+  // Use the saved access, unless the application was started with other endpoints. Then its credentials came from its
+  // flags, and this command needs those flags too.
   if (saved && (!running?.endpoints || isDeepStrictEqual(running.endpoints, saved)))
     return onCluster(saved, await accessInUse(dataDir, flags))
   const onRunning = ({ endpoints: at = [], namespace }: RunRecord) => onCluster(at, { namespace, ...flags })

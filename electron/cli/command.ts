@@ -3,7 +3,7 @@ import type { ClusterAccess } from '../cluster/access/model'
 
 /** Which cluster a command works on, and how it answers. */
 export interface CommonFlags extends ClusterAccess {
-  /** Whose cluster it is when there are no endpoints. */
+  /** The data folder whose cluster is used if no endpoints are given. */
   dataDir: string
   /** The last line of standard output is one JSON value. */
   json: boolean
@@ -16,7 +16,7 @@ export interface Invocation {
   values: Readonly<Record<string, string | boolean | undefined>>
   positionals: readonly string[]
   io: Io
-  /** Aborted by the first Ctrl+C: leave things in order and come back. */
+  /** Aborted by the first Ctrl+C. The command should then clean up and return. */
   signal: AbortSignal
 }
 
@@ -27,16 +27,16 @@ export interface Io {
 }
 
 export interface Command {
-  /** What stands after the name on its first line of help, such as `[--events N]`. */
+  /** The text after the command's name on the first line of its help, such as `[--events N]`. */
   usage: string
   /** The rest of its help: what it does, then its flags. */
   help: string
   options: NonNullable<ParseArgsConfig['options']>
-  /** @returns the exit status; 0 only when it did what it says. */
+  /** @returns the exit status; 0 only if the command succeeded */
   run(invocation: Invocation): Promise<number>
 }
 
-/** A failure to tell in one sentence, without a stack. 2: it was asked wrongly; 1: it could not be done. */
+/** A failure that is printed as one sentence, without a stack. Exit status 2: wrong usage; 1: the work failed. */
 export class CommandFailure extends Error {
   override readonly name = 'CommandFailure'
   constructor(

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { CommandFailure, type Invocation } from './command'
 
-/** @returns the one file that a command was given, as a whole path */
+/** @returns the absolute path of the command's single file argument */
 export function fileOf(command: string, { positionals }: Pick<Invocation, 'positionals'>): string {
   const [path, ...more] = positionals
   if (path === undefined || more.length > 0) throw new CommandFailure(`${command} takes one FILE.`, 2)

@@ -26,7 +26,7 @@ afterEach(() => rm(dataDir, { recursive: true, force: true }))
 
 const run = (...args: string[]) => answerOf(['new-password', ...args, '--data-dir', dataDir])
 
-/** The same as its user runs it: a process of its own. */
+/** Runs the command as a user does, in its own process. */
 async function runAlone(...args: string[]): Promise<Answer> {
   const script = join(import.meta.dirname, 'main.ts')
   const line = ['--import', 'tsx', script, 'new-password', ...args, '--data-dir', dataDir]
@@ -62,7 +62,7 @@ it('lets an admin in again while the till runs, and signs them out where they we
   )
   await again.session.signIn({ username: 'ines', password })
 
-  // The till's own trail goes on beside the command's.
+  // The till can still write to its audit trail after the command has written to a separate one.
   const jonas = { username: 'jonas', name: 'Jonas Weber', role: 'admin' as const, password: forgotten }
   await again.users.create({ operationId: newId(), ...jonas })
   const { status, err } = await run()

@@ -9,7 +9,7 @@ import { hashPassword } from '../services/users/passwords'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
 
-/** Its audit trail is its own: a till that runs meanwhile is the only one that writes its till's. */
+/** The command has its own audit trail: the till may be running, and must be the only writer of the till's trail. */
 const trailId = 'CLI'
 
 /** `cli new-password [USERNAME]`: how the owner of a data folder gets in when no admin can. */
@@ -45,7 +45,7 @@ function usernameOf({ positionals }: Invocation): string | undefined {
   return username
 }
 
-/** Everybody who may do everything, and can sign in. */
+/** Returns the admins who can sign in. */
 async function adminsOf(connection: Connection): Promise<User[]> {
   const admins: User[] = []
   for await (const { kvs } of connection.pages(keyspace.user.prefix()))
@@ -83,10 +83,10 @@ async function setPassword(connection: Connection, username: string, password: s
   )
 }
 
-/** Without letters and digits that look alike: it is read from one screen and typed at another. */
+/** Leaves out characters that look alike, because people read the password on one screen and type it at another. */
 const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
 
-/** Four groups of four letters: as many bits as anybody needs, and easily read out. */
+/** Four groups of four characters: strong enough, and easy to read out. */
 function drawPassword(): string {
   const group = () => Array.from({ length: 4 }, () => letters[randomInt(letters.length)]).join('')
   return [group(), group(), group(), group()].join('-')

@@ -1,12 +1,12 @@
 import { Presets, SingleBar } from 'cli-progress'
 
 export interface Progress {
-  /** `done` of the total, and the keys that are written by now. */
+  /** Shows how much of the total is `done`, and how many keys have been written. */
   update(done: number, keys: number): void
   close(): void
 }
 
-/** A progress bar on standard error where that is a terminal; nothing elsewhere. */
+/** Shows a progress bar on standard error, but only if that is a TTY. */
 export function showProgress(total: number): Progress {
   if (!process.stderr.isTTY) return { update: () => undefined, close: () => undefined }
   const bar = new SingleBar(

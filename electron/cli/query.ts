@@ -3,7 +3,7 @@ import { queryKeyspace } from '../services/admin/query'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'
 
-/** `cli query JSON`: what the keys say, now or at a revision. Hashes of passwords are never shown. */
+/** `cli query JSON`: prints keys and values, now or at a revision. Password hashes are never shown. */
 export const queryCommand: Command = {
   usage: 'JSON',
   help: `Prints the keys that match JSON, one JSON value per line; with --json, one value with all of them.

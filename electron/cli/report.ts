@@ -6,7 +6,7 @@ import { readNow } from '../warehouse/read-now'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
 
-/** `cli report NAME`: the rows of a report, so that other programs can have them. */
+/** `cli report NAME`: prints a report's rows for other programs to read. */
 export const reportCommand: Command = {
   usage: 'NAME [--from DAY --until DAY] [--event ID] [--type NAME] [--currency CODE]',
   help: `Reads the cluster and prints the rows of a report, one JSON object per line; with --json, one value with all rows and

@@ -17,7 +17,7 @@ import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
 import { fileOf } from './file-argument'
 
-/** `cli restore FILE`: a data folder's own cluster becomes what a backup says. */
+/** `cli restore FILE`: rebuilds a data folder's own cluster from a backup. */
 export const restoreCommand: Command = {
   usage: 'FILE',
   help: `Rebuilds the embedded cluster of the data folder from FILE, which \`cli backup\`, the application or etcdctl wrote. A folder
@@ -55,7 +55,7 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
   },
 }
 
-/** Tries the backup out, and makes it ready to take the cluster's place at its next start. */
+/** Verifies the backup, and prepares it to replace the cluster's data at the next start. */
 async function prepare(
   path: string,
   terminalId: string | undefined,

@@ -10,7 +10,7 @@ import { defaultDataDir } from '../data-folder/locations'
 import { cliCommand } from '../installation'
 import { type Command, CommandFailure, type CommonFlags, type Io } from './command'
 
-/** A command is only loaded when it is called: each starts as fast as if it were alone. */
+/** A command is loaded only when it is called, so the others do not slow its start. */
 export type Commands = Record<string, { summary: string; load(): Promise<Command> }>
 
 export const houseCommands: Commands = {
@@ -136,7 +136,7 @@ function commonFlags(values: Values): CommonFlags {
   }
 }
 
-/** What is told as a sentence; anything else is a bug and keeps its stack. */
+/** Converts an expected error to a one-sentence failure. Any other error is a bug and keeps its stack. */
 function asFailure(error: unknown): CommandFailure | undefined {
   if (error instanceof CommandFailure) return error
   if (error instanceof AccessFailure) return new CommandFailure(error.message, 2)

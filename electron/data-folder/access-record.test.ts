@@ -18,7 +18,7 @@ const access = {
   namespace: 'orpheum/',
   credentials: { authority: 'A', certificate: 'C', key: 'the key', username: 'till', password: 'secret' },
 }
-/** As a keyring does it: unreadable, and back again. */
+/** A fake keyring that encodes and decodes its texts. */
 const keyring: SecretKeeper = {
   keptBy: async () => 'system',
   seal: async text => Buffer.from(text).toString('base64'),

@@ -11,18 +11,18 @@ const accessRecord = z.looseObject({
   v: z.literal(1),
   endpoints: z.array(z.string()).min(1),
   namespace: z.string().optional(),
-  /** Below the data folder: what this terminal is in that cluster, apart from what it is in others. */
+  /** The subfolder of the data folder with this terminal's files for that cluster. */
   folder: z.string(),
   authority: z.string().optional(),
   certificate: z.string().optional(),
   username: z.string().optional(),
-  /** Where the computer that invited this till was ever found; undefined where no other till did. */
+  /** Every address at which the inviting computer has been found. Undefined if no till invited this one. */
   hosts: z.array(z.string()).optional(),
   /** The key and the password, as JSON. */
   secrets: z.looseObject({ keptBy: z.enum(['system', 'file']), sealed: z.string() }),
 })
 
-/** `access.json`: the cluster outside this computer that a terminal uses when its start names none. */
+/** `access.json`: the external cluster that a terminal uses when it is started without endpoints. */
 export type AccessRecord = z.infer<typeof accessRecord>
 
 const pathIn = (dataDir: string) => join(dataDir, 'access.json')
@@ -39,7 +39,7 @@ export async function readAccess(dataDir: string): Promise<AccessRecord | undefi
   }
 }
 
-/** Readable by the owner only, its secrets sealed where the computer can. */
+/** Writes `access.json`, readable by its owner only. The secrets are encrypted if the computer has a keyring. */
 export async function writeAccess(
   dataDir: string,
   { endpoints, namespace, hosts, credentials = {} }: ClusterAccess,
@@ -64,15 +64,15 @@ export function removeAccess(dataDir: string): Promise<void> {
   return rm(pathIn(dataDir), { force: true })
 }
 
-/** How a terminal reaches its cluster, and where below the data folder it keeps what it is there. */
+/** How a terminal reaches its cluster, and which subfolder of the data folder has its files for that cluster. */
 export interface AccessInUse extends ClusterAccess {
   folder: string
 }
 
 /**
- * What a start says, and where it names no cluster what the data folder does. Another address that is given at the start is
- * taken for another way to the same cluster.
- * @throws AccessFailure when the secrets cannot be opened here
+ * Returns the given access, or the saved access if no endpoints are given. Given endpoints count as another route to
+ * the saved cluster, so the terminal keeps its subfolder.
+ * @throws AccessFailure when the secrets cannot be decrypted here
  */
 export async function accessInUse(
   dataDir: string,

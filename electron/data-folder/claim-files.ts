@@ -7,7 +7,7 @@ import { readJsonFile, writeJsonFile } from '../files/json-file'
 
 const NUMBER = /^\d{8}$/
 
-/** `holder` is missing when the claim was given back, or cannot be read because the machine stopped meanwhile. */
+/** `holder` is missing if the claim was released, or if the machine stopped while writing it and left it unreadable. */
 export interface NumberedClaim {
   number: number
   holder?: ProcessIdentity | undefined
@@ -34,20 +34,20 @@ export class ClaimFiles {
     const number = (await this.numbers()).at(-1)
     if (number === undefined) return undefined
     const claim = await readJsonFile(this.path(number), claimFile).catch(unreadable)
-    // Gone between the two reads: then there is a higher one by now.
+    // If the file disappeared between the two reads, a higher claim exists by now.
     return claim === undefined ? this.highest() : { number, ...claim }
   }
 
-  /** Takes the folder by creating this number, complete from its first moment. @returns false when others have it. */
+  /** Claims the folder by creating this number's file atomically. @returns false if another process was first */
   async take(number: number, holder: ProcessIdentity): Promise<boolean> {
     if (!(await this.create(number, holder))) return false
     const mine = (await this.highest())?.number === number
-    // Since the caller looked, others may have come and gone and left a higher number: then ours never counted.
+    // Other processes may have left a higher number since the caller looked. In that case our claim never counted.
     await (mine ? this.removeBelow(number) : this.remove(number))
     return mine
   }
 
-  /** Leaves the claim in its place, without a holder: a removed one could be won twice. */
+  /** Clears the holder but keeps the file. If the file were removed, two processes could both win the folder. */
   giveBack(number: number): Promise<void> {
     return writeJsonFile(this.path(number), {})
   }

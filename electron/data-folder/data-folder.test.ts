@@ -29,7 +29,7 @@ async function taken(outcome: ClaimOutcome | Promise<ClaimOutcome>) {
   return claim
 }
 
-/** Leaves the claim of a process behind that has our pid, but not our start: one that ended long ago. */
+/** Writes the claim of a process that ended long ago: it has our pid, but another start time. */
 async function leaveStaleClaim(number = 3) {
   await mkdir(join(dataDir, 'claims'), { recursive: true })
   const holder = { pid: process.pid, startedAt: 'before the flood' }
@@ -145,7 +145,7 @@ describe('a claim on a data folder', () => {
     expect(await claims.take(12, slow)).toBe(false)
     expect(await claims.highest()).toEqual({ number: 13, holder: quick })
     await claims.giveBack(13)
-    // Still the highest: were it gone, one who saw it and one who did not could both win, with 14 and with 1.
+    // Claim 13 must stay. Otherwise a process that saw it could win with 14, and one that did not with 1.
     expect(await claims.highest()).toEqual({ number: 13 })
     expect(await claims.take(12, slow)).toBe(false)
     expect(await readdir(join(dataDir, 'claims'))).toEqual(['00000013'])
@@ -167,7 +167,7 @@ describe('a claim on a data folder', () => {
         new Promise<string>(resolve => child.stdout?.once('data', data => resolve(String(data).trim()))),
     )
     expect((await Promise.all(firstWords)).sort()).toEqual(['owned', 'taken', 'taken', 'taken'])
-    // Only the winner still waits; killed without a chance to give the folder back.
+    // Only the winner still runs. Kill it, so that it cannot release the folder.
     for (const { child } of children) child.kill('SIGKILL')
     await Promise.allSettled(children)
     await owned(claimDataFolder(dataDir, 'browser'))
@@ -193,7 +193,7 @@ describe('a data folder that cannot be used', () => {
   it.skipIf(process.platform === 'win32')('is told not to be writable', async () => {
     const closed = join(dataDir, 'closed')
     await mkdir(closed, { mode: 0o755 })
-    // Rights do not bind root, so root's turn is taken by a child that is nobody.
+    // Root ignores permissions, so under root the child process runs as the user `nobody`.
     const isRoot = process.getuid?.() === 0
     await chmod(dataDir, 0o755)
     await chmod(closed, 0o555)

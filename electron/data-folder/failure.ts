@@ -7,14 +7,14 @@ export class DataFolderFailure extends Error {
   override readonly name = 'DataFolderFailure'
 }
 
-/** What is wrong with the folder at `path`, from the file system's error. */
+/** Turns a file system error into a failure that says what is wrong with the folder at `path`. */
 export function dataFolderFailure(path: string, error: unknown): DataFolderFailure {
   return new DataFolderFailure(sentenceFor(path, reasonOf(error as NodeJS.ErrnoException)), { cause: error })
 }
 
 /**
- * What stopped a start: where that is the disk of its data folder, as a sentence, whichever file it was that could not be
- * written; anything else stays as it is.
+ * Turns a start-up error into a one-sentence failure if the data folder's disk or permissions caused it, for whichever
+ * file. Returns any other error unchanged.
  */
 export function startFailure(dataDir: string, error: unknown): unknown {
   const { code = '', path = '' } = (error ?? {}) as NodeJS.ErrnoException
@@ -24,8 +24,8 @@ export function startFailure(dataDir: string, error: unknown): unknown {
 }
 
 /**
- * Node makes a folder with those above it, and says "no such file" of a disk that takes none. The first one that is
- * missing, made alone, says why.
+ * Node's recursive mkdir reports "no such file" when the disk refuses new folders. Creating only the first missing
+ * folder gives the real error.
  */
 function reasonOf(error: NodeJS.ErrnoException): NodeJS.ErrnoException {
   const { code, syscall, path } = error
@@ -41,7 +41,7 @@ function reasonOf(error: NodeJS.ErrnoException): NodeJS.ErrnoException {
 }
 
 function sentenceFor(path: string, { code, message, syscall }: NodeJS.ErrnoException): string {
-  // What can be written but not linked is a file system without links, such as exFAT.
+  // If writing worked and linking failed, the file system has no hard links, as with exFAT.
   if (syscall === 'link')
     return `The data folder ${path} is on a file system that is not supported: choose another one with --data-dir.`
   switch (code) {

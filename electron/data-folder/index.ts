@@ -22,7 +22,7 @@ export { fileSecrets, type SecretKeeper } from './secrets'
 
 /** The folder is ours until `release`, or until this process ends. */
 export interface OwnedFolder {
-  /** Tells later starts, through `run.json`, where this one is found. */
+  /** Writes this process's addresses to `run.json`, where later starts look for them. */
   publish(where: Pick<RunRecord, 'address' | 'endpoints' | 'namespace'>): Promise<void>
   release(): Promise<void>
 }
@@ -34,8 +34,8 @@ export interface TakenFolder {
   outcome: 'taken'
   holder: ProcessIdentity
   /**
-   * Resolves as soon as the holder says where it is found, and also where its cluster is if that is wanted; or has
-   * ended; or has been silent for so long.
+   * Resolves with the holder's record once it has published its address, and also its endpoints if `wanted` asks for
+   * them. Resolves with `ended` if the holder ends, and with `silent` after `withinMs`.
    */
   found(withinMs: number, wanted?: 'address' | 'endpoints'): Promise<RunRecord | 'ended' | 'silent'>
 }
@@ -82,14 +82,14 @@ async function ownedFolder(
   return {
     publish(where) {
       record = { ...record, ...where }
-      // One after another: of two writes at once the older one might land last.
+      // Queue the writes: if two ran at once, the older one might finish last.
       written = written.catch(() => {}).then(() => writeRunRecord(dataDir, record))
       return written
     },
     async release() {
       await written.catch(() => {})
       await removeRunRecord(dataDir)
-      // A full disk does not take it: then the claim ends with this process.
+      // This write fails on a full disk. The claim then ends with this process.
       await giveBack().catch(() => {})
     },
   }

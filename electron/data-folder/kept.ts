@@ -8,8 +8,8 @@ import { readJsonFile, writeJsonFile } from '../files/json-file'
 import { DataFolderFailure } from './failure'
 
 /**
- * What a terminal keeps in its data folder for later starts, a file each. Reading gives undefined where nothing was kept
- * yet, and rejects with a SyntaxError or ZodError where a file cannot be understood, unless another thing is said.
+ * The values that a terminal stores in its data folder for later starts, one file each. Unless noted otherwise, `read`
+ * returns undefined if nothing is stored yet, and rejects with a SyntaxError or ZodError if the file is invalid.
  */
 export function keptIn(dataDir: string) {
   const terminalId = keptValue(join(dataDir, 'terminal.json'), 'terminalId', id)
@@ -18,7 +18,9 @@ export function keptIn(dataDir: string) {
     /** The id this terminal was enrolled under, such as `T03`. */
     terminalId: {
       ...terminalId,
-      /** @throws DataFolderFailure: a new id, silently drawn, would leave the old one's journal without an owner. */
+      /**
+       * @throws DataFolderFailure, because silently taking a new id would leave the old id's journal without an owner
+       */
       read: () =>
         terminalId.read().catch(cause => {
           throw new DataFolderFailure(
@@ -28,8 +30,8 @@ export function keptIn(dataDir: string) {
         }),
     },
     /**
-     * Tells this folder from every other one, whatever its computer is called. Drawn when somebody first asks: a computer that
-     * was copied before that is another till.
+     * Identifies this folder, whatever its computer is called. The id is created on first use, so a computer that was
+     * cloned before then becomes a separate till.
      */
     async folderId(): Promise<string> {
       const known = await folderId.read()
@@ -38,13 +40,13 @@ export function keptIn(dataDir: string) {
       await folderId.write(drawn)
       return drawn
     },
-    /** Which start of this terminal was the last: a copy of the folder knows an earlier one. */
+    /** The id of this terminal's last start. A copy of the folder has an earlier id. */
     lastLife: orNothing(keptValue(join(dataDir, 'life.json'), 'life', id)),
     /** The version of the application that last ran this folder's own cluster. */
     lastVersion: orNothing(keptValue(join(dataDir, 'version.json'), 'version', z.string())),
     /** The folder or address in which this till looks for a newer version. */
     updateSource: orNothing(keptValue(join(dataDir, 'update-source.json'), 'source', z.string().optional())),
-    /** What this terminal signs its tickets with, as base64 of PKCS #8. It never leaves this folder. */
+    /** The key that signs this terminal's tickets, as base64 of PKCS #8. It never leaves this folder. */
     ticketKey: keptValue(join(dataDir, 'ticket-key.json'), 'privateKey', z.string().min(1)),
     /** The cluster that was last compared with this terminal's journal. */
     clusterSeen: orNothing(keptValue(join(dataDir, 'cluster-seen.json'), 'clusterId', z.string())),
@@ -54,7 +56,7 @@ export function keptIn(dataDir: string) {
       'fillings',
       z.array(z.looseObject({ at: z.number(), usedBytes: z.number() })),
     ),
-    /** What happened to the cluster and to this terminal, and until when it surely ran. */
+    /** What happened to the cluster and to this terminal, and when the terminal was last known to be running. */
     diary: orNothing(
       keptRecord(
         join(dataDir, 'diary.json'),
@@ -70,18 +72,21 @@ export function keptIn(dataDir: string) {
         z.looseObject({ folder: z.string(), day: z.number().int() }),
       ),
     ),
-    /** Where the browser host was found the last time, and what a page has to know to be let in there. */
+    /** The browser host's last port, and the token that a page needs to connect to it. */
     browserHost: orNothing(
       keptRecord(
         join(dataDir, 'browser-host.json'),
         z.looseObject({
           port: z.number().int().min(1).max(65_535),
-          // Release 0.1.0 drew a new one at each start.
+          // Optional, because release 0.1.0 generated a new token at each start.
           token: z.string().min(32).optional(),
         }),
       ),
     ),
-    /** The tills on other computers that use the cluster of this one. Whoever has its authority's key can let anybody in. */
+    /**
+     * The tills on other computers that use this till's cluster. Anyone who has the certificate authority's key from
+     * this file can admit any client.
+     */
     invited: keptRecord(join(dataDir, 'invited.json'), invitedRecord),
   }
 }
@@ -97,7 +102,7 @@ function keptRecord<Shape extends z.ZodObject>(path: string, shape: Shape) {
   }
 }
 
-/** One value, below `field` of such a file. */
+/** A single value, stored under `field` in a `keptRecord` file. */
 function keptValue<Shape extends z.ZodType>(path: string, field: string, shape: Shape) {
   const record = keptRecord(path, z.looseObject({ [field]: shape }))
   return {
@@ -106,7 +111,7 @@ function keptValue<Shape extends z.ZodType>(path: string, field: string, shape: 
   }
 }
 
-/** For what is as good as never kept when it cannot be read: it is only looked at again, or written once more. */
+/** Treats an unreadable file as missing. For values whose loss only repeats a check or a write. */
 function orNothing<T, Kept extends { read(): Promise<T | undefined> }>(kept: Kept): Kept {
   return { ...kept, read: () => kept.read().catch(() => undefined) }
 }

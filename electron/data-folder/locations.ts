@@ -4,7 +4,7 @@ import { DataFolderFailure } from './failure'
 
 const APPLICATION = 'TickETCD Box Office'
 
-/** What the default folders depend on; this machine's unless told. */
+/** The facts about a machine that decide the default folders. Default: this machine. */
 export interface Surroundings {
   platform: NodeJS.Platform
   environment: NodeJS.ProcessEnv
@@ -13,7 +13,7 @@ export interface Surroundings {
 
 const here = (): Surroundings => ({ platform: process.platform, environment: process.env, home })
 
-/** The user's home folder. Where `HOME` is empty or relative, the system's list of users names it. */
+/** The user's home folder. If `HOME` is empty or relative, it comes from the system's user database. */
 function home(): string {
   for (const find of [homedir, () => userInfo().homedir]) {
     try {
@@ -43,7 +43,7 @@ export function defaultDataDir(at: Surroundings = here()): string {
   }
 }
 
-/** Where downloads are kept that can be had again, such as etcd: `TICKETCD_CACHE_DIR`, or the platform's cache. */
+/** The folder for replaceable downloads, such as etcd: `TICKETCD_CACHE_DIR`, or the platform's cache. */
 export function defaultCacheDir(at: Surroundings = here()): string {
   if (at.environment.TICKETCD_CACHE_DIR) return resolve(at.environment.TICKETCD_CACHE_DIR)
   switch (at.platform) {

@@ -3,7 +3,10 @@ import { z } from 'zod'
 import { readJsonFile, writtenByNewer } from '../files/json-file'
 import { DataFolderFailure } from './failure'
 
-/** A till would take these files for damaged, and replace them or advise to, if it only found that it cannot read them. */
+/**
+ * Without a version check, a till would take newer formats of these files for damage, and would replace the files or
+ * advise the user to.
+ */
 const irreplaceable = ['terminal.json', 'cluster.json', 'access.json', 'invited.json', 'ticket-key.json']
 const newer = z.object({ v: z.number().gt(1) })
 

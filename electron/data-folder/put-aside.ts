@@ -2,14 +2,14 @@ import { mkdir, readdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { syncFolder } from '../files/write-whole'
 
-/** What belongs to the application on this computer, and not to a house. */
+/** The files and folders that belong to the application on this computer, not to a house. */
 const ofApplication = ['claims', 'run.json', 'logs', 'browser-host.json', 'browser', 'desktop', 'window.json']
 const asidePrefix = 'house-until-'
 
 /**
- * Puts everything aside that a data folder has of its house, its backups too, so that another one can begin there. Nothing is
- * deleted.
- * @returns the folder where it is from now on
+ * Moves all of a house's files, including its backups, into a subfolder, so that a new house can start in the data
+ * folder. Nothing is deleted.
+ * @returns that subfolder
  */
 export async function putHouseAside(dataDir: string, at: Date): Promise<string> {
   const aside = join(dataDir, `${asidePrefix}${at.toISOString().slice(0, 19).replaceAll(':', '-')}`)

@@ -7,14 +7,14 @@ import { readJsonFile, writeJsonFile } from '../files/json-file'
 const runRecord = z.looseObject({
   v: z.literal(1),
   pid: z.number().int(),
-  /** The start of the process, as this machine tells it: a pid alone may be another program by now. */
+  /** The process's start time, as the system reports it. The pid alone may belong to another program by now. */
   startedAt: z.string(),
   host: z.enum(['browser', 'desktop']),
   /** Where a browser finds the application, with its token. The desktop host has none. */
   address: z.string().optional(),
   /** The cluster's client endpoints; missing until they are known. */
   endpoints: z.array(z.string()).optional(),
-  /** What stands before its keys there, where that was said. */
+  /** The prefix of the application's keys in the cluster, if one was given. */
   namespace: z.string().optional(),
 })
 
@@ -28,7 +28,7 @@ export function writeRunRecord(dataDir: string, record: RunRecord): Promise<void
   return writeJsonFile(pathIn(dataDir), record)
 }
 
-/** For the owner of the folder only. */
+/** Only the process that owns the folder may call this. */
 export function removeRunRecord(dataDir: string): Promise<void> {
   return rm(pathIn(dataDir), { force: true })
 }

@@ -1,13 +1,13 @@
-/** Keeps secrets unreadable on the disk, as far as the computer can. */
+/** Encrypts secrets for storage on disk, if the computer can. */
 export interface SecretKeeper {
-  /** `file`: whoever reads the file reads them; it is the owner's alone. */
+  /** `file` means unencrypted: anyone who can read the file has the secrets, so only its owner may read it. */
   keptBy(): Promise<'system' | 'file'>
   seal(text: string): Promise<string>
   /** @throws when another person or another computer sealed it */
   open(sealed: string): Promise<string>
 }
 
-/** For a process that has no keyring: only the file's own rights protect them. */
+/** For a process without a keyring: only the file's permissions protect the secrets. */
 export const fileSecrets: SecretKeeper = {
   keptBy: async () => 'file',
   seal: async text => text,

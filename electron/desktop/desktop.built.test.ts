@@ -12,7 +12,7 @@ import { ensureBuilt, inBuild } from '../testing/built'
 import { runOnStandIn, type StandIn } from '../testing/electron-stand-in'
 import { quietLog } from '../testing/log'
 
-/** Nobody listens there: the desktop is shown, not the cluster. */
+/** Nothing listens at this address: these tests are about the desktop, not the cluster. */
 const nowhere = ['--endpoints', 'http://127.0.0.1:1']
 
 let folder: string
@@ -76,7 +76,7 @@ describe('the desktop’s start', () => {
 it('opens with the system’s keyring what lets it into the cluster that was saved', async () => {
   const dataDir = join(folder, 'saved')
   await mkdir(dataDir)
-  // The stand-in's keyring turns texts around.
+  // The stand-in's keyring reverses each text.
   const sealed = Buffer.from([...'{"password":"secret"}'].reverse().join('')).toString('base64')
   const record = {
     v: 1,
@@ -199,7 +199,7 @@ describe('the port to the router', () => {
   it('leads to the real router', async () => {
     await desktop.do('requestPort', 'page')
     const answer = String(await desktop.do('ask', '{"i":"1","p":{"u":"/system/welcome","b":{}}}'))
-    // There is no cluster behind this terminal, and the page is told so in the contract's words.
+    // This terminal has no cluster, so the page gets one of the contract's refusals.
     expect(JSON.parse(answer)).toMatchObject({ i: '1', p: { s: 503, b: { json: { code: 'STARTING' } } } })
   })
 })
@@ -279,7 +279,7 @@ describe('the menu', () => {
       expect.arrayContaining(['File', 'New window', 'Quit', 'Edit', 'View', 'Full screen', 'Help']),
     )
     for (const { accelerator = '' } of items) expect(accelerator).not.toMatch(/F\d|\bZ$/i)
-    // Roles bring a key of their own along, unless the item names another one.
+    // A role has a default shortcut, which applies unless the item sets another.
     const ownKey = items.filter(({ accelerator }) => accelerator === undefined).map(({ role }) => role)
     for (const role of ['undo', 'redo', 'togglefullscreen', 'reload', 'forceReload'])
       expect(ownKey).not.toContain(role)
@@ -329,7 +329,7 @@ it('asks in another window before it ends, where another till sells by its nodes
   const clock = new Date().toISOString()
   const other = keyspace.presence.encode({ terminalId: 'T02', folder: 'x', clock, beat: 1 })
   await connection.txn({ compare: [], success: [put(keyspace.presence.key('T02'), other)] })
-  // What it answers is of a revision at which it knows the other one.
+  // Once T01 answers, its replica has reached a revision that includes T02's presence.
   await vi.waitFor(async () => {
     const { shown } = await askTerminals(connection, quietLog)
     expect(shown.map(({ terminalId }) => terminalId)).toEqual(['T01'])

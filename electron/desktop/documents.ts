@@ -5,7 +5,7 @@ import { dialog, type Session, shell } from 'electron'
 import { inSystemLanguage } from '#shared/languages/all'
 import type { Log } from '../logging/log'
 
-/** A file that a page asks to be kept, as its download tells of it. */
+/** A file that a page wants to save, as its download describes it. */
 interface Download {
   url: string
   mimeType: string
@@ -13,7 +13,7 @@ interface Download {
 }
 
 const nameOfOurs = /^(tickets|receipt|invoice)-[\w., -]{1,200}\.pdf$/
-/** What reports are kept as, by the ending of their names. */
+/** The MIME types of saved reports, by file extension. */
 const reportTypes: Record<string, string | undefined> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   csv: 'text/csv',
@@ -24,15 +24,15 @@ const reportTypes: Record<string, string | undefined> = {
 const nameOfReport = /^report-[\w-]{1,200}\.(\w+)$/
 
 /**
- * The name under which a download is opened; undefined for everything but a PDF that our own page made, by a name that
- * this application gives its documents: nothing else may reach the computer's disk or its programs from a page.
+ * Returns the file name under which a download is opened. Returns undefined unless it is a PDF that our own page made,
+ * with one of this application's document names: a page must not pass other files to the disk or to other programs.
  */
 function documentName({ url, mimeType, fileName }: Download, isOurs: (url: string) => boolean) {
   const made = url.startsWith('blob:') && isOurs(url.slice('blob:'.length))
   return made && mimeType === 'application/pdf' && nameOfOurs.test(fileName) ? basename(fileName) : undefined
 }
 
-/** Whether it is a report that our own page made, and what its name says. */
+/** Whether the download is a report that our own page made, with a MIME type that matches its extension. */
 function isReport({ url, mimeType, fileName }: Download, isOurs: (url: string) => boolean) {
   const made = url.startsWith('blob:') && isOurs(url.slice('blob:'.length))
   const [, ending = ''] = nameOfReport.exec(fileName) ?? []
@@ -40,11 +40,11 @@ function isReport({ url, mimeType, fileName }: Download, isOurs: (url: string) =
 }
 
 /**
- * Opens the documents that pages hand over (renderer/ui/documents.ts) in the computer's own viewer, which prints and
- * keeps them. They lie in a folder that only this user can read, for a ticket's code lets its bearer in. Of a report
- * people are asked where to keep it; every other download is cancelled.
+ * Opens the documents that pages hand over (renderer/ui/documents.ts) in the computer's viewer, which can print and
+ * save them. They are stored in a folder that only this user can read, because a ticket's code admits anyone who has
+ * it. For a report, the user is asked where to save it. Every other download is cancelled.
  *
- * @returns what takes the folder away again, when the application ends.
+ * @returns a function that deletes the folder; call it when the application ends
  */
 export function openDocuments(session: Session, isOurs: (url: string) => boolean, log: Log): () => void {
   let folder: string | undefined
@@ -52,7 +52,7 @@ export function openDocuments(session: Session, isOurs: (url: string) => boolean
   session.on('will-download', (event, item) => {
     const url = item.getURL()
     const download = { url, mimeType: item.getMimeType(), fileName: item.getFilename() }
-    // Electron asks where to, unless it is told.
+    // Without a save path, Electron asks the user where to save the file.
     if (isReport(download, isOurs)) return
     const name = documentName(download, isOurs)
     if (!name) {
@@ -64,7 +64,7 @@ export function openDocuments(session: Session, isOurs: (url: string) => boolean
       return
     }
     folder ??= mkdtempSync(join(tmpdir(), 'box-office-documents-'))
-    // Each by itself: a viewer may still have the one before of the same name open.
+    // Each document gets its own folder: a viewer may still have an earlier one of the same name open.
     const place = join(folder, String(++count))
     mkdirSync(place)
     const path = join(place, name)
@@ -76,7 +76,7 @@ export function openDocuments(session: Session, isOurs: (url: string) => boolean
         { 'event.action': 'document-not-opened', 'event.reason': problem },
         'a document was not opened',
       )
-      // Without a program for it, where it lies is the most that can be said.
+      // If no program opens the document, at least show it in its folder.
       if (state === 'completed') shell.showItemInFolder(path)
       else dialog.showErrorBox(name, inSystemLanguage('The document could not be written to this computer.'))
     })

@@ -2,15 +2,15 @@ import { app, type Session, type WebContents } from 'electron'
 import type { Log } from '../logging/log'
 
 /**
- * Copying a text the person pointed at, and telling an admin of the cluster while the window is out of sight. Everything
- * else is denied.
+ * A page may copy text that the user chose, and notify an admin about the cluster while the window is hidden. Every
+ * other permission is denied.
  */
 const GRANTED = new Set(['clipboard-sanitized-write', 'notifications'])
 
 /**
- * Keeps every page where it is: no other address, no second window, no embedded page, no permission.
+ * Confines every page: no other address, no second window, no embedded page, no permission beyond `GRANTED`.
  *
- * @param isAllowed tells the addresses that a page may load again.
+ * @param isAllowed whether a page may load this address
  */
 export function guardPages(session: Session, isAllowed: (url: string) => boolean, log: Log): void {
   session.setPermissionRequestHandler((contents, permission, grant) => {

@@ -5,13 +5,13 @@ export interface MenuOptions {
   platform: NodeJS.Platform
   dataDir: string
   openWindow(): void
-  /** Menu items for those who build the application. */
+  /** Adds the menu items for developers. */
   developing: boolean
 }
 
 /**
- * The application's menu. F1 to F12 and Ctrl+Z belong to the counter: no item has one of them, and the items whose
- * role would bring one along get another key or none.
+ * Sets the application's menu. F1 to F12 and Ctrl+Z belong to the counter, so no item uses them. An item whose role
+ * defaults to one of these keys gets another shortcut or none.
  */
 export function setMenu(options: MenuOptions): void {
   Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(options)))
@@ -60,7 +60,7 @@ function menuTemplate({
         { role: 'zoomIn', label: inSystemLanguage('Larger') },
         { role: 'zoomOut', label: inSystemLanguage('Smaller') },
         { type: 'separator' },
-        // Its own key is F11 on Linux and Windows.
+        // This role's default shortcut is F11 on Linux and Windows.
         {
           role: 'togglefullscreen',
           label: inSystemLanguage('Full screen'),
@@ -83,12 +83,12 @@ function menuTemplate({
   ]
 }
 
-/** The application ends with its last window, which may ask before; the role `quit` would not let it. */
+/** Quits by closing all windows, so that the last one can ask for confirmation. The role `quit` would skip that. */
 function closeWindows(): void {
   for (const window of BrowserWindow.getAllWindows()) window.close()
 }
 
-/** In a text field the browser undoes by itself; on a Mac that is Cmd+Z, and only with the menu's role. */
+/** The browser handles undo in text fields itself, except on a Mac, where Cmd+Z works only through the menu's role. */
 function undoItems(onMac: boolean): MenuItemConstructorOptions[] {
   if (onMac) return [{ role: 'undo' }, { role: 'redo' }]
   return [

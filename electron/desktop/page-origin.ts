@@ -6,7 +6,7 @@ import { SECURITY_HEADERS } from '../hosting/security-headers'
 export const PAGE_ORIGIN = 'app://box-office'
 export const PAGE_URL = `${PAGE_ORIGIN}/index.html`
 
-/** To be registered before Electron is ready. `standard` gives the scheme origins, `secure` those of https. */
+/** Register this before Electron is ready. `standard` gives the scheme origins; `secure` treats them like https. */
 export const PAGE_SCHEME: CustomScheme = {
   scheme: 'app',
   privileges: { standard: true, secure: true, supportFetchAPI: true, codeCache: true },
@@ -17,7 +17,7 @@ export function isOfPage(url: string): boolean {
   return url.startsWith(`${PAGE_ORIGIN}/`)
 }
 
-/** Whether a message is from the page itself, not from a frame in it, and the page still at our address. */
+/** Whether a message comes from the page's main frame, and that frame is still at our address. */
 export function isFromOurPage({
   sender,
   senderFrame,

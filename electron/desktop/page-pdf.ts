@@ -3,12 +3,12 @@ import { inSystemLanguage } from '#shared/languages/all'
 import type { Log } from '../logging/log'
 import { isFromOurPage } from './page-origin'
 
-/** Only its own styles hold in there. */
+/** The page's style sheets do not apply in the footer, so its styles are inline. */
 const pageNumber = `<p style="width: 100%; margin: 0 12mm; text-align: right; font: 7pt sans-serif; color: #5b6472">
   <span class="pageNumber"></span> of <span class="totalPages"></span></p>`
 
 /**
- * Answers a page that asks for itself as a PDF, as it would be printed. Where it is kept, a person is asked when the page
+ * Renders a page as a PDF at its request, as it would be printed. The user chooses where to save the PDF when the page
  * hands it over (documents.ts).
  */
 export function drawPages(log: Log): void {

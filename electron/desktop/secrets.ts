@@ -1,7 +1,10 @@
 import { app, safeStorage } from 'electron'
 import { fileSecrets, type SecretKeeper } from '../data-folder'
 
-/** The system's keyring. Where there is none, Electron would use a password that everybody knows: then the file keeps them. */
+/**
+ * Encrypts with the system's keyring. Without a keyring, Electron would use a publicly known password, so the secrets
+ * are then stored unencrypted in the file.
+ */
 export const systemSecrets: SecretKeeper = {
   async keptBy() {
     await app.whenReady()

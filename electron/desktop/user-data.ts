@@ -4,8 +4,8 @@ import { app } from 'electron'
 import { dataFolderFailure } from '../data-folder'
 
 /**
- * Moves what Chromium keeps (cache, storage, its lock) into the data folder. Electron's single instance is then one
- * for each data folder. To be called before Electron is ready.
+ * Moves Chromium's cache, storage and lock into the data folder, so that Electron allows one instance per data folder.
+ * Call this before Electron is ready.
  *
  * @throws DataFolderFailure
  */

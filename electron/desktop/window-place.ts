@@ -13,7 +13,7 @@ const place = z.looseObject({
   maximized: z.boolean(),
 })
 
-/** Where a window stood when it was closed; all in device-independent pixels. */
+/** A window's position and size when it was closed, in device-independent pixels. */
 export type WindowPlace = z.infer<typeof place>
 
 const USUAL = { width: 1440, height: 900 }
@@ -31,7 +31,7 @@ export function nextPlace(dataDir: string): { bounds: Partial<Rectangle>; maximi
   return { bounds: isSeen({ x, y, ...size }) ? { x, y, ...size } : size, maximized }
 }
 
-/** Remembers where a window stands when it is closed. */
+/** Saves a window's position and size when it closes. */
 export function rememberPlace(window: BrowserWindow, dataDir: string, log: Log): void {
   window.on('close', () => {
     const value: WindowPlace = { v: 1, ...window.getNormalBounds(), maximized: window.isMaximized() }
@@ -43,7 +43,7 @@ export function rememberPlace(window: BrowserWindow, dataDir: string, log: Log):
   })
 }
 
-/** A file that is missing or not understood only costs a window in the middle. */
+/** A missing or invalid file is harmless: the window then opens in the middle of the screen. */
 function lastPlace(dataDir: string): WindowPlace | undefined {
   try {
     return place.parse(JSON.parse(readFileSync(pathIn(dataDir), 'utf8')))
@@ -52,7 +52,7 @@ function lastPlace(dataDir: string): WindowPlace | undefined {
   }
 }
 
-/** Not larger than the screen, not smaller than what can be used. */
+/** Limits a size to the screen, but never below `SMALLEST`. */
 function clipped(size: { width: number; height: number }): { width: number; height: number } {
   const { workAreaSize } = screen.getPrimaryDisplay()
   return {
@@ -61,7 +61,7 @@ function clipped(size: { width: number; height: number }): { width: number; heig
   }
 }
 
-/** Whether the title bar of a window there could be grasped: screens may have been unplugged. */
+/** Whether the user could reach the title bar of a window at this position. A screen may have been unplugged. */
 function isSeen({ x, y, width }: Rectangle): boolean {
   const { workArea } = screen.getDisplayNearestPoint({ x: x + Math.round(width / 2), y })
   return (

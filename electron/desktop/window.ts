@@ -3,7 +3,7 @@ import type { Log } from '../logging/log'
 import { nextPlace, rememberPlace, SMALLEST } from './window-place'
 
 export interface WindowOptions {
-  /** The page; with the preload script that gives it its port, unless it has another way to its terminal. */
+  /** The page's address. `preload` gives the page its port; omit it if the page reaches its terminal another way. */
   url: string
   preload?: string
   dataDir: string
@@ -12,10 +12,10 @@ export interface WindowOptions {
 
 /** The page's own colours (renderer/ui/tokens.css), so that nothing flashes before it is drawn. */
 const BACKGROUND = { light: '#f1f3f6', dark: '#0c0f14' }
-/** A page that breaks down again so soon is not loaded again: it would go on for ever. */
+/** A page that crashes again within this time is not reloaded, to avoid an endless loop. */
 const BREAKDOWN_PAUSE_MS = 10_000
 
-/** Opens one window of this terminal; it shows itself when there is something to see. */
+/** Opens a window of this terminal. The window stays hidden until its page is drawn. */
 export function openWindow({ url, preload, dataDir, log }: WindowOptions): BrowserWindow {
   const { bounds, maximized } = nextPlace(dataDir)
   const window = new BrowserWindow({

@@ -9,16 +9,16 @@ import { cliCommand, startCommand } from '../installation'
 export interface Flags {
   headless: boolean
   dataDir: string
-  /** The browser host's port; 0 draws a free one. */
+  /** The browser host's port. 0 reuses the last port, or picks a free one. */
   port: number
-  /** How the cluster is reached, as far as this start says it. */
+  /** The cluster access details that were given at this start. */
   cluster: ClusterAccess
   demo: boolean
   /** How many nodes the embedded cluster has. */
   nodes: 1 | 3 | 5
 }
 
-/** A command line that cannot be followed; the message is a sentence. */
+/** An invalid command line. The message is for the user. */
 export class FlagFailure extends Error {
   override readonly name = 'FlagFailure'
 }
@@ -36,9 +36,9 @@ ${accessHelp}
 For audit, backup, restore, report, query and other commands: ${cliCommand()} help`
 
 /**
- * @param args the command line after the program and its script.
- * @param others flags that are not ours: refused, or left to Chromium, which shares Electron's command line.
- * @throws FlagFailure, or AccessFailure when a file it names cannot be used
+ * @param args the command line after the program and its script
+ * @param others whether unknown flags are refused, or left to Chromium, which shares Electron's command line
+ * @throws FlagFailure, or AccessFailure when a file that a flag names cannot be used
  */
 export function parseFlags(args: readonly string[], others: 'refused' | 'ignored' = 'refused'): Flags {
   const values = others === 'refused' ? parsed(args) : parsed(args.filter(isOurs), true)

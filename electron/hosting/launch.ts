@@ -16,19 +16,19 @@ export interface Launch {
   outcome: 'owned'
   log: Log
   folder: OwnedFolder
-  /** Starts the application; it says in the data folder which cluster it uses as soon as that is known. */
+  /** Starts the application, and records its cluster in the data folder as soon as that is known. */
   start(): App
   /** Ends the application, if it was started, and gives the data folder back. */
   close(): Promise<void>
 }
 
-/** Another process has the data folder, and this is where it is found. */
+/** Another process owns the data folder; `record` says how to reach it. */
 export interface Running {
   outcome: 'running'
   record: RunRecord
 }
 
-/** How long one that is only starting may take to say where it is found. */
+/** How long to wait for a starting process to publish its address. */
 const PATIENCE_MS = 30_000
 
 /**
@@ -46,7 +46,7 @@ export async function launch(
   for (;;) {
     const claim = await claimDataFolder(flags.dataDir, host)
     if (claim.outcome === 'owned') return launchIn(claim.folder, flags, host, version, secrets)
-    // A script that starts a second one reads its line as it would have read the first one's.
+    // A second headless start prints the same line for scripts as the first, so it needs the endpoints too.
     const record = await claim.found(PATIENCE_MS, flags.headless ? 'endpoints' : 'address')
     if (record === 'silent')
       throw new Error(
@@ -97,7 +97,7 @@ async function launchIn(
   }
 }
 
-/** A bug ends the process, as it would without us, but its story is in the log first. */
+/** Logs an uncaught exception, then ends the process as Node would. */
 function crashWithLog(log: Log, closeLog: () => Promise<void>): void {
   process.once('uncaughtException', async error => {
     process.stderr.write(`${error.stack ?? error.message}\n`)

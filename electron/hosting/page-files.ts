@@ -31,10 +31,10 @@ export class PageMissing extends Error {
 }
 
 /**
- * The page in `folder`. What is not in the list of its files does not exist, so no path can lead out of the folder; the
- * list is made anew when something is not in it, since a new build has other names.
+ * Gives access to the page's files in `folder`. Only listed files are returned, so no path can lead out of the folder.
+ * An unknown path refreshes the list, because a new build has other file names.
  *
- * @throws PageMissing when there is none yet
+ * @throws PageMissing when the page is not built yet
  */
 export async function pageFiles(folder: string): Promise<PageFiles> {
   let files = await listed(folder)
@@ -59,7 +59,7 @@ async function listed(folder: string): Promise<ReadonlyMap<string, PageFile>> {
   return index ? files.set('/', index) : files
 }
 
-/** The build names its assets by their content; the page itself is asked for each time, and its address is a secret. */
+/** Assets are named by their content, so they can be cached. The page is never cached: its address holds a secret. */
 function cacheFor(address: string): string {
   return address.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-store'
 }

@@ -1,6 +1,6 @@
 /**
- * What the page may load and do, in both hosts. Everything is its own: there is no inline script or style, no frame,
- * no form, no other server. `connect-src 'self'` covers the WebSocket of the browser host.
+ * What the page may load and do, in both hosts: only its own files, and no inline script or style, frame, form or other
+ * server. `connect-src 'self'` covers the WebSocket of the browser host.
  */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
@@ -15,7 +15,7 @@ export const CONTENT_SECURITY_POLICY = [
   "frame-ancestors 'none'",
 ].join('; ')
 
-/** The headers of every answer, whatever it carries. */
+/** The headers of every response. */
 export const SECURITY_HEADERS: Readonly<Record<string, string>> = {
   'content-security-policy': CONTENT_SECURITY_POLICY,
   'cross-origin-opener-policy': 'same-origin',

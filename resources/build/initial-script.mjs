@@ -1,13 +1,10 @@
 import { gzipSync } from 'node:zlib'
 
-/**
- * What the counter loads before anything is asked for may have so many bytes, gzipped: other screens and charts come
- * when they are opened.
- */
+/** The limit for the counter's initial JavaScript, gzipped. Other screens and charts load when they are opened. */
 const mostBytes = 300_000
 
 /**
- * Fails the build of the page when its initial JavaScript has grown past the limit, and says how large it is else.
+ * Fails the page's build if its initial JavaScript exceeds the limit, and otherwise reports its size.
  * @returns {import('vite').Plugin}
  */
 export function initialScriptLimit() {
@@ -25,7 +22,7 @@ export function initialScriptLimit() {
 }
 
 /**
- * The entries, the `start` chunk that follows the language, and everything they import at once.
+ * Returns the entry chunks, the `start` chunk that loads after the language, and all their static imports.
  * @param {import('vite').Rollup.OutputBundle} bundle
  */
 export function initialChunks(bundle) {
@@ -42,8 +39,8 @@ export function initialChunks(bundle) {
 }
 
 /**
- * Puts the initial JavaScript into two chunks: what runs before the language is loaded, and the counter. Left alone, the
- * bundler makes fifty, which compress worse.
+ * Puts the initial JavaScript into two chunks: the code that runs before the language is loaded, and the counter. By
+ * default the bundler makes fifty, which compress worse.
  * @returns {string | null} the chunk's name; null for a module that is loaded later
  */
 export function initialChunkOf(id, context) {

@@ -1,6 +1,6 @@
 /**
- * Renders icon.svg into the files that installers take: `node resources/icons/render.mjs`. Needs a Chromium; the
- * result is committed, so nobody else does.
+ * Renders icon.svg into the icon files for the installers: `node resources/icons/render.mjs`. This needs Chromium. The
+ * files are committed, so a build does not.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -50,7 +50,7 @@ function ico(images) {
   return Buffer.concat([header, ...entries.map(([, png]) => png)])
 }
 
-/** macOS: PNGs by a type that says their size, 512 and 1024 also as the doubled 256 and 512. */
+/** macOS: PNGs, each tagged with a type for its size. The 256 and 512 images also serve as 128@2x and 256@2x. */
 function icns(images) {
   const types = {
     icp4: 16,

@@ -1,6 +1,6 @@
 /**
- * Shows that the import rules of .dependency-cruiser.cjs hold. A checker that looked at nothing also finds nothing,
- * so it is first shown a small tree that breaks them.
+ * Checks the import rules of .dependency-cruiser.cjs. A checker that reads no files would pass too, so it first runs on
+ * a small tree that breaks the rules.
  */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'

@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest'
 import { cruiseFiles } from './boundaries.mjs'
 
-// Each reads a tree of files, and a machine may be busy.
+// Each test reads a tree of files, and the machine may be busy.
 vi.setConfig({ testTimeout: 30_000 })
 
-/** Has one module import another, and @returns the rules that were broken. */
+/** Makes one module import another. @returns the rules that the import breaks */
 async function rulesBrokenBy(from, statement, to) {
   const files = { [from]: `${statement}\nexport const one = 1\n` }
   if (to) files[to] = 'export const two = 2\nexport type Two = number\n'
@@ -12,7 +12,7 @@ async function rulesBrokenBy(from, statement, to) {
   return [...new Set(violations.map(({ rule }) => rule))]
 }
 
-/** What has one module import the other by a relative path. */
+/** Returns the statement with which `from` imports `to` by a relative path. */
 function importOf(from, to, names = '{ two }') {
   const up = '../'.repeat(from.split('/').length - 1)
   return `import ${names} from '${up}${to.replace(/\.tsx?$/, '')}'`

@@ -8,7 +8,7 @@ const sources = ['electron', 'shared', 'renderer', 'resources/demo']
 const configurations = ['electron.vite.config.ts', 'package.json', 'package-lock.json', 'tsconfig.base.json']
 const stampFile = inProject('out', '.built')
 
-/** Builds the application, unless what was built last came from the sources as they are. */
+/** Builds the application, unless the sources are unchanged since the last build. */
 export async function ensureBuilt() {
   if (isBuilt()) return
   await alone('build', async () => {

@@ -18,7 +18,7 @@ export const checkSteps = [
     ],
     report: unit,
   },
-  // The native compiler takes a sixth of the time; `typescript` is the one that other tools can ask.
+  // The native compiler takes a sixth of the time. `typescript` is installed for the tools that need its API.
   { name: 'types', args: [program('typescript-native/bin/tsc'), '--build'] },
   { name: 'dead code', args: [program('knip/bin/knip.js'), '--no-progress'] },
   { name: 'import boundaries', args: [inProject('resources/start/boundaries.mjs')] },

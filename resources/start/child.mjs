@@ -3,7 +3,7 @@ import { constants } from 'node:os'
 import { root } from './project.mjs'
 
 /**
- * Runs a command in the project's folder, all it says on our stderr.
+ * Runs a command in the project's folder, and sends all its output to our stderr.
  *
  * @param {string} command
  * @param {readonly string[]} args
@@ -26,7 +26,7 @@ export function runNode(args, options) {
 }
 
 /**
- * Runs a command and keeps what it says.
+ * Runs a command and captures its output.
  *
  * @returns {Promise<{ status: number, output: string, stdout: string }>} `output` is stdout and stderr as they came.
  */
@@ -47,7 +47,7 @@ export async function capture(command, args, options = {}) {
 export async function handOver(command, args, options = {}) {
   const child = spawn(command, args, { cwd: root, stdio: 'inherit', ...options })
   const forward = signal => {
-    // A terminal sends its Ctrl-C to the child itself.
+    // A terminal already sends Ctrl-C directly to the child.
     if (signal !== 'SIGINT' || !process.stdin.isTTY) child.kill(signal)
   }
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP']

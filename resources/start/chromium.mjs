@@ -17,15 +17,15 @@ const elsewhere = {
 }
 
 /**
- * Finds the browser for the end-to-end tests; on Debian, as root, installs it when there is none.
+ * Finds the browser for the end-to-end tests. As root on Debian, installs it if it is missing.
  *
- * @returns {Promise<string | undefined>} undefined when there is none; the command that installs it has been said.
+ * @returns {Promise<string | undefined>} undefined if there is none, after printing the command that installs it
  */
 export async function ensureChromium() {
   return findChromium() ?? ((await installDebian('chromium')) ? findChromium() : undefined)
 }
 
-/** The same for the display that Electron's windows need where there is none. */
+/** Finds or installs the virtual display that Electron needs on a machine without a display. */
 export async function ensureVirtualDisplay() {
   return (
     findProgram(['xvfb-run']) ??
@@ -54,7 +54,7 @@ async function installDebian(...packages) {
   }
   say(`Installing ${packages[0]} with apt-get.`)
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-  // A list that is older than the mirror names files that are gone.
+  // An outdated package list names files that the mirror no longer has.
   await capture('apt-get', ['update'], { env })
   const { status, output } = await capture('apt-get', [...command.split(' ').slice(1), '--yes'], { env })
   if (status !== 0) say(`${command} failed: ${output.trim().split('\n').at(-1)}`)

@@ -11,7 +11,7 @@ export async function ensurePackages() {
     say('Installing packages. The first time this takes a minute or two.')
     const begun = performance.now()
     const ticker = setInterval(() => say(`… installing packages, ${seconds(begun)} s`), 5_000)
-    // What npm warns of is for those who work on the packages, and reads like a failure.
+    // Hide npm's warnings: they are meant for package maintainers, and look like failures.
     const status = await npm(['ci', '--no-audit', '--no-fund', '--loglevel=error'])
     clearInterval(ticker)
     if (status !== 0) {
@@ -46,7 +46,7 @@ function readPackages(path) {
   }
 }
 
-/** npm as it runs us, or as the shell finds it. */
+/** Runs the npm that started this script, or else the one on the PATH. */
 export function npm(args) {
   const script = process.env.npm_execpath
   if (script?.endsWith('.js')) return run(process.execPath, [script, ...args])

@@ -9,7 +9,7 @@ const pages = [
 ]
 const read = page => readFileSync(join(root, page), 'utf8')
 
-/** What a heading is called in an address. */
+/** Returns a heading's URL anchor. */
 const anchorOf = heading =>
   heading
     .toLowerCase()

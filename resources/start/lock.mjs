@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { inProject, say } from './project.mjs'
 
 /**
- * Does something that two starts of one checkout must not do at the same time; the second waits for the first.
+ * Runs `action` under a lock: a second start of the same checkout waits for the first.
  *
  * @template T
  * @param {string} name
@@ -43,7 +43,7 @@ function take(path) {
 function isHeld(path) {
   try {
     const pid = Number(readFileSync(path, 'utf8'))
-    // The holder creates the file and fills it in two steps.
+    // An empty file counts as held: the holder creates the file first, then writes its pid.
     return pid === 0 || isRunning(pid)
   } catch (error) {
     if (error.code === 'ENOENT') return false
@@ -55,7 +55,7 @@ export function isRunning(pid) {
   try {
     return process.kill(pid, 0)
   } catch (error) {
-    // Somebody else's.
+    // EPERM means that the process runs, but belongs to another user.
     return error.code === 'EPERM'
   }
 }

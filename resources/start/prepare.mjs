@@ -1,4 +1,4 @@
-/** npm runs this after an install and before it packs, so that a tarball and a git address bring the built application. */
+/** npm runs this after installing and before packing, so that installs from a tarball or from git come built. */
 import { existsSync } from 'node:fs'
 import { ensureBuilt } from './build.mjs'
 import { npm } from './install.mjs'

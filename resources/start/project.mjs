@@ -7,7 +7,7 @@ export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 /** A path inside the project. */
 export const inProject = (...parts) => join(root, ...parts)
 
-/** Says a sentence to the person who started us: on stderr, because stdout belongs to what is started. */
+/** Prints a message for the user on stderr, because stdout belongs to the program that is started. */
 export function say(sentence) {
   process.stderr.write(`${sentence}\n`)
 }

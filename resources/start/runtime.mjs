@@ -9,11 +9,11 @@ const refusalHoldsMs = 24 * 60 * 60 * 1000
 const publishedAt = 'https://github.com/electron/electron/releases/download/'
 
 /**
- * Finds the Electron to run the application on, fetching its runtime if need be. The package itself is never
- * required for that: it would try to download when it is loaded.
+ * Finds Electron, and downloads its runtime if necessary. Never imports the `electron` package, which would try to
+ * download when it is loaded.
  *
- * @returns {Promise<{ command: string, args: string[] } | undefined>} undefined when the browser host has to do;
- *   why is said, where it is not plain.
+ * @returns {Promise<{ command: string, args: string[] } | undefined>} undefined if the browser host must be used
+ *   instead; the reason is printed unless it is obvious
  */
 export async function findElectron() {
   if (process.platform === 'linux' && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY) return undefined
@@ -29,7 +29,7 @@ export async function findElectron() {
   return { command, args }
 }
 
-/** @returns the runtime's program, where it is unpacked whole. */
+/** @returns the path of Electron's executable, if the runtime is fully unpacked */
 export function installedElectron() {
   const name = readIfThere(join(electronFolder, 'path.txt'))
   const overriding = process.env.ELECTRON_OVERRIDE_DIST_PATH
@@ -39,7 +39,7 @@ export function installedElectron() {
   return command && existsSync(command) ? command : undefined
 }
 
-/** What `path.txt` will say; as electron's own install.js has it. */
+/** The name that Electron's own install.js writes to `path.txt`. */
 function programName() {
   if (process.platform === 'darwin') return 'Electron.app/Contents/MacOS/Electron'
   return process.platform === 'win32' ? 'electron.exe' : 'electron'
@@ -68,16 +68,16 @@ async function installElectron() {
   return undefined
 }
 
-/** Whether the same attempt failed within the last day: a second start is not to wait for it again. */
+/** Whether the same download failed within the last day. If so, this start does not wait for it again. */
 function wasRefused(attempt) {
   const refusal = JSON.parse(readIfThere(refusalFile) ?? 'null')
   if (refusal?.version !== attempt.version || refusal.source !== attempt.source) return false
   return Math.abs(Date.now() - refusal.at) < refusalHoldsMs
 }
 
-/** Looks quickly whether there is anybody: the installer's own patience is minutes. */
+/** Checks quickly whether the server answers, because the installer takes minutes to time out. */
 async function unreachable(address) {
-  // Through a proxy only the installer knows the way.
+  // Only the installer uses the proxy, so this check would say nothing.
   if (process.env.ELECTRON_GET_USE_PROXY) return undefined
   try {
     await fetch(address, { method: 'HEAD', signal: AbortSignal.timeout(5_000) })
@@ -93,7 +93,7 @@ async function runInstaller() {
   return output.trim().split('\n')[0] || 'its installer failed'
 }
 
-/** @returns what the program needs to be told, or undefined where Chromium's sandbox would refuse to start. */
+/** @returns the sandbox flags that Electron needs, or undefined if Chromium's sandbox would refuse to start */
 function sandboxArguments(command) {
   if (process.platform !== 'linux') return []
   if (process.getuid() === 0) return ['--no-sandbox']

@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 
 /**
- * A clone in a folder of its own, for tests: our start scripts, and stand-ins for what is slow. npm "installs" what
- * the lock file names and notes that it was called; so do the builder and Electron's installer.
+ * A temporary clone for tests, with the real start scripts and stand-ins for the slow tools. The npm stand-in
+ * "installs" the lock file's packages. It records each call, as do the stand-ins for the builder and Electron's
+ * installer.
  */
 export class ScratchClone {
   folder = mkdtempSync(join(tmpdir(), 'scratch-clone-'))
@@ -14,7 +15,7 @@ export class ScratchClone {
     return new ScratchClone().fill()
   }
 
-  /** Another clone with the same content, whatever was installed and built included. */
+  /** Copies this clone, including its installed packages and its build. */
   copy() {
     const copy = new ScratchClone()
     cpSync(this.folder, copy.folder, { recursive: true, preserveTimestamps: true })
@@ -40,7 +41,7 @@ export class ScratchClone {
     writeFileSync(this.path(path), text, { mode })
   }
 
-  /** Has the lock file name another version of what is to be installed. */
+  /** Writes a lock file that asks for this version of the packages. */
   lock(version) {
     const packages = {
       '': {},
@@ -50,7 +51,7 @@ export class ScratchClone {
     this.write('package-lock.json', JSON.stringify({ packages }))
   }
 
-  /** What the stand-ins noted, one word a call. */
+  /** The calls that the stand-ins recorded, one word each. */
   calls() {
     return existsSync(this.path('calls')) ? readFileSync(this.path('calls'), 'utf8').trim().split('\n') : []
   }
@@ -60,7 +61,7 @@ export class ScratchClone {
     return spawn(process.execPath, [this.path('resources/start/start.mjs'), ...args], this.options(env))
   }
 
-  /** As npm does it: in a shell, which does not pass on the signals it gets. */
+  /** Starts the script as npm does: in a shell, which does not forward signals. */
   spawnInShell(args) {
     const command = [process.execPath, this.path('resources/start/start.mjs'), ...args].map(
       word => `"${word}"`,
@@ -88,7 +89,7 @@ export class ScratchClone {
   }
 }
 
-/** The host says how it was called, as JSON, and ends with the status it is told. */
+/** This host prints its arguments as JSON, and exits with the status in `HOST_STATUS`. */
 const standInHost = `
 if (process.argv.includes('--stay')) {
   setInterval(() => {}, 1000)

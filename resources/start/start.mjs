@@ -6,12 +6,12 @@ import { isRunning } from './lock.mjs'
 import { inProject, runScript, say } from './project.mjs'
 import { findElectron } from './runtime.mjs'
 
-/** A program that lacks a shared library ends so. */
+/** The exit status of a program that lacks a shared library. */
 const cannotBeLoaded = 127
 
 /**
- * npm runs us in a shell that keeps signals to itself: that the shell is gone is the only sign that npm was told to
- * end. The application then ends as if it had been told itself.
+ * npm runs this script in a shell that does not forward signals, so the shell's exit is the only sign that npm was
+ * stopped. The application then sends itself SIGTERM.
  */
 function endWithParent() {
   const parent = process.ppid
@@ -42,6 +42,6 @@ await runScript(async () => {
     }
     say('Electron cannot be loaded on this system, so the application opens in a browser window instead.')
   }
-  // In this very process: signals, exit status and stdout are then the host's own.
+  // Run the host in this process, so that it has the signals, the exit status and stdout directly.
   await import(pathToFileURL(inProject('out/main/host.js')).href)
 })

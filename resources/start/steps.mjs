@@ -53,7 +53,7 @@ export async function runStep(step) {
   const begun = performance.now()
   if (step.report) prepareReport(step.report.path)
   const [command, ...args] = [...(step.launcher ?? []), process.execPath, ...step.args]
-  // What they say is shown indented, or read in a log.
+  // No colours: a step's output is shown indented, or read in a log.
   const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined, ...step.env }
   const { status, output } = await capture(command, args, { env })
   const seconds = (performance.now() - begun) / 1000

@@ -1,4 +1,4 @@
-/** Everything that continuous integration runs. The last line on stdout counts it: `N passed, N failed, N skipped`. */
+/** Runs everything for continuous integration. The last line on stdout is `N passed, N failed, N skipped`. */
 import { ensureBuilt } from './build.mjs'
 import { checkSteps } from './check-steps.mjs'
 import { capture } from './child.mjs'
@@ -21,7 +21,7 @@ await runScript(async () => {
   if (failed > 0) process.exitCode = 1
 })
 
-/** Stage after stage; one that fails does not keep the later ones from being seen. */
+/** Runs the stages in order. A failed stage does not stop the later ones. */
 async function runEverything(note) {
   const env = {}
   const launcher = []
@@ -46,7 +46,7 @@ async function runEverything(note) {
 const lacksDisplay = () =>
   process.platform === 'linux' && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY
 
-/** Something that is either there in the end or not; it counts as one test. */
+/** Runs a setup action, and counts its success or failure as one test. */
 async function attempt(name, action) {
   const begun = performance.now()
   const problem = await action().then(
@@ -64,7 +64,7 @@ async function need(find, otherwise) {
   return found
 }
 
-/** Does once, and says, what every test worker would else do for itself. */
+/** Obtains etcd once and returns its path, so that the test workers need not each do so. */
 async function obtainEtcd() {
   const { status, stdout, output } = await capture(process.execPath, [
     ...['--import', 'tsx'],

@@ -4,10 +4,10 @@ import type { AuditResult } from '../../audit/audit-keyspace'
 import type { Violation } from '../../audit/rule'
 import { sentences } from '../../audit/rules'
 
-/** So many violations of one rule are shown; `--json` has them all. */
+/** The most violations shown for one rule; `--json` lists them all. */
 const shownPerRule = 20
 
-/** What a person reads: what was checked, and rule by rule what is wrong. */
+/** The report for people: what was checked, then the violations of each rule. */
 export function reportLines(result: AuditResult): string[] {
   const { revision, keys, seconds, orders, claims, kept, violations } = result
   const checked =
@@ -29,7 +29,7 @@ export function reportLines(result: AuditResult): string[] {
   ]
 }
 
-/** What terminals show, where they were asked. */
+/** Reports which terminals show the same as the cluster, if they were compared. */
 export function terminalLines(terminals: ComparedTerminals | undefined): string[] {
   if (!terminals) return []
   const { same, differ, silent } = terminals

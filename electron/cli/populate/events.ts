@@ -7,7 +7,7 @@ import { keyspace } from '../../keyspace'
 import type { House } from './houses'
 import type { Settings } from './settings'
 
-/** A ticket type and the places it sells, in the order in which they go. */
+/** A ticket type and its places, in the order in which they are sold. */
 export interface Offer {
   ticketType: TicketType
   areaId: string
@@ -23,7 +23,7 @@ export interface EventOnSale {
   event: Event
   areas: Area[]
   offers: Offer[]
-  /** How often people choose it beside the others. */
+  /** The event's weight when buyers choose among events. */
   popularity: number
 }
 
@@ -37,7 +37,7 @@ export function leftOf({ offers }: EventOnSale): number {
   return offers.reduce((left, { capacity, sold }) => left + capacity - sold, 0)
 }
 
-/** An event that starts within 90 days after `salesEndMs`, on the quarter of an hour. */
+/** Generates an event that starts on a quarter hour within 90 days after `sales.untilMs`. */
 export function drawEvent(
   { settings, faker, random }: { settings: Settings; faker: Faker; random: Random },
   houses: readonly House[],
@@ -79,10 +79,10 @@ export function* eventEntries({ event, areas, offers }: EventOnSale): Generator<
     }
 }
 
-/** What is sold of an event, and where. */
+/** An event's areas and the offers for them. */
 type Sale = Pick<EventOnSale, 'areas' | 'offers'>
 
-/** Some of the ticket types, each with an area of its own; its numbers go in random order. */
+/** Picks some ticket types and gives each its own area, whose places are sold in random order. */
 function openHouse({ eventId }: Event, settings: Settings, random: Random): Sale {
   const { ticketTypes, ticketsMin, ticketsMax } = settings
   const types = random.shuffled(ticketTypes).slice(0, 1 + random.below(ticketTypes.length))
@@ -109,7 +109,7 @@ function openHouse({ eventId }: Event, settings: Settings, random: Random): Sale
   return { areas, offers }
 }
 
-/** The venue's hall: a ticket type for each price zone; seats go one after another, so that parties sit together. */
+/** Uses the venue's hall, with a ticket type for each price zone. Seats sell in order, so that parties sit together. */
 function seatedHouse({ eventId }: Event, { venue, hall }: House, settings: Settings, random: Random): Sale {
   const seats = hall.rows.flatMap(row => row.seats.map(seat => ({ row: row.label, ...seat })))
   const { sectionId: areaId, name: areaName } = hall
@@ -153,13 +153,13 @@ function ticketType(
 ): TicketType {
   const adultMinor = Math.round(100 * (priceMin + random.next() * (priceMax - priceMin)))
   const prices = priceTypes.map(({ priceType, name, share }): Price => {
-    // Prices end in tens of cents, as people write them.
+    // Round to ten cents, like real prices.
     return { priceType, name, priceMinor: Math.round((adultMinor * share) / 10) * 10 }
   })
   return { ...what, name: capitalized(what.type), prices, limits: {}, state: 'on-sale' }
 }
 
-/** A step that visits every number below `count` once before it repeats: it shares no divisor with it. */
+/** Returns a step that is coprime to `count`, so that it visits every number below `count` once before it repeats. */
 function strideThrough(count: number, random: Random): number {
   for (;;) {
     const step = 1 + random.below(count)

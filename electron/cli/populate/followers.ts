@@ -7,8 +7,8 @@ import type { People } from './people'
 import type { Settings } from './settings'
 
 /**
- * What the users of `range` think of the events `open`, after their sales: a favourite, a notification that waits, or
- * one that was delivered because no more than its limit was left.
+ * Generates the favourites and notifications of the users in `range` for the events in `open`, after their sales. A
+ * notification is either waiting, or delivered because the tickets left have fallen to its limit.
  */
 export function* followerEntries(
   open: readonly EventOnSale[],

@@ -13,7 +13,7 @@ const defaultLocations = 12
 export interface House {
   venue: Venue
   hall: Section
-  /** What an event says of where it is. */
+  /** The location that this venue's events show. */
   location: string
 }
 

@@ -102,7 +102,10 @@ function mixedUp(error: KeyTaken): CommandFailure {
   )
 }
 
-/** The settings, and how far an earlier run with just these got. Its `to` stands for a day that was not named. */
+/**
+ * Returns the settings, and the progress of an earlier run with the same settings. If `to` is not given, a resumed run
+ * takes it from the earlier run.
+ */
 async function settingsOfRun(
   connection: Connection,
   said: Record<string, unknown>,
@@ -117,13 +120,13 @@ async function settingsOfRun(
   return { settings: completeSettings(said, dayOf(Date.now())), batchesDone: 0 }
 }
 
-/** What tells a run from others; its password stands in it only as a hash. */
+/** Identifies a run by its settings. The password is included only as a hash. */
 function nameOf(settings: Settings): string {
   const password = createHash('sha256').update(settings.password).digest('base64')
   return JSON.stringify({ ...settings, password })
 }
 
-/** Salted by the seed, so that a run that goes on writes the same text. */
+/** The salt comes from the seed, so that a resumed run writes the same hash. */
 function sharedHash({ seed, password }: Settings): Promise<string> {
   const salt = createHash('sha256').update(`populate ${seed}`).digest().subarray(0, 16)
   return hashPassword(password, salt)

@@ -10,7 +10,7 @@ import type { Settings } from './settings'
 
 const { config } = keyspace
 
-/** Rewrites one setting until nobody else changed it in between; without a difference nothing is written. */
+/** Changes one setting, and retries if another writer got in between. Writes nothing if the value stays the same. */
 async function edit<S extends z.ZodType>(
   connection: Connection,
   setting: Setting<S>,
@@ -28,8 +28,8 @@ async function edit<S extends z.ZodType>(
 }
 
 /**
- * Adds what a population uses to the cluster's lists (event types, locations, ticket types, price types) and gives the
- * cluster a house if it has none. What is there already stays, and nothing is listed twice.
+ * Adds the population's event types, locations, ticket types and price types to the cluster's lists, and gives the
+ * cluster a house if it has none. Existing entries stay, and nothing is listed twice.
  */
 export async function extendLists(
   connection: Connection,

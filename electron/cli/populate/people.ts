@@ -5,7 +5,7 @@ import type { Entry } from '../../cluster/bulk'
 import { keyspace } from '../../keyspace'
 import type { Settings } from './settings'
 
-/** How many first and last names people are put together from. */
+/** How many first names, and how many last names, are combined into people's names. */
 const namePool = 500
 const tillCount = 4
 
@@ -16,16 +16,16 @@ export interface Till {
 
 export interface People {
   tills: readonly Till[]
-  /** The name somebody signs in with; any of them can be asked for at any time, none is kept. */
+  /** Computes the username of any user on demand; no names are stored. */
   username(index: number): string
-  /** The tills and the cashiers who run them. A till's folder tells populations of other settings apart. */
+  /** The tills and their cashiers. A till's folder distinguishes populations with different settings. */
   staff(): Generator<Entry>
   users(): Generator<Entry>
 }
 
 /**
- * Everybody of a population: `users` of them, and a cashier for each till. All have the same password hash: a hash of
- * its own for each would take 30 ms a person. Names end in the seed and a number, so that populations do not meet.
+ * Creates a population's users, and a cashier for each till. All share one password hash, because hashing takes 30 ms a
+ * person. Usernames end in the seed and a number, so that populations do not collide.
  */
 export function createPeople(settings: Settings, faker: Faker, passwordHash: string): People {
   const { seed, users, adminProbability, from } = settings
@@ -33,7 +33,7 @@ export function createPeople(settings: Settings, faker: Faker, passwordHash: str
   const firstNames = Array.from({ length: namePool }, () => named(faker.person.firstName()))
   const lastNames = Array.from({ length: namePool }, () => named(faker.person.lastName()))
 
-  /** Somebody's three draws, each in [0, 1): asked for with every purchase, so cheaper than a stream of chance. */
+  /** A user's three random numbers in [0, 1). Every purchase needs them, and a hash is cheaper than a generator. */
   const drawsOf = (index: number) => {
     const digest = hash('sha256', `${seed} user ${index}`)
     return [0, 8, 16].map(at => Number.parseInt(digest.slice(at, at + 8), 16) / 2 ** 32)

@@ -70,7 +70,7 @@ describe('populate', () => {
     const kvs = await everything(connection)
     expect(texts(kvs)).toEqual(texts(await everything(whole.connection)))
 
-    // It was really cut short, it was really gone on with, and nothing was written twice.
+    // The first run was interrupted, the second resumed it, and no key was written twice.
     expect(marker).toBeDefined()
     expect((JSON.parse(again.out.at(-1) ?? '') as { keys: number }).keys).toBe(kvs.length - before + 1)
     expect(kvs.filter(({ version }) => version > 1)).toEqual([])

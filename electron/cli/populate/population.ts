@@ -9,29 +9,29 @@ import { createPeople } from './people'
 import { chooseEvent, drawPurchase } from './purchases'
 import type { Settings } from './settings'
 
-/** So many events are on sale side by side; only they are kept in memory. */
+/** How many events are on sale at the same time. Only these are kept in memory. */
 const eventsAtOnce = 100
 
 /** A population as a stream of keys. */
 export interface Population {
   readonly houses: readonly House[]
-  /** Users, events and purchases to be drawn, and how many of them were so far. */
+  /** How many users, events and purchases there are to generate; `drawn` counts those generated so far. */
   readonly total: number
   readonly drawn: number
   /** Purchases that found everything sold out. */
   readonly turnedAway: number
-  /** Each key once; the same settings and hash give the same keys and values in the same order. Streams once. */
+  /** Yields each key once. The same settings and hash give the same entries in the same order. Call it only once. */
   entries(): Generator<Entry>
 }
 
 /**
- * The tills first, which tell whose stream it is, and the people. Then the events in groups: a group's events, what was
- * bought of them in its share of the time from `from` to `to`, and who follows them. So orders are numbered in the
- * order of time. The tills' ledgers come last.
+ * Streams the tills first, because they identify the population, and then the users. The events follow in groups: a
+ * group's events, their purchases during the group's share of the time from `from` to `to`, and their followers. Orders
+ * are therefore numbered chronologically. The tills' ledgers come last.
  */
 export function createPopulation(settings: Settings, passwordHash: string): Population {
   const { seed, users, events, purchases } = settings
-  // One for the process: whatever is drawn from it is drawn at once after it was seeded.
+  // The whole process shares one faker, so always draw from it directly after seeding it.
   faker.seed(seed)
   const houses = createHouses(settings, faker)
   const people = createPeople(settings, faker, passwordHash)
@@ -96,9 +96,9 @@ export function createPopulation(settings: Settings, passwordHash: string): Popu
   }
 }
 
-/** One of several equal parts of everything: of counts, and of a span of time. */
+/** One of several equal parts of a count or of a span of time. */
 interface Share {
-  /** The part's numbers out of 0 to `total` − 1: from the first up to, not including, the second. */
+  /** This part of the numbers 0 to `total` − 1, as [start, end) with the end excluded. */
   range(total: number): [number, number]
   /** The part of the time from `from` to `until` (epoch milliseconds). */
   span(from: number, until: number): { fromMs: number; untilMs: number }

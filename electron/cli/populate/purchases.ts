@@ -10,7 +10,7 @@ const ticketsAtOnce = 6
 const secondTypeShare = 0.2
 const cashShare = 0.4
 
-/** A purchase of tickets that are left for `onSale`, which it takes. */
+/** Generates a purchase from the remaining tickets of `onSale`, and counts its tickets as sold. */
 export function drawPurchase(
   onSale: EventOnSale,
   who: { till: Till; buyer: string | undefined; atMs: number },
@@ -38,7 +38,7 @@ export function drawPurchase(
   }
 }
 
-/** An event that still has tickets, the popular ones more often; undefined when all are sold out. */
+/** Picks an event that still has tickets, weighted by popularity. Returns undefined if all are sold out. */
 export function chooseEvent(events: readonly EventOnSale[], random: Random): EventOnSale | undefined {
   const open = events.filter(event => leftOf(event) > 0)
   return open.length > 0 ? random.weighted(open, ({ popularity }) => popularity) : undefined
@@ -52,7 +52,7 @@ function drawLines({ event }: EventOnSale, offer: Offer, random: Random): Ticket
     const { priceType, name: priceName, priceMinor } = random.pick(ticketType.prices)
     const { slot, placeLabel } = offer.place(offer.sold++)
     const { type, name: ticketName } = ticketType
-    // Written out: this is where most of the time goes that a million keys take.
+    // The fields are written out for speed: generating a million keys spends most of its time here.
     return {
       eventId,
       areaId,

@@ -45,11 +45,11 @@ export function flagOf(name: SettingName): string {
   return name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)
 }
 
-/** Settings that are lists are given as one flag, with commas; settings that are words stay as they are. */
+/** A list is given as one comma-separated flag. Text settings are taken unchanged. */
 const lists = new Set<SettingName>(['locations', 'types', 'ticketTypes'])
 const words = new Set<SettingName>(['from', 'to', 'currency', 'timeZone', 'password'])
 
-/** What the flags say, as a configuration file would. */
+/** Converts the flags to the shape of a configuration file. */
 export function settingsFromFlags(
   values: Readonly<Record<string, string | boolean | undefined>>,
 ): Record<string, unknown> {

@@ -5,7 +5,7 @@ import { isFromOurPage } from './page-origin'
 
 /** The page's style sheets do not apply in the footer, so its styles are inline. */
 const pageNumber = `<p style="width: 100%; margin: 0 12mm; text-align: right; font: 7pt sans-serif; color: #5b6472">
-  <span class="pageNumber"></span> of <span class="totalPages"></span></p>`
+  <span class="pageNumber"></span> / <span class="totalPages"></span></p>`
 
 /**
  * Renders a page as a PDF at its request, as it would be printed. The user chooses where to save the PDF when the page

@@ -26,7 +26,7 @@ export class FlagFailure extends Error {
 export const USAGE = `${startCommand()} [flags]
   --headless         no window: prints {"url","endpoints"} and runs until it is ended
   --data-dir DIR     where this terminal keeps its data
-  --port N           the port on 127.0.0.1; a free one unless told
+  --port N           the port on 127.0.0.1; by default the last one, or a free one
   --demo             fills an empty cluster with the demonstration house
   --nodes N          nodes of the embedded cluster: 1, 3 or 5; 3 unless told
   --version          prints the version

@@ -11,7 +11,7 @@ type TextAreaProps = Pick<TextFieldProps, 'label' | 'value' | 'onValue' | 'hint'
 /** Labelled lines of text. */
 export function TextArea({ label, value, onValue, hint, error, name, rows = 3, className }: TextAreaProps) {
   return (
-    <Field.Root invalid={error !== undefined} className="grid gap-1">
+    <Field.Root invalid={error !== undefined} className="grid content-start gap-1">
       <Field.Label className="text-label">{label}</Field.Label>
       <Field.Control
         render={<textarea rows={rows} />}

@@ -61,6 +61,8 @@ export default defineConfig({
         test: {
           name: 'built',
           include: ['electron/**/*.built.test.ts'],
+          maxWorkers: 2,
+          sequence: { groupOrder: 3 },
           testTimeout: 60_000,
           hookTimeout: 180_000,
           retry,

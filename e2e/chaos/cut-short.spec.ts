@@ -69,7 +69,7 @@ test('an open page whose till comes back with a newer build loads that, and goes
       const response = isNewer && (await route.fetch().catch(() => undefined))
       if (!response) return route.continue()
       isNewer = false
-      await route.fulfill({ response, body: (await response.text()).replaceAll('index-', 'newer-') })
+      await route.fulfill({ response, body: (await response.text()).replaceAll('first-', 'newer-') })
     },
   )
   const loaded = page.waitForEvent('load')

@@ -10,6 +10,36 @@ const ownScript = join(import.meta.dirname, '..', '..', 'out', 'main', 'host.js'
 const fixedClock = new URL('fixed-clock.mjs', import.meta.url).href
 const installed = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome']
 
+/** Chromium loads pages of its own for each window, such as its address bar's. They cost nearly as much as ours. */
+const offForSpeed = [
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'PreloadTopChromeWebUI',
+  'InitialWebUI',
+  'WebUIReloadButton',
+  'SpareRendererForSitePerProcess',
+]
+
+/** Our `--disable-features` replaces Playwright's, so it repeats that list. */
+const offByPlaywright = [
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsUpgrades',
+  'HttpsFirstBalancedModeAutoEnable',
+  'LensOverlay',
+  'MediaRouter',
+  'PaintHolding',
+  'ThirdPartyStoragePartitioning',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'TcpPortRandomizationWin',
+  'OptimizationHints',
+  'NetworkTimeServiceQuerying',
+  'AimEnabled',
+  'PreconnectToSearch',
+  'msForceBrowserSignIn',
+  'msEdgeUpdateLaunchServicesPreferredVersion',
+]
+
 /** Launches the system's Chromium, or Playwright's download if none is installed. */
 export function launchBrowser(): Promise<Browser> {
   const executablePath = process.env.TICKETCD_BROWSER ?? installed.find(path => existsSync(path))
@@ -18,6 +48,7 @@ export function launchBrowser(): Promise<Browser> {
     // Chromium refuses its sandbox to root.
     chromiumSandbox: process.getuid?.() !== 0,
     args: [
+      `--disable-features=${[...offByPlaywright, ...offForSpeed]}`,
       ...['--disable-background-networking', '--disable-component-update', '--disable-sync'],
       // Letters are drawn alike wherever the same fonts are, whatever the desktop prefers.
       ...['--font-render-hinting=none', '--disable-lcd-text'],

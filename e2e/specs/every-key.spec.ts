@@ -31,6 +31,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await counter.openEvent(standing)
     await press('F1', 't')
     await expect(counter.page.getByTitle('Tickets: Deutsch')).toBeVisible()
+    await press('Shift+F1')
   },
   async takeAway({ counter, press }) {
     for (const at of prices.keys()) {

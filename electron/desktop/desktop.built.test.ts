@@ -317,7 +317,7 @@ describe('windows', () => {
   })
 })
 
-it('asks in another window before it ends, where another till sells by its nodes', async () => {
+it('runs its nodes without a window until somebody confirms the end', async () => {
   const dataDir = join(folder, 'first')
   await using first = await start(dataDir, {}, ['--nodes', '1'])
   const endpoints = await vi.waitFor(async () => {
@@ -337,7 +337,12 @@ it('asks in another window before it ends, where another till sells by its nodes
   connection.close()
   await first.do('choose', 'File', 'Quit')
   expect(await windowCount(first)).toBe(1)
-  await first.do('closeWindow').catch(() => {})
+  await first.do('closeWindow')
+  expect(await windowCount(first)).toBe(0)
+  await first.do('startAgain')
+  await first.do('closeWindow')
+  await first.do('requestPort', 'page')
+  await first.do('ask', '{"i":"1","p":{"u":"/system/end","b":{"json":{}}}}').catch(() => {})
   expect(await first.ended).toEqual({ code: 0, stderr: '' })
 })
 

@@ -33,8 +33,8 @@ async function proofOf(key: string, challenge: string): Promise<string> {
   return Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('')
 }
 
-/** Whether `html` has the same entry script as this page. The build names the script by its content. */
+/** Whether `html` loads the same scripts as this page. The build names them by their content. */
 function isThisPage(html: string): boolean {
-  const script = document.querySelector('script[type=module]')?.getAttribute('src')
-  return !script || html.includes(script)
+  const scripts = [...document.querySelectorAll('script[type=module]')]
+  return scripts.every(script => html.includes(script.getAttribute('src') ?? ''))
 }

@@ -6,7 +6,7 @@ import { diskWanted } from './till-checks'
 
 /** What a system tool prints; nothing if it is missing or fails. */
 const ask = (tool: string, ...args: string[]) =>
-  runTool(tool, args, { timeoutMs: 2_000 }).then(
+  runTool(tool, args, { timeoutMs: 5_000 }).then(
     answer => answer.trim(),
     () => '',
   )

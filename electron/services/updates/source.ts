@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs'
 import { copyFile, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
+import { setTimeout as delay } from 'node:timers/promises'
 import { download } from '../../cluster/local/obtain/download'
 import { type Release, release, releaseFileName } from '../../installation/release'
 
@@ -38,8 +39,19 @@ async function readList(source: string): Promise<{ text: string; from: string }>
     })
     return { text: await answer.text(), from: answer.url }
   }
-  await stat(source)
-  return { text: await readFile(join(source, releaseFileName), 'utf8').catch(() => ''), from: source }
+  const reading = readings.get(source) ?? readInFolder(source).finally(() => readings.delete(source))
+  readings.set(source, reading)
+  const text = await Promise.race([reading, delay(answerWithinMs, undefined, { ref: false })])
+  if (text === undefined) throw new Error(`${source} does not answer.`)
+  return { text, from: source }
+}
+
+/** A dead share blocks one of Node's four file threads for each read, and sales need them. So reads of a folder never overlap. */
+const readings = new Map<string, Promise<string>>()
+
+async function readInFolder(folder: string): Promise<string> {
+  await stat(folder)
+  return readFile(join(folder, releaseFileName), 'utf8').catch(() => '')
 }
 
 /** Copies a file of the source to `path`. @returns the copy's SHA-256 */

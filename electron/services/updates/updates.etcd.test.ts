@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
@@ -13,6 +14,7 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { held } from '../../testing/terminal'
 import { systemClock } from '../clock'
 import { createUpdates } from '.'
+import { readRelease } from './source'
 
 const house = houseForEachTest()
 const listOf = (version: string, name = 'new.tar') =>
@@ -89,3 +91,17 @@ it.each([
   await updates.install({})
   expect(updates.state().problem).toBe(problem)
 })
+
+it.skipIf(process.platform === 'win32')(
+  'leaves the disk to selling while its folder hangs (a named pipe, which Windows lacks)',
+  async () => {
+    const { folder } = await looking('')
+    const list = join(folder, 'latest.json')
+    await rm(list)
+    execFileSync('mkfifo', [list])
+    const looks = Array.from({ length: 8 }, () => readRelease(folder))
+    await held(await house.start('T02'), 0)
+    await writeFile(list, listOf('1.0.0'))
+    for (const look of looks) expect(await look).toMatchObject({ version: '1.0.0' })
+  },
+)

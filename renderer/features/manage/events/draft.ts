@@ -140,7 +140,10 @@ export function saysTheSame(a: unknown, b: unknown): boolean {
 }
 
 /** The start of each day of an event with an end, for its passes: at most two months. Empty for a one-day event. */
-export function daysOf({ start, end }: EventDraft['details'], timeZone: string): string[] {
+export function daysOf(
+  { start, end }: Pick<EventDraft['details'], 'start' | 'end'>,
+  timeZone: string,
+): string[] {
   if (instantAt(start, timeZone) === undefined || instantAt(end, timeZone) === undefined) return []
   const days = Array.from({ length: 62 }, (_, n) =>
     new Date(Date.parse(start.slice(0, 10)) + n * 86_400_000).toISOString().slice(0, 10),

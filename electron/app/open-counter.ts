@@ -2,6 +2,7 @@ import { keptIn } from '../data-folder'
 import { createCodes } from '../services/codes'
 import { createCustomers } from '../services/customers'
 import { createEvents } from '../services/events'
+import { createHalls } from '../services/halls'
 import { createOrders, readOrder } from '../services/orders'
 import { createPaper } from '../services/paper'
 import { createSelling } from '../services/selling'
@@ -58,6 +59,7 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
     customers,
     selling,
     events: running.add(createEvents({ ...terminal, refundEvent: selling.refundEvent })),
+    halls: createHalls(terminal),
     orders: createOrders({ ...terminal, buyers: customers, limits }),
     codes: createCodes({ connection, book }),
     users: createUsers({ connection, replica, book, clock }),

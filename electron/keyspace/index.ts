@@ -1,12 +1,13 @@
 import type { Aggregate, Problem } from './aggregate'
 import { config } from './config'
-import { area, event, section, ticketType, venue } from './house'
+import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
 import { basket, checkin, claim, gift, ledger, order, voucher } from './inventory'
 import { email, favourite, inbox, notification, purchase, user } from './people'
 import { audit, lost, presence, proof, shift, shown, step, task, terminal } from './terminals'
 
 export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
 export { claimTextsOf } from './claim-texts'
+export { planKey } from './house'
 export { type Claim, type Ledger, type StoredBasket, type StoredOrder, slotPart } from './inventory'
 export { levels, releaseLevel } from './level'
 export { claimKey, claimsOf, purchasesOf } from './order-texts'
@@ -27,6 +28,9 @@ export const keyspace = {
   email,
   venue,
   section,
+  hall,
+  plan,
+  planText,
   event,
   area,
   ticketType,

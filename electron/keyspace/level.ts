@@ -8,6 +8,8 @@ export const levels = {
   first: 1,
   /** The audit trail identifies people by username only. */
   trailWithoutNames: 2,
+  /** Wheelchair places instead of seats; more than eight prices; prices for a party or from a number of tickets. */
+  ownHalls: 3,
 }
 
 /** The highest level that this release knows. */

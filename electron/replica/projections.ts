@@ -30,6 +30,8 @@ interface Projection {
 export const keptKinds = [
   keyspace.venue,
   keyspace.section,
+  keyspace.hall,
+  keyspace.plan,
   keyspace.event,
   keyspace.area,
   keyspace.ticketType,
@@ -99,6 +101,10 @@ const touchWelcome = (_state: ReplicaState, _parts: string[], touched: Touched) 
   touched.welcome = true
 }
 
+const touchHalls = (_state: ReplicaState, _parts: string[], touched: Touched) => {
+  touched.halls = true
+}
+
 const projections: Partial<Record<string, Projection>> = {
   [keyspace.venue.name]: record(
     (s, [venueId = '']) => ({ map: s.venues, at: venueId }),
@@ -119,6 +125,8 @@ const projections: Partial<Record<string, Projection>> = {
             touched.rebuilt.add(eventId)
     },
   ),
+  [keyspace.hall.name]: record((s, [hallId = '']) => ({ map: s.halls, at: hallId }), versioned, touchHalls),
+  [keyspace.plan.name]: record((s, _, key) => ({ map: s.plans, at: key }), versioned, touchHalls),
   [keyspace.event.name]: {
     put(state, [eventId = ''], value, kv, touched) {
       houseOf(state, eventId).event = value === undefined ? undefined : versioned(value as never, kv)

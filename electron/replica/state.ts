@@ -2,6 +2,7 @@ import type { UnreadableValue } from '#shared/contract/admin'
 import type { UserSummary } from '#shared/contract/users'
 import type { Area, Event, TicketType } from '#shared/domain/event'
 import type { Section, Venue } from '#shared/domain/venue'
+import type { Hall, PlanVersion } from '#shared/hall/halls'
 import type { StoredBasket, StoredLostSale, StoredPresence, StoredTerminal } from '../keyspace'
 import type { BasketEndDetail } from './basket-ends'
 import type { PackedClaims } from './packed-claims'
@@ -43,6 +44,9 @@ export interface ReplicaState {
   venues: Map<string, Versioned<Venue>>
   /** By key. */
   sections: Map<string, Versioned<Section>>
+  halls: Map<string, Versioned<Hall>>
+  /** The versions of all layouts, by key. */
+  plans: Map<string, Versioned<PlanVersion>>
   /** Staff, without their hashes. Customers are looked up one at a time. */
   staff: Map<string, UserSummary>
   /** The `passwordMark` of each member of staff. */
@@ -75,6 +79,8 @@ export function emptyState(): ReplicaState {
     houses: new Map(),
     venues: new Map(),
     sections: new Map(),
+    halls: new Map(),
+    plans: new Map(),
     staff: new Map(),
     passwords: new Map(),
     baskets: new Map(),
@@ -110,6 +116,8 @@ export interface Touched {
   proofs: Map<string, string>
   /** Whether the data that a page gets before sign-in changed: people, venue, settings, terminals. */
   welcome: boolean
+  /** Whether a hall, or a version of one of its layouts, changed. */
+  halls: boolean
   lostSales: boolean
   unreadable: boolean
 }
@@ -126,6 +134,7 @@ export function nothingTouched(): Touched {
     presences: new Set(),
     proofs: new Map(),
     welcome: false,
+    halls: false,
     lostSales: false,
     unreadable: false,
   }

@@ -1,9 +1,9 @@
 import type { EventSummary, House, HouseChange } from '#shared/contract/events'
 import { isListed, placeCount, withdrawnOf } from '#shared/domain/event'
 import type { Venue } from '#shared/domain/venue'
-import { keyspace } from '../keyspace'
 import { settingOf } from './house-settings'
 import { holderOf, packedText, stateOf } from './packed-claims'
+import { planOf, sectionOf, stagesOf } from './seating'
 import type { HouseState, ReplicaState, Touched } from './state'
 
 /** The event's row, or undefined when it is not to be listed at `nowMs` (draft, archived, long over, unreadable). */
@@ -71,9 +71,7 @@ export function houseView(state: ReplicaState, eventId: string): House | undefin
   const stageIds = new Set<string>()
   for (const { area, claims } of house.areas.values()) {
     if (!area) continue
-    const seated = area.value.kind === 'seated' ? area.value : undefined
-    const section =
-      seated && state.sections.get(keyspace.section.key(seated.venueId, seated.sectionId))?.value
+    const section = sectionOf(state, area.value)
     if (section?.stageId) stageIds.add(section.stageId)
     const { capacity } = area.value
     const within = ([slot]: readonly [number, unknown]) => slot < capacity
@@ -85,9 +83,10 @@ export function houseView(state: ReplicaState, eventId: string): House | undefin
       ...(claims.blocks.size > 0 && { blocks: Object.fromEntries([...claims.blocks].filter(within)) }),
     })
   }
-  const stages =
-    state.venues.get(event.venueId)?.value.stages.filter(stage => stageIds.has(stage.stageId)) ?? []
-  return { event, stages, areas, ticketTypes: sortedTypes(house) }
+  const plan = planOf(state, event)
+  const stages = stagesOf(state, event).filter(stage => plan || stageIds.has(stage.stageId))
+  const drawn = plan && { zones: plan.zones, standing: plan.standing, fixtures: plan.fixtures }
+  return { event, stages, ...drawn, areas, ticketTypes: sortedTypes(house) }
 }
 
 /** The change to send to the screens that show this house; undefined if `touched` does not affect it. */

@@ -4,7 +4,7 @@ import { accessRoutes } from './access'
 import { createBase } from './base'
 import { admin, backups, cluster, invitations, proof, updates } from './care'
 import { baskets, blocks, customers, orders, paper, selling } from './counter'
-import { approvals, events, reports, summaries, users } from './office'
+import { approvals, events, halls, reports, summaries, users } from './office'
 import type { Page } from './page'
 import { passingOn } from './pass-on'
 import { rescueRoutes } from './rescue'
@@ -23,6 +23,7 @@ export function createRouter(options: RouterOptions): AppRouter {
     session: sessionRoutes(base, options),
     users: passOn('users', users),
     events: passOn('events', events),
+    halls: passOn('halls', halls),
     selling: passOn('selling', selling),
     baskets: passOn('baskets', baskets),
     blocks: passOn('blocks', blocks),

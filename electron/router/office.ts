@@ -18,6 +18,11 @@ export const events: Passed<'events'> = ({ events, replica, clock }) => ({
   choices: () => eventChoices(replica.state),
 })
 
+export const halls: Passed<'halls'> = ({ halls }) => ({
+  ...halls,
+  list: (_, signal) => statesOf(halls.list, signal),
+})
+
 export const users: Passed<'users'> = ({ users, pins }) => ({
   ...users,
   setPin(by, input) {

@@ -12,6 +12,7 @@ import type { ClusterPanel } from '../services/cluster'
 import type { Codes } from '../services/codes'
 import type { Customers } from '../services/customers'
 import type { Events } from '../services/events'
+import type { Halls } from '../services/halls'
 import type { Invitations } from '../services/invitations'
 import type { Orders } from '../services/orders'
 import type { Paper } from '../services/paper'
@@ -35,6 +36,7 @@ export interface Services {
   pins: Pins
   approvals: Approvals
   events: Events
+  halls: Halls
   codes: Codes
   settings: Settings
   summaries: Summaries

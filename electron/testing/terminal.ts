@@ -8,6 +8,7 @@ import { createReplica, type Replica } from '../replica'
 import { type Book, createBook } from '../services/book'
 import { type Clock, systemClock } from '../services/clock'
 import { createEvents, type Events } from '../services/events'
+import { createHalls, type Halls } from '../services/halls'
 import { createSelling, type Selling } from '../services/selling'
 import type { Approved } from '../services/selling/seller'
 import { type Expiry, keepTime } from '../services/selling/time/expiry'
@@ -23,6 +24,7 @@ export interface TestTerminal extends AsyncDisposable {
   readonly selling: Selling
   readonly expiry: Expiry
   readonly events: Events
+  readonly halls: Halls
   /** A manager, who approves their own steps. */
   readonly seller: Approved
   /** Where it keeps its journal; a terminal started there again is the same one. */
@@ -92,6 +94,7 @@ export async function startTerminal(
     expiry,
     dataDir,
     events,
+    halls: createHalls({ connection, replica, terminalId: id, clock, book }),
     seller: { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` },
     crash() {
       crashed = true

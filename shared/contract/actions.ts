@@ -132,6 +132,19 @@ const eventActions = {
   'price-removed': price,
 }
 
+const ofVersion = z.object({ layoutId: text, version: number })
+
+const hallActions = {
+  'hall-created': named,
+  'hall-edited': named.extend({ licensedCapacity: number.nullable() }),
+  'hall-removed': named,
+  'hall-taken-over': z.object({ from: text }),
+  'layout-named': named.extend({ layoutId: text }),
+  'plan-published': ofVersion.extend({ places: number }),
+  'plan-retired': ofVersion,
+  'draft-discarded': ofVersion,
+}
+
 const peopleActions = {
   'first-admin': z.object({ role }),
   'user-created': z.object({ role }),
@@ -152,6 +165,8 @@ const folder = z.object({ folder: text.nullable() })
 const houseActions = {
   'languages-set': z.object({ books: text, tickets: text }),
   'house-set': z.object({ from: houseSettings.nullable(), to: houseSettings }),
+  /** One of the house's lists: event types, locations, ticket types or price types. */
+  'list-set': z.object({ list: text, names: z.array(text) }),
   'house-raised': fromTo(number),
   'selling-set': fromTo(sellingSettings),
   'gift-issued': z.object({ amountMinor: number, currency: text }),
@@ -198,6 +213,7 @@ export const actions = {
   ...orderActions,
   ...placeActions,
   ...eventActions,
+  ...hallActions,
   ...peopleActions,
   ...houseActions,
   ...clusterActions,

@@ -4,8 +4,9 @@ import { area, event, eventStatus, instant, ticketType } from '../domain/event'
 import { id } from '../domain/ids'
 import { amountMinor, priceMinor } from '../domain/money'
 import { slotState } from '../domain/occupancy'
-import { stage } from '../domain/venue'
+import { fixture, stage, zone } from '../domain/venue'
 import { refusing } from '../errors/refusals'
+import { standingArea } from '../hall/plan'
 import { makeEventsContract } from './make-events'
 import { feedOf, reads, resume, writes } from './procedure'
 
@@ -54,6 +55,10 @@ export type HouseArea = z.infer<typeof houseArea>
 const house = z.looseObject({
   event,
   stages: z.array(stage),
+  /** These three come from the event's plan, if it has one. */
+  zones: z.array(zone).optional(),
+  standing: z.array(standingArea).optional(),
+  fixtures: z.array(fixture).optional(),
   ticketTypes: z.array(ticketType),
   areas: z.array(houseArea),
 })

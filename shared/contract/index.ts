@@ -9,6 +9,7 @@ import { clusterContract } from './cluster'
 import { codesContract } from './codes'
 import { customersContract } from './customers'
 import { eventsContract } from './events'
+import { hallsContract } from './halls'
 import { invitationsContract } from './invitations'
 import { ordersContract } from './orders'
 import { paperContract } from './paper'
@@ -30,6 +31,7 @@ type Contract = {
   session: typeof sessionContract
   users: typeof usersContract
   events: typeof eventsContract
+  halls: typeof hallsContract
   selling: typeof sellingContract
   baskets: typeof basketsContract
   blocks: typeof blocksContract
@@ -58,6 +60,7 @@ export const contract: Contract = {
   session: sessionContract,
   users: usersContract,
   events: eventsContract,
+  halls: hallsContract,
   selling: sellingContract,
   baskets: basketsContract,
   blocks: blocksContract,

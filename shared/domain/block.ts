@@ -1,8 +1,12 @@
 import { z } from 'zod'
 import { place } from './order'
+import { holdKinds } from './venue'
+
+export const holdKind = z.enum(holdKinds)
+export type HoldKind = z.infer<typeof holdKind>
 
 /** Why the house keeps a place from sale. */
-export const blockKind = z.enum(['house', 'kill', 'press', 'companion', 'technical'])
+export const blockKind = z.enum([...holdKinds, 'kill', 'companion'])
 export type BlockKind = z.infer<typeof blockKind>
 
 /** `withdrawn`: a slot that was removed when a standing area shrank; it comes back when the area grows. */

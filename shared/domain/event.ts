@@ -19,6 +19,10 @@ const cancellation = z.looseObject({
   done: z.boolean(),
 })
 
+/** Names one version of a hall's layout. */
+export const planVersionId = z.looseObject({ hallId: id, layoutId: id, version: z.number().int().min(1) })
+export type PlanVersionId = z.infer<typeof planVersionId>
+
 /** Something tickets are sold for. Instants are UTC; the venue's zone turns them into the time on the ticket. */
 export const event = z.looseObject({
   eventId: id,
@@ -41,6 +45,10 @@ export const event = z.looseObject({
   salesFrom: instant.optional(),
   salesUntil: instant.optional(),
   cancellation: cancellation.optional(),
+  /** The version of a hall's plan that the event is sold on. */
+  plan: planVersionId.optional(),
+  /** The performances of one production share this id. */
+  productionId: id.optional(),
 })
 export type Event = z.infer<typeof event>
 
@@ -54,7 +62,10 @@ export const area = z.discriminatedUnion('kind', [
     venueId: id,
     sectionId: id,
     sectionVersion: z.number().int().min(1),
+    /** Every slot of the section is below it. */
     capacity: z.number().int().min(0).max(1_000_000),
+    /** How many people the section seats, where that is not `capacity`: other versions may have some of its slots. */
+    places: z.number().int().min(0).optional(),
   }),
   z.looseObject({
     kind: z.literal('general-admission'),
@@ -73,8 +84,15 @@ export const price = z.looseObject({
   priceType: id,
   name: z.string().min(1).max(40),
   priceMinor: amountMinor,
+  /** `priceMinor` is one sum for a party of so many people, such as a family. It is sold to whole parties only. */
+  party: z.number().int().min(2).max(20).optional(),
+  /** The price is sold only in an order with at least so many tickets at this price type for the event. */
+  fromCount: z.number().int().min(2).max(2_000).optional(),
 })
 export type Price = z.infer<typeof price>
+
+/** How many prices a ticket type may have. */
+export const pricesAtMost = 60
 
 /**
  * Something on sale for an event: a whole general-admission area, or the seats of the zones it names. `rank` orders it
@@ -90,7 +108,7 @@ export const ticketType = z.looseObject({
     z.looseObject({ by: z.literal('area'), areaId: id }),
     z.looseObject({ by: z.literal('zones'), zones: z.array(id).min(1) }),
   ]),
-  prices: z.array(price).min(1).max(8),
+  prices: z.array(price).min(1).max(pricesAtMost),
   limits: z.looseObject({ perOrder: z.number().int().min(1).optional() }).default({}),
   /** For a pass that is valid on some days of its event: the start of each such day on the house's clock. */
   validOn: z.array(instant).optional(),
@@ -142,4 +160,5 @@ export const withdrawnOf = (area: Area): number =>
   area.kind === 'general-admission' ? (area.withdrawn?.length ?? 0) : 0
 
 /** How many places an area has: the number that was typed. */
-export const placeCount = (area: Area): number => area.capacity - withdrawnOf(area)
+export const placeCount = (area: Area): number =>
+  area.kind === 'seated' ? (area.places ?? area.capacity) : area.capacity - withdrawnOf(area)

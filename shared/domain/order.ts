@@ -36,6 +36,12 @@ export const ticketLine = place.extend({
   issue: z.number().int().min(2).max(255).optional(),
   /** Absent for an ordinary seat. */
   seatKind: seatKind.exclude(['seat']).optional(),
+  /** The door that leads to the place. */
+  door: z.string().optional(),
+  /** Why the seat's view is restricted. */
+  viewNote: z.string().optional(),
+  /** For a party's price: how many tickets share its sum. `priceMinor` is this ticket's share. */
+  party: z.number().int().min(2).optional(),
 })
 export type TicketLine = z.infer<typeof ticketLine>
 

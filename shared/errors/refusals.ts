@@ -189,6 +189,23 @@ export const refusals = {
   STILL_CLAIMED: { status: 409, data: z.looseObject({ name: z.string(), claimed: z.number() }) },
   /** An area that a ticket type sells is not removed. */
   STILL_SOLD_BY: { status: 409, data: z.looseObject({ name: z.string(), ticketNames: z.array(z.string()) }) },
+  /** A price for a party is sold in multiples of `needs`; a price from a number of tickets, from `needs` on. */
+  PRICE_NOT_MET: {
+    status: 409,
+    data: z.looseObject({
+      name: z.string(),
+      rule: z.enum(['party', 'from']),
+      needs: z.number(),
+      has: z.number(),
+    }),
+  },
+
+  // Halls
+  /** Another window edits the hall. `name` is its user's; it is absent if that window has closed the hall again. */
+  HALL_TAKEN: { status: 409, data: z.looseObject({ name: z.string().optional() }) },
+  HALL_IN_USE: { status: 409, data: z.looseObject({ name: z.string(), performances: z.number() }) },
+  /** The plan has problems that keep it from being published. */
+  PLAN_UNFIT: { status: 409, data: z.looseObject({ problems: z.array(z.string()) }) },
 
   // The cluster
   /** This way of recovering the nodes has failed. */

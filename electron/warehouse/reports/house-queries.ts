@@ -8,6 +8,9 @@ const heldFor: Record<BlockWhy['kind'], string> = {
   press: 'press',
   companion: 'companions',
   technical: 'technical',
+  artist: 'artists',
+  access: 'access',
+  quota: 'other sellers',
   withdrawn: 'withdrawn',
   other: 'Other',
 }

@@ -4,6 +4,7 @@ import { manageText, setupText } from '../../ui/text'
 import { GiftsPage } from './codes/gifts-page'
 import { VouchersPage } from './codes/vouchers-page'
 import { EventRoutes } from './events/event-routes'
+import { HallRoutes } from './halls/hall-routes'
 import { PinPage } from './pin/pin-page'
 import { SettingsPage } from './settings/settings-page'
 import { SetupPage } from './setup/setup-page'
@@ -16,6 +17,7 @@ export function ManageScreen() {
       label={navigation}
       pages={[
         { path: '/manage/events/*?', name: pages.events, Component: EventRoutes },
+        { path: '/manage/halls/*?', name: pages.halls, Component: HallRoutes },
         { path: '/manage/vouchers', name: pages.vouchers, Component: VouchersPage },
         { path: '/manage/gifts', name: pages.gifts, Component: GiftsPage },
         { path: '/manage/settings', name: pages.settings, Component: SettingsPage },

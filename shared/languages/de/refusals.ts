@@ -293,6 +293,25 @@ export const refusalText: Catalogue['refusalText'] = {
       `${listOf(ticketNames)} ${isOne(ticketNames.length) ? 'gilt' : 'gelten'} für Plätze in ${name}.`,
       `${unchanged} Entfernen Sie zuerst die Ticketart.`,
     ),
+  PRICE_NOT_MET: ({ name, rule, needs, has }) =>
+    says(
+      rule === 'party'
+        ? `${name} ist ein Preis für ${needs} Personen; im Warenkorb sind ${has}.`
+        : `${name} gilt ab ${needs} Tickets; im Warenkorb sind ${has}.`,
+      'Es wurde nichts verkauft. Fügen Sie Tickets hinzu, oder wählen Sie einen anderen Preis.',
+    ),
+  HALL_TAKEN: ({ name }) =>
+    says(
+      name ? `${name} bearbeitet gerade diesen Saal.` : 'Ein anderes Fenster hat diesen Saal übernommen.',
+      'Es wurde nichts gespeichert. Übernehmen Sie den Saal, um weiterzumachen.',
+    ),
+  HALL_IN_USE: ({ name, performances }) =>
+    says(
+      `${performances} ${isOne(performances) ? 'Vorstellung nutzt' : 'Vorstellungen nutzen'} ${name}.`,
+      `${unchanged} Ziehen Sie stattdessen seine Pläne zurück.`,
+    ),
+  PLAN_UNFIT: () =>
+    says('Dieser Plan kann so nicht freigegeben werden.', 'Die Zeile unter dem Plan sagt, was nicht stimmt.'),
   RESCUE_FAILED: ({ detail }) => says(`Das hat nicht geklappt. ${unchanged}`, detail),
   NOT_OWN_CLUSTER: ({ runBy }) =>
     says(

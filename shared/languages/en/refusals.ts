@@ -306,6 +306,26 @@ export const refusalText: Sentences = {
     what: `${ticketNames.join(', ')} ${isOne(ticketNames.length) ? 'sells' : 'sell'} places in ${name}.`,
     next: 'Nothing was changed. Remove the ticket type first.',
   }),
+  PRICE_NOT_MET: ({ name, rule, needs, has }) => ({
+    what:
+      rule === 'party'
+        ? `${name} is one price for ${needs} people, and the basket has ${has}.`
+        : `${name} begins at ${needs} tickets, and the basket has ${has}.`,
+    next: 'Nothing was sold. Add tickets, or choose another price.',
+  }),
+
+  HALL_TAKEN: ({ name }) => ({
+    what: name ? `${name} is editing this hall.` : 'Another window has taken over this hall.',
+    next: 'Nothing was saved. Take the hall over to go on.',
+  }),
+  HALL_IN_USE: ({ name, performances }) => ({
+    what: `${performances} ${isOne(performances) ? 'performance uses' : 'performances use'} ${name}.`,
+    next: 'Nothing was changed. Retire its plans instead.',
+  }),
+  PLAN_UNFIT: () => ({
+    what: 'This plan cannot be published as it is.',
+    next: 'The line under the plan says what is wrong.',
+  }),
 
   RESCUE_FAILED: ({ detail }) => ({
     what: 'This did not work. Nothing was changed.',

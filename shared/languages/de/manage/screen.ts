@@ -4,6 +4,7 @@ export const manageText: Catalogue['manageText'] = {
   navigation: 'Verwaltung',
   pages: {
     events: 'Veranstaltungen',
+    halls: 'Säle',
     vouchers: 'Gutscheine',
     gifts: 'Geschenkkarten',
     settings: 'Einstellungen',

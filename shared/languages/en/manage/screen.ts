@@ -3,6 +3,7 @@ export const manageText = {
   navigation: 'Management',
   pages: {
     events: 'Events',
+    halls: 'Halls',
     vouchers: 'Vouchers',
     gifts: 'Gift cards',
     settings: 'Settings',

@@ -1,0 +1,28 @@
+import type { Area, Event } from '#shared/domain/event'
+import { type Section, type Stage, stagesAmong } from '#shared/domain/venue'
+import type { PlanVersion } from '#shared/hall/halls'
+import { keyspace, planKey } from '../keyspace'
+import type { ReplicaState } from './state'
+
+/** The section that an area sells; undefined for a standing area. */
+export function sectionOf(state: ReplicaState, area: Area): Section | undefined {
+  if (area.kind !== 'seated') return undefined
+  return state.sections.get(keyspace.section.key(area.venueId, area.sectionId))?.value
+}
+
+/** The version of a hall's plan that an event is sold on, if it has one. */
+export function planOf(state: ReplicaState, event: Pick<Event, 'plan'>): PlanVersion | undefined {
+  return event.plan && state.plans.get(planKey(event.plan))?.value
+}
+
+const planStages = new WeakMap<PlanVersion, Stage[]>()
+
+/** The stages that the sections of an event may name: those of its plan, else those of its venue. */
+export function stagesOf(state: ReplicaState, event: Pick<Event, 'plan' | 'venueId'>): readonly Stage[] {
+  const plan = planOf(state, event)
+  if (!plan) return state.venues.get(event.venueId)?.value.stages ?? []
+  // The best seats are cached for each stage object, so the objects must stay the same.
+  const stages = planStages.get(plan) ?? stagesAmong(plan.fixtures)
+  planStages.set(plan, stages)
+  return stages
+}

@@ -1,0 +1,46 @@
+import type { Catalogue } from '../..'
+import { count, counted, isOne, seats } from '../format'
+
+const have = (n: number) => (isOne(n) ? 'hat' : 'haben')
+
+export const planText: Catalogue['planText'] = {
+  stage: 'Bühne',
+  places: seats,
+  seatAt: (section, row, seat) => `${section}, Reihe ${row}, Platz ${seat}`,
+  kinds: {
+    seat: 'Normaler Platz',
+    wheelchair: 'Rollstuhlplatz',
+    companion: 'Begleitplatz',
+    'restricted-view': 'Eingeschränkte Sicht',
+  },
+  holds: {
+    house: 'Haus',
+    artist: 'Mitwirkende',
+    press: 'Presse',
+    technical: 'Technik',
+    access: 'Barrierefreiheit',
+    quota: 'Andere Verkaufsstelle',
+  },
+  check: 'Was am Plan nicht stimmt',
+  isFine: n => `${seats(n)}. Alles in Ordnung.`,
+  problems: {
+    empty: () => 'Der Plan hat noch keine Plätze.',
+    'too-many-seats': of => `Der Plan hat ${seats(of.count)}; höchstens ${count(of.limit)} sind möglich.`,
+    'too-many-areas': of =>
+      `Der Plan hat ${count(of.count)} Bereiche; höchstens ${count(of.limit)} sind möglich.`,
+    'section-too-large': of =>
+      `${of.where} hat ${seats(of.count)}. Teilen Sie den Block in Blöcke mit höchstens ${count(of.limit)}.`,
+    'doubled-id': of =>
+      `${count(of.count)} Plätze oder Bereiche teilen sich Kennungen. Importieren Sie die Datei ohne Kennungen.`,
+    'doubled-name': of => `${count(of.count)} Bereiche heißen ${of.where}.`,
+    'doubled-label': of => `${seats(of.count)} sind gleich beschriftet: ${of.where}.`,
+    'same-spot': of => `${seats(of.count)} liegen übereinander: ${of.where}.`,
+    'no-zone': of => `${seats(of.count)} ${have(of.count)} keine Preiszone: ${of.where}.`,
+    'no-wheelchair': of =>
+      `${counted(of.count, 'Begleitplatz', 'Begleitplätze')} ${have(of.count)} keinen Rollstuhlplatz: ${of.where}.`,
+    'too-many-held': of => `${seats(of.count)} sind gesperrt; höchstens ${count(of.limit)} sind möglich.`,
+    'over-capacity': of => `${seats(of.count)}, aber der Saal ist für ${count(of.limit)} zugelassen.`,
+    'no-companion': of =>
+      `${counted(of.count, 'Rollstuhlplatz', 'Rollstuhlplätze')} ${have(of.count)} keinen Begleitplatz: ${of.where}.`,
+  },
+}

@@ -1,0 +1,2 @@
+/** The editor of a hall's plan. */
+export const editorText = {}

@@ -1,0 +1,2 @@
+/** Importing and exporting a hall's plan. */
+export const planFilesText = {}

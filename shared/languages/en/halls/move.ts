@@ -1,0 +1,2 @@
+/** Moving a performance to another plan. */
+export const moveText = {}

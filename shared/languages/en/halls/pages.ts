@@ -1,0 +1,2 @@
+/** The pages of halls, layouts and versions. */
+export const hallsText = {}

@@ -1,0 +1,50 @@
+import type { HoldKind } from '../../../domain/block'
+import type { PlanSeat } from '../../../hall/plan'
+import type { ProblemKind } from '../../../hall/problems'
+import { count, counted, isOne, seats } from '../format'
+
+/** `where` names the first seat or the area that has the problem. */
+type ProblemSentence = (of: { count: number; limit: number; where: string }) => string
+
+const have = (n: number) => (isOne(n) ? 'has' : 'have')
+
+/** What is said about a plan wherever it is shown. */
+export const planText = {
+  stage: 'Stage',
+  places: (n: number) => counted(n, 'place'),
+  seatAt: (section: string, row: string, seat: string) => `${section}, row ${row}, seat ${seat}`,
+  kinds: {
+    seat: 'Ordinary seat',
+    wheelchair: 'Wheelchair place',
+    companion: 'Companion seat',
+    'restricted-view': 'Restricted view',
+  } satisfies Record<PlanSeat['kind'], string>,
+  holds: {
+    house: 'House',
+    artist: 'Artists',
+    press: 'Press',
+    technical: 'Technical',
+    access: 'Access',
+    quota: 'Another seller',
+  } satisfies Record<HoldKind, string>,
+  check: 'What is wrong with the plan',
+  isFine: (n: number) => `${counted(n, 'place')}. Nothing is wrong.`,
+  problems: {
+    empty: () => 'The plan has no places yet.',
+    'too-many-seats': of => `The plan has ${seats(of.count)}; ${count(of.limit)} is the most.`,
+    'too-many-areas': of => `The plan has ${count(of.count)} areas; ${count(of.limit)} is the most.`,
+    'section-too-large': of =>
+      `${of.where} has ${seats(of.count)}. Split it into sections of at most ${count(of.limit)}.`,
+    'doubled-id': of => `${count(of.count)} seats or areas share their ids. Import the file without its ids.`,
+    'doubled-name': of => `${count(of.count)} areas are called ${of.where}.`,
+    'doubled-label': of => `${seats(of.count)} share their labels: ${of.where}.`,
+    'same-spot': of => `${seats(of.count)} stand on top of each other: ${of.where}.`,
+    'no-zone': of => `${seats(of.count)} ${have(of.count)} no price zone: ${of.where}.`,
+    'no-wheelchair': of =>
+      `${counted(of.count, 'companion seat')} ${have(of.count)} no wheelchair place: ${of.where}.`,
+    'too-many-held': of => `${seats(of.count)} are held back; ${count(of.limit)} is the most.`,
+    'over-capacity': of => `${count(of.count)} places, but the hall is licensed for ${count(of.limit)}.`,
+    'no-companion': of =>
+      `${counted(of.count, 'wheelchair place')} ${have(of.count)} no companion seat: ${of.where}.`,
+  } satisfies Record<ProblemKind, ProblemSentence>,
+}

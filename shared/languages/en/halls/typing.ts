@@ -1,0 +1,2 @@
+/** Typing a hall. */
+export const typingText = {}

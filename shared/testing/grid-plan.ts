@@ -1,0 +1,48 @@
+import { emptyPlan, type HallPlan, type PlanSeat } from '../hall/plan'
+
+interface Grid {
+  sections?: number
+  rows: number
+  seats: number
+  /** Overrides fields of a seat; `null` leaves the seat out. Its `seatId` is `s<section>-<row>-<seat>`, from 1. */
+  change?(seat: PlanSeat): Partial<PlanSeat> | null | undefined
+}
+
+/** A plan of straight rows before a stage. Its sections are `s1`, `s2`…, ten side by side; its zones are `a` and `b`. */
+export function gridPlan({ sections = 1, rows, seats, change }: Grid): HallPlan {
+  const from1 = (length: number) => Array.from({ length }, (_, n) => n + 1)
+  const seatOf = (section: number, row: number, number: number): PlanSeat[] => {
+    const seat: PlanSeat = {
+      seatId: `s${section}-${row}-${number}`,
+      label: String(number),
+      x: ((section - 1) % 10) * (seats + 3) + number,
+      y: Math.floor((section - 1) / 10) * (rows + 3) * 1.25 + row * 1.25,
+      zone: 'a',
+      kind: 'seat',
+    }
+    const changed = change?.(seat)
+    return changed === null ? [] : [{ ...seat, ...changed }]
+  }
+  const points: [number, number][] = [
+    [1, -6],
+    [seats, -6],
+    [seats, -2],
+    [1, -2],
+  ]
+  return {
+    ...emptyPlan,
+    zones: [
+      { zoneId: 'a', name: 'Front' },
+      { zoneId: 'b', name: 'Back' },
+    ],
+    fixtures: [{ fixtureId: 'stage', kind: 'stage', label: 'Stage', points }],
+    sections: from1(sections).map(section => ({
+      areaId: `s${section}`,
+      name: `Section ${section}`,
+      rows: from1(rows).map(row => ({
+        label: String(row),
+        seats: from1(seats).flatMap(number => seatOf(section, row, number)),
+      })),
+    })),
+  }
+}

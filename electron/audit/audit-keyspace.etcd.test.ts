@@ -1,14 +1,18 @@
-import { beforeAll, describe, expect, it } from 'vitest'
+import { assert, beforeAll, describe, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
+import { gridPlan } from '#shared/testing/grid-plan'
 import { ClusterFailure } from '../cluster/model'
 import { put, remove } from '../cluster/txn'
 import { loadDemo } from '../demo'
+import { keyspace } from '../keyspace'
+import { heldBack, seatedArea } from '../services/seated-area'
 import { type Business, copyOf, openBusiness } from '../testing/corruptions/business'
 import { corruptBooks, corruptValues } from '../testing/corruptions/corrupt-books'
 import { corruptPlaces } from '../testing/corruptions/corrupt-places'
 import { corruptTrail } from '../testing/corruptions/corrupt-trail'
 import { seatKey } from '../testing/corruptions/corruption'
 import { harmless } from '../testing/corruptions/harmless'
+import { publishPlan } from '../testing/halls'
 import { openSmallHouse, smallHouse } from '../testing/house'
 import { quietLog as log } from '../testing/log'
 import { cash, newSale, standing, startTerminal } from '../testing/terminal'
@@ -68,6 +72,21 @@ describe('what an audit finds nothing wrong with', () => {
     expect(orders).toBeGreaterThan(1_000)
     // More than one page was read.
     expect(keys).toBeGreaterThan(10_000)
+  })
+
+  it('is a published hall, and the blocks that a performance gets from its plan', async () => {
+    const cluster = await workerCluster()
+    const namespace = cluster.freshNamespace()
+    const connection = cluster.connection(namespace)
+    await openSmallHouse(connection)
+    await using till = await startTerminal(cluster, { namespace })
+    await publishPlan(till.halls, gridPlan({ rows: 1, seats: 3, change: () => ({ heldFor: 'press' }) }))
+    const { eventId } = smallHouse
+    const section = [...till.replica.state.sections.values()].find(({ value }) => value.areaId)?.value
+    assert(section)
+    const area = put(keyspace.area.key(eventId, 's1'), keyspace.area.encode(seatedArea(eventId, section)))
+    await connection.txn({ compare: [], success: [area, ...heldBack(till.seller, eventId, section)] })
+    expect(await auditKeyspace(connection)).toMatchObject({ claims: 3, violations: [] })
   })
 
   it.each(harmless)('is %s', async (_, plant) => {

@@ -110,8 +110,12 @@ export interface Facts {
   /** The currency of each event, by its id. */
   events: Map<string, string>
   areas: Map<string, Area>
-  /** The zone of each seat, by its slot. */
-  sections: Map<string, { version: number; zones: Map<number, string> }>
+  /** The zone of each seat, and the seats that a wheelchair place replaces; both by slot. */
+  sections: Map<string, { version: number; zones: Map<number, string>; insteadOf: Map<number, number[]> }>
+  /** The key of the plan that an event is sold on, by the event's key. */
+  eventPlans: Map<string, string>
+  /** The ids of the sections that each version of a layout names. */
+  plans: Map<string, { isDraft: boolean; sectionIds: string[] }>
   ticketTypes: Map<
     string,
     { eventId: string; areaId: string | undefined; zones: string[]; priceTypes: string[] }
@@ -189,6 +193,8 @@ export function noFacts(): Facts {
     events: new Map(),
     areas: new Map(),
     sections: new Map(),
+    eventPlans: new Map(),
+    plans: new Map(),
     ticketTypes: new Map(),
     claims: new Map(),
     taken: new Map(),

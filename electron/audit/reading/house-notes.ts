@@ -1,10 +1,15 @@
-import { keyspace } from '../../keyspace'
+import { keyspace, planKey } from '../../keyspace'
 import { type NamedNote, noteOf } from './notes'
 
 /** What there is to sell. */
 export const houseNotes: NamedNote[] = [
-  noteOf(keyspace.event, ({ value }, { facts }) => {
+  noteOf(keyspace.event, ({ key, value }, { facts }) => {
     facts.events.set(value.eventId, value.currency)
+    if (value.plan) facts.eventPlans.set(key, planKey(value.plan))
+  }),
+
+  noteOf(keyspace.plan, ({ key, value: { state, sections } }, { facts }) => {
+    facts.plans.set(key, { isDraft: state === 'draft', sectionIds: sections.map(one => one.sectionId) })
   }),
 
   noteOf(keyspace.area, ({ key, value }, { facts }) => {
@@ -19,10 +24,10 @@ export const houseNotes: NamedNote[] = [
   }),
 
   noteOf(keyspace.section, ({ key, value: { version, rows } }, { facts }) => {
-    const zones = new Map(
-      rows.flatMap(row => row.seats.map(({ slot, zone }): [number, string] => [slot, zone])),
-    )
-    facts.sections.set(key, { version, zones })
+    const seats = rows.flatMap(row => row.seats)
+    const zones = new Map(seats.map(({ slot, zone }) => [slot, zone]))
+    const insteadOf = new Map(seats.flatMap(seat => (seat.insteadOf ? [[seat.slot, seat.insteadOf]] : [])))
+    facts.sections.set(key, { version, zones, insteadOf })
   }),
 
   noteOf(keyspace.ticketType, ({ key, value: { eventId, sells, prices } }, { facts, shared }) => {

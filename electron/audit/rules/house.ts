@@ -26,4 +26,20 @@ const houseReferences: Rule<Facts> = {
   },
 }
 
-export const houseRules = [houseReferences]
+const planReferences: Rule<Facts> = {
+  name: 'plan-references',
+  sentence: "An event's plan is a version that was published, and the sections of such a version are stored.",
+  *findings({ eventPlans, plans, sections }) {
+    for (const [key, planKey] of eventPlans) {
+      const plan = plans.get(planKey)
+      if (!plan || plan.isDraft)
+        yield { keys: [key, planKey], detail: `${planKey} is ${plan ? 'a draft' : 'not there'}` }
+    }
+    const stored = new Set([...sections.keys()].map(key => keyspace.section.parts(key)?.[1]))
+    for (const [key, { sectionIds }] of plans)
+      for (const sectionId of sectionIds)
+        if (!stored.has(sectionId)) yield { keys: [key], detail: `there is no section ${sectionId}` }
+  },
+}
+
+export const houseRules = [houseReferences, planReferences]

@@ -1,5 +1,5 @@
 import { keyspace } from '../../keyspace'
-import { type Area, type Claim, type Facts, zoneAt } from '../reading/facts'
+import { type Area, type Claim, claimKeyOf, type Facts, zoneAt } from '../reading/facts'
 import type { Rule } from '../rule'
 
 const areaOf = (facts: Facts, { eventId, areaId }: Claim): Area | undefined =>
@@ -60,6 +60,23 @@ const capacity: Rule<Facts> = {
   },
 }
 
+const oneSpot: Rule<Facts> = {
+  name: 'one-spot',
+  sentence: 'A wheelchair place and a seat that it replaces are never both held, reserved or sold.',
+  *findings(facts) {
+    for (const [key, claim] of facts.claims) {
+      const area = claim.state === 'block' ? undefined : areaOf(facts, claim)
+      if (area?.kind !== 'seated') continue
+      for (const slot of facts.sections.get(area.sectionKey)?.insteadOf.get(claim.slot) ?? []) {
+        const otherKey = claimKeyOf({ ...claim, slot })
+        const other = facts.claims.get(otherKey)
+        if (other && other.state !== 'block')
+          yield { keys: [key, otherKey], detail: `stands where ${otherKey} is` }
+      }
+    }
+  },
+}
+
 /** Whether the section exists in the version that the area names. Otherwise its seats cannot be checked. */
 function knowsSeats(facts: Facts, area: Area & { kind: 'seated' }): boolean {
   return facts.sections.get(area.sectionKey)?.version === area.sectionVersion
@@ -78,4 +95,4 @@ function sells(
   return zone === undefined || type.zones.includes(zone)
 }
 
-export const placeRules = [claimPlace, claimTicketType, capacity]
+export const placeRules = [claimPlace, claimTicketType, capacity, oneSpot]

@@ -52,6 +52,8 @@ const fieldsOfKey: Readonly<Record<string, readonly string[]>> = {
   user: ['username'],
   venue: ['venueId'],
   section: ['venueId', 'sectionId'],
+  hall: ['hallId'],
+  plan: ['hallId', 'layoutId', 'version'],
   event: ['eventId'],
   area: ['eventId', 'areaId'],
   ticket: ['eventId', 'type'],

@@ -183,6 +183,33 @@ export const corruptPlaces: NamedCorruption[] = [
     }),
   ],
   [
+    'a wheelchair place that is sold together with a seat that it replaces',
+    b => ({
+      plant: [edited(b, 'section:house:hall', { 'rows.0.seats.5.insteadOf': [1, 2] })],
+      found: [`one-spot ${seatKey(5)} ${seatKey(1)}`],
+    }),
+  ],
+  [
+    'an event on a plan that is not there',
+    b => ({
+      plant: [edited(b, 'event:recital', { plan: { hallId: 'main', layoutId: 'usual', version: 1 } })],
+      found: ['plan-references event:recital plan:main:usual:1'],
+    }),
+  ],
+  [
+    'a published plan whose section is not stored',
+    () => {
+      const saved = { savedAt: '2026-11-20T12:00:00.000Z', savedBy: 'ada', textId: 't', pieces: 1, places: 1 }
+      const sections = [{ areaId: 'pit', sectionId: 'pit.1', name: 'Pit', seats: 1 }]
+      const drawn = { sections, standing: [], zones: [], fixtures: [] }
+      const plan = { v: 1, hallId: 'main', layoutId: 'usual', version: 1, state: 'published' }
+      return {
+        plant: [put('plan:main:usual:1', JSON.stringify({ ...plan, ...saved, ...drawn }))],
+        found: ['plan-references plan:main:usual:1'],
+      }
+    },
+  ],
+  [
     'an event that is not there',
     () => ({
       plant: [remove('event:recital')],

@@ -18,7 +18,7 @@ const area = (...args: Parameters<typeof hallSection>) => ({
 describe('labelsOf', () => {
   it('names a row at both of its ends', () => {
     const rows = labels([area({ sectionId: 'x', rows: [4], at: [0, 0] })]).filter(own => own.kind === 'row')
-    expect(rows).toEqual([
+    expect(rows).toMatchObject([
       { kind: 'row', text: 'A', x: expect.closeTo(-1.2), y: 0 },
       { kind: 'row', text: 'A', x: expect.closeTo(4.2), y: 0 },
     ])
@@ -34,7 +34,7 @@ describe('labelsOf', () => {
   it('writes a section’s name above its first row, and leaves it out where nothing is free', () => {
     const name = (own: PlanLabel) => own.kind === 'section'
     const free = labels([area({ sectionId: 'x', rows: [9, 9], at: [0, 0] })])
-    expect(free.filter(name)).toEqual([{ kind: 'section', text: 'x', x: 4, y: -1.5 }])
+    expect(free.filter(name)).toMatchObject([{ kind: 'section', text: 'x', x: 4, y: -1.5 }])
     const wide = {
       ...hallStage,
       points: [

@@ -26,7 +26,7 @@ export interface MapActsOptions {
   outlines: readonly SectionOutline[]
   view: MapView
   size: Size
-  /** The seat that the keyboard is on. */
+  /** The seat that the keyboard is on, or -1. */
   cursor: number
 }
 
@@ -44,7 +44,7 @@ export function mapActs({ plan, outlines, view, size, cursor }: MapActsOptions):
   /** Zooms around the cursor's seat if it is visible, else around the centre. */
   function zoom(factor: number) {
     const { x, y } = toScreen(view.camera, placeOf(cursor).x, placeOf(cursor).y)
-    const isSeen = x >= 0 && y >= 0 && x <= size.width && y <= size.height
+    const isSeen = cursor >= 0 && x >= 0 && y >= 0 && x <= size.width && y <= size.height
     const { camera } = view
     const around = isSeen ? { x, y } : { x: size.width / 2, y: size.height / 2 }
     const scale = camera.scale * factor

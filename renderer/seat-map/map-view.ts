@@ -7,6 +7,8 @@ export interface MapFrame {
   size: Size
   /** The whole house. */
   home: Camera
+  /** The furthest view, if that is further out than `home`. */
+  widest?: Camera | undefined
 }
 
 /**
@@ -44,7 +46,7 @@ export function createMapView(first: MapFrame): MapView {
   const settling = new Set<() => void>()
 
   function set(to: Camera) {
-    const now = kept(frame.plan, to, frame.home, frame.size)
+    const now = kept(frame.plan, to, frame.widest ?? frame.home, frame.size)
     if (sameCamera(now, camera)) return
     camera = now
     for (const listener of moving) listener()
@@ -104,7 +106,7 @@ export function createMapView(first: MapFrame): MapView {
     goTo(goal) {
       stop()
       const from = camera
-      const to = kept(frame.plan, goal, frame.home, frame.size)
+      const to = kept(frame.plan, goal, frame.widest ?? frame.home, frame.size)
       if (matchMedia('(prefers-reduced-motion: reduce)').matches) {
         set(to)
         settle()

@@ -1,3 +1,4 @@
+import { cornersOf } from '#shared/hall/edits/geometry'
 import type { Box, Plan, PlanRow } from '../seat-plan/plan'
 
 /** A section's outline, drawn when its seats are too small to see. */
@@ -35,13 +36,17 @@ function outlineOf(plan: Plan, area: number, rows: readonly PlanRow[]): SectionO
     ...sampled(along(back)).reverse(),
     ...sampled(rows.map(row => row.first)).reverse(),
   ]
-  const points = seats.map(index => [plan.x[index] ?? 0, plan.y[index] ?? 0] as const)
+  const box = boxOf(plan, rows)
+  // Tables have no front and back row.
+  const points = rows.some(row => row.isTable)
+    ? cornersOf(box)
+    : seats.map(index => [plan.x[index] ?? 0, plan.y[index] ?? 0] as const)
   const middle = rows[rows.length >> 1] ?? front
   const at = middle.first + (middle.count >> 1)
   return {
     area,
     points,
-    box: boxOf(plan, rows),
+    box,
     zone: commonZone(plan, rows),
     x: plan.x[at] ?? 0,
     y: plan.y[at] ?? 0,
@@ -90,12 +95,17 @@ export function outlineAt(
   let found: SectionOutline | undefined
   let least = reach
   for (const outline of outlines) {
-    const distance = isInside(outline.points, x, y) ? 0 : distanceTo(outline.points, x, y)
+    const distance = distanceToShape(outline.points, x, y)
     if (distance > least || (found && distance === least)) continue
     found = outline
     least = distance
   }
   return found
+}
+
+/** How far a point is from a shape; 0 inside it. */
+export function distanceToShape(points: SectionOutline['points'], x: number, y: number): number {
+  return isInside(points, x, y) ? 0 : distanceTo(points, x, y)
 }
 
 function isInside(points: SectionOutline['points'], x: number, y: number): boolean {

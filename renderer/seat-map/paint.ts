@@ -1,17 +1,13 @@
 import type { Box } from '../seat-plan/plan'
-import { named } from '../ui/text'
 import { grown, type Size, toPlan, toScreen } from './camera'
 import type { PlanLabel } from './labels'
-import { type Context, isPlain, pitchOf, type Scene, sectionsInstead } from './scene'
+import { paintFixtures } from './paint-fixtures'
+import { type Context, isPlain, pitchOf, type Scene, sectionsInstead, wordPx } from './scene'
 
 /** The farthest a seat reaches from its middle, ring and turn included, in pitches. */
 const reach = 0.9
 /** From the middle of the longest name of a section to its end, in pitches. */
 const longestWord = 8
-/** From this pitch on (CSS pixels), the letters of two rows do not run into each other. */
-const rowLettersFromPitch = 9
-/** From this pitch on (CSS pixels), there is room for the names of sections between them. */
-const sectionNamesFromPitch = 4
 /** How many plain squares, detailed seats or labels to draw between checks of the frame's time budget. */
 const atOnce = { plain: 512, other: 96, words: 64 }
 
@@ -20,7 +16,7 @@ export function* paintPicture(ctx: Context, scene: Scene, size: Size): Generator
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'
   ctx.lineWidth = 1
-  paintStages(ctx, scene)
+  paintFixtures(ctx, scene)
   yield
   const drawSections = sectionsInstead(scene)
   if (drawSections) return yield* drawSections(ctx, scene, size)
@@ -31,28 +27,9 @@ export function* paintPicture(ctx: Context, scene: Scene, size: Size): Generator
   yield* paintSeats(ctx, scene, box)
 }
 
-function paintStages(ctx: Context, scene: Scene) {
-  const { plan, camera, palette } = scene
-  for (const { label, points } of plan.stages) {
-    const corners = points.map(([x, y]) => toScreen(camera, x, y))
-    ctx.beginPath()
-    for (const { x, y } of corners) ctx.lineTo(x, y)
-    ctx.closePath()
-    ctx.fillStyle = palette.stage
-    ctx.strokeStyle = palette.line
-    ctx.fill()
-    ctx.stroke()
-    const middle = (axis: 'x' | 'y') =>
-      corners.reduce((sum, corner) => sum + corner[axis], 0) / corners.length
-    ctx.fillStyle = palette.ink
-    ctx.font = `600 ${wordPx(scene, 12)}px ${palette.font}`
-    ctx.fillText(named(label), middle('x'), middle('y'))
-  }
-}
-
 function* paintLabels(ctx: Context, scene: Scene, box: Box): Generator<void, void> {
-  if (pitchOf(scene) >= rowLettersFromPitch) yield* paintLabelsOf('row', ctx, scene, box)
-  if (pitchOf(scene) >= sectionNamesFromPitch) yield* paintLabelsOf('section', ctx, scene, box)
+  yield* paintLabelsOf('row', ctx, scene, box)
+  yield* paintLabelsOf('section', ctx, scene, box)
 }
 
 /** Draws the labels of one kind in `box`. Sets the font once, since that takes longer than drawing a label. */
@@ -68,19 +45,16 @@ function* paintLabelsOf(
     kind === 'row'
       ? `500 ${wordPx(scene, 11)}px ${palette.font}`
       : `600 ${wordPx(scene, 12)}px ${palette.font}`
+  const pitch = pitchOf(scene)
   let drawn = 0
-  for (const { kind: own, text, x, y } of labels) {
-    if (own !== kind || x < box.left || x > box.right || y < box.top || y > box.bottom) continue
+  for (const { kind: own, text, x, y, fromPitch } of labels) {
+    if (own !== kind || pitch < fromPitch) continue
+    if (x < box.left || x > box.right || y < box.top || y > box.bottom) continue
     const at = toScreen(camera, x, y)
     ctx.fillText(text, at.x, at.y)
     if (++drawn % atOnce.words === 0) yield
   }
   yield
-}
-
-/** A label's font size: half the pitch, but between `leastPx` and 1.6 times that. */
-function wordPx(scene: Scene, leastPx: number): number {
-  return Math.round(Math.min(leastPx * 1.6, Math.max(leastPx, pitchOf(scene) * 0.5)))
 }
 
 function* paintSeats(ctx: Context, scene: Scene, box: Box): Generator<void, void> {
@@ -116,6 +90,7 @@ export function repaintSeats(ctx: Context, scene: Scene, changed: readonly numbe
   }
   ctx.clip()
   ctx.clearRect(0, 0, ctx.canvas.width, ctx.canvas.height)
+  paintFixtures(ctx, scene)
   for (const _ of paintLabels(ctx, scene, grown(all, longestWord * plan.pitch)));
   for (const _ of drawSeats(ctx, scene, [...touched]));
   ctx.restore()

@@ -39,8 +39,8 @@ interface Job {
   late: number[]
 }
 
-/** Draws into canvases of its own in `box`. */
-export function createMapPainter(box: HTMLElement): MapPainter {
+/** Draws into canvases of its own in `box`, and calls `onPainted` whenever a new picture is shown. */
+export function createMapPainter(box: HTMLElement, onPainted?: () => void): MapPainter {
   let [front, back] = [layerIn(box), layerIn(box)]
   let wanted: { picture: Picture; size: Size; camera: Camera } | undefined
   let camera: Camera | undefined
@@ -63,6 +63,7 @@ export function createMapPainter(box: HTMLElement): MapPainter {
     if (job && carryOn(job, until)) {
       job = undefined
       ;[front, back] = [back, front]
+      onPainted?.()
     }
     place(front, wanted.camera)
     back.canvas.style.visibility = 'hidden'

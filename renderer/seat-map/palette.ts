@@ -11,6 +11,9 @@ export interface Palette {
   accent: string
   danger: string
   stage: string
+  aisle: string
+  door: { fill: string; line: string }
+  standing: { fill: string; line: string }
   font: string
   zones: readonly { fill: string; line: string; on: string }[]
   /** How early a place was sold, in the order of shared/domain/sale-ranges. */
@@ -38,6 +41,9 @@ export function readPalette(element: Element): Palette {
     accent: color('accent-fill'),
     danger: color('danger'),
     stage: color('hover'),
+    aisle: color('line'),
+    door: { fill: color('ok-soft'), line: color('ok-fill') },
+    standing: { fill: color('accent-soft'), line: color('line-control') },
     font: style.fontFamily,
     zones: zoneNames.map(zone => ({
       fill: color(`zone-${zone}`),

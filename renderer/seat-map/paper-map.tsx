@@ -21,8 +21,10 @@ export function PaperMap({ plan, grid, drawing }: { plan: Plan; grid: GridIndex;
   useLayoutEffect(() => {
     const ctx = ref.current?.getContext('2d')
     if (!ctx) return
-    const picture = { plan, grid, drawing, labels: labelsOf(plan, grid), outlines: outlinesOf(plan) }
-    const scene = { ...picture, palette: readPalette(ctx.canvas), camera: wholeHouse(plan, size) }
+    const camera = wholeHouse(plan, size)
+    const labels = labelsOf(plan, grid, plan.pitch * camera.scale)
+    const picture = { plan, grid, drawing, labels, outlines: outlinesOf(plan) }
+    const scene = { ...picture, palette: readPalette(ctx.canvas), camera }
     ctx.setTransform(fineness, 0, 0, fineness, 0, 0)
     ctx.clearRect(0, 0, size.width, size.height)
     for (const _ of paintPicture(ctx, scene, size));

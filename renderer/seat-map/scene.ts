@@ -48,6 +48,11 @@ export function pitchOf({ plan, camera }: Pick<Scene, 'plan' | 'camera'>): numbe
   return plan.pitch * camera.scale
 }
 
+/** A label's font size: half the pitch, but between `leastPx` and 1.6 times that. */
+export function wordPx(scene: Pick<Scene, 'plan' | 'camera'>, leastPx: number): number {
+  return Math.round(Math.min(leastPx * 1.6, Math.max(leastPx, pitchOf(scene) * 0.5)))
+}
+
 /** Pitch thresholds in CSS pixels. Below them, sections replace seats, seats are plain, and clicks hit no seat. */
 const sectionsBelowPx = 4
 const plainBelowPx = 6

@@ -7,6 +7,9 @@ const widestSqueeze = 1.4
 /** Corners are rounded by this part of the seat's width. */
 const roundness = 0.28
 
+/** The size of a wheelchair place that stands on other seats, relative to theirs. */
+const badgeSize = 0.72
+
 /** How a shape is drawn. Lengths in CSS pixels; `farOut` is its only colour where a seat is a plain square. */
 export interface Ink {
   fill?: string | undefined
@@ -29,7 +32,7 @@ function shape(ctx: Context, scene: Scene, seats: readonly number[], trace: (pit
     const along = ratio * Math.cos(angle)
     const across = ratio * Math.sin(angle)
     ctx.setTransform(along, across, -across, along, ratio * x, ratio * y)
-    trace(pitch)
+    trace(plan.badges.has(index) ? pitch * badgeSize : pitch)
   }
   ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
 }
@@ -111,6 +114,15 @@ export function cross(ctx: Context, scene: Scene, seats: readonly number[], half
     ctx.lineTo(-own, own)
   })
   ink(ctx, { line, width: 1.2 })
+}
+
+/** A stroke from the bottom left to the top right: the mark of a restricted view. */
+export function slash(ctx: Context, scene: Scene, seats: readonly number[], half: number, line: string) {
+  shape(ctx, scene, seats, pitch => {
+    ctx.moveTo(-half * pitch, half * pitch)
+    ctx.lineTo(half * pitch, -half * pitch)
+  })
+  ink(ctx, { line, width: 1.6 })
 }
 
 /** The hands of a clock at three. */

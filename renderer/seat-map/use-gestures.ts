@@ -11,11 +11,23 @@ export interface Frame {
 
 export interface GestureHandlers {
   /** Called as a Shift-drag rectangle changes, and with undefined when it is cancelled. */
-  onFrame(frame: Frame | undefined): void
+  onFrame?(frame: Frame | undefined): void
   /** The pointer was released, completing the rectangle. */
-  onFramed(frame: Frame): void
+  onFramed?(frame: Frame): void
   /** A long press asks for the details at this point, in window pixels. Lifting the finger is not a click. */
-  onRest(point: { clientX: number; clientY: number }): void
+  onRest?(point: { clientX: number; clientY: number }): void
+  /**
+   * Asked when the main button or a finger begins to drag from `start`. If it gives no drag, the map pans. A map that
+   * has this handler also pans with the right button.
+   */
+  dragFrom?(start: Point, event: PointerEvent): Drag | undefined
+}
+
+/** What a drag does instead of panning. Points are in pixels from the map's corner. */
+export interface Drag {
+  move(to: Point): void
+  drop(at: Point): void
+  cancel(): void
 }
 
 interface Point {
@@ -49,13 +61,28 @@ export function useGestures(
   }, [boxRef, view])
 }
 
+function framing(start: Point, handlers: () => GestureHandlers): Drag {
+  const frameTo = (point: Point): Frame => ({
+    left: Math.min(start.x, point.x),
+    top: Math.min(start.y, point.y),
+    width: Math.abs(point.x - start.x),
+    height: Math.abs(point.y - start.y),
+  })
+  return {
+    move: to => handlers().onFrame?.(frameTo(to)),
+    drop: at => handlers().onFramed?.(frameTo(at)),
+    cancel: () => handlers().onFrame?.(undefined),
+  }
+}
+
 function listen(box: HTMLElement, view: MapView, handlers: () => GestureHandlers): () => void {
   const ending = new AbortController()
   const { signal } = ending
   const down = new Map<number, Point>()
   let start: Point = { x: 0, y: 0 }
-  let doing: 'nothing' | 'pressing' | 'panning' | 'pinching' | 'framing' = 'nothing'
-  let withShift = false
+  let doing: 'nothing' | 'pressing' | 'panning' | 'pinching' = 'nothing'
+  let drag: Drag | undefined
+  let pressed = { withShift: false, isMain: true }
   let wasMoved = false
   let resting: ReturnType<typeof setTimeout> | undefined
 
@@ -63,25 +90,31 @@ function listen(box: HTMLElement, view: MapView, handlers: () => GestureHandlers
     const { left, top } = box.getBoundingClientRect()
     return { x: event.clientX - left, y: event.clientY - top }
   }
-  const frameTo = (point: Point): Frame => ({
-    left: Math.min(start.x, point.x),
-    top: Math.min(start.y, point.y),
-    width: Math.abs(point.x - start.x),
-    height: Math.abs(point.y - start.y),
-  })
+
+  function dragOf(event: PointerEvent): Drag | undefined {
+    const own = handlers()
+    if (!pressed.isMain) return undefined
+    if (own.dragFrom) return own.dragFrom(start, event)
+    return pressed.withShift ? framing(start, handlers) : undefined
+  }
+
+  function cancelDrag() {
+    drag?.cancel()
+    drag = undefined
+  }
 
   function onDown(event: PointerEvent) {
-    if (event.button > 1) return
+    if (event.button > (handlers().dragFrom ? 2 : 1)) return
     down.set(event.pointerId, pointOf(event))
     wasMoved = false
     clearTimeout(resting)
     if (down.size === 1) {
       if (event.pointerType === 'touch') resting = setTimeout(rest, restMs, event)
       start = pointOf(event)
-      withShift = event.shiftKey && event.button === 0
+      pressed = { withShift: event.shiftKey, isMain: event.button === 0 }
       doing = 'pressing'
     } else {
-      if (doing === 'framing') handlers().onFrame(undefined)
+      cancelDrag()
       doing = 'pinching'
       wasMoved = true
     }
@@ -90,7 +123,7 @@ function listen(box: HTMLElement, view: MapView, handlers: () => GestureHandlers
   function rest({ clientX, clientY }: PointerEvent) {
     if (doing !== 'pressing') return
     wasMoved = true
-    handlers().onRest({ clientX, clientY })
+    handlers().onRest?.({ clientX, clientY })
   }
 
   function onMove(event: PointerEvent) {
@@ -100,11 +133,12 @@ function listen(box: HTMLElement, view: MapView, handlers: () => GestureHandlers
     const own = event.pointerType === 'touch' ? slack.touch : slack.mouse
     if (doing === 'pressing' && Math.hypot(point.x - start.x, point.y - start.y) > own) {
       clearTimeout(resting)
-      doing = withShift ? 'framing' : 'panning'
+      drag = dragOf(event)
+      doing = 'panning'
       wasMoved = true
       box.setPointerCapture(event.pointerId)
     }
-    if (doing === 'framing') handlers().onFrame(frameTo(point))
+    if (drag) drag.move(point)
     else if (doing === 'panning') view.pan(point.x - before.x, point.y - before.y)
     else if (doing === 'pinching') pinch(event.pointerId, before, point)
     if (doing !== 'pressing') down.set(event.pointerId, point)
@@ -122,10 +156,9 @@ function listen(box: HTMLElement, view: MapView, handlers: () => GestureHandlers
   function onUp(event: PointerEvent) {
     if (!down.delete(event.pointerId)) return
     clearTimeout(resting)
-    if (doing === 'framing') {
-      if (event.type === 'pointerup') handlers().onFramed(frameTo(pointOf(event)))
-      else handlers().onFrame(undefined)
-    }
+    if (event.type === 'pointerup') drag?.drop(pointOf(event))
+    else drag?.cancel()
+    drag = undefined
     doing = down.size > 0 ? 'panning' : 'nothing'
   }
 
@@ -143,20 +176,21 @@ function listen(box: HTMLElement, view: MapView, handlers: () => GestureHandlers
   box.addEventListener('pointerup', onUp, { signal })
   box.addEventListener('pointercancel', onUp, { signal })
   box.addEventListener('wheel', onWheel, { signal, passive: false })
-  // A long press shows the seat's tip, so suppress the context menu.
-  box.addEventListener('contextmenu', event => resting !== undefined && event.preventDefault(), { signal })
+  // A long press shows the seat's tip and the right button may pan, so suppress the context menu.
+  const hasMenu = () => resting === undefined && !handlers().dragFrom
+  box.addEventListener('contextmenu', event => hasMenu() || event.preventDefault(), { signal })
   // The end of a drag is no click.
   box.addEventListener('click', event => wasMoved && event.stopPropagation(), { signal, capture: true })
-  // Escape cancels the rectangle and does nothing else.
+  // Escape cancels the drag and does nothing else.
   window.addEventListener(
     'keydown',
     event => {
-      if (event.key !== 'Escape' || doing !== 'framing') return
+      if (event.key !== 'Escape' || !drag) return
       event.stopPropagation()
       event.preventDefault()
       doing = 'nothing'
       down.clear()
-      handlers().onFrame(undefined)
+      cancelDrag()
     },
     { signal, capture: true },
   )

@@ -15,7 +15,8 @@ import { createMapView, type MapView } from './map-view'
 import { outlinesOf, type SectionOutline } from './outlines'
 import { createMapPainter, type MapPainter } from './painter'
 import { type Palette, readPalette } from './palette'
-import type { SeatDrawing } from './scene'
+import type { Picture, SeatDrawing } from './scene'
+import { roomyPitch } from './section-names'
 
 export interface MapOptions<Layout extends MapLayout> {
   plan: Plan
@@ -28,6 +29,8 @@ export interface MapOptions<Layout extends MapLayout> {
 /** The camera for the whole house, and anything else that depends on the available size. */
 export interface MapLayout {
   camera: Camera
+  /** How far the map can be zoomed out and panned, if that is further than `camera`. */
+  widest?: Camera
 }
 
 export interface SeatMapCanvas<Layout extends MapLayout> {
@@ -41,6 +44,8 @@ export interface SeatMapCanvas<Layout extends MapLayout> {
   layout: Layout | undefined
   size: Size
   outlines: readonly SectionOutline[]
+  /** What is drawn; undefined until the colours are known. */
+  picture: Picture | undefined
 }
 
 /** Draws a house into `boxRef`, and follows its size, the theme, its seats and the camera. */
@@ -48,52 +53,72 @@ export function useMap<Layout extends MapLayout>(options: MapOptions<Layout>): S
   const { plan, grid, drawing, layOut } = options
   const boxRef = useRef<HTMLDivElement>(null)
   const overRef = useRef<HTMLDivElement>(null)
-  const painterRef = useRef<MapPainter>(undefined)
   const size = useSize(boxRef)
   const palette = usePalette(boxRef)
-  const labels = useMemo(() => labelsOf(plan, grid), [plan, grid])
   const outlines = useMemo(() => outlinesOf(plan), [plan])
   const layout = useMemo(() => (size.width > 0 ? layOut(size) : undefined), [layOut, size])
-  const view = useView(plan, layout?.camera, size)
+  const homePitch = Math.min(roomyPitch, Math.floor(plan.pitch * (layout?.camera.scale ?? 0)))
+  const isLaidOut = layout !== undefined
+  const labels = useMemo(
+    () => (isLaidOut ? labelsOf(plan, grid, homePitch) : []),
+    [isLaidOut, plan, grid, homePitch],
+  )
+  const view = useView(plan, layout, size)
   const camera = useSyncExternalStore(view?.onSettle ?? never, () => view?.settled)
 
-  useEffect(() => {
-    if (!boxRef.current) return
-    const painter = createMapPainter(boxRef.current)
-    painterRef.current = painter
-    return () => painter.close()
-  }, [])
-  useEffect(() => {
-    if (!view) return
-    const follow = () => {
-      painterRef.current?.move(view.camera)
-      moveOver(overRef.current, view)
-    }
-    follow()
-    return view.onMove(follow)
-  }, [view])
+  const picture = useMemo(
+    () => palette && { plan, grid, labels, outlines, palette, drawing },
+    [plan, grid, labels, outlines, palette, drawing],
+  )
+
+  usePainter(boxRef, view, picture, size)
+  useEffect(() => view?.onMove(() => moveOver(overRef.current, view)), [view])
   useLayoutEffect(() => {
     if (view && camera) moveOver(overRef.current, view)
   }, [view, camera])
-  useEffect(() => {
-    if (view && palette) painterRef.current?.show({ plan, grid, labels, outlines, palette, drawing }, size)
-  }, [view, plan, grid, labels, outlines, palette, drawing, size])
-  const { changes } = drawing
-  useEffect(() => changes?.onChange(() => painterRef.current?.refresh()), [changes])
 
-  return { boxRef, overRef, view, camera, layout, size, outlines }
+  return { boxRef, overRef, view, camera, layout, size, outlines, picture }
+}
+
+/** Paints `picture` into `boxRef` as `view` sees it. @param onPainted must not change; called when a picture is shown */
+export function usePainter(
+  boxRef: RefObject<HTMLElement | null>,
+  view: MapView | undefined,
+  picture: Picture | undefined,
+  size: Size,
+  onPainted?: () => void,
+): void {
+  const painterRef = useRef<MapPainter>(undefined)
+  useEffect(() => {
+    if (!boxRef.current) return
+    const painter = createMapPainter(boxRef.current, onPainted)
+    painterRef.current = painter
+    return () => painter.close()
+  }, [boxRef, onPainted])
+  useEffect(() => {
+    if (!view) return
+    const follow = () => painterRef.current?.move(view.camera)
+    follow()
+    return view.onMove(follow)
+  }, [view])
+  useEffect(() => {
+    if (view && picture) painterRef.current?.show(picture, size)
+  }, [view, picture, size])
+  const changes = picture?.drawing.changes
+  useEffect(() => changes?.onChange(() => painterRef.current?.refresh()), [changes])
 }
 
 const never = () => () => {}
 
 /** The view of a house; undefined until the map's size is known. */
-function useView(plan: Plan, home: Camera | undefined, size: Size): MapView | undefined {
+function useView(plan: Plan, layout: MapLayout | undefined, size: Size): MapView | undefined {
+  const { camera: home, widest } = layout ?? {}
   const [view, setView] = useState<MapView>()
   useLayoutEffect(() => {
     if (!home) return
-    if (view) view.frame({ plan, home, size })
-    else setView(createMapView({ plan, home, size }))
-  }, [view, plan, home, size])
+    if (view) view.frame({ plan, home, widest, size })
+    else setView(createMapView({ plan, home, widest, size }))
+  }, [view, plan, home, widest, size])
   return view
 }
 

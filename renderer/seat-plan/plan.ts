@@ -1,6 +1,13 @@
 import type { House } from '#shared/contract/events'
-import type { Seat, SeatKind, Section, Stage } from '#shared/domain/venue'
+import type { Fixture, Seat, SeatKind, Section, Stage } from '#shared/domain/venue'
 import { seatKind } from '#shared/domain/venue'
+import type { Box, Point } from '#shared/hall/edits/geometry'
+import type { StandingArea } from '#shared/hall/plan'
+import { boundsOf, pitchOf } from './extent'
+import { badgeOf, createMarkList, noMarks, type SeatMarks } from './marks'
+import { inRowOrder, isPlanned, turnAt } from './row-order'
+
+export type { Box, SeatMarks }
 
 /** A seated area of the house with its geometry. */
 export interface SeatedArea {
@@ -15,6 +22,8 @@ export interface PlanRow {
   area: number
   first: number
   count: number
+  /** The seats stand around a table. */
+  isTable?: boolean
 }
 
 /** `indexOfSlot[slot]` is the seat's index in the plan's arrays, or -1. */
@@ -24,13 +33,6 @@ export interface PlanArea {
   indexOfSlot: Int32Array
   /** The section's other fields. */
   about: Omit<Section, 'rows'>
-}
-
-export interface Box {
-  left: number
-  top: number
-  right: number
-  bottom: number
 }
 
 /**
@@ -48,39 +50,59 @@ export interface Plan {
   /** Index into `seatKinds`. */
   kind: Uint8Array
   /** Index into `rows`. */
-  row: Uint16Array
+  row: Indexes
   slot: Uint32Array
   /** Index into `labelNames`: many rows share the same few labels. */
-  label: Uint16Array | Uint32Array
+  label: Indexes
   labelNames: string[]
   /** The slot of the wheelchair place that a seat is beside, by seat index: few have one. */
   companions: Map<number, number>
+  /** Index into `marks`: most seats have none, or the same as their neighbours. Read it with `marksOf`. */
+  mark: Indexes
+  marks: readonly SeatMarks[]
+  /**
+   * The true position of each wheelchair place that stands on seats which it replaces. It is drawn small, and its `x`
+   * and `y` lie before those seats, so that all of them can be seen and clicked.
+   */
+  badges: Map<number, Point>
   zones: string[]
   rows: PlanRow[]
   areas: PlanArea[]
   stages: readonly Stage[]
-  /** The bounding box of all seat centres and stages. */
+  /** What is drawn besides seats and `stages`. */
+  fixtures: readonly Fixture[]
+  standing: readonly StandingArea[]
+  /** The bounding box of all seat centres and shapes. */
   bounds: Box
   /** From one seat's middle to the next one's in its row: how large a seat can be drawn. */
   pitch: number
 }
+
+type Indexes = Uint16Array | Uint32Array
 
 /** At this scale ±π fits into 16 bits, and the rounding error is invisible. */
 const turnsPerRadian = 10_000
 
 export const seatKinds: readonly SeatKind[] = seatKind.options
 
-/** Builds the plan of a house from the terminal's feed. Leaves out areas without numbered seats. */
-export function planOfHouse({ areas, stages }: Pick<House, 'areas' | 'stages'>): Plan {
-  const seated = areas.flatMap(({ area: { areaId }, sectionJson }) =>
+/** Builds the plan of a house from the terminal's feed. Its `areas` are those with numbered seats. */
+export function planOfHouse(house: Pick<House, 'areas' | 'stages' | 'fixtures' | 'standing'>): Plan {
+  const seated = house.areas.flatMap(({ area: { areaId }, sectionJson }) =>
     sectionJson === undefined ? [] : [{ areaId, section: JSON.parse(sectionJson) as Section }],
   )
-  return planOf(seated, stages)
+  return planOf(seated, house.stages, house)
 }
 
 /** Lays out the seats of `areas`. Each row is stored from left to right, however it is numbered. */
-export function planOf(areas: readonly SeatedArea[], stages: readonly Stage[]): Plan {
+export function planOf(
+  areas: readonly SeatedArea[],
+  stages: readonly Stage[],
+  { fixtures = [], standing = [] }: Pick<House, 'fixtures' | 'standing'> = {},
+): Plan {
   const count = areas.reduce((sum, { section }) => sum + seatCount(section), 0)
+  // There are at most as many rows, labels or marks as seats.
+  const indexes = () => (count < 0xffff ? new Uint16Array(count) : new Uint32Array(count))
+  const lists: Lists = { labels: new Map(), marks: createMarkList(), rows: [] }
   const plan: Plan = {
     count,
     x: new Float32Array(count),
@@ -88,32 +110,43 @@ export function planOf(areas: readonly SeatedArea[], stages: readonly Stage[]): 
     turn: new Int16Array(count),
     zone: new Uint8Array(count),
     kind: new Uint8Array(count),
-    row: new Uint16Array(count),
+    row: indexes(),
     slot: new Uint32Array(count),
-    // There are at most as many labels as seats.
-    label: count > 0xffff ? new Uint32Array(count) : new Uint16Array(count),
+    label: indexes(),
     labelNames: [],
     companions: new Map(),
+    mark: indexes(),
+    marks: lists.marks.all,
+    badges: new Map(),
     zones: [],
     rows: [],
     areas: [],
     stages,
+    fixtures: fixtures.filter(({ fixtureId }) => !stages.some(stage => stage.stageId === fixtureId)),
+    standing,
     bounds: { left: 0, top: 0, right: 0, bottom: 0 },
     pitch: 1,
   }
-  const labelAt = new Map<string, number>()
-  for (const area of areas) addArea(plan, area, labelAt)
-  plan.labelNames = [...labelAt.keys()]
-  plan.bounds = boundsOf(plan)
-  plan.pitch = pitchOf(plan)
+  for (const area of areas) addArea(plan, area, lists)
+  const isFromHall = areas.some(({ section }) => isPlanned(section))
+  plan.labelNames = [...lists.labels.keys()]
+  plan.bounds = boundsOf(plan, [...stages, ...fixtures, ...standing], isFromHall)
+  plan.pitch = pitchOf(lists.rows, isFromHall)
   return plan
+}
+
+/** What is collected while a plan is laid out. */
+interface Lists {
+  labels: Map<string, number>
+  marks: ReturnType<typeof createMarkList>
+  rows: (readonly Seat[])[]
 }
 
 function seatCount(section: Section): number {
   return section.rows.reduce((sum, row) => sum + row.seats.length, 0)
 }
 
-function addArea(plan: Plan, { areaId, section }: SeatedArea, labelAt: Map<string, number>) {
+function addArea(plan: Plan, { areaId, section }: SeatedArea, lists: Lists) {
   const slots = section.rows.reduce(
     (most, row) => row.seats.reduce((max, seat) => Math.max(max, seat.slot), most),
     -1,
@@ -126,116 +159,51 @@ function addArea(plan: Plan, { areaId, section }: SeatedArea, labelAt: Map<strin
     indexOfSlot: new Int32Array(slots + 1).fill(-1),
   }
   plan.areas.push(area)
-  for (const row of rows) addRow(plan, area, row, labelAt)
+  for (const row of rows) addRow(plan, area, { ...row, seats: inRowOrder(section, row) }, lists)
 }
 
-function addRow(plan: Plan, area: PlanArea, row: Section['rows'][number], labelAt: Map<string, number>) {
+function addRow(
+  plan: Plan,
+  area: PlanArea,
+  { label, isTable, seats }: { label: string; isTable?: boolean | undefined; seats: readonly Seat[] },
+  { labels, marks, rows }: Lists,
+) {
   const before = plan.rows.at(-1)
   const first = before ? before.first + before.count : 0
-  const seats = fromLeft(row.seats)
   for (const [place, seat] of seats.entries()) {
     const index = first + place
-    addSeat(plan, area, seat, index)
-    plan.turn[index] = Math.round(turnAt(seats, place) * turnsPerRadian)
-    const label = labelAt.get(seat.label) ?? labelAt.size
-    labelAt.set(seat.label, label)
-    plan.label[index] = label
+    const turn = turnAt(seats, place)
+    addSeat(plan, area, seat, index, badgeOf(seat, seats, turn))
+    plan.turn[index] = Math.round(turn * turnsPerRadian)
+    plan.mark[index] = marks.indexOf(seat)
+    if (!labels.has(seat.label)) labels.set(seat.label, labels.size)
+    plan.label[index] = labels.get(seat.label) ?? 0
   }
-  plan.rows.push({ label: row.label, area: plan.areas.length - 1, first, count: seats.length })
-}
-
-/** Sorts a row's seats from left to right; a vertical row, as at the side of a round house, from top to bottom. */
-function fromLeft(seats: readonly Seat[]): readonly Seat[] {
-  const angle = directionOf(seats)
-  const [across, down] = [Math.cos(angle), Math.sin(angle)]
-  const along = (seat: Seat) => seat.x * across + seat.y * down
-  const isSorted = seats.every((seat, place) => {
-    const before = seats[place - 1]
-    return !before || along(before) <= along(seat)
+  rows.push(seats)
+  plan.rows.push({
+    label,
+    area: plan.areas.length - 1,
+    first,
+    count: seats.length,
+    ...(isTable && { isTable }),
   })
-  return isSorted ? seats : [...seats].sort((a, b) => along(a) - along(b))
 }
 
-/**
- * Which way a row goes, in radians: the axis its seats are spread along most (principal component of two coordinates).
- */
-function directionOf(seats: readonly Seat[]): number {
-  let [x, y] = [0, 0]
-  for (const seat of seats) {
-    x += seat.x / seats.length
-    y += seat.y / seats.length
-  }
-  let [xx, yy, xy] = [0, 0, 0]
-  for (const seat of seats) {
-    xx += (seat.x - x) ** 2
-    yy += (seat.y - y) ** 2
-    xy += (seat.x - x) * (seat.y - y)
-  }
-  const axis = Math.atan2(2 * xy, xx - yy) / 2
-  // Straight down and straight up are the same axis: choose down.
-  return axis < 1e-6 - Math.PI / 2 ? axis + Math.PI : axis
-}
-
-function addSeat(plan: Plan, area: PlanArea, seat: Seat, index: number) {
-  plan.x[index] = seat.x
-  plan.y[index] = seat.y
+function addSeat(plan: Plan, area: PlanArea, seat: Seat, index: number, badge: Point | undefined) {
+  plan.x[index] = (badge ?? seat).x
+  plan.y[index] = (badge ?? seat).y
   plan.zone[index] = zoneIndex(plan, seat.zone)
   plan.kind[index] = seatKinds.indexOf(seat.kind)
   plan.row[index] = plan.rows.length
   plan.slot[index] = seat.slot
   area.indexOfSlot[seat.slot] = index
   if (seat.companionOf !== undefined) plan.companions.set(index, seat.companionOf)
+  if (badge) plan.badges.set(index, { x: seat.x, y: seat.y })
 }
 
 function zoneIndex(plan: Plan, zone: string): number {
   const known = plan.zones.indexOf(zone)
   return known >= 0 ? known : plan.zones.push(zone) - 1
-}
-
-/** A seat is turned like the line from its left neighbour to its right one: a curved row needs no angles of its own. */
-function turnAt(seats: readonly Seat[], place: number): number {
-  const left = seats[Math.max(0, place - 1)]
-  const right = seats[Math.min(seats.length - 1, place + 1)]
-  return left && right && left !== right ? Math.atan2(right.y - left.y, right.x - left.x) : 0
-}
-
-function boundsOf({ x, y, stages }: Plan): Box {
-  const corners = stages.flatMap(stage => stage.points)
-  const [left, right] = ends(
-    x,
-    Float32Array.from(corners, ([own]) => own),
-  )
-  const [top, bottom] = ends(
-    y,
-    Float32Array.from(corners, ([, own]) => own),
-  )
-  return left <= right ? { left, top, right, bottom } : { left: 0, top: 0, right: 0, bottom: 0 }
-}
-
-/** The smallest and the largest of all `values`. Not `Math.min`, which takes ten times as long for so many. */
-function ends(...values: Float32Array[]): [least: number, most: number] {
-  let [least, most] = [Infinity, -Infinity]
-  for (const some of values) {
-    for (const value of some) {
-      if (value < least) least = value
-      if (value > most) most = value
-    }
-  }
-  return [least, most]
-}
-
-/** The smallest step between neighbours of a row, so that no two seats overlap. */
-function pitchOf({ x, y, rows }: Plan): number {
-  let squared = Infinity
-  for (const { first, count } of rows) {
-    for (let index = first + 1; index < first + count; index++) {
-      const across = (x[index] ?? 0) - (x[index - 1] ?? 0)
-      const down = (y[index] ?? 0) - (y[index - 1] ?? 0)
-      const own = across * across + down * down
-      if (own > 0 && own < squared) squared = own
-    }
-  }
-  return squared < Infinity ? Math.sqrt(squared) : 1
 }
 
 /** How far a seat is turned with its row, in radians. */
@@ -246,6 +214,11 @@ export function angleOf(plan: Plan, index: number): number {
 /** What is printed as a seat's number. */
 export function labelOf(plan: Plan, index: number): string {
   return plan.labelNames[plan.label[index] ?? -1] ?? ''
+}
+
+/** What a manager has noted about a seat. `insteadOf` lists slots of the seat's area. */
+export function marksOf(plan: Plan, index: number): SeatMarks {
+  return plan.marks[plan.mark[index] ?? 0] ?? noMarks
 }
 
 /** The row of a seat. */

@@ -1,5 +1,5 @@
 import type { Seat, Section } from '#shared/domain/venue'
-import { labelOf, type Plan, type PlanArea, seatKinds } from './plan'
+import { labelOf, marksOf, type Plan, type PlanArea, seatKinds } from './plan'
 
 /** Coordinates are rounded to a thousandth of a seat: the precision of a 32-bit float at the edge of a plan. */
 const perSeat = 1_000
@@ -14,9 +14,15 @@ export function sectionOf(plan: Plan, area: PlanArea): Section {
   const known = unpacked.get(area)?.deref()
   if (known) return known
   const number = plan.areas.indexOf(area)
-  const rows = plan.rows.flatMap(({ label, area: own, first, count }) =>
+  const rows = plan.rows.flatMap(({ label, area: own, first, count, isTable }) =>
     own === number
-      ? [{ label, seats: Array.from({ length: count }, (_, n) => seatOf(plan, first + n)) }]
+      ? [
+          {
+            label,
+            ...(isTable && { isTable }),
+            seats: Array.from({ length: count }, (_, n) => seatOf(plan, first + n)),
+          },
+        ]
       : [],
   )
   const section = { ...area.about, rows } as Section
@@ -34,5 +40,7 @@ function seatOf(plan: Plan, index: number): Seat {
     zone: plan.zones[plan.zone[index] ?? 0] ?? '',
     kind: seatKinds[plan.kind[index] ?? 0] ?? 'seat',
     ...(companionOf !== undefined && { companionOf }),
+    ...marksOf(plan, index),
+    ...plan.badges.get(index),
   }
 }

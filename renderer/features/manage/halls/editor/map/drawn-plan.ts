@@ -1,0 +1,55 @@
+import { type Section, stagesAmong } from '#shared/domain/venue'
+import { emptyPlan, type FoundSeat, type HallPlan, type PlanSection, seatsIn } from '#shared/hall/plan'
+import { sectionFrom } from '#shared/hall/sections'
+import { type GridIndex, gridIndexOf } from '../../../../../seat-map/grid-index'
+import { type Plan, planOf, rowOf } from '../../../../../seat-plan/plan'
+
+/** A hall's plan as the seat map draws it. The map knows a seat by its index, and the hall by its id. */
+export interface DrawnPlan {
+  hall: HallPlan
+  plan: Plan
+  grid: GridIndex
+  seatAt(index: number): FoundSeat | undefined
+  indexOf(seatId: string): number | undefined
+}
+
+interface DrawnSection {
+  areaId: string
+  section: Section
+  /** By slot. */
+  seats: FoundSeat[]
+  slots: Map<string, number>
+}
+
+/** An edit keeps the sections that it does not touch, so only the changed ones are converted again. */
+const converted = new WeakMap<PlanSection, DrawnSection>()
+
+function drawnSectionOf(of: PlanSection): DrawnSection {
+  const known = converted.get(of)
+  if (known) return known
+  const seats = [...seatsIn({ sections: [of] })]
+  const slots = new Map(seats.map(({ seat }, slot) => [seat.seatId, slot]))
+  const section = {
+    ...sectionFrom(emptyPlan, of, '', seatId => slots.get(seatId) ?? 0),
+    sectionId: of.areaId,
+  }
+  const drawn = { areaId: of.areaId, section, seats, slots }
+  converted.set(of, drawn)
+  return drawn
+}
+
+export function drawnPlanOf(hall: HallPlan): DrawnPlan {
+  const sections = hall.sections.map(drawnSectionOf)
+  const plan = planOf(sections, stagesAmong(hall.fixtures), hall)
+  return {
+    hall,
+    plan,
+    grid: gridIndexOf(plan),
+    seatAt: index =>
+      index < plan.count ? sections[rowOf(plan, index).area]?.seats[plan.slot[index] ?? 0] : undefined,
+    indexOf(seatId) {
+      const area = sections.findIndex(({ slots }) => slots.has(seatId))
+      return plan.areas[area]?.indexOfSlot[sections[area]?.slots.get(seatId) ?? -1]
+    },
+  }
+}

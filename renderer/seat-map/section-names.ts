@@ -1,0 +1,118 @@
+import { folded } from '#shared/domain/folded'
+import { boxAround, pointsOf } from '#shared/hall/edits/geometry'
+import type { Box, Plan, PlanArea, PlanRow } from '../seat-plan/plan'
+import { named } from '../ui/text'
+import { grown } from './camera'
+import type { GridIndex } from './grid-index'
+import type { PlanLabel } from './labels'
+
+/** From this pitch on (CSS pixels), a name is no higher than a row. Below it, the name keeps its size and needs more room. */
+export const roomyPitch = 11
+/** Below this pitch (CSS pixels), no names are drawn between the sections. */
+const leastPitch = 4
+/** How wide and high a letter of a name is at `roomyPitch`, in pitches. */
+const letter = { width: 0.6, height: 1.1 }
+/** From the first row of a section to the foot of its name, in pitches: nearer first. */
+const gaps = [0.95, 1.75, 2.55]
+/** From a seat's middle to its edge, in pitches. */
+const seatHalf = 0.4
+
+/** The sections' names, each where it covers nothing. One that has no room at `homePitch` shows when zoomed in. */
+export function sectionNames(
+  plan: Plan,
+  grid: GridIndex,
+  rows: readonly PlanLabel[],
+  homePitch: number,
+): PlanLabel[] {
+  const labels: PlanLabel[] = []
+  const shapes = [...plan.stages, ...plan.standing, ...plan.fixtures.filter(({ kind }) => kind === 'door')]
+  const taken = shapes.map(shape => boxAround(pointsOf(shape.points)))
+  const pitches = new Set([Math.min(roomyPitch, Math.max(leastPitch, homePitch)), roomyPitch])
+  const front = frontRows(plan)
+  for (const [of, area] of plan.areas.entries()) {
+    const row = front[of]
+    if (!row) continue
+    const inTheWay = taken.concat(lettersBeside(plan, row, rows))
+    const spot = [...pitches]
+      .flatMap(fromPitch =>
+        namesOf(area).flatMap(text => spots(plan, row, { kind: 'section', text, of, fromPitch })),
+      )
+      .find(own => isClear(plan, grid, labelBox(plan, own), inTheWay))
+    if (!spot) continue
+    labels.push(spot)
+    taken.push(labelBox(plan, spot))
+  }
+  return labels
+}
+
+/** The name with its level, and then the name alone. */
+function namesOf({ name, about }: PlanArea): string[] {
+  const level = typeof about.level === 'string' ? about.level : ''
+  return folded(name).includes(folded(level))
+    ? [named(name)]
+    : [`${named(name)} · ${named(level)}`, named(name)]
+}
+
+/** The few row letters, of thousands in a large house, that a name near the ends of `row` could overlap. */
+function lettersBeside(plan: Plan, row: PlanRow, letters: readonly PlanLabel[]): Box[] {
+  const heights = ends(row).map(index => plan.y[index] ?? 0)
+  const reach = 5 * plan.pitch
+  const [top, bottom] = [Math.min(...heights) - reach, Math.max(...heights) + reach]
+  return letters.filter(({ y }) => y > top && y < bottom).map(own => labelBox(plan, own))
+}
+
+/** The row of each section that is nearest to the top of the plan, by area index. */
+function frontRows(plan: Plan): (PlanRow | undefined)[] {
+  const front: { row: PlanRow; height: number }[] = []
+  for (const row of plan.rows) {
+    const height = Math.min(...ends(row).map(index => plan.y[index] ?? 0))
+    if (height < (front[row.area]?.height ?? Infinity)) front[row.area] = { row, height }
+  }
+  return plan.areas.map((_, area) => front[area]?.row)
+}
+
+function ends(row: PlanRow): [first: number, last: number] {
+  return [row.first, row.first + row.count - 1]
+}
+
+/** Candidate positions for a section's name: above the middle of its front row, or outside either end of that row. */
+function spots(plan: Plan, row: PlanRow, name: Omit<PlanLabel, 'x' | 'y'>): PlanLabel[] {
+  const [first, last] = ends(row)
+  const { right: half, top } = labelBox(plan, { ...name, x: 0, y: 0 })
+  const at = (index: number, x: number, y: number): PlanLabel => ({
+    ...name,
+    x: between(plan.x, index) + x,
+    y: between(plan.y, index) + y,
+  })
+  return gaps.flatMap(gap => {
+    const up = top - gap * plan.pitch
+    const middle = at((first + last) / 2, 0, up)
+    return [middle, at(first, half, up), at(last, -half, up), at(first, -half, up), at(last, half, up)]
+  })
+}
+
+/** The value at `index`, or halfway between two seats. */
+function between(values: Float32Array, index: number): number {
+  return ((values[Math.floor(index)] ?? 0) + (values[Math.ceil(index)] ?? 0)) / 2
+}
+
+/** The most room that a label takes on the plan. */
+export function labelBox(plan: Plan, { kind, text, x, y, fromPitch }: PlanLabel): Box {
+  const size = kind === 'row' ? plan.pitch : (plan.pitch * roomyPitch) / fromPitch
+  const width = (kind === 'row' ? 0.5 : (text.length * letter.width) / 2) * size
+  const height = (letter.height / 2) * size
+  return { left: x - width, right: x + width, top: y - height, bottom: y + height }
+}
+
+function isClear(plan: Plan, grid: GridIndex, box: Box, taken: readonly Box[]): boolean {
+  let isFree = true
+  grid.within(grown(box, seatHalf * plan.pitch), () => {
+    isFree = false
+  })
+  return (
+    isFree &&
+    taken.every(
+      own => own.right < box.left || own.left > box.right || own.bottom < box.top || own.top > box.bottom,
+    )
+  )
+}

@@ -1,0 +1,55 @@
+import type { Seat } from '#shared/domain/venue'
+import type { Box, Corners } from '#shared/hall/edits/geometry'
+
+interface Seats {
+  x: Float32Array
+  y: Float32Array
+}
+
+/** Seats of a hall's plan are never drawn smaller than this, so that two that stand too close do not shrink all. */
+const leastPitch = 0.7
+/** The room for a section's name above a plan that begins with seats. */
+const nameRoom = 2
+
+/** The box around all seat centres and `shapes`. */
+export function boundsOf({ x, y }: Seats, shapes: readonly { points: Corners }[], hasNameRoom: boolean): Box {
+  const corners = shapes.flatMap(shape => shape.points)
+  const [left, right] = ends(
+    x,
+    Float32Array.from(corners, ([own]) => own),
+  )
+  const [top, bottom] = ends(
+    y,
+    Float32Array.from(corners, ([, own]) => own),
+  )
+  if (left > right) return { left: 0, top: 0, right: 0, bottom: 0 }
+  return { left, top: hasNameRoom ? Math.min(top, ends(y)[0] - nameRoom) : top, right, bottom }
+}
+
+/** The smallest and the largest of all `values`. Not `Math.min`, which takes ten times as long for so many. */
+function ends(...values: Float32Array[]): [least: number, most: number] {
+  let [least, most] = [Infinity, -Infinity]
+  for (const some of values) {
+    for (const value of some) {
+      if (value < least) least = value
+      if (value > most) most = value
+    }
+  }
+  return [least, most]
+}
+
+/** The smallest step between neighbours of a row, so that no two seats overlap. */
+export function pitchOf(rows: readonly (readonly Seat[])[], isOneWide: boolean): number {
+  let squared = Infinity
+  for (const seats of rows) {
+    let before: Seat | undefined
+    for (const seat of seats) {
+      if (seat.insteadOf) continue
+      const own = before ? (seat.x - before.x) ** 2 + (seat.y - before.y) ** 2 : 0
+      if (own > 0 && own < squared) squared = own
+      before = seat
+    }
+  }
+  const step = squared < Infinity ? Math.sqrt(squared) : 1
+  return isOneWide ? Math.min(1, Math.max(leastPitch, step)) : step
+}

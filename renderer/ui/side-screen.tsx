@@ -11,12 +11,15 @@ export interface SidePage {
   mark?: ReactNode
 }
 
-/** A screen of several pages: their names at the left, one of them beside it. */
+/** A screen of several pages: their names at the left, one of them beside it. A page with `data-whole-width` hides the names. */
 export function SideScreen({ label, pages }: { label: string; pages: readonly SidePage[] }) {
   const first = pages[0]
   return (
-    <div className="grid h-full grid-cols-[--spacing(49)_minmax(0,1fr)]">
-      <nav aria-label={label} className="border-line border-r bg-surface p-2">
+    <div className="group/side grid h-full grid-cols-[--spacing(49)_minmax(0,1fr)] has-data-whole-width:grid-cols-1">
+      <nav
+        aria-label={label}
+        className="border-line border-r bg-surface p-2 group-has-data-whole-width/side:hidden"
+      >
         {pages.map(page => (
           <PageLink key={page.path} page={page} />
         ))}

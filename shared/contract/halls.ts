@@ -40,6 +40,11 @@ export const hallsContract = {
   /** All halls, now and at each change. */
   list: reads('manager').output(eventIterator(hallList)),
   read: reads('manager').input(z.strictObject(planVersionId.shape)).output(packed).errors(cannotEdit),
+  /** The newest plan of a layout, straight from the cluster. `textId` is absent if nothing was saved yet. */
+  readNewest: reads('manager')
+    .input(ofLayout)
+    .output(packed.extend({ textId: z.string().optional() }))
+    .errors(cannotEdit),
   /** The sections that belong to no hall, as a plan. A hall that begins with it can take over their performances. */
   readLoose: reads('manager').output(packed),
 

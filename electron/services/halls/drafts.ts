@@ -12,12 +12,19 @@ import type { HallsOptions } from './hall-edits'
 /** Reads plans, and saves drafts. The editor saves every few seconds, so a save leaves no audit record. */
 export function createDrafts(
   options: HallsOptions,
-): Service<'halls', 'read' | 'storePiece' | 'save' | 'discard'> {
+): Service<'halls', 'read' | 'readNewest' | 'storePiece' | 'save' | 'discard'> {
   const { connection, book, clock } = options
   return {
     async read(id) {
       const kv = found(await connection.get(planKey(id)), 'plan', id.layoutId)
       return { pieces: await readPieces(connection, keyspace.plan.read(kv)) }
+    },
+
+    async readNewest({ hallId, layoutId }) {
+      const prefix = keyspace.plan.prefix(hallId, layoutId)
+      const { kvs } = await connection.range(prefix, prefixEnd(prefix))
+      const [newest] = kvs.map(keyspace.plan.read).sort((a, b) => b.version - a.version)
+      return newest ? { textId: newest.textId, pieces: await readPieces(connection, newest) } : { pieces: [] }
     },
 
     async storePiece(_, input) {

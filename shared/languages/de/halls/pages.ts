@@ -1,3 +1,75 @@
 import type { Catalogue } from '../..'
+import { count, counted, isOne, seats } from '../format'
 
-export const hallsText: Catalogue['hallsText'] = {}
+const performances = (n: number) => counted(n, 'Vorstellung', 'Vorstellungen')
+
+export const hallsText: Catalogue['hallsText'] = {
+  title: 'Säle',
+  intro: 'Wo Ihre Gäste sitzen und stehen.',
+  back: 'Zurück zu den Sälen',
+  notFound: 'Diesen Saal gibt es nicht mehr.',
+  noHouse: 'Einen Plan können Sie schon zeichnen, aber erst freigeben, wenn das Haus einen Namen hat.',
+  none: {
+    title: 'Noch kein Saal',
+    body: 'Geben Sie Ihrem ersten Saal einen Namen. Dann tippen Sie seine Reihen, importieren eine Datei oder zeichnen ihn, geben den Plan frei und bringen ihn in den Verkauf. Sie können ihn später ändern, auch während Tickets verkauft werden.',
+  },
+  newHall: 'Neuer Saal',
+  create: 'Saal anlegen',
+  firstLayout: 'Übliche Bestuhlung',
+  takeLoose: n => `Übernehmen, was das Haus schon verkauft: ${seats(n)}`,
+  form: {
+    name: 'Name des Saals',
+    capacity: 'Zugelassene Personenzahl',
+    capacityHint: 'Freiwillig. Kein Plan darf mehr Plätze haben.',
+    noName: 'Geben Sie einen Namen ein.',
+    nameTaken: 'Dieser Name ist vergeben.',
+    noCapacity: 'Geben Sie eine ganze Zahl über null ein, oder nichts.',
+  },
+  save: 'Speichern',
+  cancel: 'Abbrechen',
+  open: 'Plan bearbeiten',
+  putOnSale: 'In den Verkauf',
+  move: 'Vorstellungen umstellen…',
+  moreFor: name => `Mehr zu ${name}`,
+  licensedFor: n => `Zugelassen für ${count(n)}`,
+  editedBy: (name, till, since) => `${name} bearbeitet diesen Saal an ${till}, seit ${since}.`,
+  version: n => `Fassung ${n}`,
+  states: { draft: 'Entwurf', published: 'Freigegeben', retired: 'Zurückgezogen', other: 'Sonstiges' },
+  performances: n => `noch ${performances(n)}`,
+  earlier: n => `${counted(n, 'frühere Fassung', 'frühere Fassungen')} zeigen`,
+  noPlan: 'Noch ist nichts gezeichnet.',
+  hall: {
+    edit: 'Name und Personenzahl…',
+    remove: 'Saal entfernen…',
+    askRemove: name => `${name} mit allen Plänen entfernen? Das lässt sich nicht rückgängig machen.`,
+    yesRemove: 'Saal entfernen',
+  },
+  layoutActions: {
+    copy: 'Neue Bestuhlung aus dieser…',
+    rename: 'Bestuhlung umbenennen…',
+    discard: 'Entwurf verwerfen…',
+    retire: 'Freigegebene Fassung zurückziehen…',
+    name: 'Name der Bestuhlung',
+    nameHint: 'Etwa „Mit Orchestergraben“ oder „Kabarett“.',
+    create: 'Bestuhlung anlegen',
+    askDiscard: 'Alle Änderungen verwerfen, die nicht freigegeben sind?',
+    yesDiscard: 'Entwurf verwerfen',
+    askRetire: 'Neue Vorstellungen können diese Bestuhlung dann nicht mehr nutzen. Bestehende behalten sie.',
+    yesRetire: 'Fassung zurückziehen',
+  },
+  layout: {
+    undo: 'Rückgängig (Strg+Z)',
+    redo: 'Wiederholen (Strg+Y)',
+    type: 'Tippen',
+    import: 'Importieren',
+    publish: 'Freigeben',
+    unsaved: 'Speichert…',
+    restore: 'Entwurf aus dieser Fassung beginnen',
+    takeOver: 'Übernehmen',
+    youRead: 'Sie sehen jede gespeicherte Änderung. Wenn Sie übernehmen, kann das andere Fenster nur lesen.',
+    published: version => `Fassung ${version} ist freigegeben.`,
+    forNewEvents: 'Neue Vorstellungen können sie jetzt nutzen.',
+    behind: n =>
+      `${performances(n)} ${isOne(n) ? 'behält' : 'behalten'} den älteren Plan, bis Sie sie umstellen.`,
+  },
+}

@@ -1,0 +1,136 @@
+import { createStore } from 'zustand'
+import type { TerminalClient } from '#shared/contract/index'
+import { newId } from '#shared/domain/ids'
+import { unpackPlan } from '#shared/hall/packed'
+import { emptyPlan, type HallPlan, seatCountOf } from '#shared/hall/plan'
+import { savePlan } from '#shared/hall/save-plan'
+import type { LayoutId } from '../paths'
+
+export interface EditingState {
+  /** Every plan of this window, the oldest first. `at` is the one that is shown; the plans after it were undone. */
+  history: HallPlan[]
+  at: number
+  /** The plan that the cluster has, as far as this window knows. */
+  stored: { plan: HallPlan; textId: string | undefined; isOwn: boolean } | undefined
+  /** Why the last save or read failed. */
+  failure: unknown
+}
+
+type Halls = Pick<TerminalClient['halls'], 'open' | 'readNewest' | 'storePiece' | 'save' | 'publish'>
+
+export const shownPlan = ({ history, at }: EditingState): HallPlan | undefined => history[at]
+export const isUnsaved = (state: EditingState): boolean => shownPlan(state) !== state.stored?.plan
+
+const retryMs = 5_000
+/** A large plan is saved less often, because each save adds the whole plan to etcd's history. */
+const restMs = ({ sections }: HallPlan) =>
+  Math.max(800, sections.reduce((sum, one) => sum + seatCountOf(one), 0) / 3)
+
+export type Editing = ReturnType<typeof createEditing>
+
+/** One window's work on a layout: its plans for undo, and the saving of the shown plan as the draft. Draws nothing. */
+export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId) {
+  const editorId = newId()
+  const to = { hallId, layoutId, editorId }
+  const store = createStore<EditingState>(() => ({
+    history: [],
+    at: -1,
+    stored: undefined,
+    failure: undefined,
+  }))
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let queue: Promise<unknown> = Promise.resolve()
+  let mayEdit = true
+  /** The saves that got no answer. The cluster may have one of them all the same. */
+  const unanswered = new Set<string | undefined>()
+
+  /** Saves and reads run one after another, so that none of them works on an outdated plan. */
+  function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = queue.then(work)
+    queue = result.catch(() => {})
+    return result
+  }
+
+  async function saveShown(): Promise<void> {
+    const plan = shownPlan(store.getState())
+    if (!plan || !mayEdit || !isUnsaved(store.getState())) return
+    await halls.open({ hallId, editorId, takeOver: false })
+    const save: Halls['save'] = input => {
+      unanswered.add(input.textId)
+      return halls.save(input)
+    }
+    const { textId } = await savePlan({ storePiece: input => halls.storePiece(input), save }, to, plan)
+    unanswered.clear()
+    store.setState({ stored: { plan, textId, isOwn: true }, failure: undefined })
+  }
+
+  /** Saves now, and again later if that fails. */
+  async function save(): Promise<void> {
+    clearTimeout(timer)
+    await inTurn(saveShown).catch((failure: unknown) => {
+      store.setState({ failure })
+      saveIn(retryMs)
+    })
+  }
+
+  function saveIn(ms: number) {
+    clearTimeout(timer)
+    timer = setTimeout(save, ms)
+  }
+
+  function show(history: HallPlan[], at: number) {
+    const plan = history[at]
+    if (!plan) return
+    store.setState({ history, at })
+    saveIn(restMs(plan))
+  }
+
+  /** A plan that somebody else saved is one more step of undo, so it never costs this window its own work. */
+  async function read(listed: string | undefined): Promise<void> {
+    const { stored } = store.getState()
+    if (stored && stored.textId === listed) return
+    const { textId, pieces } = await halls.readNewest({ hallId, layoutId })
+    if (stored && (stored.textId === textId || unanswered.has(textId))) return
+    const plan = textId ? unpackPlan(pieces) : emptyPlan
+    store.setState(({ history, at }) => {
+      const isForeign = history[at] === stored?.plan && !stored?.isOwn
+      const own = history.slice(0, isForeign ? Math.max(0, at) : at + 1)
+      return {
+        history: [...own, plan],
+        at: own.length,
+        stored: { plan, textId, isOwn: false },
+        failure: undefined,
+      }
+    })
+  }
+
+  return {
+    editorId,
+    store,
+    save,
+    change(plan: HallPlan) {
+      const { history, at } = store.getState()
+      if (plan !== history[at]) show([...history.slice(0, at + 1), plan], at + 1)
+    },
+    /** Undoes with -1, and does again with 1. */
+    step(by: -1 | 1) {
+      const { history, at } = store.getState()
+      show(history, at + by)
+    },
+    /** Reads the layout's newest plan, unless it is the stored one. `listed`: its `textId` in the list of halls. */
+    follow: (listed: string | undefined) =>
+      inTurn(() => read(listed)).catch((failure: unknown) => store.setState({ failure })),
+    /** While another window edits the hall, this one saves nothing. */
+    setMayEdit(may: boolean) {
+      mayEdit = may
+      if (may) saveIn(retryMs)
+      else store.setState({ failure: undefined })
+    },
+    /** Saves the shown plan and publishes it. */
+    publish: () =>
+      inTurn(async () => {
+        await saveShown()
+        await halls.publish({ ...to, textId: store.getState().stored?.textId ?? 'none' })
+      }),
+  }
+}

@@ -1,0 +1,98 @@
+import { useDeferredValue, useId, useMemo, useRef } from 'react'
+import type { HallPlan } from '#shared/hall/plan'
+import { hallTyper } from '#shared/hall/typing/index'
+import { typingText as english } from '#shared/languages/en/halls/typing'
+import { Button } from '../../../../ui/button'
+import { classes } from '../../../../ui/classes'
+import { controlLook } from '../../../../ui/field'
+import { planText, typingText as text } from '../../../../ui/text'
+import { PlanPreview } from '../editor/plan-preview'
+import { usePageKeys } from './use-page-keys'
+
+const typeHall = hallTyper([text.word, english.word], { ...text.usual, stage: planText.stage })
+
+interface TypingViewProps {
+  /** The plan that the lines are drawn into. */
+  plan: HallPlan
+  licensedCapacity: number | undefined
+  lines: string
+  onLines(lines: string): void
+  onDone(plan: HallPlan): void
+  onCancel(): void
+}
+
+/** Lines of text beside the plan that they draw. */
+export function TypingView({ plan, licensedCapacity, lines, onLines, onDone, onCancel }: TypingViewProps) {
+  const drawnLines = useDeferredValue(lines)
+  const typed = useMemo(() => typeHall(drawnLines, plan), [drawnLines, plan])
+  const fieldId = useId()
+  const field = useRef<HTMLTextAreaElement>(null)
+  const isEmpty = lines.trim() === ''
+  // The drawn plan may be a key behind the lines, and a line with a problem would be lost without a word.
+  function take() {
+    const now = typeHall(lines, plan)
+    if (now.problems[0]) selectLine(now.problems[0].line)
+    else if (isEmpty) onCancel()
+    else onDone(now.plan)
+  }
+  function selectLine(line: number) {
+    const end = lines.split('\n', line).join('\n').length
+    field.current?.focus()
+    field.current?.setSelectionRange(lines.lastIndexOf('\n', end - 1) + 1, end)
+  }
+  function add(line: string) {
+    onLines(`${lines.trimEnd()}\n${line}\n`.trimStart())
+    field.current?.focus()
+  }
+  usePageKeys({ 'Ctrl+Enter': take, Escape: onCancel })
+
+  return (
+    <div className="grid min-h-0 grid-cols-[minmax(--spacing(95),1fr)_2fr] grid-rows-1">
+      <div className="flex min-h-0 flex-col gap-2 border-line border-r bg-surface p-3">
+        <label htmlFor={fieldId} className="text-label">
+          {text.lines}
+        </label>
+        <textarea
+          id={fieldId}
+          ref={field}
+          // biome-ignore lint/a11y/noAutofocus: the manager came here to type
+          autoFocus
+          value={lines}
+          onChange={event => onLines(event.target.value)}
+          placeholder={text.placeholder}
+          spellCheck={false}
+          maxLength={100_000}
+          className={classes(controlLook, 'min-h-24 flex-1 resize-none py-1.5 font-mono text-meta leading-5')}
+        />
+        <div role="status" className="max-h-16 shrink-0 overflow-y-auto text-danger text-meta">
+          {typed.problems.slice(0, 3).map(({ line, kind, what }) => (
+            <p key={line}>{text.inLine(line, text.problems[kind](what))}</p>
+          ))}
+        </div>
+        <section aria-label={text.help} className="min-h-0 flex-1 overflow-y-auto">
+          <h2 className="pb-1 text-label">{text.help}</h2>
+          {text.examples.map(([line = '', does]) => (
+            <button
+              key={line}
+              type="button"
+              onClick={() => add(line)}
+              className="block w-full rounded-key px-1.5 py-0.5 text-left text-meta -outline-offset-2 hover:bg-hover"
+            >
+              <code className="font-mono">{line}</code> <span className="text-ink-faint">{does}</span>
+            </button>
+          ))}
+        </section>
+        {plan.sections.length > 0 && <p className="text-ink-soft text-meta">{text.keeps}</p>}
+        <div className="flex shrink-0 justify-end gap-2">
+          <Button keys="Esc" onClick={onCancel}>
+            {text.cancel}
+          </Button>
+          <Button kind="primary" keys="Ctrl+Enter" disabled={isEmpty} onClick={take}>
+            {text.take}
+          </Button>
+        </div>
+      </div>
+      <PlanPreview plan={typed.plan} licensedCapacity={licensedCapacity} />
+    </div>
+  )
+}

@@ -1,0 +1,47 @@
+import { useEffect, useState } from 'react'
+import { useStore } from 'zustand'
+import type { HallRow } from '#shared/contract/halls'
+import { useUser } from '../../../../stores/session'
+import { terminal } from '../../../../transport'
+import type { LayoutId } from '../paths'
+import { createEditing, type Editing, isUnsaved } from './editing'
+
+/** A user who leaves a layout and comes back can still undo, and still has what could not be saved. */
+const begun = new Map<string, Editing>()
+
+function editingOf(username: string | undefined, id: LayoutId): Editing {
+  const key = `${username} ${id.hallId} ${id.layoutId}`
+  const editing = begun.get(key) ?? createEditing(terminal.halls, id)
+  begun.set(key, editing)
+  return editing
+}
+
+/** Makes this window the hall's editor while the page is shown, unless another window is. */
+export function useEditing(hall: HallRow, layoutId: string, textId: string | undefined) {
+  const { hallId } = hall
+  const username = useUser()?.username
+  const [editing] = useState(() => editingOf(username, { hallId, layoutId }))
+  const { editorId } = editing
+  const state = useStore(editing.store)
+  const other = hall.editor?.editorId === editorId ? undefined : hall.editor
+  const mayEdit = !other
+
+  useEffect(() => {
+    // The list of halls shows who edits. If these calls fail, the next save says why.
+    const ignore = () => {}
+    terminal.halls.open({ hallId, editorId, takeOver: false }).catch(ignore)
+    const warn = (event: Event) => isUnsaved(editing.store.getState()) && event.preventDefault()
+    window.addEventListener('beforeunload', warn)
+    return () => {
+      window.removeEventListener('beforeunload', warn)
+      editing
+        .save()
+        .then(() => terminal.halls.close({ hallId, editorId }))
+        .catch(ignore)
+    }
+  }, [editing, hallId, editorId])
+  useEffect(() => editing.setMayEdit(mayEdit), [editing, mayEdit])
+  useEffect(() => void editing.follow(textId), [editing, textId])
+
+  return { editing, state, other }
+}

@@ -1,0 +1,29 @@
+import { useEffect, useLayoutEffect, useRef } from 'react'
+import { latinKey } from '../../../../ui/latin-key'
+
+/** What each key does, by the name that stands beside its button, such as `Ctrl+Z`. */
+export type PageKeys = Partial<Record<string, (() => unknown) | false | undefined>>
+
+/** Handles keys wherever the focus is. In a field for text, Ctrl with a letter belongs to the field. */
+export function usePageKeys(keys: PageKeys): void {
+  const latest = useRef(keys)
+  useLayoutEffect(() => {
+    latest.current = keys
+  })
+  useEffect(() => {
+    function onKey(event: KeyboardEvent) {
+      const { ctrlKey, metaKey, altKey, shiftKey, target } = event
+      const key = latinKey(event)
+      const isLetter = key.length === 1
+      const held = [(ctrlKey || metaKey) && 'Ctrl', altKey && 'Alt', shiftKey && 'Shift']
+      const act = latest.current[[...held, isLetter ? key.toUpperCase() : key].filter(Boolean).join('+')]
+      const isTyping = target instanceof Element && target.matches('textarea, input:not([type=checkbox])')
+      if (!act || event.defaultPrevented || (isTyping && isLetter && !altKey)) return
+      event.preventDefault()
+      // A held key repeats undo, but never takes a plan and then publishes it.
+      if (isLetter || !event.repeat) act()
+    }
+    window.addEventListener('keydown', onKey)
+    return () => window.removeEventListener('keydown', onKey)
+  }, [])
+}

@@ -1,0 +1,18 @@
+import type { VersionRow } from '#shared/contract/halls'
+import { Tag, type Tone } from '../../../ui/chip'
+import { hallsText } from '../../../ui/text'
+
+const tones: Record<VersionRow['state'], Tone> = {
+  draft: 'warn',
+  published: 'ok',
+  retired: 'neutral',
+  other: 'neutral',
+}
+
+export function VersionTag({ state }: Pick<VersionRow, 'state'>) {
+  return <Tag tone={tones[state]}>{hallsText.states[state]}</Tag>
+}
+
+/** How many coming performances use a version of a layout that is not the published one. */
+export const performancesBehind = (versions: readonly VersionRow[]): number =>
+  versions.reduce((sum, one) => sum + (one.state === 'published' ? 0 : one.performances), 0)

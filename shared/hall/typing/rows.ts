@@ -1,0 +1,76 @@
+import { rowLabels, seatLabels } from '../numbering'
+import { type PlanRow, type PlanSeat, rounded } from '../plan'
+import type { Line } from './lines'
+
+/** A typed row before its section is laid out: `x` runs along the row, and `y` is still 0. */
+export interface TypedRow extends PlanRow {
+  isCurved: boolean
+  /** An aisle runs across the hall in front of this row. */
+  isAfterGap: boolean
+}
+
+/** In seat widths: from seat to seat, what an aisle adds to that, and from row to row. */
+const step = { seat: 1.05, aisle: 1.3, row: 1.3 }
+/** The most rows that one line draws, and the most seats of each. */
+export const typedAtMost = { rows: 500, seats: 1_000 }
+
+/** The labels from `first` to `last`; undefined if `last` does not come after `first`. */
+export function labelsFrom([first, last]: [string, string], without: string[]): string[] | undefined {
+  if (first === last) return [first]
+  const isDoubling = /^(\p{L})\1+$/u.test(last)
+  const all = rowLabels(first, typedAtMost.rows, { isDoubling })
+  const kept = new Set(rowLabels(first, typedAtMost.rows, { isDoubling, without }))
+  const end = all.indexOf(last)
+  return end < 0 ? undefined : all.slice(0, end + 1).filter(label => kept.has(label))
+}
+
+/** The label and the position along the row of each seat that a line draws, from left to right. */
+export function seatsFrom({ seats: [named], numbering, aisles }: Line): { label: string; x: number }[] {
+  if (!named) return []
+  const [from, until] = named.last === undefined ? [1, named.first] : [named.first, named.last]
+  const { scheme = 'consecutive' } = numbering
+  const isEveryOther = named.last !== undefined && (scheme === 'odd' || scheme === 'even')
+  const [first, last] = [Math.min(from, until), Math.max(from, until)]
+  const skipsFirst = isEveryOther && first % 2 !== Number(scheme === 'odd')
+  const span = named.first === 0 && named.last === undefined ? 0 : last - first + 1
+  const count = isEveryOther ? Math.ceil((span - Number(skipsFirst)) / 2) : span
+  if (count > typedAtMost.seats) return []
+  const half = scheme === 'odd-right' ? Math.floor(count / 2) : Math.ceil(count / 2)
+  const cuts = [...new Set(aisles === 'middle' ? [half] : aisles)]
+    .filter(cut => cut > 0 && cut < count)
+    .sort((a, b) => a - b)
+  const blocks = [...cuts, count].map((cut, n) => cut - (cuts[n - 1] ?? 0))
+  const isFromRight = numbering.isFromRight || from > until
+  const xOf = (n: number) => n * step.seat + cuts.filter(cut => cut <= n).length * step.aisle
+  // An aisle in the middle stays straight, whether a row has an odd or an even number of seats.
+  const middle = aisles === 'middle' && cuts.length > 0 ? (xOf(half - 1) + xOf(half)) / 2 : xOf(count - 1) / 2
+  return seatLabels(blocks, { scheme, first, isFromRight }).map((label, n) => ({ label, x: xOf(n) - middle }))
+}
+
+/** Puts rows one behind the other, from `y` = 0 on. Curved rows are arcs around one point on the stage's side. */
+export function laidOut(rows: readonly TypedRow[]): PlanRow[] {
+  const reach = (row: TypedRow) => Math.max(...row.seats.map(({ x }) => Math.abs(x)))
+  const firstRadius = Math.max(14, ...rows.filter(row => row.isCurved).map(row => reach(row) * 2.2))
+  let y = -step.row
+  let centre: number | undefined
+  return rows.map((row, n) => {
+    const { isCurved, isAfterGap, seats, ...rest } = row
+    y += step.row + (isAfterGap ? step.aisle : 0)
+    if (!isCurved) return { ...rest, seats: seats.map(seat => placed(seat, seat.x, y)) }
+    // The ends of an arc lie in front of its middle, so the first arc needs room behind a straight row.
+    if (!rows[n - 1]?.isCurved) {
+      y += firstRadius * (1 - Math.cos(reach(row) / firstRadius))
+      centre = y - firstRadius
+    }
+    const radius = y - (centre ?? 0)
+    const onArc = (seat: PlanSeat) =>
+      placed(seat, radius * Math.sin(seat.x / radius), y - radius * (1 - Math.cos(seat.x / radius)))
+    return { ...rest, seats: seats.map(onArc) }
+  })
+}
+
+export const placed = (seat: PlanSeat, x: number, y: number): PlanSeat => ({
+  ...seat,
+  x: rounded(x),
+  y: rounded(y),
+})

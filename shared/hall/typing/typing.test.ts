@@ -1,0 +1,143 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { typingText as german } from '../../languages/de/halls/typing'
+import { typingText as english } from '../../languages/en/halls/typing'
+import { emptyPlan, type HallPlan, hallPlan, placesOf, seatsIn } from '../plan'
+import { problemsOf } from '../problems'
+import { hallTyper } from '.'
+
+const typer = hallTyper([german.word, english.word], { ...english.usual, stage: 'Stage' })
+const type = (text: string, before = emptyPlan) => typer(text, before)
+const seatsOf = (plan: HallPlan) => [...seatsIn(plan)].map(({ seat }) => seat)
+
+/** A row's labels, with `|` for each aisle. */
+function drawn(plan: HallPlan, row = 0, section = 0): string {
+  const seats = plan.sections[section]?.rows[row]?.seats ?? []
+  const isAfterAisle = (n: number, [a, b] = [seats[n - 1], seats[n]]) =>
+    a && b && Math.hypot(a.x - b.x, a.y - b.y) > 1.5
+  return seats.map((seat, n) => (isAfterAisle(n) ? `| ${seat.label}` : seat.label)).join(' ')
+}
+
+it('draws fifteen rows from one line, ready to be published', () => {
+  const { plan, problems } = type('A-O 1-20 odd left, aisle in the middle')
+  expect(plan.sections[0]?.rows.map(row => row.label).join('')).toBe('ABCDEFGHIJKLMNO')
+  expect(drawn(plan)).toBe('19 17 15 13 11 9 7 5 3 1 | 2 4 6 8 10 12 14 16 18 20')
+  expect([problems, problemsOf(plan), placesOf(plan)]).toEqual([[], [], 300])
+  expect(plan.fixtures.map(({ kind }) => kind)).toEqual(['stage'])
+})
+
+it.each([
+  ['A 4', '1 2 3 4'],
+  ['rows a to c with 4 seats each, from the right', '4 3 2 1'],
+  ['A 4-1', '4 3 2 1'],
+  ['A 1-7 odd', '1 3 5 7'],
+  ['A 1-7 even', '2 4 6'],
+  ['A 3 seats even', '2 4 6'],
+  ['A–C 1–4 odd left, even right, aisle', '3 1 | 2 4'],
+  ['1-3 101-104 aisle after 1', '101 | 102 103 104'],
+  ['A 7 aisles after 2, 5, hundreds in the middle', '3 1 | 101 102 103 | 2 4'],
+  ['Reihe 1 bis 3 mit 4 Plätzen, ungerade rechts, Mittelgang, gebogen', '4 2 | 1 3'],
+  ['Upper Circle A-C 1-2', '1 2'],
+  ['Box 1: A 1', '1'],
+  ['Pit\nAA-CC 2', '1 2'],
+])('reads “%s” as %s', (text, row) => {
+  const { plan, problems } = type(text)
+  expect([drawn(plan), problems]).toEqual([row, []])
+})
+
+it('names sections and leaves rows out', () => {
+  const { plan } = type(
+    'Stalls, door 2\nH-P 2 without I and O\nUpper Circle A-B 2 level 1\nBox 1\nY-BB 1\nPit: 12-14 1 without 13',
+  )
+  const said = plan.sections.map(({ name, door, level, rows }) => [
+    name,
+    door ?? level,
+    rows.map(row => row.label).join(' '),
+  ])
+  expect(said).toEqual([
+    ['Stalls', '2', 'H J K L M N P'],
+    ['Upper Circle', '1', 'A B'],
+    ['Box 1', undefined, 'Y Z AA BB'],
+    ['Pit', undefined, '12 14'],
+  ])
+})
+
+it('marks the seats of rows that are drawn', () => {
+  const { plan, problems } = type(
+    'A-B 1-6\nA 1, 3 press\nA 5-6 restricted view: a pillar, zone Cheap seats\nB 6 wheelchair with a companion\nB 1-4 odd removable grade 1',
+  )
+  const seats = seatsOf(plan)
+  const labelsWith = (has: (seat: (typeof seats)[number]) => unknown) =>
+    seats.filter(has).map(({ label }) => label)
+  expect(problems).toEqual([])
+  expect(plan.zones.map(({ name }) => name)).toEqual(['Stalls', 'Cheap seats'])
+  expect(labelsWith(seat => seat.heldFor === 'press')).toEqual(['1', '3'])
+  expect(labelsWith(seat => seat.viewNote === 'a pillar' && seat.zone === plan.zones[1]?.zoneId)).toEqual([
+    '5',
+    '6',
+  ])
+  expect(labelsWith(seat => seat.isRemovable && seat.grade === 1)).toEqual(['1', '3'])
+  expect(seats.slice(-2)).toMatchObject([
+    { kind: 'companion', companionOf: seats[11]?.seatId },
+    { kind: 'wheelchair' },
+  ])
+})
+
+it.each([english, german])(
+  'understands its own examples, which make a plan without a fault',
+  ({ examples }) => {
+    const { plan, problems } = type(examples.map(([line]) => line).join('\n'))
+    expect([problems, problemsOf(plan), placesOf(plan)]).toEqual([[], [], 300 + 4 + 240 + 60 + 80])
+  },
+)
+
+it.each([
+  ['A-C 1-4 purple please', 'unknown', 12],
+  ['C-A 1-4', 'row-order', 0],
+  ['A-C', 'no-seats', 0],
+  ['A-C 1-4\nC-D 1-4', 'row-twice', 12],
+  ['A 1-4\nA 9 press', 'no-such-seat', 4],
+  ['A 1-4\nzone Front', 'no-rows', 4],
+  ['1-500 1-999', 'too-many', 0],
+  ['Floor: 0 standing', 'too-many', 0],
+])('says what is wrong with “%s”, and draws the rest', (text, kind, places) => {
+  const { plan, problems } = type(text)
+  expect([problems.map(one => [one.line, one.kind]), placesOf(plan)]).toEqual([
+    [[text.split('\n').length, kind]],
+    places,
+  ])
+})
+
+it('draws a hall without a stage, one seat, and a curved row of 400', () => {
+  const { plan } = type('no stage\nA 1\nB 400 curved\nC 400')
+  expect([plan.fixtures, problemsOf(plan), placesOf(plan)]).toEqual([[], [], 801])
+  expect(drawn(plan, 1)).not.toContain('|')
+})
+
+it('keeps the ids and the place of a section that is typed again, and leaves the others alone', () => {
+  const before = type('Stalls: A-B 1-4\nBalcony: A 1-2').plan
+  const { plan } = type('stalls: A-B 1-6', before)
+  const idsOf = (of: HallPlan) => of.sections[0]?.rows[1]?.seats.map(({ seatId }) => seatId) ?? []
+  expect(idsOf(plan).slice(0, 4)).toEqual(idsOf(before))
+  expect(plan.sections[0]?.rows[1]?.seats[0]?.y).toBe(before.sections[0]?.rows[1]?.seats[0]?.y)
+  expect([plan.zones, plan.fixtures, plan.sections[1]]).toEqual([
+    before.zones,
+    before.fixtures,
+    before.sections[1],
+  ])
+  expect(problemsOf(plan)).toEqual([])
+})
+
+it('makes a plan that can be stored from whatever is typed', () => {
+  const word = fc.oneof(
+    fc.constantFrom(...Object.values(english.word).flatMap(phrases => phrases.split('|'))),
+    fc.constantFrom('A', 'A-C', 'B', '1-4', '0', '7', '3-1', ',', ':', '\n', '\nA ', '\nB-D 5 ', '('),
+    fc.string({ unit: 'grapheme', maxLength: 4 }),
+  )
+  fc.assert(
+    fc.property(fc.array(word, { maxLength: 20 }), words => {
+      expect(hallPlan.safeParse(type(words.join(' ')).plan).error).toBeUndefined()
+    }),
+    { seed: 22, numRuns: 500 },
+  )
+})

@@ -24,9 +24,7 @@ export const ticketType = aggregate(
   'ticket',
   ['eventId', 'type'],
   domain.ticketType,
-  ofOwnHalls<domain.TicketType>(
-    ({ prices }) => prices.length > 8 || prices.some(price => price.party || price.fromCount),
-  ),
+  ofOwnHalls<domain.TicketType>(({ prices }) => domain.needsNewerTills(prices)),
 )
 
 export const hall = aggregate('hall', ['hallId'], halls.hall)

@@ -1,9 +1,22 @@
 import { z } from 'zod'
-import { area, event, eventStatus, instant, price, ticketType } from '../domain/event'
+import {
+  area,
+  event,
+  eventStatus,
+  instant,
+  planVersionId,
+  price,
+  priceKind,
+  pricesAtMost,
+  ticketType,
+  ticketTypesAtMost,
+} from '../domain/event'
 import { eventDetails } from '../domain/event-details'
 import { id } from '../domain/ids'
 import { amountMinor, priceMinor } from '../domain/money'
+import { zone } from '../domain/venue'
 import { refusing } from '../errors/refusals'
+import { areasAtMost, zonesAtMost } from '../hall/plan'
 import { reads, writes } from './procedure'
 
 /** A standing area has its own id and name. */
@@ -14,7 +27,7 @@ export const newStandingArea = z.strictObject({
   capacity: z.number().int().min(0).max(1_000_000),
 })
 
-/** A seated area is a section of the venue and has the section's id. An event can use a section only once. */
+/** A seated area is a section of the venue that belongs to no hall's plan. It has the section's id. */
 const newArea = z.discriminatedUnion('kind', [
   newStandingArea,
   z.strictObject({ kind: z.literal('seated'), sectionId: id }),
@@ -25,11 +38,10 @@ const newPrice = z.strictObject({
   priceType: id,
   name: z.string().trim().min(1).max(40),
   priceMinor,
+  party: price.shape.party,
+  fromCount: price.shape.fromCount,
 })
 export type NewPrice = z.infer<typeof newPrice>
-
-/** How many prices a ticket may have: the counter has a key for each. */
-export const pricesAtMost = 8
 
 export const newTicketType = z.strictObject({
   type: id,
@@ -38,7 +50,7 @@ export const newTicketType = z.strictObject({
   validOn: z.array(instant).max(62).optional(),
   sells: z.discriminatedUnion('by', [
     z.strictObject({ by: z.literal('area'), areaId: id }),
-    z.strictObject({ by: z.literal('zones'), zones: z.array(id).min(1).max(40) }),
+    z.strictObject({ by: z.literal('zones'), zones: z.array(id).min(1).max(zonesAtMost) }),
   ]),
   prices: z
     .array(newPrice)
@@ -74,6 +86,20 @@ const managedEvent = z.looseObject({
 })
 export type ManagedEvent = z.infer<typeof managedEvent>
 
+/** What an event gets from one version of a hall's layout. */
+const planChoice = planVersionId.extend({
+  hallName: z.string(),
+  layoutName: z.string(),
+  isPublished: z.boolean(),
+  /** How many seats every performance holds back. */
+  heldBack: z.number(),
+  sections: z.array(z.looseObject({ name: z.string(), seats: z.number() })),
+  standing: z.array(z.looseObject({ areaId: z.string(), name: z.string(), capacity: z.number() })),
+  /** The zones that have seats. */
+  zones: z.array(zone.extend({ seats: z.number() })),
+})
+export type PlanChoice = z.infer<typeof planChoice>
+
 /** The choices for a new event of this house. */
 const eventChoices = z.looseObject({
   /** Absent until the house has a name and a time zone; no event can be created before that. */
@@ -81,7 +107,12 @@ const eventChoices = z.looseObject({
   currency: z.string(),
   types: z.array(z.string()),
   locations: z.array(z.string()),
-  priceTypes: z.array(z.looseObject({ priceType: z.string(), name: z.string() })),
+  priceTypes: z.array(priceKind),
+  /** Whether the house's level allows a ninth price, a price for a party, and one from a number of tickets. */
+  hasAllPrices: z.boolean().default(false),
+  /** The published version of each layout, and the retired versions that events are still on. */
+  plans: z.array(planChoice).default([]),
+  /** The sections that belong to no hall's plan. */
   sections: z.array(
     z.looseObject({
       sectionId: z.string(),
@@ -119,12 +150,17 @@ export const makeEventsContract = {
         slug: z.string().max(160),
         status: z.enum(['draft', 'on-sale']),
         details: eventDetails,
-        areas: z.array(newArea).max(60),
-        ticketTypes: z.array(newTicketType).max(60),
+        /** A published version. The event gets all its sections and standing areas, and blocks its held-back seats. */
+        plan: z.strictObject(planVersionId.shape).optional(),
+        /** With a plan: further standing areas, and those of the plan that get another name or size. */
+        areas: z.array(newArea).max(areasAtMost),
+        ticketTypes: z.array(newTicketType).max(ticketTypesAtMost),
+        /** An event whose blocks the new one gets too. */
+        blocksOf: id.optional(),
       }),
     )
     .output(event)
-    .errors({ ...cannotMake, ...refusing('IN_THE_PAST') }),
+    .errors({ ...cannotMake, ...refusing('IN_THE_PAST', 'LIMIT_EXCEEDED') }),
   /**
    * Changes only the fields that differ between `seen` and `wanted`, so two users can edit different fields of one
    * event at the same time.
@@ -133,7 +169,7 @@ export const makeEventsContract = {
     .input(z.strictObject({ eventId: id, seen: eventDetails, wanted: eventDetails }))
     .output(event)
     .errors({ ...cannotMake, ...refusing('IN_THE_PAST', 'STILL_CLAIMED', 'LIMIT_EXCEEDED', 'NOT_ON_SALE') }),
-  /** Removes an event with its areas and ticket types, if none of its places is claimed. */
+  /** Removes an event with its areas, ticket types and blocks, if no place is sold, reserved or held. */
   remove: writes('manager')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({}))
@@ -178,7 +214,6 @@ export const makeEventsContract = {
     .input(z.strictObject(ofType))
     .output(z.looseObject({}))
     .errors({ ...cannotMake, ...refusing('STILL_CLAIMED') }),
-  /** A ticket type has at most eight prices. */
   addPrice: writes('manager')
     .input(z.strictObject({ ...ofType, price: newPrice }))
     .output(ticketType)

@@ -91,6 +91,14 @@ export const price = z.looseObject({
 })
 export type Price = z.infer<typeof price>
 
+/** A price without its amount, as the house's list of price types has it. */
+export const priceKind = price.omit({ priceMinor: true })
+export type PriceKind = Pick<Price, 'priceType' | 'name' | 'party' | 'fromCount'>
+
+/** Tills of release 0.6.0 sell at most eight prices of a ticket type, and only prices for one ticket each. */
+export const needsNewerTills = (prices: readonly Pick<Price, 'party' | 'fromCount'>[]): boolean =>
+  prices.length > 8 || prices.some(({ party, fromCount }) => party || fromCount)
+
 /** How many prices a ticket type may have. */
 export const pricesAtMost = 60
 

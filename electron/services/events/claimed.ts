@@ -1,9 +1,9 @@
 import { Refusal } from '#shared/errors/refusals'
-import type { Compare, Connection } from '../../cluster/model'
+import type { Compare, Connection, KeyValue } from '../../cluster/model'
 import { keyspace, prefixEnd } from '../../keyspace'
 
-/** Nobody has a place of the event, or of one of its areas: nothing is sold, reserved, held or blocked. */
-export function nothingClaimed(eventId: string, areaId?: string): Compare {
+/** Nobody has a place of the area: nothing is sold, reserved, held or blocked. */
+export function nothingClaimed(eventId: string, areaId: string): Compare {
   const { key, rangeEnd } = claimsOf(eventId, areaId)
   return { key, rangeEnd, target: 'create', is: '=', revision: 0 }
 }
@@ -11,11 +11,37 @@ export function nothingClaimed(eventId: string, areaId?: string): Compare {
 /** @throws Refusal `STILL_CLAIMED` when somebody has such a place now */
 export async function requireNothingClaimed(
   connection: Connection,
-  { name, eventId, areaId }: { name: string; eventId: string; areaId?: string },
+  { name, eventId, areaId }: { name: string; eventId: string; areaId: string },
 ): Promise<void> {
   const { key, rangeEnd } = claimsOf(eventId, areaId)
   const { count } = await connection.range(key, rangeEnd, { limit: 1 })
   if (count > 0) throw new Refusal('STILL_CLAIMED', { name, claimed: count })
+}
+
+/** The block that a claim is, unless it is another claim, is unreadable, or keeps a place for a lost sale. */
+export function houseBlockIn(kv: KeyValue) {
+  const decoded = keyspace.claim.decode(kv.value)
+  return decoded.ok && decoded.value.state === 'block' && !decoded.value.lostSale ? decoded.value : undefined
+}
+
+/**
+ * Reads all claims of an event.
+ * @returns the compare that no claim has been written since
+ * @throws Refusal `STILL_CLAIMED` when a place is sold, reserved, held, or kept for a lost sale
+ */
+export async function requireOnlyBlocks(
+  connection: Connection,
+  { name, eventId }: { name: string; eventId: string },
+): Promise<Compare> {
+  const key = keyspace.claim.prefix(eventId)
+  let claimed = 0
+  let readAt = 0
+  for await (const { kvs, revision } of connection.pages(key)) {
+    claimed += kvs.filter(kv => !houseBlockIn(kv)).length
+    readAt ||= revision
+  }
+  if (claimed > 0) throw new Refusal('STILL_CLAIMED', { name, claimed })
+  return { key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: readAt + 1 }
 }
 
 /** How many places of an event somebody has on this ticket type. Reads all its claims. */
@@ -30,7 +56,7 @@ export async function claimedOf(connection: Connection, eventId: string, type: s
   return claimed
 }
 
-function claimsOf(eventId: string, areaId?: string) {
-  const key = areaId === undefined ? keyspace.claim.prefix(eventId) : keyspace.claim.prefix(eventId, areaId)
+function claimsOf(eventId: string, areaId: string) {
+  const key = keyspace.claim.prefix(eventId, areaId)
   return { key, rangeEnd: prefixEnd(key) }
 }

@@ -7,7 +7,8 @@ import { keyspace } from '../../keyspace'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
-import { eventChoices, listEvents } from './listing'
+import { eventChoices } from './choices'
+import { listEvents } from './listing'
 import type { NewEvent } from './making'
 
 const { eventId: recital, hall, floor } = smallHouse

@@ -1,52 +1,51 @@
-import type { NewArea, NewTicketType } from '#shared/contract/make-events'
+import type { NewTicketType } from '#shared/contract/make-events'
 import type { Input } from '#shared/contract/service'
-import type { Area, Event, TicketType } from '#shared/domain/event'
+import type { Event, TicketType } from '#shared/domain/event'
 import { detailsOf, type EventDetails, withDetails } from '#shared/domain/event-details'
-import type { Section } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
-import { ClusterFailure, type Compare, type Connection } from '../../cluster/model'
-import { present, put, removePrefix, unchanged } from '../../cluster/txn'
+import { ClusterFailure } from '../../cluster/model'
+import { present, put, removePrefix } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { type Replica, venueOf } from '../../replica'
 import type { Actor } from '../book'
 import { withChangedFields } from '../changed-fields'
 import type { Clock } from '../clock'
-import { editRecord } from '../edit-record'
+import { editRecord, found } from '../edit-record'
 import type { Uses } from '../uses'
-import { nothingClaimed, requireNothingClaimed } from './claimed'
+import { requireOnlyBlocks } from './claimed'
 import { editEvent, eventEdit } from './edits'
+import { firstBlocks } from './first-blocks'
+import { newAreas, requireSells } from './new-areas'
 
 export type NewEvent = Input<'events', 'create'>
 
 export type MakingOptions = Uses<'connection' | 'replica' | 'clock' | 'book'>
 
 /**
- * Makes an event with its areas and ticket types, all or nothing. Asked for again it is the same step.
- * @throws Refusal `IN_THE_PAST`, `NOT_FOUND` (no venue, a section or an area that is not there), `EDITED_MEANWHILE`
+ * Makes an event with its areas, ticket types and blocks, all or nothing. Asked for again it is the same step.
+ * @throws Refusal `IN_THE_PAST`, `NOT_FOUND` (no venue, a section or an area that is not there), `LIMIT_EXCEEDED`,
+ *   `EDITED_MEANWHILE` (also when the plan's version is no longer published)
  */
 export async function createEvent(options: MakingOptions, by: Actor, step: NewEvent): Promise<Event> {
-  const { eventId, slug, status, details, operationId } = step
-  const { connection, replica, clock } = options
-  const venueId = venueOf(replica.state)?.venueId
-  if (venueId === undefined) throw new Refusal('NOT_FOUND', { what: 'venue', id: 'house' })
-  const event: Event = withDetails({ eventId, slug, venueId, status }, details)
+  const { eventId, slug, status, details, operationId, plan } = step
+  const { replica, clock } = options
+  const { venueId } = found(venueOf(replica.state), 'venue', 'house')
+  const event = withDetails({ eventId, slug, venueId, status, ...(plan && { plan }) }, details)
   return editRecord(options, { ...eventEdit(by, eventId), operationId }, async taken => {
     requireFuture(details.start, clock)
-    const areas = await Promise.all(step.areas.map(area => areaOf(connection, event, area)))
+    const { areas, compare } = await newAreas(options, event, step.areas)
     const types = step.ticketTypes.map((type, rank) => ticketTypeOf(eventId, type, rank))
-    for (const type of types) requireSells(type, areas)
+    requireSells(types, areas)
     if (taken) throw new Refusal('EDITED_MEANWHILE', { what: details.name })
     return {
       value: event,
-      compare: [
-        present(keyspace.venue.key(venueId)),
-        ...areas.flatMap(({ unchangedSection }) => unchangedSection ?? []),
-      ],
+      compare: [present(keyspace.venue.key(venueId)), ...compare],
       also: [
         ...areas.map(({ area }) => put(keyspace.area.key(eventId, area.areaId), keyspace.area.encode(area))),
         ...types.map(type =>
           put(keyspace.ticketType.key(eventId, type.type), keyspace.ticketType.encode(type)),
         ),
+        ...(await firstBlocks(options, by, { event, areas, blocksOf: step.blocksOf })),
       ],
       action: 'event-created',
       detail: { name: event.name, start: event.start, areas: areas.length, ticketTypes: types.length },
@@ -72,20 +71,19 @@ export function editDetails(
       throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
     if (next.start !== now.start) requireFuture(next.start, clock)
     const isOtherCurrency = next.currency !== now.currency
-    if (isOtherCurrency) await requireNothingClaimed(connection, { name: event.name, eventId })
     const fields = Object.keys(next) as (keyof EventDetails)[]
     const changed = fields.filter(field => next[field] !== now[field])
     return {
       value: withDetails(event, next),
       action: 'event-edited',
       detail: Object.fromEntries(changed.map(field => [field, { from: now[field], to: next[field] }])),
-      compare: isOtherCurrency ? [nothingClaimed(eventId)] : [],
+      compare: isOtherCurrency ? [await requireOnlyBlocks(connection, event)] : [],
     }
   })
 }
 
 /**
- * Removes an event without claims. A concurrent hold fails, because its ticket type is gone. Does nothing if the event
+ * Removes an event that has no claims but blocks. A concurrent hold fails, because its ticket type is gone. Does nothing if the event
  * is already removed.
  * @throws Refusal `STILL_CLAIMED`, `EDITED_MEANWHILE`
  */
@@ -93,11 +91,12 @@ export async function removeEvent(options: MakingOptions, by: Actor, eventId: st
   await editRecord(options, eventEdit(by, eventId), async event => {
     if (!event) return { value: undefined }
     const { name } = event
-    await requireNothingClaimed(options.connection, { name, eventId })
     return {
       value: undefined,
-      compare: [nothingClaimed(eventId)],
-      also: [removePrefix(keyspace.area.prefix(eventId)), removePrefix(keyspace.ticketType.prefix(eventId))],
+      compare: [await requireOnlyBlocks(options.connection, event)],
+      also: [keyspace.area, keyspace.ticketType, keyspace.claim].map(kind =>
+        removePrefix(kind.prefix(eventId)),
+      ),
       action: 'event-removed',
       detail: { name },
       onWritten: (revision: number) => shown(options.replica, revision),
@@ -114,53 +113,10 @@ async function shown(replica: Replica, revision: number): Promise<void> {
   }
 }
 
-/** An area as it is stored. A seated area comes with its section and the compare that the section is unchanged. */
-export interface MadeArea {
-  area: Area
-  section?: Section
-  unchangedSection?: Compare
-}
-
-/** @throws Refusal `NOT_FOUND` for a section that the venue does not have */
-export async function areaOf(
-  connection: Connection,
-  { eventId, venueId }: { eventId: string; venueId: string },
-  wanted: NewArea,
-): Promise<MadeArea> {
-  if (wanted.kind === 'general-admission') return { area: { ...wanted, eventId } }
-  const { sectionId } = wanted
-  const key = keyspace.section.key(venueId, sectionId)
-  const kv = await connection.get(key)
-  if (!kv) throw new Refusal('NOT_FOUND', { what: 'section', id: sectionId })
-  const section = keyspace.section.read(kv)
-  const capacity = section.rows.reduce((sum, row) => sum + row.seats.length, 0)
-  const { name, version: sectionVersion } = section
-  return {
-    area: { kind: 'seated', eventId, areaId: sectionId, name, venueId, sectionId, sectionVersion, capacity },
-    section,
-    unchangedSection: unchanged(key, kv.modRevision),
-  }
-}
-
 export function ticketTypeOf(eventId: string, wanted: NewTicketType, rank: number): TicketType {
   const { note, perOrder, ...rest } = wanted
   const limits = perOrder === null ? {} : { perOrder }
   return { eventId, ...rest, ...(note && { note }), limits, rank, state: 'on-sale' }
-}
-
-/** @throws Refusal `NOT_FOUND` when a ticket type sells places that none of these areas has */
-export function requireSells({ sells }: TicketType, areas: readonly MadeArea[]): void {
-  if (sells.by === 'area') {
-    const { areaId } = sells
-    if (!areas.some(({ area }) => area.kind === 'general-admission' && area.areaId === areaId))
-      throw new Refusal('NOT_FOUND', { what: 'standing area', id: areaId })
-    return
-  }
-  const painted = new Set(
-    areas.flatMap(({ section }) => section?.rows.flatMap(row => row.seats.map(seat => seat.zone)) ?? []),
-  )
-  const missing = sells.zones.find(zone => !painted.has(zone))
-  if (missing !== undefined) throw new Refusal('NOT_FOUND', { what: 'zone', id: missing })
 }
 
 function requireFuture(start: string, clock: Clock): void {

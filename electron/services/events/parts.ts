@@ -1,6 +1,5 @@
-import { pricesAtMost } from '#shared/contract/make-events'
 import type { Service } from '#shared/contract/service'
-import { type Event, type TicketType, ticketTypesAtMost } from '#shared/domain/event'
+import { type Event, pricesAtMost, type TicketType, ticketTypesAtMost } from '#shared/domain/event'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
@@ -10,7 +9,8 @@ import { withChangedFields } from '../changed-fields'
 import { editRecord, found } from '../edit-record'
 import { claimedOf, nothingClaimed, requireNothingClaimed } from './claimed'
 import { editType, eventEdit, isToSet, readTypes, rewritten } from './edits'
-import { areaOf, type MadeArea, type MakingOptions, requireSells, ticketTypeOf } from './making'
+import { type MakingOptions, ticketTypeOf } from './making'
+import { areaOf, type MadeArea, requireSells } from './new-areas'
 
 /** Edits an event's parts while it is on sale. Removing a part that is already gone does nothing. */
 export const createEventParts = (options: MakingOptions) => ({
@@ -87,7 +87,7 @@ function ticketTypeEdits(
               name: 'ticket types in one event',
               limit: ticketTypesAtMost,
             })
-          requireSells(value, await areasOf(options, event))
+          requireSells([value], await areasOf(options, event))
           const compare = [unchanged(kv.key, kv.modRevision), ...types.unchanged]
           return { value, compare, action: 'ticket-type-added', detail: wanted }
         },

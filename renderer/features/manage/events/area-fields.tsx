@@ -1,5 +1,8 @@
 import { Plus, Trash2 } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { Link } from 'wouter'
 import type { EventChoices } from '#shared/contract/make-events'
+import type { PlanVersionId } from '#shared/domain/event'
 import { Button, IconButton } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Chip } from '../../../ui/chip'
@@ -7,12 +10,17 @@ import { TextField } from '../../../ui/field'
 import { NumberField } from '../../../ui/number-field'
 import { eventsText } from '../../../ui/text'
 import { type AreaDraft, blankArea } from './draft'
+import { planIn } from './on-plan'
+import { PlanSummary } from './plan-summary'
 import type { Problems } from './problems'
 
 const text = eventsText.areas
 
 export interface AreaFieldsProps {
   areas: AreaDraft[]
+  plan: PlanVersionId | undefined
+  /** Shown under the name of the plan. */
+  aboutPlan: ReactNode
   choices: EventChoices
   problems: Problems
   /** The number of claimed places in each area. An area that has any cannot be removed. */
@@ -20,8 +28,12 @@ export interface AreaFieldsProps {
   onAreas(areas: AreaDraft[]): void
 }
 
-/** What places the event has: standing areas line by line, and which sections of the house are open. */
-export function AreaFields({ areas, choices, problems, claimed, onAreas }: AreaFieldsProps) {
+/** What places the event has: its hall's plan or the sections that are open, and its standing areas. */
+export function AreaFields(props: AreaFieldsProps) {
+  const { areas, aboutPlan, choices, problems, claimed, onAreas } = props
+  const plan = planIn(choices, props.plan)
+  const isOfPlan = (areaId: string) => plan?.standing.some(area => area.areaId === areaId)
+  const hasSeats = choices.plans.length > 0 || choices.sections.length > 0
   const set = (areaId: string, part: Partial<AreaDraft>) =>
     onAreas(areas.map(area => (area.areaId === areaId ? { ...area, ...part } : area)))
   const without = (areaId: string) => onAreas(areas.filter(area => area.areaId !== areaId))
@@ -35,6 +47,8 @@ export function AreaFields({ areas, choices, problems, claimed, onAreas }: AreaF
   return (
     <Card title={text.title} aside={<p className="text-ink-faint text-meta">{text.intro}</p>}>
       <div className="grid gap-3 p-4">
+        {plan && <PlanSummary plan={plan} />}
+        {aboutPlan}
         {areas.map((area, n) =>
           area.kind === 'seated' ? null : (
             <div
@@ -60,7 +74,7 @@ export function AreaFields({ areas, choices, problems, claimed, onAreas }: AreaF
               />
               <IconButton
                 label={text.remove(area.name)}
-                disabled={(claimed.get(area.areaId) ?? 0) > 0}
+                disabled={isOfPlan(area.areaId) || (claimed.get(area.areaId) ?? 0) > 0}
                 onClick={() => without(area.areaId)}
                 className="mt-5.5"
               >
@@ -69,7 +83,7 @@ export function AreaFields({ areas, choices, problems, claimed, onAreas }: AreaF
             </div>
           ),
         )}
-        {sections.length > 0 && (
+        {!props.plan && sections.length > 0 && (
           <fieldset className="grid gap-1.5">
             <legend className="mb-1.5 text-label">{text.sections}</legend>
             <div className="flex flex-wrap gap-1.5">
@@ -91,7 +105,7 @@ export function AreaFields({ areas, choices, problems, claimed, onAreas }: AreaF
             {problems.areas}
           </p>
         )}
-        <div>
+        <div className="flex items-center justify-between gap-3">
           <Button
             size="small"
             icon={<Plus size={14} aria-hidden />}
@@ -99,6 +113,11 @@ export function AreaFields({ areas, choices, problems, claimed, onAreas }: AreaF
           >
             {text.add}
           </Button>
+          {!hasSeats && (
+            <Link href="/manage/halls" className="text-accent text-meta underline">
+              {text.noHall}
+            </Link>
+          )}
         </div>
       </div>
     </Card>

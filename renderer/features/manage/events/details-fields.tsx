@@ -25,11 +25,14 @@ export interface DetailsFieldsProps {
   problems: Problems
   /** Places are claimed, so the currency cannot change. */
   currencyFixed: boolean
+  /** Shown beside the name. */
+  hall?: ReactNode
   onDetails(details: Details): void
 }
 
 /** The event's details and times. Rarely changed fields are in a collapsed section. */
-export function DetailsFields({ details, choices, problems, currencyFixed, onDetails }: DetailsFieldsProps) {
+export function DetailsFields(props: DetailsFieldsProps) {
+  const { details, choices, problems, currencyFixed, hall, onDetails } = props
   const timeZone = useTimeZone()
   const field = (name: keyof Details) => ({
     name,
@@ -40,9 +43,12 @@ export function DetailsFields({ details, choices, problems, currencyFixed, onDet
   })
   const controls: Record<EventField, ReactNode> = {
     name: (
-      <div className="col-span-2">
-        <TextField {...field('name')} autoComplete="off" dir="auto" />
-      </div>
+      <>
+        <div className={hall ? undefined : 'col-span-2'}>
+          <TextField {...field('name')} autoComplete="off" dir="auto" />
+        </div>
+        {hall}
+      </>
     ),
     type: <SuggestField {...field('type')} offers={choices.types} hint={text.typeHint} />,
     location: <SuggestField {...field('location')} offers={choices.locations} hint={text.locationHint} />,

@@ -1,6 +1,6 @@
 import type { House } from '#shared/contract/events'
 import type { EventChoices } from '#shared/contract/make-events'
-import { placeCount } from '#shared/domain/event'
+import { type PlanVersionId, type PriceKind, placeCount } from '#shared/domain/event'
 import { detailsOf, type EventField } from '#shared/domain/event-details'
 import { instantAt, isSkipped } from '#shared/domain/local-time'
 import { amountText, commonText } from '../../../ui/text'
@@ -13,12 +13,6 @@ export interface AreaDraft {
   name: string
   /** As it is typed. */
   capacity: string
-}
-
-/** A price type that the event's tickets may use: one column of the form. */
-export interface PriceColumn {
-  priceType: string
-  name: string
 }
 
 export type SellsDraft = { by: 'area'; areaId: string } | { by: 'zones'; zones: string[] }
@@ -38,13 +32,16 @@ export interface TicketDraft {
 /** An event's form: every value as it is typed, times as a clock in the venue shows them. */
 export interface EventDraft {
   details: Record<EventField, string>
+  plan?: PlanVersionId | undefined
+  /** Without the sections of the plan: an event has them all. */
   areas: AreaDraft[]
-  columns: PriceColumn[]
+  /** The price types that the tickets may use. */
+  columns: PriceKind[]
   tickets: TicketDraft[]
 }
 
 /** How many price types the form of a new event begins with. */
-const columnsAtFirst = 2
+const columnsAtFirst = 3
 
 /** The initial draft of a new event: a standing area with one ticket. */
 export function emptyDraft(choices: EventChoices): EventDraft {
@@ -73,18 +70,21 @@ export function emptyDraft(choices: EventChoices): EventDraft {
 /** The draft of an existing event. */
 export function draftOf({ event, areas, ticketTypes }: House, timeZone: string): EventDraft {
   const details = detailsOf(event)
-  const columns = new Map<string, PriceColumn>()
+  const columns = new Map<string, PriceKind>()
   for (const { prices } of ticketTypes)
-    for (const { priceType, name } of prices)
-      if (!columns.has(priceType)) columns.set(priceType, { priceType, name })
+    for (const { priceType, name, party, fromCount } of prices)
+      if (!columns.has(priceType)) columns.set(priceType, { priceType, name, party, fromCount })
   return {
     details: byField(field => fieldKinds[field].typed(details[field], timeZone)),
-    areas: areas.map(({ area }) => ({
-      areaId: area.areaId,
-      kind: area.kind,
-      name: area.name,
-      capacity: String(placeCount(area)),
-    })),
+    plan: event.plan,
+    areas: areas
+      .filter(({ area }) => !event.plan || area.kind !== 'seated')
+      .map(({ area }) => ({
+        areaId: area.areaId,
+        kind: area.kind,
+        name: area.name,
+        capacity: String(placeCount(area)),
+      })),
     columns: [...columns.values()],
     tickets: ticketTypes.map(({ type, name, note = '', validOn, sells, prices, limits }) => ({
       type,

@@ -14,6 +14,8 @@ const choices = {
   types: [],
   locations: [],
   sections: [],
+  plans: [],
+  hasAllPrices: false,
   priceTypes: [
     { priceType: 'adult', name: 'Adult' },
     { priceType: 'child', name: 'Child' },

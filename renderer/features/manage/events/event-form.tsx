@@ -1,10 +1,13 @@
 import type { ReactNode } from 'react'
 import type { EventChoices } from '#shared/contract/make-events'
 import { useTimeZone } from '../../../stores/terminal'
+import { eventsText } from '../../../ui/text'
 import { useChecked } from '../../../ui/use-form'
 import { AreaFields } from './area-fields'
 import { DetailsFields } from './details-fields'
 import type { EventDraft } from './draft'
+import { HallField } from './hall-field'
+import { planIn } from './on-plan'
 import { PassDays } from './pass-days'
 import { draftProblems, type Standing } from './problems'
 import { TicketFields } from './ticket-fields'
@@ -19,6 +22,8 @@ export interface EventFormProps {
   locked?: boolean
   /** Shown beside the details. */
   aside?: ReactNode
+  /** Shown under the name of the hall's plan. */
+  aboutPlan?: ReactNode
   /** The form's buttons, always visible below it. */
   bar: ReactNode
   onDraft(draft: EventDraft): void
@@ -30,11 +35,17 @@ export interface EventFormProps {
 export function EventForm(props: EventFormProps) {
   const { draft, choices, standing, made, locked = false, aside, bar, onDraft, onSend } = props
   const timeZone = useTimeZone()
+  const isNew = standing.start === undefined
   const { problems, submit } = useChecked(
-    () => draftProblems(draft, { nowMs: Date.now(), timeZone, standing }),
+    () => ({
+      ...draftProblems(draft, { nowMs: Date.now(), timeZone, standing }),
+      ...(isNew &&
+        draft.plan &&
+        !planIn(choices, draft.plan)?.isPublished && { plan: eventsText.problems.plan }),
+    }),
     onSend,
   )
-  const isClaimed = [...standing.claimed.values()].some(count => count > 0)
+  const hasHalls = draft.plan !== undefined || choices.plans.some(plan => plan.isPublished)
 
   return (
     <form onSubmit={submit} noValidate autoComplete="off" className="-m-4 mt-0 flex min-h-0 grow flex-col">
@@ -48,12 +59,17 @@ export function EventForm(props: EventFormProps) {
             <DetailsFields
               {...{ choices, problems }}
               details={draft.details}
-              currencyFixed={isClaimed}
+              currencyFixed={standing.hasBuyers === true}
+              hall={
+                isNew && hasHalls && <HallField {...{ draft, choices, onDraft }} problem={problems.plan} />
+              }
               onDetails={details => onDraft({ ...draft, details })}
             />
             <AreaFields
               {...{ choices, problems }}
               areas={draft.areas}
+              plan={draft.plan}
+              aboutPlan={props.aboutPlan}
               claimed={standing.claimed}
               onAreas={areas => onDraft({ ...draft, areas })}
             />

@@ -16,9 +16,11 @@ import { SaveBar } from '../save-bar'
 import { draftOf, type EventDraft, saysTheSame } from './draft'
 import { EventForm } from './event-form'
 import { HoldersCard } from './holders-card'
+import { MoveLink } from './move-link'
 import { BackLink } from './new-event-page'
 import { SaleCard } from './sale-card'
 import { stepsBetween } from './steps'
+import { hasBuyers, totalsOf } from './totals'
 import { useChoices } from './use-choices'
 
 const text = eventsText
@@ -28,9 +30,9 @@ const shownWithinMs = 1_000
 /** One event, live: its form and its sales. */
 export function EventPage({ eventId }: { eventId: string }) {
   const house = useHouse()
-  const { choices, state } = useChoices()
   useEffect(() => showHouse(eventId), [eventId])
   const shown = house.status === 'shown' && house.eventId === eventId ? house.house : undefined
+  const { choices, state } = useChoices(JSON.stringify(shown?.event.plan))
   const timeZone = useTimeZone()
   const when = shown && dayAndTime(shown.event.start, Date.now(), timeZone)
   return (
@@ -71,7 +73,12 @@ function LiveEvent({ house, choices }: { house: House; choices: EventChoices }) 
   return (
     <EventForm
       {...{ draft, choices }}
-      standing={{ start: now.details.start, claimed: claimedOf(house) }}
+      standing={{
+        start: now.details.start,
+        claimed: claimedOf(house),
+        hasBuyers: hasBuyers(totalsOf(house)),
+      }}
+      aboutPlan={!isCancelled && <MoveLink event={house.event} choices={choices} />}
       made={new Set(house.ticketTypes.map(({ type }) => type))}
       onDraft={wanted => {
         setSaved(false)

@@ -10,6 +10,7 @@ export function EventRoutes() {
       <Route path="/manage/events/new">
         <NewEventPage />
       </Route>
+      <Route path="/manage/events/new/:hallId/:layoutId">{layout => <NewEventPage layout={layout} />}</Route>
       <Route path="/manage/events/copy/:eventId">{({ eventId }) => <NewEventPage copied={eventId} />}</Route>
       <Route path="/manage/events/:eventId">{({ eventId }) => <EventPage eventId={eventId} />}</Route>
       <Route path="/manage/events" component={EventsPage} />

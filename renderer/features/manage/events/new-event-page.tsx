@@ -1,6 +1,7 @@
 import { ArrowLeft } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { Link, useLocation } from 'wouter'
+import type { House } from '#shared/contract/events'
 import type { EventChoices } from '#shared/contract/make-events'
 import { slugOf } from '#shared/domain/event-details'
 import { newId } from '#shared/domain/ids'
@@ -9,23 +10,33 @@ import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
+import { CheckBox } from '../../../ui/check-box'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { eventsText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { SaveBar } from '../save-bar'
-import { copyOf, draftOf, type EventDraft, emptyDraft } from './draft'
+import { copyOf, draftOf, type EventDraft } from './draft'
 import { EventForm } from './event-form'
+import { firstDraft, isSameLayout, type LayoutId, onPublished } from './on-plan'
 import { makeEvent } from './steps'
+import { totalsOf } from './totals'
 import { useChoices } from './use-choices'
 
 const text = eventsText
 const nothingStands = { claimed: new Map<string, number>() }
 const nothingMade = new Set<string>()
 
-/** The form for a new event. `copied` is the id of an event to copy. */
-export function NewEventPage({ copied }: { copied?: string | undefined }) {
-  const { choices, state } = useChoices()
+interface NewEventPageProps {
+  /** The id of an event to copy. */
+  copied?: string | undefined
+  /** The layout to begin with. */
+  layout?: LayoutId
+}
+
+/** The form for a new event. */
+export function NewEventPage({ copied, layout }: NewEventPageProps) {
+  const { choices, state, again } = useChoices()
   const timeZone = useTimeZone()
   const house = useHouse()
   useEffect(() => showHouse(copied), [copied])
@@ -45,8 +56,9 @@ export function NewEventPage({ copied }: { copied?: string | undefined }) {
       ) : (
         isReady && (
           <NewEvent
-            choices={choices}
-            first={original ? copyOf(draftOf(original, timeZone)) : emptyDraft(choices)}
+            {...{ choices, original }}
+            first={original ? copyOf(draftOf(original, timeZone)) : firstDraft(choices, layout)}
+            onRefused={again}
           />
         )
       )}
@@ -54,16 +66,29 @@ export function NewEventPage({ copied }: { copied?: string | undefined }) {
   )
 }
 
-function NewEvent({ choices, first }: { choices: EventChoices; first: EventDraft }) {
+interface NewEventProps {
+  choices: EventChoices
+  first: EventDraft
+  original: House | undefined
+  /** The choices may be out of date. */
+  onRefused(): void
+}
+
+function NewEvent({ choices, first, original, onRefused }: NewEventProps) {
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
-  const [draft, setDraft] = useState(first)
+  const [typed, setDraft] = useState(first)
+  const draft = onPublished(typed, choices)
+  const [firstPlan] = useState(first.plan)
+  const [keepsBlocks, setKeepsBlocks] = useState(true)
+  const blocked = original ? totalsOf(original).blocked : 0
+  const blocksOf = keepsBlocks && blocked > 0 ? original?.event.eventId : undefined
   // Keeps the ids, so that a retry after a lost answer does not create a second event.
   const begun = useRef<{ operationId: string; eventId: string; first: EventDraft }>(undefined)
   const action = useAction(async (sent: EventDraft, status: 'draft' | 'on-sale') => {
     begun.current ??= { operationId: newId(), eventId: newEventId(sent.details.name), first: sent }
     const { first, ...ids } = begun.current
-    await makeEvent(terminal.events, { ...ids, status }, { first, sent }, timeZone)
+    await makeEvent(terminal.events, { ...ids, status, blocksOf }, { first, sent }, timeZone)
     navigate(`/manage/events/${ids.eventId}`)
   })
   return (
@@ -72,7 +97,24 @@ function NewEvent({ choices, first }: { choices: EventChoices; first: EventDraft
       standing={nothingStands}
       made={nothingMade}
       onDraft={setDraft}
-      onSend={how => void action.run(draft, how === 'draft' ? 'draft' : 'on-sale')}
+      onSend={async how => (await action.run(draft, how === 'draft' ? 'draft' : 'on-sale')) || onRefused()}
+      aboutPlan={
+        <>
+          {firstPlan &&
+            draft.plan &&
+            isSameLayout(firstPlan, draft.plan) &&
+            firstPlan.version !== draft.plan.version && (
+              <Callout tone="warn" title={text.plan.replaced(firstPlan.version, draft.plan.version)} />
+            )}
+          {blocked > 0 && (
+            <CheckBox
+              label={text.plan.keepBlocks(blocked)}
+              checked={keepsBlocks}
+              onChecked={setKeepsBlocks}
+            />
+          )}
+        </>
+      }
       bar={
         <SaveBar label={text.bar.label} says="" state={action.state}>
           <Button type="submit" value="draft" busy={action.busy}>

@@ -1,5 +1,7 @@
-import { newStandingArea, newTicketType, pricesAtMost } from '#shared/contract/make-events'
+import { newStandingArea, newTicketType } from '#shared/contract/make-events'
+import { pricesAtMost } from '#shared/domain/event'
 import { eventFields } from '#shared/domain/event-details'
+import { isSameName } from '#shared/domain/house-lists'
 import { instantAt } from '#shared/domain/local-time'
 import { typedMinor, typedPrice } from '#shared/domain/money'
 import { typedCount } from '../../../ui/number-field'
@@ -16,6 +18,8 @@ export type Problems = Partial<Record<string, string>>
 export interface Standing {
   start?: string
   claimed: ReadonlyMap<string, number>
+  /** A place is sold, reserved or held. */
+  hasBuyers?: boolean
 }
 
 const text = eventsText.problems
@@ -53,7 +57,7 @@ export function draftProblems(
       say(`area.${n}.capacity`, text.capacity)
     else if (places < claimed) say(`area.${n}.capacity`, text.claimed(claimed))
   }
-  if (areas.length === 0) say('areas', text.areas)
+  if (areas.length === 0 && !draft.plan) say('areas', text.areas)
 
   for (const [n, ticket] of tickets.entries()) {
     say(`ticket.${n}.name`, textProblem(type.name, ticket.name, text) ?? namedBefore(tickets, n))
@@ -88,11 +92,11 @@ function priceProblems(
   }
   const first = columns[0]
   if (offered === 0 && first) problems[`ticket.${n}.price.${first.priceType}`] = text.price
-  if (offered > pricesAtMost && first) problems[`ticket.${n}.price.${first.priceType}`] = text.prices
+  if (offered > pricesAtMost && first)
+    problems[`ticket.${n}.price.${first.priceType}`] = text.prices(pricesAtMost)
 }
 
 /** Rejects a duplicate name, since a cashier could not tell the two apart. */
 function namedBefore(all: readonly { name: string }[], n: number): string | undefined {
-  const nameOf = (one: { name: string } | undefined) => one?.name.trim().normalize().toLowerCase()
-  return all.slice(0, n).some(one => nameOf(one) === nameOf(all[n])) ? text.sameName : undefined
+  return all.slice(0, n).some(one => isSameName(one.name, all[n]?.name ?? '')) ? text.sameName : undefined
 }

@@ -1,4 +1,5 @@
-import type { NewArea, NewTicketType } from '#shared/contract/make-events'
+import type { NewArea, NewPrice, NewTicketType } from '#shared/contract/make-events'
+import type { PriceKind } from '#shared/domain/event'
 import { type EventDetails, eventDetails } from '#shared/domain/event-details'
 import { typedMinor } from '#shared/domain/money'
 import { typedCount } from '../../../ui/number-field'
@@ -15,6 +16,10 @@ export function areaFrom({ kind, areaId, name, capacity }: AreaDraft): NewArea {
   return { kind, areaId, name: name.trim(), capacity: typedCount(capacity) ?? 0 }
 }
 
+export function priceFrom({ priceType, name, party, fromCount }: PriceKind, priceMinor: number): NewPrice {
+  return { priceType, name, priceMinor, ...(party && { party }), ...(fromCount && { fromCount }) }
+}
+
 export function ticketFrom(
   { type, name, note, validOn, sells, prices, limit }: TicketDraft,
   { columns, details: { currency } }: Pick<EventDraft, 'columns' | 'details'>,
@@ -26,9 +31,9 @@ export function ticketFrom(
     note: note.trim(),
     validOn,
     sells,
-    prices: columns.flatMap(({ priceType, name }) => {
-      const priceMinor = typedMinor(prices[priceType]?.trim() ?? '', currency)
-      return priceMinor === undefined ? [] : [{ priceType, name, priceMinor }]
+    prices: columns.flatMap(column => {
+      const priceMinor = typedMinor(prices[column.priceType]?.trim() ?? '', currency)
+      return priceMinor === undefined ? [] : [priceFrom(column, priceMinor)]
     }),
     perOrder: limit.trim() === '' ? null : (typedCount(limit) ?? null),
   }

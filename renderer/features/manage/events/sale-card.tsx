@@ -11,7 +11,7 @@ import { Meter } from '../../../ui/meter'
 import { count, eventsText, meaningOf } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { CancelForm } from './cancel-form'
-import { totalsOf } from './totals'
+import { hasBuyers, totalsOf } from './totals'
 
 const text = eventsText.sale
 export const statusTones: Record<House['event']['status'], Tone> = {
@@ -38,7 +38,6 @@ export function SaleCard({ house }: { house: House }) {
     navigate('/manage/events')
   })
   const isOpen = status === 'on-sale'
-  const nobodyHasAny = totals.left === totals.capacity
   const { cancellation } = event
   return (
     <Card
@@ -86,7 +85,7 @@ export function SaleCard({ house }: { house: House }) {
             >
               {text.copy}
             </Button>
-            {nobodyHasAny && (
+            {!hasBuyers(totals) && (
               <Button
                 kind="danger"
                 icon={<Trash2 size={16} aria-hidden />}

@@ -2,6 +2,7 @@ import type { EventChoices } from '#shared/contract/make-events'
 import { Chip } from '../../../ui/chip'
 import { eventsText } from '../../../ui/text'
 import type { EventDraft, SellsDraft } from './draft'
+import { zonesOf } from './on-plan'
 
 const text = eventsText.tickets
 
@@ -17,13 +18,9 @@ export interface SellsChipsProps {
 
 /** What a ticket sells: one standing area, or the zones of the seats. */
 export function SellsChips({ label, sells, draft, choices, disabled, problem, onSells }: SellsChipsProps) {
-  const open = new Set(draft.areas.map(area => area.areaId))
-  const zones = new Set(
-    choices.sections
-      .filter(({ sectionId }) => open.has(sectionId))
-      .flatMap(section => section.zones.map(({ zone }) => zone)),
-  )
-  for (const zone of sells?.by === 'zones' ? sells.zones : []) zones.add(zone)
+  const zones = new Map(zonesOf(draft, choices).map(({ zoneId, name }) => [zoneId, name]))
+  for (const zone of sells?.by === 'zones' ? sells.zones : [])
+    zones.set(zone, zones.get(zone) ?? text.zone(zone))
   const toggleZone = (zone: string) => {
     const before = sells?.by === 'zones' ? sells.zones : []
     const after = before.includes(zone) ? before.filter(one => one !== zone) : [...before, zone]
@@ -51,13 +48,13 @@ export function SellsChips({ label, sells, draft, choices, disabled, problem, on
             </Chip>
           ),
       )}
-      {[...zones].sort().map(zone => (
+      {[...zones].map(([zone, name]) => (
         <Chip
           key={zone}
           pressed={sells?.by === 'zones' && sells.zones.includes(zone)}
           onClick={() => toggleZone(zone)}
         >
-          {text.zone(zone)}
+          {name}
         </Chip>
       ))}
       {problem && (

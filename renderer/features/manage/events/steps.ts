@@ -3,7 +3,7 @@ import { slugOf } from '#shared/domain/event-details'
 import { typedMinor } from '#shared/domain/money'
 import { typedCount } from '../../../ui/number-field'
 import { type EventDraft, saysTheSame, type TicketDraft } from './draft'
-import { areaFrom, detailsFrom, ticketFrom } from './reading'
+import { areaFrom, detailsFrom, priceFrom, ticketFrom } from './reading'
 
 type Events = TerminalClient['events']
 /** One change to an event, sent as its own call. Repeating it has no further effect. */
@@ -15,7 +15,7 @@ export type Step = (events: Events) => Promise<unknown>
  */
 export async function makeEvent(
   events: Events,
-  step: { operationId: string; eventId: string; status: 'draft' | 'on-sale' },
+  step: { operationId: string; eventId: string; status: 'draft' | 'on-sale'; blocksOf?: string | undefined },
   { first, sent }: Record<'first' | 'sent', EventDraft>,
   timeZone: string,
 ): Promise<void> {
@@ -24,6 +24,7 @@ export async function makeEvent(
     ...step,
     slug: slugOf(sent.details.name),
     details: detailsFrom(sent, timeZone),
+    plan: sent.plan,
     areas: sent.areas.map(areaFrom),
     ticketTypes: sent.tickets.map(ticket => ticketFrom(ticket, sent)),
   })
@@ -110,7 +111,8 @@ function ticketSteps(
   }
   const { currency } = wanted.details
   const gone: Step[] = []
-  for (const { priceType, name } of wanted.columns) {
+  for (const column of wanted.columns) {
+    const { priceType } = column
     const was = before.prices[priceType]?.trim() ?? ''
     const typed = after.prices[priceType]?.trim() ?? ''
     const seenMinor = typedMinor(was, seen.details.currency)
@@ -118,7 +120,7 @@ function ticketSteps(
     if (priceMinor === seenMinor) continue
     if (seenMinor === undefined) {
       if (priceMinor !== undefined)
-        steps.push(events => events.addPrice({ ...of, price: { priceType, name, priceMinor } }))
+        steps.push(events => events.addPrice({ ...of, price: priceFrom(column, priceMinor) }))
     } else if (priceMinor === undefined)
       gone.push(events => events.removePrice({ ...of, priceType, seenMinor }))
     else steps.push(events => events.setPrice({ ...of, priceType, priceMinor, seenMinor }))

@@ -12,6 +12,9 @@ export interface Totals {
   blocked: number
 }
 
+/** Whether a place is sold, reserved or held. Blocks do not count. */
+export const hasBuyers = ({ sold, reserved, held }: Totals): boolean => sold + reserved + held > 0
+
 /** Counts the slots of all areas. */
 export function totalsOf({ areas }: House): Totals {
   const of = (state: SlotState) => areas.reduce((sum, { states }) => sum + countSlots(states, state), 0)

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../..'
-import { count, counted, formatMoney, seats } from '../format'
+import { count, counted, formatMoney, listOf, seats } from '../format'
 
 export const eventsText: Catalogue['eventsText'] = {
   title: 'Veranstaltungen',
@@ -76,11 +76,41 @@ export const eventsText: Catalogue['eventsText'] = {
     remove: name => `${name || 'Diesen Bereich'} entfernen`,
     sections: 'Sitzblöcke',
     section: (name, n) => `${name}, ${seats(n)}`,
+    noHall: 'Für nummerierte Sitze zuerst einen Saal anlegen',
+  },
+  plan: {
+    hall: 'Saal',
+    none: 'Ohne Saalplan',
+    name: (hall, layout, version) => `${hall} · ${layout} · Fassung ${version}`,
+    more: n => `${count(n)} weitere Blöcke`,
+    heldBack: n => `${seats(n)} in jeder Vorstellung zurückgehalten`,
+    replaced: (before, now) =>
+      `Fassung ${before} dieser Bestuhlung ist abgelöst, daher erhält die neue Veranstaltung Fassung ${now}.`,
+    keepBlocks: n => `${counted(n, 'gesperrten Platz', 'gesperrte Plätze')} des Originals übernehmen`,
+    newer: version => `Fassung ${version} dieser Bestuhlung ist veröffentlicht.`,
+    moveToNewer: 'Diese Vorstellung auf den neuen Plan umstellen',
+    move: 'Diese Vorstellung auf einen anderen Plan umstellen',
+  },
+  priceTypes: {
+    new: 'Neue Preisart…',
+    name: 'Name der Preisart',
+    nameHint: 'Studierende, Unter 26, Familie…',
+    rule: 'Der Preis gilt',
+    rules: { each: 'je Ticket', party: 'als Summe für mehrere', fromCount: 'ab einer Zahl von Tickets' },
+    counts: { party: 'Personen', fromCount: 'Tickets' },
+    range: (least, most) => `Von ${count(least)} bis ${count(most)}.`,
+    add: 'Hinzufügen',
+    cancel: 'Abbrechen',
+    party: people => `für ${count(people)} zusammen`,
+    fromCount: least => `je Ticket, ab ${count(least)}`,
+    notRaised: 'Ein Admin muss zuerst die Stufe des Hauses anheben',
+    notRaisedWhy:
+      'Ältere Kassen würden eine Summe für mehrere, einen Preis ab einer Zahl von Tickets oder einen neunten Preis falsch verkaufen. Sind alle Kassen aktualisiert, hebt ein Admin die Stufe unter Cluster → Kassen an. Lassen Sie diese Preise bis dahin leer: Sie können sie später ergänzen.',
   },
   tickets: {
     title: 'Tickets',
     intro:
-      'Lassen Sie Preise leer, die Sie nicht anbieten. Die Kasse zeigt die Tickets in dieser Reihenfolge; Preisarten haben die Tasten F1 bis F8.',
+      'Lassen Sie Preise leer, die Sie nicht anbieten. Die Kasse zeigt die Tickets in dieser Reihenfolge.',
     name: 'Ticket',
     sells: 'Gilt für',
     note: 'Hinweis',
@@ -95,6 +125,9 @@ export const eventsText: Catalogue['eventsText'] = {
     add: 'Ticket hinzufügen',
     remove: name => `${name || 'Dieses Ticket'} entfernen`,
     up: name => `${name || 'Dieses Ticket'} nach oben`,
+    more: name => `Mehr zu ${name || 'diesem Ticket'}`,
+    unsold: zones => `Kein Ticket gilt für ${listOf(zones)}.`,
+    addMissing: 'Fehlende Tickets hinzufügen',
     addPrice: 'Preisart hinzufügen',
     fixed: 'Wofür ein bestehendes Ticket gilt, lässt sich nicht ändern. Fügen Sie ein weiteres hinzu.',
   },
@@ -117,7 +150,8 @@ export const eventsText: Catalogue['eventsText'] = {
     amount: currency => `Ein Betrag wie ${formatMoney(12_50, currency)}`,
     tooDear: 'Zu hoch für ein Ticket.',
     price: 'Mindestens ein Preis.',
-    prices: 'Höchstens acht Preise.',
+    prices: most => `Höchstens ${count(most)} Preise.`,
+    plan: 'Diese Bestuhlung hat keine veröffentlichte Fassung. Wählen Sie eine andere.',
   },
   bar: {
     label: 'Änderungen',

@@ -1,5 +1,5 @@
 import type { EventStatus } from '../../../domain/event'
-import { count, formatMoney, isOne } from '../format'
+import { count, counted, formatMoney, isOne, listOf, seats } from '../format'
 
 /** What the pages of events say. */
 export const eventsText = {
@@ -72,13 +72,44 @@ export const eventsText = {
     add: 'Add a standing area',
     remove: (name: string) => `Remove ${name || 'this area'}`,
     sections: 'Seated sections',
-    section: (name: string, seats: number) => `${name}, ${count(seats)} seats`,
+    section: (name: string, n: number) => `${name}, ${seats(n)}`,
+    noHall: 'For numbered seats, set up a hall first',
+  },
+
+  plan: {
+    hall: 'Hall',
+    none: 'Without a seat plan',
+    name: (hall: string, layout: string, version: number) => `${hall} · ${layout} · version ${version}`,
+    more: (n: number) => `${count(n)} more sections`,
+    heldBack: (n: number) => `${seats(n)} held back in every performance`,
+    replaced: (before: number, now: number) =>
+      `Version ${before} of this layout is retired, so the new event gets version ${now}.`,
+    keepBlocks: (n: number) => `Keep the original’s ${counted(n, 'blocked place')}`,
+    newer: (version: number) => `Version ${version} of this layout is published.`,
+    moveToNewer: 'Move this performance to the new plan',
+    move: 'Move this performance to another plan',
+  },
+
+  priceTypes: {
+    new: 'New price type…',
+    name: 'Name of the price type',
+    nameHint: 'Student, Under 26, Family…',
+    rule: 'The price is',
+    rules: { each: 'for each ticket', party: 'one sum for a party', fromCount: 'from a number of tickets' },
+    counts: { party: 'People', fromCount: 'Tickets' },
+    range: (least: number, most: number) => `From ${count(least)} to ${count(most)}.`,
+    add: 'Add',
+    cancel: 'Cancel',
+    party: (people: number) => `for ${count(people)} together`,
+    fromCount: (least: number) => `each, from ${count(least)}`,
+    notRaised: 'An admin must raise the house’s level first',
+    notRaisedWhy:
+      'Older tills would sell a party’s price, a price from a number of tickets or a ninth price wrongly. When all tills are updated, an admin raises the level under Cluster → Tills. Until then, leave these prices empty: you can add them later.',
   },
 
   tickets: {
     title: 'Tickets',
-    intro:
-      'Leave a price empty if you do not offer it. The counter shows the tickets in this order; price types have the keys F1 to F8.',
+    intro: 'Leave a price empty if you do not offer it. The counter shows the tickets in this order.',
     name: 'Ticket',
     sells: 'Sells',
     note: 'Note',
@@ -93,6 +124,9 @@ export const eventsText = {
     add: 'Add a ticket',
     remove: (name: string) => `Remove ${name || 'this ticket'}`,
     up: (name: string) => `Move ${name || 'this ticket'} up`,
+    more: (name: string) => `More about ${name || 'this ticket'}`,
+    unsold: (zones: string[]) => `No ticket sells ${listOf(zones)}.`,
+    addMissing: 'Add the missing tickets',
     addPrice: 'Add a price type',
     fixed: 'You cannot change what an existing ticket sells. Add another ticket instead.',
   },
@@ -117,7 +151,8 @@ export const eventsText = {
     amount: (currency: string) => `An amount such as ${formatMoney(12_50, currency)}`,
     tooDear: 'Too high for one ticket.',
     price: 'At least one price.',
-    prices: 'At most eight prices.',
+    prices: (most: number) => `At most ${count(most)} prices.`,
+    plan: 'This layout has no published version. Choose another one.',
   },
 
   bar: {

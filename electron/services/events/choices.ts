@@ -1,0 +1,87 @@
+import type { EventChoices, PlanChoice } from '#shared/contract/make-events'
+import type { Event } from '#shared/domain/event'
+import type { Seat, Section } from '#shared/domain/venue'
+import type { PlanVersion } from '#shared/hall/halls'
+import { seatCountOf } from '#shared/hall/plan'
+import { keyspace, levels, planKey } from '../../keyspace'
+import { houseLevel, type ReplicaState, settingOf, venueOf } from '../../replica'
+import { firstNames } from '../first-names'
+
+/** What an event of this house can be made of: its halls and sections, and the words its other events use. */
+export function eventChoices(state: ReplicaState): EventChoices {
+  const venue = venueOf(state)
+  const names = (list: 'eventTypes' | 'locations') => settingOf(state, list)?.names ?? []
+  const events = [...state.houses.values()].flatMap(house => house.event?.value ?? [])
+  const loose = [...state.sections.values()]
+    .map(({ value }) => value)
+    .filter(({ venueId, areaId }) => venueId === venue?.venueId && areaId === undefined)
+  const priceTypes = settingOf(state, 'priceTypes')?.types
+  return {
+    ...(venue && { venueId: venue.venueId }),
+    currency: settingOf(state, 'venue')?.currency ?? events[0]?.currency ?? 'EUR',
+    types: sorted([...names('eventTypes'), ...events.map(({ type }) => type)]),
+    locations: sorted([...names('locations'), ...events.map(({ location }) => location)]),
+    priceTypes:
+      priceTypes?.map(({ priceType, name }) => ({ priceType, name })) ??
+      (['adult', 'child', 'concession'] as const).map(priceType => ({
+        priceType,
+        name: firstNames(state)[priceType],
+      })),
+    hasAllPrices: houseLevel(state) >= levels.ownHalls,
+    plans: venue ? planChoices(state, venue.venueId, events) : [],
+    sections: loose.map(section => ({
+      sectionId: section.sectionId,
+      name: section.name,
+      zones: [...seatsByZone(seatsOf([section]))]
+        .map(([zone, seats]) => ({ zone, seats }))
+        .sort((a, b) => (a.zone < b.zone ? -1 : 1)),
+      seats: seatCountOf(section),
+    })),
+  }
+}
+
+/** By the hall's name, and within a hall in the order of its layouts. */
+function planChoices(state: ReplicaState, venueId: string, events: readonly Event[]): PlanChoice[] {
+  const inUse = new Set(events.flatMap(({ plan }) => (plan ? planKey(plan) : [])))
+  const versions = [...state.plans].flatMap(([key, { value }]) =>
+    value.state === 'published' || inUse.has(key) ? [value] : [],
+  )
+  const sectionsOf = ({ sections }: PlanVersion) =>
+    sections.flatMap(one => state.sections.get(keyspace.section.key(venueId, one.sectionId))?.value ?? [])
+  return [...state.halls.values()]
+    .map(({ value }) => value)
+    .sort((a, b) => a.name.localeCompare(b.name))
+    .flatMap(({ hallId, name: hallName, layouts }) =>
+      layouts.flatMap(({ layoutId, name: layoutName }) =>
+        versions
+          .filter(one => one.hallId === hallId && one.layoutId === layoutId)
+          .map(one => ({ hallId, layoutId, hallName, layoutName, ...placesIn(one, sectionsOf(one)) })),
+      ),
+    )
+}
+
+function placesIn({ version, state, zones, standing }: PlanVersion, sections: readonly Section[]) {
+  const seats = seatsOf(sections)
+  const painted = seatsByZone(seats)
+  return {
+    version,
+    isPublished: state === 'published',
+    heldBack: seats.filter(seat => seat.heldFor).length,
+    sections: sections.map(section => ({ name: section.name, seats: seatCountOf(section) })),
+    standing: standing.map(({ areaId, name, capacity }) => ({ areaId, name, capacity })),
+    zones: zones
+      .map(zone => ({ ...zone, seats: painted.get(zone.zoneId) ?? 0 }))
+      .filter(zone => zone.seats > 0),
+  }
+}
+
+const seatsOf = (sections: readonly Section[]) =>
+  sections.flatMap(({ rows }) => rows.flatMap(row => row.seats))
+
+function seatsByZone(seats: readonly Seat[]): Map<string, number> {
+  const counts = new Map<string, number>()
+  for (const { zone } of seats) counts.set(zone, (counts.get(zone) ?? 0) + 1)
+  return counts
+}
+
+const sorted = (names: readonly string[]) => [...new Set(names)].sort((a, b) => a.localeCompare(b))

@@ -1,0 +1,66 @@
+import { blockedAtOnce } from '#shared/domain/block'
+import type { Event } from '#shared/domain/event'
+import { Refusal } from '#shared/errors/refusals'
+import type { Connection, Op } from '../../cluster/model'
+import { put } from '../../cluster/txn'
+import { type Claim, claimKey, keyspace } from '../../keyspace'
+import type { Actor } from '../book'
+import { found } from '../edit-record'
+import { heldBack } from '../seated-area'
+import type { Uses } from '../uses'
+import { houseBlockIn } from './claimed'
+import type { MadeArea } from './new-areas'
+
+type BlocksByArea = Map<string, Map<number, Claim>>
+
+/**
+ * The blocks that a new event begins with: those of the event `blocksOf` on places that both have, and the other seats
+ * that its plan holds back.
+ * @throws Refusal `NOT_FOUND`, `LIMIT_EXCEEDED`
+ */
+export async function firstBlocks(
+  { connection }: Uses<'connection'>,
+  by: Actor,
+  { event, areas, blocksOf }: { event: Event; areas: readonly MadeArea[]; blocksOf: string | undefined },
+): Promise<Op[]> {
+  const { eventId } = event
+  const copied = blocksOf === undefined ? undefined : await copiedBlocks(connection, by, blocksOf, event)
+  const blocks = areas.flatMap(({ area: { areaId, capacity }, section }) => {
+    const own = copied?.get(areaId) ?? new Map<number, Claim>()
+    const write = (slot: number, block: Claim) =>
+      put(claimKey({ eventId, areaId, slot }), keyspace.claim.encode(block))
+    // Standing places are all alike, and the original may have higher numbers than the copy.
+    if (!section) return [...own.values()].slice(0, capacity).map((block, slot) => write(slot, block))
+    const slots = new Set(section.rows.flatMap(row => row.seats.map(seat => seat.slot)))
+    return [
+      ...[...own].flatMap(([slot, block]) => (slots.has(slot) ? [write(slot, block)] : [])),
+      ...heldBack(by, eventId, section, slot => own.has(slot)),
+    ]
+  })
+  if (blocks.length > blockedAtOnce)
+    throw new Refusal('LIMIT_EXCEEDED', { name: 'places changed in one step', limit: blockedAtOnce })
+  return blocks
+}
+
+/** The original's blocks as `copy` gets them: a release time keeps its distance to the start. */
+async function copiedBlocks(
+  connection: Connection,
+  by: Actor,
+  originalId: string,
+  copy: Event,
+): Promise<BlocksByArea> {
+  const original = found(await connection.get(keyspace.event.key(originalId)), 'event', originalId)
+  const laterMs = Date.parse(copy.start) - Date.parse(keyspace.event.read(original).start)
+  const blocks: BlocksByArea = new Map()
+  for await (const { kvs } of connection.pages(keyspace.claim.prefix(originalId)))
+    for (const kv of kvs) {
+      const block = houseBlockIn(kv)
+      const [, areaId, slot] = keyspace.claim.parts(kv.key) ?? []
+      if (!block || block.kind === 'withdrawn' || areaId === undefined) continue
+      const { state, kind, reason, releaseAt } = block
+      const release = releaseAt && { releaseAt: new Date(Date.parse(releaseAt) + laterMs).toISOString() }
+      const ofArea = blocks.get(areaId) ?? new Map<number, Claim>()
+      blocks.set(areaId, ofArea.set(Number(slot), { state, kind, reason, by: by.username, ...release }))
+    }
+  return blocks
+}

@@ -1,0 +1,87 @@
+import type { NewArea } from '#shared/contract/make-events'
+import type { Area, Event, PlanVersionId, TicketType } from '#shared/domain/event'
+import type { Section } from '#shared/domain/venue'
+import { Refusal } from '#shared/errors/refusals'
+import type { Compare, Connection } from '../../cluster/model'
+import { present, unchanged } from '../../cluster/txn'
+import { keyspace, planKey } from '../../keyspace'
+import { found } from '../edit-record'
+import { seatedArea } from '../seated-area'
+import type { Uses } from '../uses'
+
+/** An area as it is stored. A seated area comes with its section. */
+export interface MadeArea {
+  area: Area
+  section?: Section
+  /** For a section that belongs to no plan, and so can change. */
+  unchangedSection?: Compare
+}
+
+/**
+ * The areas of a new event: those of its plan, and the `wanted` ones, which replace those with the same id.
+ * @throws Refusal `NOT_FOUND`; `EDITED_MEANWHILE` if the plan's version is not published
+ */
+export async function newAreas(
+  options: Uses<'connection' | 'replica'>,
+  event: Event,
+  wanted: readonly NewArea[],
+): Promise<{ areas: MadeArea[]; compare: Compare[] }> {
+  const own = await Promise.all(wanted.map(area => areaOf(options.connection, event, area)))
+  const { areas = [], compare = [] } = event.plan ? await planAreas(options, event, event.plan) : {}
+  return {
+    areas: [...new Map([...areas, ...own].map(made => [made.area.areaId, made])).values()],
+    compare: [...compare, ...own.flatMap(made => made.unchangedSection ?? [])],
+  }
+}
+
+/** A published section never changes, so it needs no compare and may come from the replica. */
+async function planAreas(
+  { connection, replica }: Uses<'connection' | 'replica'>,
+  { eventId, venueId }: Event,
+  id: PlanVersionId,
+): Promise<{ areas: MadeArea[]; compare: Compare[] }> {
+  const hall = found(await connection.get(keyspace.hall.key(id.hallId)), 'hall', id.hallId)
+  const kv = found(await connection.get(planKey(id)), 'plan', id.layoutId)
+  const { state, sections, standing } = keyspace.plan.read(kv)
+  if (state !== 'published') throw new Refusal('EDITED_MEANWHILE', { what: keyspace.hall.read(hall).name })
+  await replica.reached(kv.modRevision)
+  const seated = sections.map(({ sectionId, name }): MadeArea => {
+    const stored = replica.state.sections.get(keyspace.section.key(venueId, sectionId))
+    const section = found(stored, 'section', name).value
+    return { area: seatedArea(eventId, section), section }
+  })
+  const unseated = standing.map(
+    ({ areaId, name, capacity }): MadeArea => ({
+      area: { kind: 'general-admission', eventId, areaId, name, capacity },
+    }),
+  )
+  return { areas: [...seated, ...unseated], compare: [present(hall.key), unchanged(kv.key, kv.modRevision)] }
+}
+
+/** @throws Refusal `NOT_FOUND` for a section that the venue does not have, or that comes only with its plan */
+export async function areaOf(
+  connection: Connection,
+  { eventId, venueId }: Event,
+  wanted: NewArea,
+): Promise<MadeArea> {
+  if (wanted.kind === 'general-admission') return { area: { ...wanted, eventId } }
+  const { sectionId } = wanted
+  const kv = found(await connection.get(keyspace.section.key(venueId, sectionId)), 'section', sectionId)
+  const section = keyspace.section.read(kv)
+  if (section.areaId !== undefined) throw new Refusal('NOT_FOUND', { what: 'section', id: sectionId })
+  return { area: seatedArea(eventId, section), section, unchangedSection: unchanged(kv.key, kv.modRevision) }
+}
+
+/** @throws Refusal `NOT_FOUND` when a ticket type sells places that none of these areas has */
+export function requireSells(types: readonly TicketType[], areas: readonly MadeArea[]): void {
+  const painted = new Set(
+    areas.flatMap(({ section }) => section?.rows.flatMap(row => row.seats.map(seat => seat.zone)) ?? []),
+  )
+  const standing = new Set(areas.flatMap(({ area }) => (area.kind === 'seated' ? [] : area.areaId)))
+  for (const { sells } of types) {
+    if (sells.by === 'area' && !standing.has(sells.areaId))
+      throw new Refusal('NOT_FOUND', { what: 'standing area', id: sells.areaId })
+    const missing = sells.by === 'zones' ? sells.zones.find(zone => !painted.has(zone)) : undefined
+    if (missing !== undefined) throw new Refusal('NOT_FOUND', { what: 'zone', id: missing })
+  }
+}

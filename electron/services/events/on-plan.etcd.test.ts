@@ -1,0 +1,119 @@
+import { describe, expect, it } from 'vitest'
+import { blockedAtOnce } from '#shared/domain/block'
+import { detailsOf } from '#shared/domain/event-details'
+import { newId } from '#shared/domain/ids'
+import { areasAtMost, type HallPlan } from '#shared/hall/plan'
+import { gridPlan } from '#shared/testing/grid-plan'
+import { keyspace } from '../../keyspace'
+import { publishPlan } from '../../testing/halls'
+import { houseForEachTest } from '../../testing/house-for-each-test'
+import { inDays, newPerformance, seatOf } from '../../testing/performances'
+import { newSale } from '../../testing/terminal'
+import { eventChoices } from './choices'
+
+const house = houseForEachTest()
+const by = { username: 'marta' }
+
+/** Two sections of ten seats, and a pit. The first two seats of the first section are held back. */
+const theatre = (without?: string): HallPlan => ({
+  ...gridPlan({
+    sections: 2,
+    rows: 2,
+    seats: 5,
+    change: ({ seatId }) =>
+      seatId === without ? null : /^s1-1-[12]$/.test(seatId) ? { heldFor: 'house' } : undefined,
+  }),
+  standing: [{ areaId: 'pit', name: 'Pit', capacity: 80, points: [[0, 20]] }],
+})
+
+const blocksOf = async (eventId: string) =>
+  Object.fromEntries(
+    (await house.all(keyspace.claim.prefix(eventId))).map(kv => {
+      const [, areaId, slot] = keyspace.claim.parts(kv.key) ?? []
+      return [`${areaId} ${Number(slot)}`, keyspace.claim.read(kv)]
+    }),
+  )
+
+describe('an event on a hall’s plan', () => {
+  it('gets all its areas and held-back seats in one transaction, and another till sells the others', async () => {
+    await using till = await house.start()
+    await using other = await house.start('T02')
+    const plan = await publishPlan(till.halls, theatre())
+    expect(await till.events.create(by, newPerformance('play', { plan }))).toMatchObject({ plan })
+    const written = await Promise.all(['event:play', 'area:play:', 'claim:play:'].map(house.all))
+    expect(written.map(kvs => kvs.length)).toEqual([1, 3, 2])
+    expect(new Set(written.flat().map(kv => kv.modRevision)).size).toBe(1)
+    await other.caughtUp()
+    const hold = (slot: number) =>
+      other.selling.hold(other.seller, { ...newSale(), wanted: seatOf('play', slot) })
+    await expect(hold(0)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
+    await hold(2)
+  })
+
+  it('is offered the published version with its zones’ names, and not its sections one by one', async () => {
+    await using till = await house.start()
+    await publishPlan(till.halls, theatre())
+    await publishPlan(till.halls, theatre('s2-2-5'))
+    const { plans, sections } = eventChoices(till.replica.state)
+    expect(plans).toMatchObject([
+      { version: 2, isPublished: true, heldBack: 2, zones: [{ zoneId: 'a', name: 'Front', seats: 19 }] },
+    ])
+    expect(sections.map(one => one.sectionId)).toEqual(['hall'])
+  })
+
+  it('is refused a version that is no longer published, and nothing is written', async () => {
+    await using till = await house.start()
+    const plan = await publishPlan(till.halls, theatre())
+    await publishPlan(till.halls, theatre('s2-2-5'))
+    const made = till.events.create(by, newPerformance('play', { plan }))
+    await expect(made).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
+    expect(await house.all('area:play:')).toEqual([])
+  })
+
+  it('takes the most sections and held-back seats that a plan may have, and no copy with one block more', async () => {
+    await using till = await house.start()
+    let held = 0
+    const change = () => (held++ < blockedAtOnce ? { heldFor: 'quota' as const } : {})
+    const plan = await publishPlan(till.halls, gridPlan({ sections: areasAtMost, rows: 1, seats: 6, change }))
+    await till.events.create(by, newPerformance('match', { plan }))
+    expect(await house.all('area:match:')).toHaveLength(areasAtMost)
+    expect(await house.all('claim:match:')).toHaveLength(blockedAtOnce)
+    const ranges = [{ areaId: `s${areasAtMost}`, first: 0, last: 0 }]
+    const step = { operationId: newId(), eventId: 'match', ranges, kind: 'press' as const, reason: '' }
+    await till.selling.blocks.block(till.seller, step)
+    const copy = till.events.create(by, newPerformance('copy', { plan, blocksOf: 'match' }))
+    await expect(copy).rejects.toMatchObject({ code: 'LIMIT_EXCEEDED' })
+  })
+
+  it('can change its currency and be removed while its only claims are blocks', async () => {
+    await using till = await house.start()
+    const plan = await publishPlan(till.halls, theatre())
+    const seen = detailsOf(await till.events.create(by, newPerformance('play', { plan })))
+    await till.events.edit(by, { eventId: 'play', seen, wanted: { ...seen, currency: 'CHF' } })
+    await till.events.remove(by, { eventId: 'play' })
+    expect(await blocksOf('play')).toEqual({})
+  })
+
+  it('gives a copy its blocks on the seats that are still there, released as long before the start', async () => {
+    await using till = await house.start()
+    const first = await publishPlan(till.halls, theatre())
+    await till.events.create(by, newPerformance('play', { plan: first }, inDays(2)))
+    const ranges = [
+      { areaId: 's2', first: 8, last: 9 },
+      { areaId: 'pit', first: 79, last: 79 },
+    ]
+    const press = { kind: 'press' as const, reason: 'Critics' }
+    const step = { operationId: newId(), eventId: 'play', ranges, releaseAt: inDays(1), ...press }
+    await till.selling.blocks.block(till.seller, step)
+    await till.caughtUp()
+    await till.events.setCapacity(by, { eventId: 'play', areaId: 'pit', capacity: 70, seenCapacity: 80 })
+    await till.selling.hold(till.seller, { ...newSale(), wanted: seatOf('play', 4) })
+
+    const plan = await publishPlan(till.halls, theatre('s2-2-5'))
+    const areas = [{ kind: 'general-admission' as const, areaId: 'pit', name: 'Pit', capacity: 70 }]
+    await till.events.create(by, newPerformance('copy', { plan, areas, blocksOf: 'play' }, inDays(9)))
+    const copied = expect.objectContaining({ ...press, releaseAt: inDays(8) })
+    const held = expect.objectContaining({ kind: 'house' })
+    expect(await blocksOf('copy')).toEqual({ 's1 0': held, 's1 1': held, 's2 8': copied, 'pit 0': copied })
+  })
+})

@@ -4,6 +4,8 @@ import { count, listOf } from './format'
 export const paperText: Catalogue['paperText'] = {
   row: 'Reihe',
   seat: 'Platz',
+  door: 'Tür',
+  restrictedView: why => (why ? `Eingeschränkte Sicht: ${why}` : 'Eingeschränkte Sicht'),
   entry: 'Bereich',
   starts: 'Beginn',
   doorsOpen: 'Einlass',

@@ -2,6 +2,8 @@
 export const paperText = {
   row: 'Row',
   seat: 'Seat',
+  door: 'Door',
+  restrictedView: (why?: string) => (why ? `Restricted view: ${why}` : 'Restricted view'),
   entry: 'Entry',
   starts: 'Starts',
   doorsOpen: 'Doors',

@@ -25,6 +25,10 @@ export interface TicketPaper {
   seat: { row: string; seat: string } | undefined
   /** A place that is neither a row's seat nor just the area: in large letters, too. */
   placeLabel: string
+  /** The door that leads to the place. */
+  door?: string | undefined
+  /** Says that the view is restricted, and why. */
+  warning?: string | undefined
   ticketName: string
   priceName: string
   price: string
@@ -94,6 +98,11 @@ export function ticketPaper(
     areaName: named(line.areaName),
     seat: seatOf(line.placeLabel),
     placeLabel: named(line.placeLabel),
+    door: line.door && named(line.door),
+    warning:
+      line.seatKind === 'restricted-view'
+        ? text.restrictedView(line.viewNote && named(line.viewNote))
+        : undefined,
     ticketName: named(line.ticketName),
     priceName: named(line.priceName),
     price: formatMoney(paidMinor, order.currency),

@@ -15,7 +15,7 @@ export function wordingOf({ language, languages, timeZone }: PaperHouse) {
     formatMoney: format.formatMoney,
     named: namesIn(language, languages.names),
     /** A foreign ticket has the house's word too, for the staff at the door: `Reihe / Row`. */
-    forDoor: (label: 'row' | 'seat' | 'entry' | 'date') =>
+    forDoor: (label: 'row' | 'seat' | 'door' | 'entry' | 'date') =>
       [...new Set([text[label], ofHouse[label]])].join(' / '),
     /** `Friday 20 November 2026` */
     longDate: dated({ weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' }),

@@ -84,12 +84,22 @@ describe('a ticket as a picture', () => {
   )
 })
 
-it('says the whole date of the longest day, with its year', async () => {
+/** The texts that the picture of a ticket has. */
+async function writtenFor(more: Partial<TicketLine>) {
   const { createCanvas } = await loadCanvas()
   const sheet = createCanvas(ticketPage.width, ticketPage.height).getContext('2d')
   const write = vi.spyOn(sheet, 'fillText')
-  drawTicket(sheet, paperOf(line({ eventStart: '2026-09-30T19:30:00Z' })))
-  expect(write.mock.calls.map(([text]) => text)).toContain('Wednesday 30 September 2026')
+  drawTicket(sheet, paperOf(line(more)))
+  return write.mock.calls.map(([text]) => text)
+}
+
+it('says the whole date of the longest day, with its year', async () => {
+  expect(await writtenFor({ eventStart: '2026-09-30T19:30:00Z' })).toContain('Wednesday 30 September 2026')
+})
+
+it('says section, row, seat and door, and why the view is restricted', async () => {
+  const written = await writtenFor({ door: '2', seatKind: 'restricted-view', viewNote: 'pillar' })
+  expect(written.join('|')).toContain('Restricted view: pillar|ENTRY|Stalls|ROW|F|SEAT|9|DOOR|2')
 })
 
 describe('a document', () => {

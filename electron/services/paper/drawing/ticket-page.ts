@@ -91,44 +91,32 @@ function drawHead(pen: Pen, { eventName, byline, date, time, doors, house }: Tic
 }
 
 /** Where to go, in the largest letters of the paper. */
-function drawPlace(pen: Pen, { areaName, seat, placeLabel, house }: TicketPaper): void {
+function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, house }: TicketPaper): void {
   const { forDoor } = wordingOf(house)
   const y = 158
-  const large = { size: 38, weight: 800 as const, spacing: -0.8 }
+  const gap = 14
+  const large = { size: 38, weight: 800 as const }
   pen.box(left, y, stub - left - 20, 68, ink.ground, 6)
-  if (!seat) {
-    pen.line(forDoor('entry').toUpperCase(), left + 14, y + 19, 300, label)
-    const name = placeLabel === areaName ? areaName : `${areaName} ${placeLabel}`
-    const width = stub - left - 48
-    const fits = (large.size * width * 0.98) / pen.measure(name, { ...large, spacing: 0 })
-    pen.line(
-      name,
-      left + 14,
-      y + 55,
-      width,
-      fits < large.size ? { ...large, size: Math.max(7, fits), spacing: 0 } : large,
-    )
-    return
+  if (warning) pen.line(warning, left, y - 4, stub - left - 20, { size: 8.5, weight: 600, align: 'right' })
+  const width = seat && door ? 58 : 86
+  const details = [
+    ...(seat ? [[forDoor('row'), seat.row] as const, [forDoor('seat'), seat.seat] as const] : []),
+    ...(door ? [[forDoor('door'), door] as const] : []),
+  ].map(([name, value]) => ({ name, value, width, size: large.size }))
+  const area = {
+    name: forDoor('entry'),
+    value: seat || placeLabel === areaName ? areaName : `${areaName} ${placeLabel}`,
+    width: stub - left - 48 - details.length * (width + gap),
+    size: seat ? 22 : large.size,
   }
-  const seatWidth = 86
-  const areaWidth = stub - left - 48 - 2 * (seatWidth + 14)
-  const fields = [
-    { name: forDoor('entry'), value: areaName, x: left + 14, width: areaWidth, size: 22 },
-    { name: forDoor('row'), value: seat.row, x: left + 14 + areaWidth + 14, width: seatWidth, size: 38 },
-    {
-      name: forDoor('seat'),
-      value: seat.seat,
-      x: left + 14 + areaWidth + seatWidth + 28,
-      width: seatWidth,
-      size: 38,
-    },
-  ]
-  for (const { name, value, x, width, size } of fields) {
-    pen.line(name.toUpperCase(), x, y + 19, width, label)
-    // A seat is never shortened, only smaller; an area's name may be.
+  let x = left + gap
+  for (const { name, value, width, size } of [area, ...details]) {
+    pen.line(name.toUpperCase(), x, y + 19, width + gap - 2, label)
+    // Long words get smaller letters. Only an area's name can be so long that it is shortened too.
     const whole = pen.measure(value, { ...large, size, spacing: 0 })
-    const fits = Math.max(9, Math.min(size, (size * width * 0.98) / whole))
+    const fits = Math.max(7, Math.min(size, (size * width * 0.98) / whole))
     pen.line(value, x, y + 55, width, { ...large, size: fits, spacing: fits > 30 ? -0.8 : 0 })
+    x += width + gap
   }
 }
 

@@ -75,6 +75,12 @@ describe.each([58, 80] as const)('on a roll of %i mm', width => {
     expect(sheet.pictures).toBe(0)
   })
 
+  it('a ticket names its door, and why the view is restricted', async () => {
+    const paper = ticket({ door: '2', seatKind: 'restricted-view', viewNote: 'pillar' })
+    const all = printed(await rollTicket(paper, width), width).lines.join('\n')
+    expect(all).toMatch(/Stalls.*F +9.*Door 2.*Restricted view: pillar/s)
+  })
+
   it('never shortens a row or a seat', async () => {
     const sheet = printed(
       await rollTicket(ticket({ placeLabel: 'Row BALCONY-LEFT, seat 100000-LOWER' }), width),

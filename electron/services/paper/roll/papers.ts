@@ -33,6 +33,9 @@ export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<
       largest(seat, widthMm),
     )
   }
+  if (paper.door)
+    await roll.text(`${forDoor('door')} ${paper.door}`, { size: 2, bold: true, align: 'center' }, 2)
+  if (paper.warning) await roll.text(paper.warning, { align: 'center' }, 4)
   roll.rule()
   roll.code(paper.code)
   if (issue > 1)

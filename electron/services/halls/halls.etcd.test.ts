@@ -1,0 +1,149 @@
+import { expect, it } from 'vitest'
+import type { TerminalClient } from '#shared/contract/index'
+import type { PlanVersionId } from '#shared/domain/event'
+import { newId } from '#shared/domain/ids'
+import { unpackPlan } from '#shared/hall/packed'
+import type { HallPlan } from '#shared/hall/plan'
+import { savePlan } from '#shared/hall/save-plan'
+import { gridPlan } from '#shared/testing/grid-plan'
+import { keyspace, planKey, versionOf } from '../../keyspace'
+import { startApp } from '../../testing/app'
+import { publishPlan } from '../../testing/halls'
+import { smallHouse } from '../../testing/house'
+import { houseForEachTest } from '../../testing/house-for-each-test'
+import { admin } from '../../testing/printing-till'
+import { refusedWith } from '../../testing/refused'
+import type { TestTerminal } from '../../testing/terminal'
+
+const house = houseForEachTest()
+const by = { username: 'marta' }
+const id = { hallId: 'main', layoutId: 'usual' }
+const hall = { ...id, name: 'Main stage', layoutName: 'Usual', licensedCapacity: null }
+
+/** The stored sections of a published version. */
+function sectionsOf({ replica: { state } }: TestTerminal, version: PlanVersionId) {
+  const sections = [...state.sections.values()].map(({ value }) => value)
+  const named = state.plans.get(planKey(version))?.value.sections ?? []
+  return named.flatMap(({ sectionId }) => sections.filter(one => one.sectionId === sectionId))
+}
+
+const slotsOf = (till: TestTerminal, version: PlanVersionId) =>
+  Object.fromEntries(
+    sectionsOf(till, version).flatMap(({ rows }) =>
+      rows.flatMap(row => row.seats.map(one => [one.seatId, one.slot])),
+    ),
+  )
+
+const statesOf = ({ halls }: TestTerminal) =>
+  halls.list.state().halls[0]?.layouts.map(({ versions }) => versions.map(({ state }) => state))
+
+it('keeps a seat’s slot through versions and layouts, and never gives it to another seat', async () => {
+  const till = await house.start()
+  const row = (...numbers: number[]) =>
+    gridPlan({ rows: 1, seats: 5, change: ({ label }) => (numbers.includes(Number(label)) ? {} : null) })
+  await publishPlan(till.halls, row(2, 3))
+  const second = await publishPlan(till.halls, row(1, 2))
+  const cabaret = await publishPlan(till.halls, row(3, 4), { layoutId: 'cabaret' })
+  expect(slotsOf(till, second)).toEqual({ 's1-1-1': 2, 's1-1-2': 0 })
+  expect(slotsOf(till, cabaret)).toEqual({ 's1-1-3': 1, 's1-1-4': 3 })
+  expect(statesOf(till)).toEqual([['published', 'retired'], ['published']])
+})
+
+it('gives two seats two slots when two tills publish them at the same moment', async () => {
+  const tills = [await house.start('T01'), await house.start('T02')]
+  const published = await Promise.all(
+    tills.map((till, n) =>
+      publishPlan(till.halls, gridPlan({ rows: 1, seats: 1, change: () => ({ seatId: till.id }) }), {
+        hallId: `h${n}`,
+      }),
+    ),
+  )
+  const slots = tills.flatMap((till, n) => Object.values(slotsOf(till, published[n] as PlanVersionId)))
+  expect(slots.sort()).toEqual([0, 1])
+})
+
+it('stores a plan that is larger than a request of etcd, and only its changed section a second time', async () => {
+  const till = await house.start()
+  const large = gridPlan({ sections: 4, rows: 50, seats: 90 })
+  const first = await publishPlan(till.halls, large)
+  expect(unpackPlan((await till.halls.read(first)).pieces)).toEqual(large)
+  const sections = large.sections.map(one => (one.areaId === 's2' ? { ...one, door: '2' } : one))
+  const second = await publishPlan(till.halls, { ...large, sections })
+  const [before, after] = [sectionsOf(till, first), sectionsOf(till, second)]
+  expect(after.map((section, n) => section === before[n])).toEqual([true, false, true, true])
+  expect(after[1]?.rows[0]?.seats[0]).toMatchObject({ door: '2', slot: 0 })
+})
+
+it('takes over the sections from before halls had plans, with their slots', async () => {
+  const till = await house.start()
+  expect(till.halls.list.state().looseSeats).toBeGreaterThan(0)
+  const [loose] = [...till.replica.state.sections.values()]
+  const version = await publishPlan(till.halls, unpackPlan((await till.halls.readLoose(undefined)).pieces))
+  expect(sectionsOf(till, version)).toMatchObject([
+    { areaId: smallHouse.hall.areaId, rows: loose?.value.rows },
+  ])
+  expect(till.halls.list.state().looseSeats).toBe(0)
+})
+
+it('keeps one draft and its pieces, whatever was saved or cut short before', async () => {
+  const { halls } = await house.start()
+  const to = { ...id, editorId: 'one' }
+  const client = {
+    storePiece: (input: Parameters<typeof halls.storePiece>[1]) => halls.storePiece(by, input),
+    save: (input: Parameters<typeof halls.save>[1]) => halls.save(by, input),
+  }
+  await halls.create(by, hall)
+  await halls.open(by, { hallId: 'main', editorId: 'one', takeOver: false })
+  const first = await savePlan(client, to, gridPlan({ rows: 1, seats: 1 }))
+  await halls.storePiece(by, { ...to, textId: 'rubbish', n: 0, text: 'no plan' })
+  await refusedWith('BAD_REQUEST', halls.save(by, { ...to, textId: 'rubbish', pieces: 1 }))
+  const { textId, version } = await savePlan(client, to, gridPlan({ rows: 1, seats: 2 }))
+  expect([version, (await house.all('plan-text:')).map(kv => kv.key)]).toEqual([
+    1,
+    [`plan-text:main:${textId}:0`],
+  ])
+  await refusedWith('EDITED_MEANWHILE', halls.publish(by, { ...to, textId: first.textId }))
+  await halls.discard(by, to)
+  expect([await house.all('plan'), await halls.readNewest(id)]).toEqual([[], { pieces: [] }])
+})
+
+it('lets one of two people edit, refuses an unfit plan, and raises no level unless the plan needs it', async () => {
+  await using app = await startApp(house.cluster, { namespace: house.namespace })
+  const [ines, marta] = [app.page(), app.page()]
+  await ines.session.setUp({ ...admin, operationId: newId() })
+  const account = { username: 'marta', password: 'correct horse' }
+  await ines.users.create({ ...account, operationId: newId(), name: 'Marta Quinn', role: 'manager' })
+  await marta.session.signIn(account)
+  const publish = async ({ halls }: TerminalClient, editorId: string, plan: HallPlan) => {
+    const { textId } = await savePlan(halls, { ...id, editorId }, plan)
+    return halls.publish({ ...id, editorId, textId })
+  }
+  const plan = gridPlan({ rows: 2, seats: 5 })
+  await marta.halls.create({ ...hall, licensedCapacity: 10 })
+  await marta.halls.open({ hallId: 'main', editorId: 'marta', takeOver: false })
+  await expect(ines.halls.open({ hallId: 'main', editorId: 'ines', takeOver: false })).rejects.toMatchObject({
+    code: 'HALL_TAKEN',
+    data: { name: 'Marta Quinn' },
+  })
+  await ines.halls.open({ hallId: 'main', editorId: 'ines', takeOver: true })
+  await expect(publish(marta, 'marta', plan)).rejects.toMatchObject({ code: 'HALL_TAKEN' })
+
+  const unfit = gridPlan({ rows: 1, seats: 11, change: () => ({ zone: 'nobody-named-it' }) })
+  await expect(publish(ines, 'ines', unfit)).rejects.toMatchObject({
+    code: 'PLAN_UNFIT',
+    data: { problems: ['no-zone', 'over-capacity'] },
+  })
+  expect(await publish(ines, 'ines', plan)).toEqual({ version: 1 })
+  expect(new Set((await house.all(keyspace.section.prefix())).map(kv => versionOf(kv.value)))).toEqual(
+    new Set([1]),
+  )
+
+  const instead = gridPlan({
+    rows: 1,
+    seats: 2,
+    change: ({ label }) => (label === '2' ? { kind: 'wheelchair', insteadOf: ['s1-1-1'] } : {}),
+  })
+  await expect(publish(ines, 'ines', instead)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' })
+  await ines.settings.raiseLevel({})
+  expect(await publish(ines, 'ines', instead)).toEqual({ version: 2 })
+})

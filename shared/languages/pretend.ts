@@ -8,7 +8,7 @@ const untouched =
   /^(format|coreText|typedWords|keyCaps|inSentence|dayPattern|example|word|product\w*)$|[kK]eys?$/
 
 /** A pretend language whose texts are 40 % longer than those of `model`. It shows what a real language would cut off. */
-export const pretended = (model: Catalogue): Catalogue => longer(model) as Catalogue
+export const pretended = <Words extends Partial<Catalogue>>(model: Words): Words => longer(model) as Words
 
 function longer(words: unknown): unknown {
   if (typeof words === 'string')

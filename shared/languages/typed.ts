@@ -8,7 +8,10 @@ const sampleDays = (n: number, step: number) =>
  * Makes a function that puts the words of a typed date or seat into English, which the parsers read: `Sa. 26. Dez.` becomes
  * `sat 26. dec`. Other words stay.
  */
-export function toEnglishFrom({ format, typedWords }: Catalogue): (typed: string) => string {
+export function toEnglishFrom({
+  format,
+  typedWords,
+}: Pick<Catalogue, 'format' | 'typedWords'>): (typed: string) => string {
   if (format.locale.startsWith('en')) return typed => typed
   const words = new Map(Object.entries(typedWords))
   for (const [part, days] of [

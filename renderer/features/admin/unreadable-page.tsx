@@ -8,7 +8,8 @@ import { Tag } from '../../ui/chip'
 import { Page } from '../../ui/page'
 import { keyPath } from '../../ui/paths'
 import { Table } from '../../ui/table'
-import { adminText, count, translated } from '../../ui/text'
+import { count, translated } from '../../ui/text'
+import { adminText } from '../../ui/text/later'
 
 const text = adminText.unreadable
 

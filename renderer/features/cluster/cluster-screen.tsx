@@ -1,5 +1,5 @@
 import { SideScreen } from '../../ui/side-screen'
-import { clusterText } from '../../ui/text'
+import { clusterText } from '../../ui/text/later'
 import { AccessPage } from './access/access-page'
 import { BackupsPage } from './backups/backups-page'
 import { HealthPage } from './health/health-page'

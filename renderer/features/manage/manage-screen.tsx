@@ -1,6 +1,7 @@
 import { setupPath } from '../../ui/paths'
 import { SideScreen } from '../../ui/side-screen'
-import { manageText, setupText } from '../../ui/text'
+import { manageText } from '../../ui/text'
+import { setupText } from '../../ui/text/later'
 import { GiftsPage } from './codes/gifts-page'
 import { VouchersPage } from './codes/vouchers-page'
 import { EventRoutes } from './events/event-routes'

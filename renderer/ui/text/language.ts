@@ -1,11 +1,13 @@
 import { completed } from '#shared/languages/compare'
-import * as english from '#shared/languages/en/index'
+import * as english from '#shared/languages/en/first'
 import { type Catalogue, knownLanguage, type Language } from '#shared/languages/index'
 import { pretended } from '#shared/languages/pretend'
 
 /** This page's language and its words. `loadLanguage` sets both once, before any screen is loaded. */
 export let language: Language = 'en'
-export let catalogue: Catalogue = english
+export let catalogue: Pick<Catalogue, keyof typeof english> = english
+/** All words of this page's language, unless that is English. */
+let translation: unknown
 
 /** The tab remembers what it shows; the browser remembers what was chosen for this computer. */
 const storageName = 'ticketcd.language'
@@ -13,18 +15,29 @@ const storageName = 'ticketcd.language'
 const others = () =>
   import.meta.glob(['../../../shared/languages/*/index.ts', '!../../../shared/languages/en/*'])
 
+const translationInto = (wanted: Language) => others()[`../../../shared/languages/${wanted}/index.ts`]?.()
+
+/** All words of any language, for a screen that loads when it is opened. */
 export const catalogueOf = async (wanted: Language): Promise<Catalogue> =>
-  completed<Catalogue>(english, await others()[`../../../shared/languages/${wanted}/index.ts`]?.())
+  completed<Catalogue>(
+    { ...english, ...(await import('#shared/languages/en/later')) },
+    await translationInto(wanted),
+  )
+
+/** These groups of English words, in this page's language. */
+export const inPageLanguage = <Group extends keyof Catalogue>(words: Pick<Catalogue, Group>) =>
+  forced() === 'long' ? pretended(words) : completed(words, translation)
 
 /** `?language=de` in the address goes before every choice, and `?language=long` shows the pretend language. */
-const forced = () => new URLSearchParams(location.search).get('language')
+const forced = () => new URLSearchParams(globalThis.location?.search).get('language')
 
 export const computerLanguage = (): Language =>
   [localStorage.getItem(storageName), ...navigator.languages].map(knownLanguage).find(Boolean) ?? 'en'
 
 export async function loadLanguage(): Promise<void> {
   language = knownLanguage(forced() ?? sessionStorage.getItem(storageName)) ?? computerLanguage()
-  catalogue = forced() === 'long' ? pretended(english) : await catalogueOf(language)
+  translation = await translationInto(language)
+  catalogue = inPageLanguage<keyof typeof english>(english)
   document.documentElement.lang = language
 }
 

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useRef } from 'react'
 import { classes } from '../../../ui/classes'
-import { adminText, count } from '../../../ui/text'
+import { count } from '../../../ui/text'
+import { adminText } from '../../../ui/text/later'
 import { useVirtualRows } from '../../../ui/use-virtual-rows'
 import type { Row } from './query'
 

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
-import { adminText } from '../../../ui/text'
+import { adminText } from '../../../ui/text/later'
 
 export type QueryKind = 'prefix' | 'get' | 'range'
 

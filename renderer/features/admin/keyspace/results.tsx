@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
-import { adminText } from '../../../ui/text'
+import { adminText } from '../../../ui/text/later'
 import { KeyList } from './key-list'
 import type { Answer, Row } from './query'
 

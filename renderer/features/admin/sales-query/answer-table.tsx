@@ -1,7 +1,7 @@
 import type { QueryAnswer } from '#shared/contract/reports'
 import { Card } from '../../../ui/card'
 import { Table } from '../../../ui/table'
-import { adminText } from '../../../ui/text'
+import { adminText } from '../../../ui/text/later'
 
 const text = adminText.salesQuery
 

@@ -2,7 +2,8 @@ import { useEffect, useState } from 'react'
 import type { CopyTable } from '#shared/contract/reports'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
-import { adminText, translated } from '../../../ui/text'
+import { translated } from '../../../ui/text'
+import { adminText } from '../../../ui/text/later'
 
 const text = adminText.salesQuery
 

@@ -9,7 +9,8 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Select } from '../../../ui/select'
-import { adminText, commonText } from '../../../ui/text'
+import { commonText } from '../../../ui/text'
+import { adminText } from '../../../ui/text/later'
 import { useForm } from '../../../ui/use-form'
 
 const text = adminText.users

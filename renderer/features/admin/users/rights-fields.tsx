@@ -1,7 +1,8 @@
 import { type StaffRecord, staffRecord } from '#shared/contract/users'
 import { CheckBox } from '../../../ui/check-box'
 import { Select } from '../../../ui/select'
-import { adminText, commonText } from '../../../ui/text'
+import { commonText } from '../../../ui/text'
+import { adminText } from '../../../ui/text/later'
 
 const text = adminText.users
 const roles = staffRecord.shape.role.options.map(value => ({ value, label: commonText.roles[value] }))

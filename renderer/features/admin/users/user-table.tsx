@@ -2,7 +2,8 @@ import type { UserSummary } from '#shared/contract/users'
 import { useUser } from '../../../stores/session'
 import { Tag } from '../../../ui/chip'
 import { Table } from '../../../ui/table'
-import { adminText, commonText } from '../../../ui/text'
+import { commonText } from '../../../ui/text'
+import { adminText } from '../../../ui/text/later'
 
 const text = adminText.users
 

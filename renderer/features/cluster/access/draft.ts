@@ -1,5 +1,5 @@
 import type { WantedAccess } from '#shared/contract/access'
-import { accessText } from '../../../ui/text'
+import { accessText } from '../../../ui/text/later'
 
 const text = accessText.form
 

@@ -1,7 +1,7 @@
 import type { AccessState } from '#shared/contract/access'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { accessText } from '../../../ui/text'
+import { accessText } from '../../../ui/text/later'
 
 const text = accessText.inUse
 

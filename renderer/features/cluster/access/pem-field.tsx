@@ -1,7 +1,7 @@
 import { FileText } from 'lucide-react'
 import { useRef } from 'react'
 import { IconButton } from '../../../ui/button'
-import { accessText } from '../../../ui/text'
+import { accessText } from '../../../ui/text/later'
 import { TextArea } from '../../../ui/text-area'
 
 const text = accessText.form

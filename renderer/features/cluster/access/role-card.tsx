@@ -1,7 +1,7 @@
 import { roleCommands } from '#shared/domain/role-commands'
 import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
-import { accessText } from '../../../ui/text'
+import { accessText } from '../../../ui/text/later'
 
 const text = accessText.role
 

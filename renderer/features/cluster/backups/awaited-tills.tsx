@@ -4,7 +4,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { backupsText } from '../../../ui/text'
+import { backupsText } from '../../../ui/text/later'
 import { tillName } from '../../../ui/text/lost-sales'
 import { useAction } from '../../../ui/use-action'
 

@@ -6,7 +6,8 @@ import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { dayAndTime } from '../../../ui/dates'
 import { Table } from '../../../ui/table'
-import { backupsText, count } from '../../../ui/text'
+import { count } from '../../../ui/text'
+import { backupsText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 
 const text = backupsText.list

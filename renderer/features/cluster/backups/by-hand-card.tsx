@@ -7,7 +7,7 @@ import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
 import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { backupsText } from '../../../ui/text'
+import { backupsText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 
 const text = backupsText.byHand

@@ -7,7 +7,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
-import { backupsText } from '../../../ui/text'
+import { backupsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
 const text = backupsText.folder

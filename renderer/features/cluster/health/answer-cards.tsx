@@ -10,7 +10,7 @@ import {
 import type { ClusterHealth } from '#shared/contract/cluster'
 import { useTerminal, useTimeZone } from '../../../stores/terminal'
 import { classes } from '../../../ui/classes'
-import { healthText } from '../../../ui/text'
+import { healthText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { type Answer, canSell, howLongConfirmed, howLongSpace, lastBackup, whatMayFail } from './answers'
 

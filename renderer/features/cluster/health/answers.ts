@@ -3,7 +3,8 @@ import type { TerminalStatus } from '#shared/contract/system'
 import { quorumOf } from '#shared/domain/quorum'
 import type { Tone } from '../../../ui/chip'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
-import { duration, healthText } from '../../../ui/text'
+import { duration } from '../../../ui/text'
+import { healthText } from '../../../ui/text/later'
 
 /** A question that an admin has before an evening, with a short answer and its evidence. */
 export interface Answer {

@@ -5,7 +5,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { Chip } from '../../../ui/chip'
 import { clockTime, dayKey, dayName } from '../../../ui/dates'
-import { healthText as text } from '../../../ui/text'
+import { healthText as text } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { NotifyMe } from './notify-me'
 

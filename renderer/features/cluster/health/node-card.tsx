@@ -4,7 +4,8 @@ import { Dot, Tag, type Tone } from '../../../ui/chip'
 import { clockTime } from '../../../ui/dates'
 import { Meter } from '../../../ui/meter'
 import { Sparkline } from '../../../ui/sparkline'
-import { duration, healthText as text } from '../../../ui/text'
+import { duration } from '../../../ui/text'
+import { healthText as text } from '../../../ui/text/later'
 import { RaftFigures } from './raft-figures'
 
 /** What etcd advises for a disk: 99 in 100 writes below it (etcd's FAQ, "slow disk"). */

@@ -1,7 +1,7 @@
 import { Bell } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '../../../ui/button'
-import { healthText as text } from '../../../ui/text'
+import { healthText as text } from '../../../ui/text/later'
 
 /** Asks the browser for permission to notify while its window is hidden. The desktop application always has it. */
 export function NotifyMe() {

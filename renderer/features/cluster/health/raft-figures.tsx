@@ -1,5 +1,6 @@
 import type { ClusterNode } from '#shared/contract/cluster'
-import { bytes, count, duration, healthText } from '../../../ui/text'
+import { bytes, count, duration } from '../../../ui/text'
+import { healthText } from '../../../ui/text/later'
 
 const { raft: text, unknown, none } = healthText
 

@@ -3,7 +3,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
-import { keptOutText } from '../../../ui/text'
+import { keptOutText } from '../../../ui/text/later'
 import { useForm } from '../../../ui/use-form'
 
 const text = keptOutText.inviter

@@ -3,7 +3,7 @@ import { callOffClusterTask } from '../../../stores/cluster'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
-import { maintenanceText as text } from '../../../ui/text'
+import { maintenanceText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { taskSentence } from './task-sentence'
 

@@ -6,7 +6,7 @@ import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
-import { maintenanceText as text } from '../../../ui/text'
+import { maintenanceText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { nodesFor, restsNodes, type TaskName } from './tasks'
 

@@ -1,5 +1,6 @@
 import type { TaskState } from '#shared/contract/cluster'
-import { maintenanceText, translated } from '../../../ui/text'
+import { translated } from '../../../ui/text'
+import { maintenanceText } from '../../../ui/text/later'
 
 /** The longest that a cashier should have to wait for a leader election. */
 const longPauseMs = 5_000

@@ -1,7 +1,7 @@
 import type { ProofState } from '#shared/contract/proof'
 import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
-import { proofText as text } from '../../../ui/text'
+import { proofText as text } from '../../../ui/text/later'
 
 /** The progress of the running proof. */
 export function Progress({

@@ -1,7 +1,7 @@
 import type { ProofResult } from '#shared/contract/proof'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
-import { proofText as text } from '../../../ui/text'
+import { proofText as text } from '../../../ui/text/later'
 
 const tones = { same: 'ok', differ: 'danger', silent: 'warn' } as const
 

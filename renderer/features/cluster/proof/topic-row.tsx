@@ -2,7 +2,8 @@ import { Check, X } from 'lucide-react'
 import { Link } from 'wouter'
 import type { ProofResult, ProofTopic, ProofViolation } from '#shared/contract/proof'
 import { keyPath, orderPath } from '../../../ui/paths'
-import { proofText as text, translated } from '../../../ui/text'
+import { translated } from '../../../ui/text'
+import { proofText as text } from '../../../ui/text/later'
 
 /** One topic of a proof: its figures if it holds; otherwise the violations, their keys and what to do. */
 export function TopicRow({ topic, result }: { topic: ProofTopic; result: ProofResult }) {

@@ -1,6 +1,6 @@
 import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
 import type { ProofResult } from '#shared/contract/proof'
-import { proofText as text } from '../../../ui/text'
+import { proofText as text } from '../../../ui/text/later'
 
 const looks = {
   ok: { box: 'border-ok-line bg-ok-soft', ink: 'text-ok', Icon: CircleCheck },

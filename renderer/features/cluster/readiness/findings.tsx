@@ -6,7 +6,7 @@ import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Spinner } from '../../../ui/spinner'
-import { readinessText as text } from '../../../ui/text'
+import { readinessText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
 const weight = { 'not-ready': 0, unanswered: 0, mind: 1, ready: 2 } as const

@@ -2,7 +2,7 @@ import { Popover } from '@base-ui/react/popover'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
-import { readinessText as text } from '../../../ui/text'
+import { readinessText as text } from '../../../ui/text/later'
 import { Findings } from './findings'
 
 /** The button that runs the readiness checks before the evening begins. */

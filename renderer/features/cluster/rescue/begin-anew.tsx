@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
-import { rescueText } from '../../../ui/text'
+import { rescueText } from '../../../ui/text/later'
 import { WayOut } from './way-out'
 
 const text = rescueText.anew

@@ -3,7 +3,7 @@ import type { NodeCopy } from '#shared/contract/rescue'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { dayAndTime } from '../../../ui/dates'
-import { rescueText } from '../../../ui/text'
+import { rescueText } from '../../../ui/text/later'
 
 const text = rescueText.nodes
 

@@ -9,7 +9,7 @@ import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
-import { rescueText } from '../../../ui/text'
+import { rescueText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useLatest } from '../../../ui/use-latest'
 

@@ -1,6 +1,6 @@
 import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
-import { tillsText } from '../../../ui/text'
+import { tillsText } from '../../../ui/text/later'
 
 const text = tillsText.anotherTill
 

@@ -8,7 +8,7 @@ import { CopyButton } from '../../../ui/copy-button'
 import { formatCountdown } from '../../../ui/countdown'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Select } from '../../../ui/select'
-import { tillsText } from '../../../ui/text'
+import { tillsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
 

@@ -4,7 +4,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { tillsText } from '../../../ui/text'
+import { tillsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
 const text = tillsText.level

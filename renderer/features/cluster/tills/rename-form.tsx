@@ -4,7 +4,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
-import { tillsText as text } from '../../../ui/text'
+import { tillsText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
 type Wanted = Parameters<typeof terminal.settings.renameTill>[0]

@@ -1,7 +1,7 @@
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { tillsText as text } from '../../../ui/text'
+import { tillsText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
 const revoke = async (id: string) => void (await terminal.invitations.revoke({ id }))

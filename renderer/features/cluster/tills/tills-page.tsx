@@ -1,7 +1,7 @@
 import { useInvitations, useUpdates } from '../../../stores/shown-states'
 import { Card } from '../../../ui/card'
 import { Page } from '../../../ui/page'
-import { tillsText as text } from '../../../ui/text'
+import { tillsText as text } from '../../../ui/text/later'
 import { AnotherTillCard } from './another-till-card'
 import { InviteCard } from './invite-card'
 import { LevelCard } from './level-card'

@@ -1,7 +1,7 @@
 import { RefreshCw } from 'lucide-react'
 import { IconButton } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
-import { codesText } from '../../../ui/text'
+import { codesText } from '../../../ui/text/later'
 
 /** A field with a suggested code, which the user may overwrite. */
 export function CodeField(props: {

@@ -3,7 +3,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
-import { codesText } from '../../../ui/text'
+import { codesText } from '../../../ui/text/later'
 import type { ActionState } from '../../../ui/use-action'
 
 /** The frame of a list of codes: the search field, the list, and a button that shows more. */

@@ -1,6 +1,6 @@
 import { Card } from '../../../ui/card'
 import { Page } from '../../../ui/page'
-import { settingsText } from '../../../ui/text'
+import { settingsText } from '../../../ui/text/later'
 import { PinForm } from './pin-form'
 
 const text = settingsText.pin

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { settingsText } from '../../../ui/text'
+import { settingsText } from '../../../ui/text/later'
 import type { ActionState } from '../../../ui/use-action'
 import { type Problems, useChecked } from '../../../ui/use-form'
 

@@ -1,7 +1,7 @@
 import type { SellingSettings } from '#shared/contract/settings'
 import { terminal } from '../../../transport'
 import { NumberField, typedCount } from '../../../ui/number-field'
-import { settingsText } from '../../../ui/text'
+import { settingsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import type { Problems } from '../../../ui/use-form'
 import { hoursText, minutesText, typedHours, typedMinutes } from './numbers'

@@ -7,7 +7,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { dayAndYear, timeOfDay } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { setupText } from '../../../ui/text'
+import { setupText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
 

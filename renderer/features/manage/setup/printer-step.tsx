@@ -6,7 +6,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { showDocument } from '../../../ui/documents'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { setupText } from '../../../ui/text'
+import { setupText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { PrinterCard } from '../settings/printer-card'
 

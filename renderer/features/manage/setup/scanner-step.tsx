@@ -3,7 +3,7 @@ import { testTicketCode } from '#shared/contract/paper'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
-import { setupText } from '../../../ui/text'
+import { setupText } from '../../../ui/text/later'
 
 const text = setupText.scanner
 

@@ -1,0 +1,20 @@
+/** The words of screens that load when they are opened. Nothing in the page's first script may import this. */
+import * as english from '#shared/languages/en/later'
+import { inPageLanguage } from './language'
+
+export const {
+  accessText,
+  adminText,
+  backupsText,
+  clusterText,
+  codesText,
+  healthText,
+  keptOutText,
+  maintenanceText,
+  proofText,
+  readinessText,
+  rescueText,
+  settingsText,
+  setupText,
+  tillsText,
+} = inPageLanguage(english)

@@ -2,7 +2,9 @@ import { keptIn } from '../data-folder'
 import { createCodes } from '../services/codes'
 import { createCustomers } from '../services/customers'
 import { createEvents } from '../services/events'
+import { planCapacity } from '../services/events/capacity'
 import { createHalls } from '../services/halls'
+import { createMoves } from '../services/moves'
 import { createOrders, readOrder } from '../services/orders'
 import { createPaper } from '../services/paper'
 import { createSelling } from '../services/selling'
@@ -60,6 +62,7 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
     selling,
     events: running.add(createEvents({ ...terminal, refundEvent: selling.refundEvent })),
     halls: createHalls(terminal),
+    moves: running.add(createMoves({ ...terminal, buyers: customers, planCapacity })),
     orders: createOrders({ ...terminal, buyers: customers, limits }),
     codes: createCodes({ connection, book }),
     users: createUsers({ connection, replica, book, clock }),

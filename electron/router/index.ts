@@ -24,6 +24,7 @@ export function createRouter(options: RouterOptions): AppRouter {
     users: passOn('users', users),
     events: passOn('events', events),
     halls: passOn('halls', halls),
+    moves: passOn('moves', ({ moves }) => moves),
     selling: passOn('selling', selling),
     baskets: passOn('baskets', baskets),
     blocks: passOn('blocks', blocks),

@@ -14,6 +14,7 @@ import type { Customers } from '../services/customers'
 import type { Events } from '../services/events'
 import type { Halls } from '../services/halls'
 import type { Invitations } from '../services/invitations'
+import type { Moves } from '../services/moves'
 import type { Orders } from '../services/orders'
 import type { Paper } from '../services/paper'
 import type { Proof } from '../services/proof'
@@ -37,6 +38,7 @@ export interface Services {
   approvals: Approvals
   events: Events
   halls: Halls
+  moves: Moves
   codes: Codes
   settings: Settings
   summaries: Summaries

@@ -89,6 +89,8 @@ export interface AdministrativeStep {
   /** What else changes in this terminal's ledger. */
   ledger?: Partial<Ledger>
   entry: Entry
+  /** Further audit records of the same step. They get the numbers after that of `entry`. */
+  moreEntries?: readonly Entry[]
 }
 
 /** `repeated`: the step had been carried out before, under its `operationId`, and nothing was done now. */
@@ -233,7 +235,13 @@ export function createBook(options: { connection: Connection; terminalId: string
 
   function planned(latest: LedgerSnapshot, step: AdministrativeStep): Planned {
     const { operationId, compare, success, failure = [], entry } = step
-    const { ops, ledger, record } = book.record({ ...latest.ledger, ...step.ledger }, entry)
+    let { ops, ledger, record } = book.record({ ...latest.ledger, ...step.ledger }, entry)
+    for (const more of step.moreEntries ?? []) {
+      const next = book.record(ledger, more)
+      // Only the last record's write of the ledger stays.
+      ops = [...ops.slice(0, -1), ...next.ops]
+      ledger = next.ledger
+    }
     const stepKey = operationId === undefined ? [] : [keyspace.step.key(operationId)]
     const text = keyspace.step.encode({ terminalId, n: record.n })
     const txn = packed({

@@ -7,8 +7,11 @@ import type { Connection } from '../cluster/model'
 import { createReplica, type Replica } from '../replica'
 import { type Book, createBook } from '../services/book'
 import { type Clock, systemClock } from '../services/clock'
+import { createCustomers } from '../services/customers'
 import { createEvents, type Events } from '../services/events'
+import { planCapacity } from '../services/events/capacity'
 import { createHalls, type Halls } from '../services/halls'
+import { createMoves, type Moves } from '../services/moves'
 import { createSelling, type Selling } from '../services/selling'
 import type { Approved } from '../services/selling/seller'
 import { type Expiry, keepTime } from '../services/selling/time/expiry'
@@ -25,6 +28,7 @@ export interface TestTerminal extends AsyncDisposable {
   readonly expiry: Expiry
   readonly events: Events
   readonly halls: Halls
+  readonly moves: Moves
   /** A manager, who approves their own steps. */
   readonly seller: Approved
   /** Where it keeps its journal; a terminal started there again is the same one. */
@@ -84,6 +88,8 @@ export async function startTerminal(
     log: quietLog,
     refundEvent: selling.refundEvent,
   })
+  const parts = { connection, replica, terminalId: id, clock, book, log: quietLog }
+  const moves = createMoves({ ...parts, buyers: createCustomers(parts), planCapacity })
   let crashed = false
   return {
     id,
@@ -94,12 +100,14 @@ export async function startTerminal(
     expiry,
     dataDir,
     events,
+    moves,
     halls: createHalls({ connection, replica, terminalId: id, clock, book }),
     seller: { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` },
     crash() {
       crashed = true
       expiry.close()
       events.close()
+      moves.close()
       replica.close()
       connection.close()
     },
@@ -110,6 +118,7 @@ export async function startTerminal(
     async [Symbol.asyncDispose]() {
       expiry.close()
       events.close()
+      moves.close()
       await selling.close().catch((error: unknown) => {
         if (!crashed) throw error
       })

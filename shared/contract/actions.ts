@@ -68,6 +68,7 @@ const orderActions = {
   'reservation-cancelled': ofCancelledEvent,
   'reservation-lessened': ofCancelledEvent.extend({ totalMinor: number, currency: text }),
   'brought-back': onOrder,
+  'seats-moved': onOrder.extend({ eventId: text, tickets: number }),
 }
 
 const repriced = z.object({
@@ -116,6 +117,9 @@ const eventActions = {
   'event-cancelled': named.extend({ operationId: text }),
   'event-all-refunded': z.object({ operationId: text }),
   'event-removed': named,
+  /** `plan` is the key of the version that the event moved to. */
+  'event-moved': z.object({ operationId: text, plan: text, displaced: number, relabelled: number }),
+  'event-all-moved': z.object({ operationId: text }),
   'sales-window-set': z.object({ from: text.nullable(), until: text.nullable() }),
   'area-added': named.extend({ kind: text, areaId: text, sectionId: text, capacity: number }).partial(),
   'area-renamed': fromTo(text),

@@ -11,6 +11,7 @@ import { customersContract } from './customers'
 import { eventsContract } from './events'
 import { hallsContract } from './halls'
 import { invitationsContract } from './invitations'
+import { movesContract } from './moves'
 import { ordersContract } from './orders'
 import { paperContract } from './paper'
 import { proofContract } from './proof'
@@ -32,6 +33,7 @@ type Contract = {
   users: typeof usersContract
   events: typeof eventsContract
   halls: typeof hallsContract
+  moves: typeof movesContract
   selling: typeof sellingContract
   baskets: typeof basketsContract
   blocks: typeof blocksContract
@@ -61,6 +63,7 @@ export const contract: Contract = {
   users: usersContract,
   events: eventsContract,
   halls: hallsContract,
+  moves: movesContract,
   selling: sellingContract,
   baskets: basketsContract,
   blocks: blocksContract,

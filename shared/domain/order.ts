@@ -117,6 +117,27 @@ export const exchange = z.looseObject({
 })
 export type Exchange = z.infer<typeof exchange>
 
+/** A place of an event that is named elsewhere, with the words that its ticket has for it. */
+export const namedPlace = ticketLine.pick({
+  areaId: true,
+  slot: true,
+  areaName: true,
+  placeLabel: true,
+  door: true,
+})
+export type NamedPlace = z.infer<typeof namedPlace>
+
+/** `issue` is that of the paper that the guest had then. It is absent if the order had no tickets yet. */
+const movedSeat = z.looseObject({
+  from: namedPlace,
+  to: namedPlace,
+  issue: z.number().int().min(1).optional(),
+})
+export type MovedSeat = z.infer<typeof movedSeat>
+
+/** Tickets that got another seat, or other words for their seat, when their performance moved to another plan. */
+const move = z.looseObject({ operationId: id, eventId: id, seats: z.array(movedSeat) })
+
 /** Unpaid tickets that were removed from an order because their event was cancelled, with their discount. */
 const cancelledTickets = z.looseObject({
   operationId: id,
@@ -193,6 +214,7 @@ export const order = z.looseObject({
   refunds: z.array(refund).default([]),
   exchanges: z.array(exchange).optional(),
   cancelled: z.array(cancelledTickets).optional(),
+  moves: z.array(move).optional(),
   /** Ids of the steps carried out on the order. They show whether a step whose answer was lost was done. */
   operations: z.array(id).default([]),
   /** The same steps in order, with user, time and terminal, so that showing the history needs no search. */

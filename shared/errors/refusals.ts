@@ -3,6 +3,7 @@ import { notBroughtBack } from '../domain/lost-sale'
 import { orderState } from '../domain/order-states'
 import { role } from '../domain/roles'
 import { runBy } from '../domain/run-by'
+import { obstacle } from '../hall/move/obstacles'
 
 /** A slot somebody else has, as far as the transaction's own read could tell. */
 export const takenPlace = z.looseObject({
@@ -206,6 +207,8 @@ export const refusals = {
   HALL_IN_USE: { status: 409, data: z.looseObject({ name: z.string(), performances: z.number() }) },
   /** The plan has problems that keep it from being published. */
   PLAN_UNFIT: { status: 409, data: z.looseObject({ problems: z.array(z.string()) }) },
+  /** The performance stays on its plan. */
+  NOT_MOVED: { status: 409, data: obstacle },
 
   // The cluster
   /** This way of recovering the nodes has failed. */

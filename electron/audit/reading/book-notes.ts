@@ -66,6 +66,8 @@ export const bookNotes: NamedNote[] = [
       else facts.numberRecords.set(numberText(terminalId, letter, given[kind]), { key, subject })
     }
     noteDeed(key, value, facts)
+    if (isAction(value.action, 'event-moved'))
+      facts.movedAt.set(subject, Math.max(createRevision, facts.movedAt.get(subject) ?? 0))
     if (!isAction(value.action, 'sale')) return
     noteSale(facts, value.subject, { key, terminalId, total: detailOf(value, 'sale')?.totalMinor })
   }),

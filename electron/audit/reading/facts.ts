@@ -13,7 +13,7 @@ export interface Line {
 type Place = Pick<Line, 'eventId' | 'areaId' | 'slot'>
 
 /** A taken slot. A block has no owner unless it is kept for a lost sale; other claims name their owner's key. */
-export type Claim = Place & { leaseId: string | undefined } & (
+export type Claim = Place & { leaseId: string | undefined; createRevision: number } & (
     | { state: 'block'; keptFor: string | undefined }
     | { state: 'hold' | 'reservation' | 'sale'; owner: string; ticketType: string; priceType: string }
   )
@@ -114,6 +114,12 @@ export interface Facts {
   sections: Map<string, { version: number; zones: Map<number, string>; insteadOf: Map<number, number[]> }>
   /** The key of the plan that an event is sold on, by the event's key. */
   eventPlans: Map<string, string>
+  /** The ids of the events whose guests are still being moved to a new plan. */
+  moving: Set<string>
+  /** The key of the block that a move keeps for a guest, by the key of the claim that the guest still has. */
+  keptSeats: Map<string, string>
+  /** The revision of each event's last move to another plan, by the event's key. */
+  movedAt: Map<string, number>
   /** The ids of the sections that each version of a layout names. */
   plans: Map<string, { isDraft: boolean; sectionIds: string[] }>
   ticketTypes: Map<
@@ -194,6 +200,9 @@ export function noFacts(): Facts {
     areas: new Map(),
     sections: new Map(),
     eventPlans: new Map(),
+    moving: new Set(),
+    keptSeats: new Map(),
+    movedAt: new Map(),
     plans: new Map(),
     ticketTypes: new Map(),
     claims: new Map(),
@@ -226,6 +235,13 @@ export function noFacts(): Facts {
 
 export function claimKeyOf({ eventId, areaId, slot }: Place): string {
   return keyspace.claim.key(eventId, areaId, slotPart(slot))
+}
+
+/** Whether a guest only still has this claim because the move that keeps another seat for them is not finished. */
+export function isLeaving({ keptSeats, claims, moving }: Facts, key: string, claim: Claim): boolean {
+  const block = claims.get(keptSeats.get(key) ?? '')
+  const isOfOrder = claim.state === 'sale' || claim.state === 'reservation'
+  return isOfOrder && block !== undefined && moving.has(claim.eventId)
 }
 
 export function ownerAt(facts: Facts, key: string): Owner | undefined {

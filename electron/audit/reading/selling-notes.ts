@@ -1,20 +1,28 @@
 import type { Order as StoredOrder, TicketLine } from '#shared/domain/order'
-import { keyspace } from '../../keyspace'
+import { keyspace, seatLeftFor } from '../../keyspace'
 import { violationsOf } from '../rule'
 import { orderRules } from '../rules'
-import type { Line, Order, Owner } from './facts'
+import { claimKeyOf, type Line, type Order, type Owner } from './facts'
 import { type NamedNote, type Notebook, noteOf } from './notes'
 import type { Read } from './read'
 
 /** Notes for the claims and their owners. */
 export const sellingNotes: NamedNote[] = [
-  noteOf(keyspace.claim, ({ key, parts, value, leaseId }, { facts, shared }) => {
+  noteOf(keyspace.claim, ({ key, parts, value, leaseId, createRevision }, { facts, shared }) => {
     const [eventId = '', areaId = '', slot] = parts
-    const place = { eventId: shared(eventId), areaId: shared(areaId), slot: Number(slot), leaseId }
+    const place = {
+      eventId: shared(eventId),
+      areaId: shared(areaId),
+      slot: Number(slot),
+      leaseId,
+      createRevision,
+    }
     if (value.state === 'block') {
       const { state, lostSale } = value
       const keptFor = lostSale && shared(keyspace.lost.key(lostSale.terminalId, lostSale.lostId))
       facts.claims.set(key, { ...place, state, keptFor })
+      const left = seatLeftFor(value)
+      if (left) facts.keptSeats.set(claimKeyOf({ ...left, eventId }), key)
     } else
       facts.claims.set(key, {
         ...place,

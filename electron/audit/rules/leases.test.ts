@@ -14,7 +14,13 @@ it('finds baskets and holds on a lease that is over', () => {
     const key = `basket:T01:${basketId}`
     facts.baskets.set(key, { key, claimState: 'hold', keeps: [], byHand: [], currency: 'EUR', leaseId })
   }
-  facts.claims.set('claim:e:a:000007', { ...line, state: 'hold', owner: 'basket:T01:dead', leaseId: '100' })
+  facts.claims.set('claim:e:a:000007', {
+    ...line,
+    state: 'hold',
+    createRevision: 1,
+    owner: 'basket:T01:dead',
+    leaseId: '100',
+  })
   facts.leasesOver.add('100')
 
   expect([...violationsOf(leaseRules, facts)]).toEqual([

@@ -1,15 +1,24 @@
 import { keyspace } from '../../keyspace'
-import { type Area, type Claim, claimKeyOf, type Facts, zoneAt } from '../reading/facts'
+import { type Area, type Claim, claimKeyOf, type Facts, isLeaving, zoneAt } from '../reading/facts'
 import type { Rule } from '../rule'
 
 const areaOf = (facts: Facts, { eventId, areaId }: Claim): Area | undefined =>
   facts.areas.get(keyspace.area.key(eventId, areaId))
 
+/** The claims, without those of guests for whom an unfinished move keeps another seat. */
+function* settledClaims(facts: Facts): Generator<[key: string, claim: Claim]> {
+  for (const [key, claim] of facts.claims) if (!isLeaving(facts, key, claim)) yield [key, claim]
+}
+
+/** A ticket keeps its type and price when a move gives its seat another zone, or gives it a seat of another zone. */
+const isFromBeforeMove = ({ movedAt }: Facts, { eventId, createRevision }: Claim) =>
+  createRevision <= (movedAt.get(keyspace.event.key(eventId)) ?? 0)
+
 const claimPlace: Rule<Facts> = {
   name: 'claim-place',
   sentence: "A claim's slot is one of its area: a seat of its section, or a number below its capacity.",
   *findings(facts) {
-    for (const [key, claim] of facts.claims) {
+    for (const [key, claim] of settledClaims(facts)) {
       const area = areaOf(facts, claim)
       if (!area) yield { keys: [key], detail: `there is no area ${claim.areaId} in event ${claim.eventId}` }
       else if (area.kind === 'general-admission' && claim.slot >= area.capacity)
@@ -25,7 +34,7 @@ const claimPlace: Rule<Facts> = {
 const claimTicketType: Rule<Facts> = {
   name: 'claim-ticket-type',
   sentence:
-    "A claim's ticket type is one of its event, sells its slot, and has its price type or had it once.",
+    "A claim's ticket type is one of its event, sells its slot or did before a move, and has its price type or had it once.",
   *findings(facts) {
     const offered = (typeKey: string, { priceTypes }: { priceTypes: string[] }) => [
       ...priceTypes,
@@ -37,7 +46,7 @@ const claimTicketType: Rule<Facts> = {
       const type = facts.ticketTypes.get(typeKey)
       const area = areaOf(facts, claim)
       if (!type) yield { keys: [key, typeKey], detail: `there is no ${typeKey}` }
-      else if (area && !sells(facts, type, area, claim.slot))
+      else if (area && !isFromBeforeMove(facts, claim) && !sells(facts, type, area, claim.slot))
         yield { keys: [key, typeKey], detail: `${typeKey} does not sell this place` }
       else if (!offered(typeKey, type).includes(claim.priceType))
         yield { keys: [key, typeKey], detail: `${typeKey} has no price for ${claim.priceType}` }
@@ -50,7 +59,7 @@ const capacity: Rule<Facts> = {
   sentence: 'No area has more claims than its capacity.',
   *findings(facts) {
     const claimed = new Map<Area, number>()
-    for (const claim of facts.claims.values()) {
+    for (const [, claim] of settledClaims(facts)) {
       const area = areaOf(facts, claim)
       if (area) claimed.set(area, (claimed.get(area) ?? 0) + 1)
     }
@@ -64,16 +73,26 @@ const oneSpot: Rule<Facts> = {
   name: 'one-spot',
   sentence: 'A wheelchair place and a seat that it replaces are never both held, reserved or sold.',
   *findings(facts) {
-    for (const [key, claim] of facts.claims) {
+    for (const [key, claim] of settledClaims(facts)) {
       const area = claim.state === 'block' ? undefined : areaOf(facts, claim)
       if (area?.kind !== 'seated') continue
       for (const slot of facts.sections.get(area.sectionKey)?.insteadOf.get(claim.slot) ?? []) {
         const otherKey = claimKeyOf({ ...claim, slot })
         const other = facts.claims.get(otherKey)
-        if (other && other.state !== 'block')
+        if (other && other.state !== 'block' && !isLeaving(facts, otherKey, other))
           yield { keys: [key, otherKey], detail: `stands where ${otherKey} is` }
       }
     }
+  },
+}
+
+const keptSeat: Rule<Facts> = {
+  name: 'kept-seat',
+  sentence: 'A seat is kept for a guest only while their performance is being moved to another plan.',
+  *findings({ keptSeats, claims, moving }) {
+    for (const key of keptSeats.values())
+      if (!moving.has(claims.get(key)?.eventId ?? ''))
+        yield { keys: [key], detail: 'is kept for a guest, and no move is going on' }
   },
 }
 
@@ -95,4 +114,4 @@ function sells(
   return zone === undefined || type.zones.includes(zone)
 }
 
-export const placeRules = [claimPlace, claimTicketType, capacity, oneSpot]
+export const placeRules = [claimPlace, claimTicketType, capacity, oneSpot, keptSeat]

@@ -190,6 +190,19 @@ export const corruptPlaces: NamedCorruption[] = [
     }),
   ],
   [
+    'a guest on a seat that has vanished, whose new seat is kept although the move is over',
+    b => ({
+      plant: [
+        edited(b, 'section:house:hall', { 'rows.0.seats.5.slot': 20 }),
+        put(
+          seatKey(15),
+          '{"v":1,"state":"block","kind":"withdrawn","reason":"","by":"ada","keptInsteadOf":{"areaId":"hall","slot":5}}',
+        ),
+      ],
+      found: [`claim-place ${seatKey(5)} section:house:hall`, `kept-seat ${seatKey(15)}`],
+    }),
+  ],
+  [
     'an event on a plan that is not there',
     b => ({
       plant: [edited(b, 'event:recital', { plan: { hallId: 'main', layoutId: 'usual', version: 1 } })],

@@ -68,6 +68,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   HALL_TAKEN: { name: 'Marta Quinn' },
   HALL_IN_USE: { name: 'Studio', performances: 3 },
   PLAN_UNFIT: { problems: ['no-zone'] },
+  NOT_MOVED: { kind: 'held', count: 2, names: ['T02'] },
   RESCUE_FAILED: { detail: 'The data of every node is damaged. Restore a backup instead.' },
   NOT_OWN_CLUSTER: { runBy: 'inviting-till' },
   NOT_BROUGHT_BACK: { why: 'taken', places: ['Row A, seat 4'] },

@@ -122,6 +122,7 @@ export const ordersText: Catalogue['ordersText'] = {
     'payment-corrected': 'Zahlart korrigiert',
     'tendered-corrected': 'Erhaltenes Bargeld korrigiert',
     reprint: 'Tickets nachgedruckt',
+    'seats-moved': 'Mit der Vorstellung auf einen neuen Plan umgezogen',
     'brought-back': 'Nach Verlust im Cluster zurückgeholt',
   },
   otherStep: 'Geändert',

@@ -1,4 +1,4 @@
-import type { PlacesLeft, TakenPlace } from '../../errors/refusals'
+import type { PlacesLeft, RefusalData, TakenPlace } from '../../errors/refusals'
 import type { Catalogue } from '..'
 import { maintenanceText } from './cluster/maintenance'
 import { commonText, stateWords } from './common'
@@ -49,6 +49,40 @@ const unusableInvitation = {
     'Es hat nicht der Computer geantwortet, der den Code erstellt hat. Er hat keine Daten erhalten.',
     'Erstellen Sie einen neuen Code. Passiert das wieder, hört vielleicht jemand dieses Netzwerk ab.',
   ),
+}
+
+const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
+  const whose = names.length > 5 ? `${names.slice(0, 5).join(', ')} …` : listOf(names)
+  const places = counted(n, 'betroffener Platz', 'betroffene Plätze')
+  return {
+    held: says(
+      `${places} ${isOne(n) ? 'wird' : 'werden'} gerade an ${whose} verkauft.`,
+      'Warten Sie, bis dieser Verkauf beendet ist.',
+    ),
+    'missing-sale': says(
+      `${places} ${isOne(n) ? 'ist' : 'sind'} für einen fehlenden Verkauf zurückgelegt.`,
+      'Ein Admin muss zuerst unter Cluster → Sicherungen darüber entscheiden.',
+    ),
+    standing: says(
+      `In ${whose} ${isOne(n) ? 'ist' : 'sind'} ${counted(n, 'Platz', 'Plätze')} vergeben, mehr als der neue Plan dort hat.`,
+      'Tauschen Sie diese Tickets zuerst um oder erstatten Sie sie, oder geben Sie dem Bereich mehr Plätze.',
+    ),
+    'no-seats': says(
+      `Für ${counted(n, 'Gast', 'Gäste')} ist kein Platz mehr frei: ${whose}.`,
+      'Entsperren Sie Plätze, oder tauschen Sie diese Tickets zuerst um oder erstatten Sie sie.',
+    ),
+    changed: says(
+      'Ein Verkauf oder jemand anderes hat diese Vorstellung inzwischen geändert.',
+      `${unchanged} Prüfen Sie sie noch einmal.`,
+    ),
+    'too-many': says(
+      'Es würden sich zu viele Plätze auf einmal ändern.',
+      `${unchanged} Geben Sie die Änderung in mehreren Fassungen frei, und ziehen Sie nacheinander um.`,
+    ),
+    moving: says('Die Gäste des letzten Umzugs werden noch umgesetzt.', 'Warten Sie einige Sekunden.'),
+    cancelled: says('Diese Vorstellung ist abgesagt.', 'Sie bleibt auf ihrem Plan.'),
+    retired: says('Diese Fassung ist nicht mehr freigegeben.', 'Wählen Sie die freigegebene Fassung.'),
+  }
 }
 
 const notBroughtBack = (places: readonly string[]) => ({
@@ -312,6 +346,7 @@ export const refusalText: Catalogue['refusalText'] = {
     ),
   PLAN_UNFIT: () =>
     says('Dieser Plan kann so nicht freigegeben werden.', 'Die Zeile unter dem Plan sagt, was nicht stimmt.'),
+  NOT_MOVED: obstacle => notMoved(obstacle)[obstacle.kind],
   RESCUE_FAILED: ({ detail }) => says(`Das hat nicht geklappt. ${unchanged}`, detail),
   NOT_OWN_CLUSTER: ({ runBy }) =>
     says(

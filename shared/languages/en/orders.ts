@@ -131,6 +131,7 @@ export const ordersText = {
     'payment-corrected': 'Payment corrected',
     'tendered-corrected': 'Cash received corrected',
     reprint: 'Tickets printed again',
+    'seats-moved': 'Moved with the performance to a new plan',
     'brought-back': 'Recovered after the cluster had lost it',
   } satisfies Record<
     'sold' | 'reserved' | 'invoiced' | Exclude<OrderActionName, 'reservation' | 'invoice-issued'>,

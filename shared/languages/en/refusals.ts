@@ -1,7 +1,7 @@
 import type { ClusterTask } from '../../contract/cluster'
 import type { BasketEnd, PlacesLeft, RefusalCode, RefusalData, TakenPlace } from '../../errors/refusals'
 import { commonText, stateWords } from './common'
-import { count, formatMoney, isOne } from './format'
+import { count, counted, formatMoney, isOne, listOf } from './format'
 
 /** What happened, and what the person in front of the screen can do now. */
 export interface Sentence {
@@ -16,6 +16,37 @@ const reasonNotOnSale = {
   closed: 'is closed for sales',
   'not-yet': 'is not on sale yet',
   ended: 'is no longer on sale',
+}
+
+const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
+  const whose = names.length > 5 ? `${names.slice(0, 5).join(', ')}…` : listOf(names)
+  const places = `${counted(n, 'place')} that would change ${isOne(n) ? 'is' : 'are'}`
+  return {
+    held: { what: `${places} being sold at ${whose}.`, next: 'Wait until that sale has ended.' },
+    'missing-sale': {
+      what: `${places} kept for a missing sale.`,
+      next: 'An admin must first decide about it under Cluster → Backups.',
+    },
+    standing: {
+      what: `${counted(n, 'place')} in ${whose} ${isOne(n) ? 'is' : 'are'} taken, more than the new plan has there.`,
+      next: 'Exchange or refund those tickets first, or give the area more places.',
+    },
+    'no-seats': {
+      what: `No seats are left for ${counted(n, 'guest')}: ${whose}.`,
+      next: 'Unblock seats, or exchange or refund those tickets first.',
+    },
+    changed: {
+      what: 'A sale or another manager has changed this performance meanwhile.',
+      next: 'Nothing was moved. Check it again.',
+    },
+    'too-many': {
+      what: 'Too many places would change at once.',
+      next: 'Nothing was moved. Publish the change in several versions, and move to one after the other.',
+    },
+    moving: { what: 'The guests of the last move are still being seated.', next: 'Wait a few seconds.' },
+    cancelled: { what: 'This performance is cancelled.', next: 'It stays on its plan.' },
+    retired: { what: 'This version is no longer published.', next: 'Choose the published version.' },
+  }
 }
 
 const whyUnusable = {
@@ -326,6 +357,7 @@ export const refusalText: Sentences = {
     what: 'This plan cannot be published as it is.',
     next: 'The line under the plan says what is wrong.',
   }),
+  NOT_MOVED: obstacle => notMoved(obstacle)[obstacle.kind],
 
   RESCUE_FAILED: ({ detail }) => ({
     what: 'This did not work. Nothing was changed.',

@@ -1,3 +1,4 @@
+import { placeNow } from '#shared/domain/moved-tickets'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, withLinesInstead } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
@@ -42,7 +43,11 @@ export function exchangePlan(
   return async (order, numbers) => {
     requireStatus(order, 'sold')
     if (basket.stored.currency !== order.currency) throw new Refusal('ONE_CURRENCY', {})
-    const given = requireKept(order, from)
+    // The performance may have moved to another plan while the card for the difference was charged.
+    const given = requireKept(
+      order,
+      from.map(place => placeNow(order, place)),
+    )
     const taken = basket.stored.lines
     const exchangedBefore = (order.exchanges ?? []).reduce((sum, one) => sum + tickets(one), 0)
     if (exchangedBefore + tickets({ from: given, to: taken }) > exchangedAtMost)
@@ -137,9 +142,10 @@ export function swapPlan(
 
 /** `order` with the place of `theirs` on its line `mine`; what was paid for it stays, and it gets a new paper. */
 function withPlaceOf(order: Order, mine: TicketLine, theirs: TicketLine): Order {
-  const { areaId, slot, areaName, placeLabel } = theirs
+  const { areaId, slot, areaName, placeLabel, seatKind, door, viewNote } = theirs
+  const seat = { areaId, slot, areaName, placeLabel, seatKind, door, viewNote }
   const at = order.lines.findLastIndex(line => isSamePlace(line, mine))
-  const moved = withHigherIssue(order, { ...mine, areaId, slot, areaName, placeLabel })
+  const moved = withHigherIssue(order, { ...mine, ...seat })
   // If the order gave this place back before, the later of its two lines is the valid one.
   const lines = order.lines.some(line => isSamePlace(line, theirs))
     ? [...order.lines.toSpliced(at, 1), moved]

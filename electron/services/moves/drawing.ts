@@ -1,0 +1,21 @@
+import type { MoveDrawing } from '#shared/contract/moves'
+import { stagesAmong } from '#shared/domain/venue'
+import type { Survey } from './survey'
+
+/** The new plan with its taken seats, and the seats of the old plan that vanish. */
+export function drawingOf({ before, after, target, room }: Survey): MoveDrawing {
+  const taken = new Map(after.seating.areas.map(({ areaId }) => [areaId, [] as number[]]))
+  for (const seat of after.seating.seats()) if (!room.isFree(seat)) taken.get(seat.areaId)?.push(seat.slot)
+  const sections = after.seating.areas.map(({ areaId, name, section }) => ({
+    areaId,
+    sectionJson: JSON.stringify({ ...section, name }),
+    taken: taken.get(areaId) ?? [],
+  }))
+  const vanishing = before.seating.areas.flatMap(({ areaId, name, section }) => {
+    const rows = section.rows
+      .map(row => ({ ...row, seats: row.seats.filter(({ slot }) => !after.seating.at({ areaId, slot })) }))
+      .filter(row => row.seats.length > 0)
+    return rows.length > 0 ? [{ areaId, sectionJson: JSON.stringify({ ...section, name, rows }) }] : []
+  })
+  return { sections, vanishing, stages: stagesAmong(target.plan.fixtures) }
+}

@@ -1,0 +1,135 @@
+import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { type Slot, slotKey } from '#shared/hall/move/seating'
+import { ClusterFailure } from '../../cluster/model'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { keyspace, moveOf, type StoredMove, seatLeftFor } from '../../keyspace'
+import { editTries } from '../edit-record'
+import type { TerminalParts } from '../uses'
+import { fitTogether, type OrderMove, orderMoves } from './order-steps'
+import { type Claimed, ownerOf, type Performance, readOwners, readPerformance } from './reading'
+
+/** Completes the moves that had too many orders for one transaction. */
+export interface Finishing {
+  /** Moves the parties that are left, and closes the event's move. @throws Refusal `EDITED_MEANWHILE`, `UPDATE_NEEDED` */
+  finish(eventId: string): Promise<void>
+  /** Goes on with every open move that is this terminal's, or whose terminal is gone. */
+  look(): Promise<void>
+  close(): void
+}
+
+/** How often a terminal looks for open moves; drawn anew each time. */
+const lookEveryMs = { least: 2_000, most: 5_000 }
+
+export function createFinishing(options: TerminalParts): Finishing {
+  const { replica, terminalId, clock, log } = options
+  let closed = false
+  let stop = () => {}
+
+  async function finish(eventId: string): Promise<void> {
+    for (let inVain = 0; !closed; ) {
+      const performance = await readPerformance(options, eventId)
+      const move = moveOf(performance.event)
+      if (!move || move.done) return
+      const hasGoneOn = await goOn(options, performance, move)
+      inVain = hasGoneOn ? 0 : inVain + 1
+      if (inVain >= editTries) throw new Refusal('EDITED_MEANWHILE', { what: performance.event.name })
+    }
+  }
+
+  async function look(): Promise<void> {
+    for (const [eventId, { event }] of replica.state.houses) {
+      const move = event && moveOf(event.value)
+      if (!move || move.done) continue
+      if (move.terminalId !== terminalId && replica.state.presences.has(move.terminalId)) continue
+      await finish(eventId).catch((error: unknown) => {
+        if (!(error instanceof ClusterFailure) && !isRefusal(error)) throw error
+        log.info({ 'event.action': 'move-stopped', err: error }, 'stopped moving guests; will continue')
+      })
+    }
+  }
+
+  const next = () => {
+    const { least, most } = lookEveryMs
+    stop = clock.after(least + Math.random() * (most - least), () => {
+      look()
+        .catch((error: unknown) =>
+          log.error({ 'event.action': 'move-failed', err: error }, 'could not move guests; will try again'),
+        )
+        .finally(() => closed || next())
+    })
+  }
+  next()
+  return {
+    finish,
+    look,
+    close() {
+      closed = true
+      stop()
+    },
+  }
+}
+
+/**
+ * Moves the orders that are left, or closes the move if there are none. What is left follows from the claims alone, so
+ * any terminal can go on, and a ticket that was refunded or swapped meanwhile is taken as it is now.
+ * @returns whether anything was written
+ */
+async function goOn(options: TerminalParts, performance: Performance, move: StoredMove): Promise<boolean> {
+  const { kv, event, claims } = performance
+  const kept = [...claims.values()].filter(({ claim }) => seatLeftFor(claim))
+  const newSeats = new Map(kept.flatMap(block => guestFor(performance, block)))
+  const concerned = [...claims.values()].filter(
+    one => newSeats.has(slotKey(one)) || move.relabelling.includes(one.areaId),
+  )
+  const orders = await readOwners(options, performance, concerned)
+  const by = { username: move.by }
+  const moves = orderMoves(options, by, { eventId: event.eventId, to: performance, newSeats }, orders)
+  if (moves.length > 0) return moveOrders(options, performance, moves)
+  const { operationId } = move
+  const closed = { ...keyspace.event.edit(kv), move: { ...move, done: true, relabelling: [] } }
+  const { succeeded } = await options.book.administer({
+    compare: [unchanged(kv.key, kv.modRevision)],
+    success: [put(kv.key, keyspace.event.encode(closed)), ...kept.map(block => remove(block.kv.key))],
+    entry: { actor: options.terminalId, action: 'event-all-moved', subject: kv.key, detail: { operationId } },
+  })
+  return succeeded
+}
+
+/** The seat that a kept block waits for, unless it was given back. Whoever took it after the move may keep it. */
+function guestFor({ claims }: Performance, block: Claimed): [string, Slot][] {
+  const left = seatLeftFor(block.claim)
+  const old = left && claims.get(slotKey(left))
+  return old && ownerOf(old) && old.kv.createRevision < block.kv.modRevision ? [[slotKey(old), block]] : []
+}
+
+/** Stops at the first transaction that somebody else was faster than. */
+async function moveOrders(
+  { book }: TerminalParts,
+  { kv }: Performance,
+  moves: OrderMove[],
+): Promise<boolean> {
+  let eventRevision = kv.modRevision
+  for (const [first, ...others] of inBatches(moves)) {
+    const batch = [first, ...others]
+    const { succeeded, revision } = await book.administer({
+      compare: [unchanged(kv.key, eventRevision), ...batch.map(({ compare }) => compare)],
+      success: [put(kv.key, kv.value)],
+      entry: first.entry,
+      moreEntries: others.map(({ entry }) => entry),
+      recorded: record => batch.flatMap((one, n) => one.ops(record + n)),
+    })
+    if (!succeeded) break
+    eventRevision = revision
+  }
+  return eventRevision !== kv.modRevision
+}
+
+function inBatches(moves: readonly OrderMove[]): [OrderMove, ...OrderMove[]][] {
+  const batches: [OrderMove, ...OrderMove[]][] = []
+  for (const move of moves) {
+    const last = batches.at(-1)
+    if (last && fitTogether([...last, move])) last.push(move)
+    else batches.push([move])
+  }
+  return batches
+}

@@ -1,0 +1,60 @@
+import type { BuyerName } from '#shared/contract/find-orders'
+import type { MovedGuests, TicketOwner } from '#shared/contract/moves'
+import { movesOf, namedPlaceOf, seatOnPaper } from '#shared/domain/moved-tickets'
+import type { Order } from '#shared/domain/order'
+import { keptLines, nameOn } from '#shared/domain/order-rules'
+import { hasValidTickets } from '#shared/domain/order-states'
+import { moveOf } from '../../keyspace'
+import { type Performance, type Reading, readOwners } from './reading'
+
+/** Looks up buyers. Another service provides this when the terminal is wired. */
+export interface Buyers {
+  named(usernames: Iterable<string>): Promise<Map<string, BuyerName>>
+}
+
+/** Returns a function that says whose each of these orders is. */
+export async function ownersOf(
+  buyers: Buyers,
+  orders: readonly Order[],
+): Promise<(order: Order) => TicketOwner> {
+  const known = await buyers.named(orders.flatMap(({ buyer }) => buyer ?? []))
+  return order => {
+    const { orderId, number, status } = order
+    const buyer = known.get(order.buyer ?? '')
+    const name = buyer?.name ?? nameOn(order)
+    return { orderId, number, status, name, phone: order.customerPhone ?? buyer?.phone }
+  }
+}
+
+/** Everybody who has a ticket for the performance that a move changed, by the number of their order. */
+export async function movedGuests(
+  options: Reading & { buyers: Buyers },
+  performance: Performance,
+): Promise<MovedGuests[]> {
+  const { event, claims } = performance
+  if (!moveOf(event)?.hasGuests) return []
+  const read = await readOwners(options, performance, claims.values())
+  const orders = read.map(({ order }) => order).filter(order => order.moves)
+  const ownerOf = await ownersOf(options.buyers, orders)
+  return orders
+    .sort((a, b) => (a.number < b.number ? -1 : 1))
+    .flatMap(order => {
+      const tickets = movedTickets(order, event.eventId)
+      const last = order.moves?.findLast(({ eventId }) => eventId === event.eventId)
+      // A ticket that is printed on its own ends the need for this id, so the id also counts what is left.
+      const printId = `${last?.operationId}.${tickets.filter(({ isOwed }) => isOwed).length}`
+      return tickets.length > 0 ? [{ owner: ownerOf(order), printId, tickets }] : []
+    })
+}
+
+/** Leaves out a ticket that was moved back to where its paper says. */
+function movedTickets(order: Order, eventId: string): MovedGuests['tickets'] {
+  return keptLines(order).flatMap(line => {
+    const moves = line.eventId === eventId ? movesOf(order, line) : []
+    const onPaper = seatOnPaper(order, line)
+    const last = moves.at(-1)
+    if (!last || (!onPaper && last.issue === (line.issue ?? 1))) return []
+    const from = onPaper ?? (hasValidTickets(order) ? last : (moves[0] ?? last)).from
+    return [{ from, to: namedPlaceOf(line), isOwed: onPaper !== undefined }]
+  })
+}

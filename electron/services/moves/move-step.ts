@@ -1,0 +1,140 @@
+import { isDeepStrictEqual } from 'node:util'
+import { Refusal } from '#shared/errors/refusals'
+import { obstacleOf } from '#shared/hall/move/obstacles'
+import { type HouseSeat, type Slot, slotKey, slotOf } from '#shared/hall/move/seating'
+import type { Compare, Op } from '../../cluster/model'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { claimKey, keyspace, moveOf, prefixEnd, type StoredMove } from '../../keyspace'
+import type { Actor, AdministrativeStep } from '../book'
+import { heldBack } from '../seated-area'
+import type { Uses } from '../uses'
+import { fitTogether, orderMoves, weightOf } from './order-steps'
+import { ownerOf, type ReadOrder } from './reading'
+import type { Survey } from './survey'
+import { noNewClaims } from './untouched'
+
+/** A guest leaves the seat `from` for `to`. */
+export interface NewSeat {
+  from: Slot
+  to: HouseSeat
+}
+
+/**
+ * The transaction that puts a performance on its new plan. It moves the orders too, if they fit. Otherwise it keeps
+ * their new seats for them, and leaves the move open.
+ * @throws Refusal `NOT_MOVED` if it is too large even so; `UPDATE_NEEDED`
+ */
+export function moveStep(
+  options: Uses<'terminalId' | 'clock'>,
+  by: Actor,
+  move: { operationId: string; survey: Survey; orders: readonly ReadOrder[]; newSeats: readonly NewSeat[] },
+): AdministrativeStep {
+  const { operationId, survey, orders, newSeats } = move
+  const { before, after, target, concerned, fateOf } = survey
+  const event = keyspace.event.edit(before.kv)
+  const { eventId } = event
+  const seats = new Map(newSeats.map(({ from, to }) => [slotKey(from), to]))
+  const moves = orderMoves(options, by, { eventId, to: after, newSeats: seats }, orders)
+  const relabelled = concerned.filter(one => ownerOf(one) && fateOf(one) === 'relabelled')
+  const newKeys = new Set(newSeats.map(({ to }) => claimKey({ eventId, ...slotOf(to) })))
+  const house = houseWrites(by, survey).filter(op => !('key' in op && newKeys.has(op.key)))
+
+  const stepWith = (
+    done: boolean,
+    success: readonly Op[],
+    compare: readonly Compare[],
+  ): AdministrativeStep => {
+    const { hallId, layoutId, version } = target.plan
+    const stored: StoredMove = {
+      operationId,
+      terminalId: options.terminalId,
+      by: by.username,
+      done,
+      relabelling: done ? [] : [...new Set(relabelled.map(({ areaId }) => areaId))],
+      hasGuests: moves.length > 0 || (moveOf(event)?.hasGuests ?? false),
+    }
+    const moved = keyspace.event.encode({ ...event, plan: { hallId, layoutId, version }, move: stored })
+    const detail = {
+      operationId,
+      plan: target.kv.key,
+      displaced: newSeats.length,
+      relabelled: relabelled.length,
+    }
+    return {
+      operationId,
+      compare: [...asSurveyed(survey, newSeats), ...compare],
+      success: [put(before.kv.key, moved), ...success],
+      entry: { actor: by.username, subject: before.kv.key, action: 'event-moved', detail },
+    }
+  }
+
+  if (fitTogether(moves, weightOf(house))) {
+    const compares = moves.map(({ compare }) => compare)
+    return {
+      ...stepWith(true, house, compares),
+      moreEntries: moves.map(({ entry }) => entry),
+      recorded: record => moves.flatMap((one, n) => one.ops(record + 1 + n)),
+    }
+  }
+  const success = [...house, ...newSeats.map(seat => keep(by, eventId, seat))]
+  if (!fitTogether([], weightOf(success)) || !moves.every(one => fitTogether([one])))
+    throw new Refusal('NOT_MOVED', obstacleOf('too-many', newSeats.length + relabelled.length))
+  return stepWith(false, success, [])
+}
+
+/** The block is of the kind `withdrawn`, which no release lets a cashier lift. */
+function keep(by: Actor, eventId: string, { from, to }: NewSeat): Op {
+  const block = { state: 'block', kind: 'withdrawn', reason: '', by: by.username } as const
+  return put(
+    claimKey({ eventId, ...slotOf(to) }),
+    keyspace.claim.encode({ ...block, keptInsteadOf: slotOf(from) }),
+  )
+}
+
+/**
+ * Writes the areas and the blocks. Every ticket type is written again, so that a hold that was chosen on the old plan
+ * fails; a block compares its area. A standing area that goes takes its ticket types with it.
+ */
+function houseWrites(by: Actor, { before, after, target, standing, lifted, held }: Survey): Op[] {
+  const { eventId } = before.event
+  const areaKey = (areaId: string) => keyspace.area.key(eventId, areaId)
+  const isHeld = new Set(held.map(slotKey))
+  return [
+    ...[...before.areas.keys()].filter(areaId => !after.areas.has(areaId)).map(id => remove(areaKey(id))),
+    ...[...after.areas.values()].map(area => put(areaKey(area.areaId), keyspace.area.encode(area))),
+    ...before.ticketTypes.map(kv => {
+      const { sells } = keyspace.ticketType.read(kv)
+      return sells.by === 'area' && !after.areas.has(sells.areaId) ? remove(kv.key) : put(kv.key, kv.value)
+    }),
+    ...standing.ops,
+    ...lifted.map(({ kv }) => remove(kv.key)),
+    ...target.sections.flatMap(section =>
+      heldBack(by, eventId, section, slot => !isHeld.has(slotKey({ areaId: section.areaId ?? '', slot }))),
+    ),
+  ]
+}
+
+/** Compares the event with its areas and ticket types, the plan, and the claims that the survey relies on. */
+function asSurveyed(survey: Survey, newSeats: readonly NewSeat[]): Compare[] {
+  const { before, after, target, fateOf, lifted, held } = survey
+  const { revision, kv, event } = before
+  const nothingNewUnder = (key: string): Compare => {
+    return { key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: revision + 1 }
+  }
+  const changing = [...before.seating.seats()].filter(
+    seat => fateOf(seat) !== 'stays' || !isDeepStrictEqual(seat.sameSpot, after.seating.at(seat)?.sameSpot),
+  )
+  const taken = [...held, ...newSeats.map(({ to }) => to)].flatMap(seat => [seat, ...seat.sameSpot])
+  const standingAreas = [...before.areas.values()].flatMap(area => {
+    const { kind, areaId } = area
+    const isSame = isDeepStrictEqual(area, after.areas.get(areaId)) && fateOf({ areaId, slot: 0 }) === 'stays'
+    return kind === 'general-admission' && !isSame ? [areaId] : []
+  })
+  return [
+    unchanged(kv.key, kv.modRevision),
+    unchanged(target.kv.key, target.kv.modRevision),
+    nothingNewUnder(keyspace.area.prefix(event.eventId)),
+    nothingNewUnder(keyspace.ticketType.prefix(event.eventId)),
+    ...noNewClaims({ eventId: event.eventId, revision }, [...changing, ...lifted, ...taken], standingAreas),
+  ]
+}

@@ -1,0 +1,97 @@
+import { newId } from '#shared/domain/ids'
+import { type Reseating, saySame, withSeatsMoved } from '#shared/domain/moved-tickets'
+import { keptLines } from '#shared/domain/order-rules'
+import { type Slot, slotKey, slotOf } from '#shared/hall/move/seating'
+import type { Compare, Op } from '../../cluster/model'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { claimsOf, keyspace } from '../../keyspace'
+import type { Actor, Entry } from '../book'
+import { instantOf } from '../clock'
+import type { Uses } from '../uses'
+import type { Arrangement, ReadOrder } from './reading'
+import { wordsAt } from './survey'
+
+/** The part of a transaction that moves one order's tickets. It compares the order, so it never undoes a refund. */
+export interface OrderMove {
+  compare: Compare
+  entry: Entry
+  /** @param record the number of the audit record that `entry` becomes */
+  ops(record: number): Op[]
+  weight: Weight
+}
+
+/** How much of a transaction some writes take. */
+export interface Weight {
+  ops: number
+  bytes: number
+}
+
+/** What etcd adds to each write, with the namespace; and the size of an audit record. */
+const bytesBeside = { op: 50, record: 700 }
+
+export function weightOf(ops: readonly Op[]): Weight {
+  const bytesOf = (op: Op) =>
+    ('key' in op ? op.key.length : 0) + (op.op === 'put' ? Buffer.byteLength(op.value) : 0)
+  return { ops: ops.length, bytes: ops.reduce((sum, op) => sum + bytesOf(op) + bytesBeside.op, 0) }
+}
+
+/** etcd takes 1.5 MiB and 128 compares. The more compares a transaction has, the fewer writes it can nest. */
+const atMost = { bytes: 1_300_000, orders: 80, opsBesideOrders: 2_400, opsAlone: 4_050 }
+
+/** Whether one transaction carries these moves and `beside` them some other writes. */
+export function fitTogether(moves: readonly OrderMove[], beside: Weight = { ops: 0, bytes: 0 }): boolean {
+  const sum = (of: keyof Weight) => moves.reduce((total, { weight }) => total + weight[of], beside[of])
+  const ops = moves.length > 1 ? atMost.opsBesideOrders : atMost.opsAlone
+  return moves.length <= atMost.orders && sum('ops') <= ops && sum('bytes') <= atMost.bytes
+}
+
+/**
+ * Plans the step for each order whose tickets get other seats, or say something that is no longer true.
+ * @param newSeats the new seat of each guest who leaves theirs, by the old seat's `slotKey`
+ * @throws Refusal `UPDATE_NEEDED`
+ */
+export function orderMoves(
+  { terminalId, clock }: Uses<'terminalId' | 'clock'>,
+  by: Actor,
+  move: { eventId: string; to: Arrangement; newSeats: ReadonlyMap<string, Slot> },
+  orders: readonly ReadOrder[],
+): OrderMove[] {
+  const { eventId, to, newSeats } = move
+  return orders.flatMap(({ kv, order }) => {
+    const changes = keptLines(order).flatMap((line): Reseating[] => {
+      if (line.eventId !== eventId) return []
+      const newSeat = newSeats.get(slotKey(line))
+      const words = wordsAt(to, newSeat ?? line)
+      if (!words || (!newSeat && saySame(line, words))) return []
+      return [{ from: line, to: { ...slotOf(newSeat ?? line), ...words } }]
+    })
+    if (changes.length === 0) return []
+    // Refuses an order that a later release wrote.
+    keyspace.order.edit(kv)
+    const operationId = newId()
+    const action = 'seats-moved'
+    const step = { operationId, action, at: instantOf(clock), by: by.username, terminalId }
+    const moved = withSeatsMoved(order, operationId, changes)
+    const claims = claimWrites(claimsOf(order), claimsOf(moved))
+    const ops = (record: number) => {
+      const steps = [...(order.steps ?? []), { ...step, record }]
+      const operations = [...order.operations, operationId]
+      return [put(kv.key, keyspace.order.encode({ ...moved, operations, steps })), ...claims]
+    }
+    const detail = { number: order.number, operationId, eventId, tickets: changes.length }
+    const written = weightOf(ops(1))
+    return {
+      compare: unchanged(kv.key, kv.modRevision),
+      entry: { actor: by.username, subject: kv.key, action, detail },
+      ops,
+      weight: { ops: written.ops + 1, bytes: written.bytes + bytesBeside.record },
+    }
+  })
+}
+
+function claimWrites(before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): Op[] {
+  return [
+    ...[...after].flatMap(([key, text]) => (before.has(key) ? [] : [put(key, text)])),
+    ...[...before.keys()].flatMap(key => (after.has(key) ? [] : [remove(key)])),
+  ]
+}

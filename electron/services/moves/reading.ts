@@ -1,0 +1,132 @@
+import type { Area, Event, PlanVersionId } from '#shared/domain/event'
+import type { Order } from '#shared/domain/order'
+import type { Section } from '#shared/domain/venue'
+import type { PlanVersion } from '#shared/hall/halls'
+import { type Seating, type Slot, seatingOf, slotKey } from '#shared/hall/move/seating'
+import type { Connection, KeyValue } from '../../cluster/model'
+import { type Claim, keyspace, planKey } from '../../keyspace'
+import { planOf, type ReplicaState, sectionOf, venueOf } from '../../replica'
+import { found } from '../edit-record'
+import type { Uses } from '../uses'
+
+export type Reading = Uses<'connection' | 'replica'>
+
+/** A taken place. `claim` is undefined if it cannot be read. */
+export interface Claimed extends Slot {
+  kv: KeyValue
+  claim: Claim | undefined
+}
+
+/** The areas of a performance on one plan. */
+export interface Arrangement {
+  plan: PlanVersion | undefined
+  areas: ReadonlyMap<string, Area>
+  seating: Seating
+}
+
+/** A performance as the cluster had it at `revision`. */
+export interface Performance extends Arrangement {
+  revision: number
+  kv: KeyValue
+  event: Event
+  ticketTypes: readonly KeyValue[]
+  /** By `slotKey`. */
+  claims: ReadonlyMap<string, Claimed>
+}
+
+/** The version that a performance moves to. */
+export interface Target {
+  kv: KeyValue
+  plan: PlanVersion
+  sections: readonly Section[]
+}
+
+export interface ReadOrder {
+  kv: KeyValue
+  order: Order
+}
+
+/** How many orders are asked for at a time. */
+const ordersAtOnce = 100
+
+/** @throws Refusal `NOT_FOUND`, `UNREADABLE` */
+export async function readPerformance(
+  { connection, replica }: Reading,
+  eventId: string,
+): Promise<Performance> {
+  const key = keyspace.event.key(eventId)
+  const { kvs, revision } = await connection.range(key, `${key}\0`)
+  const kv = found(kvs[0], 'event', eventId)
+  const event = keyspace.event.read(kv)
+  const under = (kind: { prefix(eventId: string): string }) => all(connection, kind.prefix(eventId), revision)
+  const [areaKvs, ticketTypes, claimKvs] = await Promise.all([
+    under(keyspace.area),
+    under(keyspace.ticketType),
+    under(keyspace.claim),
+  ])
+  // Sections and published plans never change, so those of the replica will do once it has them.
+  await replica.reached(Math.max(kv.modRevision, ...areaKvs.map(area => area.modRevision)))
+  const areas = areaKvs.map(area => keyspace.area.read(area))
+  const claims = new Map(claimKvs.map(claimedAt).map(claimed => [slotKey(claimed), claimed]))
+  const arrangement = arrangementOf(replica.state, planOf(replica.state, event), areas)
+  return { ...arrangement, revision, kv, event, ticketTypes, claims }
+}
+
+export function arrangementOf(
+  state: ReplicaState,
+  plan: PlanVersion | undefined,
+  areas: Area[],
+): Arrangement {
+  const seated = areas.flatMap(area => {
+    if (area.kind !== 'seated') return []
+    return [{ ...area, section: found(sectionOf(state, area), 'section', area.sectionId) }]
+  })
+  return { plan, areas: new Map(areas.map(area => [area.areaId, area])), seating: seatingOf(seated) }
+}
+
+/** @throws Refusal `NOT_FOUND`, `UNREADABLE` */
+export async function readTarget({ connection, replica }: Reading, id: PlanVersionId): Promise<Target> {
+  const kv = found(await connection.get(planKey(id)), 'plan', id.layoutId)
+  const plan = keyspace.plan.read(kv)
+  await replica.reached(kv.modRevision)
+  const { venueId } = found(venueOf(replica.state), 'venue', 'house')
+  const sections = plan.sections.map(
+    ({ sectionId }) =>
+      found(replica.state.sections.get(keyspace.section.key(venueId, sectionId)), 'section', sectionId).value,
+  )
+  return { kv, plan, sections }
+}
+
+/** The orders that own these claims, as they were at the performance's revision. @throws Refusal `UNREADABLE` */
+export async function readOwners(
+  { connection }: Reading,
+  { revision }: Performance,
+  claims: Iterable<Claimed>,
+): Promise<ReadOrder[]> {
+  const keys = [...new Set([...claims].flatMap(one => ownerOf(one) ?? []))].map(id => keyspace.order.key(id))
+  const orders: ReadOrder[] = []
+  for (let from = 0; from < keys.length; from += ordersAtOnce) {
+    const asked = keys.slice(from, from + ordersAtOnce).map(key => connection.get(key, { revision }))
+    for (const kv of await Promise.all(asked)) {
+      const order = kv && keyspace.order.read(kv)
+      if (kv && order && order.status !== 'abandoned') orders.push({ kv, order })
+    }
+  }
+  return orders
+}
+
+/** The id of the order that has a place. */
+export const ownerOf = ({ claim }: Claimed): string | undefined =>
+  claim?.state === 'sale' || claim?.state === 'reservation' ? claim.orderId : undefined
+
+function claimedAt(kv: KeyValue): Claimed {
+  const [, areaId = '', slot] = keyspace.claim.parts(kv.key) ?? []
+  const decoded = keyspace.claim.decode(kv.value)
+  return { areaId, slot: Number(slot), kv, claim: decoded.ok ? decoded.value : undefined }
+}
+
+async function all(connection: Connection, prefix: string, revision: number): Promise<KeyValue[]> {
+  const kvs: KeyValue[] = []
+  for await (const page of connection.pages(prefix, { revision })) kvs.push(...page.kvs)
+  return kvs
+}

@@ -1,0 +1,77 @@
+import type { MoveChoices, MovePreview } from '#shared/contract/moves'
+import type { NamedPlace, Order } from '#shared/domain/order'
+import { keptLines } from '#shared/domain/order-rules'
+import { obstacleOf } from '#shared/hall/move/obstacles'
+import { type Party, partiesOf } from '#shared/hall/move/parties'
+import { type Choices, confirmed, proposalsFor } from '#shared/hall/move/proposals'
+import { type HouseSeat, slotKey, slotOf, ticketWords } from '#shared/hall/move/seating'
+import { effectsOf } from './effects'
+import { type Buyers, ownersOf } from './guests'
+import type { NewSeat } from './move-step'
+import type { ReadOrder } from './reading'
+import type { Survey } from './survey'
+
+/** What a manager sees before a move: its effects, and the proposals for each party, in the order of their seats. */
+export async function previewOf(
+  buyers: Buyers,
+  survey: Survey,
+  read: readonly ReadOrder[],
+  choices: MoveChoices,
+): Promise<MovePreview> {
+  const orders = read.map(({ order }) => order).filter(order => partiesIn(survey, order).length > 0)
+  const ownerOf = await ownersOf(buyers, orders)
+  const owners = new Map(orders.map(order => [order.orderId, ownerOf(order)]))
+  const all = orders.flatMap(order => partiesIn(survey, order))
+  const parties = proposalsFor(all, survey.room, byParty(choices)).flatMap(({ party, proposals, chosen }) => {
+    const owner = owners.get(party.orderId)
+    if (!owner) return []
+    return {
+      partyId: party.partyId,
+      owner,
+      seats: party.seats.map(named),
+      proposals: proposals.map(({ seats, isEqual, isTogether }) => ({
+        seats: seats.map(named),
+        isEqual,
+        isTogether,
+      })),
+      chosen: chosen ? proposals.indexOf(chosen) : 0,
+    }
+  })
+  const effects = effectsOf(survey)
+  const left = parties.filter(({ proposals }) => proposals.length === 0)
+  const numbers = left.map(({ owner }) => owner.number)
+  if (left.length > 0)
+    effects.obstacles.push(obstacleOf('no-seats', left.flatMap(one => one.seats).length, numbers))
+  return { ...effects, parties }
+}
+
+/** The seats that the manager chose; undefined unless there is a choice for every party, and all are still free. */
+export function chosenSeats(survey: Survey, read: readonly ReadOrder[], choices: MoveChoices) {
+  const parties = read.flatMap(({ order }) => partiesIn(survey, order))
+  const chosen = confirmed(parties, survey.room, byParty(choices))
+  if (!chosen) return undefined
+  return [...chosen].flatMap(([party, { seats }]) =>
+    party.seats.flatMap((from, n): NewSeat[] => {
+      const to = seats[n]
+      return to && slotKey(to) !== slotKey(from) ? [{ from, to }] : []
+    }),
+  )
+}
+
+function partiesIn({ before, after, fateOf }: Survey, order: Order): Party[] {
+  const isHere = ({ eventId }: { eventId: string }) => eventId === before.event.eventId
+  const kept = keptLines(order).filter(isHere)
+  const seats = kept.flatMap(line => before.seating.at(line) ?? [])
+  const everyLine = [...order.lines, ...(order.exchanges ?? []).flatMap(({ from }) => from)]
+  const had = new Set(everyLine.filter(isHere).map(slotKey))
+  return partiesOf({ orderId: order.orderId, seats, had }, seat =>
+    fateOf(seat) === 'displaced' ? undefined : after.seating.at(seat),
+  )
+}
+
+const byParty = (choices: MoveChoices): Choices => new Map(choices.map(one => [one.partyId, one.seats]))
+
+function named(seat: HouseSeat): NamedPlace {
+  const { areaName, placeLabel, door } = ticketWords(seat)
+  return { ...slotOf(seat), areaName, placeLabel, door }
+}

@@ -1,0 +1,96 @@
+import type { MoveEffects } from '#shared/contract/moves'
+import { type Area, placeCount } from '#shared/domain/event'
+import { type Obstacle, obstacleOf } from '#shared/hall/move/obstacles'
+import { slotKey } from '#shared/hall/move/seating'
+import type { StandingArea } from '#shared/hall/plan'
+import type { Op } from '../../cluster/model'
+import { put, remove } from '../../cluster/txn'
+import { claimKey, keyspace } from '../../keyspace'
+import type { Actor } from '../book'
+import type { Claimed, Performance, Target } from './reading'
+
+type Standing = Area & { kind: 'general-admission' }
+
+/** Plans how a standing area gets `wanted` places; undefined if more are claimed. The events' service provides it. */
+export type PlanCapacity = (
+  area: { capacity: number; withdrawn: readonly number[] },
+  wanted: number,
+  isClaimed: (slot: number) => boolean,
+) => { capacity: number; withdraw: number[]; restore: number[] } | undefined
+
+/** What a move makes of a performance's standing areas. `ops` writes their blocks. */
+export interface StandingChange {
+  areas: Standing[]
+  ops: Op[]
+  effects: MoveEffects['standing']
+  obstacles: Obstacle[]
+}
+
+/**
+ * A standing area follows the plan only where the two plans differ. So an area that a manager added, resized or renamed
+ * for this performance stays as it is.
+ */
+export function standingChange(
+  by: Actor,
+  performance: Performance,
+  { plan }: Target,
+  planCapacity: PlanCapacity,
+): StandingChange {
+  const { eventId } = performance.event
+  const change: StandingChange = { areas: [], ops: [], effects: [], obstacles: [] }
+  const claimsIn = ({ areaId }: Standing) =>
+    [...performance.claims.values()].filter(one => one.areaId === areaId)
+
+  function resized(area: Standing, wanted: number): Standing {
+    const isClaimed = (slot: number) => performance.claims.has(slotKey({ areaId: area.areaId, slot }))
+    const before = (area.withdrawn ?? []).filter(isClaimed)
+    const planned = planCapacity({ capacity: area.capacity, withdrawn: before }, wanted, isClaimed)
+    change.effects.push({ name: area.name, from: placeCount(area), to: wanted })
+    if (!planned) {
+      change.obstacles.push(obstacleOf('standing', claimsIn(area).length - before.length, [area.name]))
+      return area
+    }
+    const { capacity, withdraw, restore } = planned
+    const keyOf = (slot: number) => claimKey({ eventId, areaId: area.areaId, slot })
+    const reason = `${area.name} was made smaller`
+    const block = keyspace.claim.encode({ state: 'block', kind: 'withdrawn', by: by.username, reason })
+    change.ops.push(
+      ...withdraw.map(slot => put(keyOf(slot), block)),
+      ...restore.map(slot => remove(keyOf(slot))),
+    )
+    const withdrawn = [...before.filter(slot => !restore.includes(slot)), ...withdraw].sort((a, b) => a - b)
+    return { ...area, capacity, withdrawn }
+  }
+
+  function drop(area: Standing): void {
+    const claims = claimsIn(area)
+    const taken = claims.filter(one => !isPlainBlock(one)).length
+    if (taken > 0) change.obstacles.push(obstacleOf('standing', taken, [area.name]))
+    change.ops.push(...claims.map(({ kv }) => remove(kv.key)))
+    change.effects.push({ name: area.name, from: placeCount(area), to: 0 })
+  }
+
+  for (const area of performance.areas.values()) {
+    if (area.kind !== 'general-admission') continue
+    const [old, next] = [drawnAs(area, performance.plan), drawnAs(area, plan)]
+    if (next) {
+      const named = { ...area, name: old?.name === next.name ? area.name : next.name }
+      const staysAsLarge = old?.capacity === next.capacity || placeCount(area) === next.capacity
+      change.areas.push(staysAsLarge ? named : resized(named, next.capacity))
+    } else if (old) drop(area)
+    else change.areas.push(area)
+  }
+  for (const { areaId, name, capacity } of plan.standing) {
+    if (performance.areas.has(areaId) || drawnAs({ areaId }, performance.plan)) continue
+    change.areas.push({ kind: 'general-admission', eventId, areaId, name, capacity })
+    change.effects.push({ name, from: 0, to: capacity })
+  }
+  return change
+}
+
+/** A standing area as a plan has it. */
+export const drawnAs = ({ areaId }: { areaId: string }, plan: { standing: StandingArea[] } | undefined) =>
+  plan?.standing.find(one => one.areaId === areaId)
+
+/** Whether a claim is a block that is kept for nobody. */
+export const isPlainBlock = ({ claim }: Claimed): boolean => claim?.state === 'block' && !claim.lostSale

@@ -1,0 +1,102 @@
+import type { Area } from '#shared/domain/event'
+import { saySame } from '#shared/domain/moved-tickets'
+import { areaIdOf } from '#shared/domain/venue'
+import type { Room } from '#shared/hall/move/proposals'
+import { type HouseSeat, isWheelchair, type Slot, slotKey, ticketWords } from '#shared/hall/move/seating'
+import type { ReplicaState } from '../../replica'
+import type { Actor } from '../book'
+import { seatedArea } from '../seated-area'
+import { type Arrangement, arrangementOf, type Claimed, type Performance, type Target } from './reading'
+import { drawnAs, isPlainBlock, type PlanCapacity, type StandingChange, standingChange } from './standing'
+
+/** What becomes of a place: it stays as it is, it stays under other words, or whoever has it must leave it. */
+export type Fate = 'stays' | 'relabelled' | 'displaced'
+
+/** What moving a performance would do to its places. It says nothing yet about where guests go. */
+export interface Survey {
+  before: Performance
+  after: Arrangement
+  target: Target
+  standing: StandingChange
+  fateOf(place: Slot): Fate
+  /** The claims of baskets, orders and lost sales whose places do not stay as they are. */
+  concerned: Claimed[]
+  /** The blocks on seats that the move lifts, and the seats that it blocks. */
+  lifted: Claimed[]
+  held: HouseSeat[]
+  room: Room
+}
+
+/** What a ticket for a place says; undefined if there is no such place. */
+export function wordsAt({ areas, seating, plan }: Arrangement, place: Slot) {
+  const area = areas.get(place.areaId)
+  if (area?.kind === 'general-admission')
+    return { areaName: area.name, placeLabel: area.name, door: drawnAs(area, plan)?.door }
+  const seat = seating.at(place)
+  return seat && ticketWords(seat)
+}
+
+export function surveyOf(
+  { state, by, planCapacity }: { state: ReplicaState; by: Actor; planCapacity: PlanCapacity },
+  before: Performance,
+  target: Target,
+): Survey {
+  const standing = standingChange(by, before, target, planCapacity)
+  const after = arrangementOf(state, target.plan, [...standing.areas, ...seatedAreas(before, target)])
+  const claimAt = (place: Slot) => before.claims.get(slotKey(place))
+
+  /** Whether somebody has this place and can keep it. */
+  function isInUse(place: Slot): boolean {
+    const claimed = claimAt(place)
+    return claimed !== undefined && !isPlainBlock(claimed) && fateOf(place) !== 'displaced'
+  }
+
+  function fateOf(place: Slot): Fate {
+    const [old, next] = [wordsAt(before, place), wordsAt(after, place)]
+    if (!old) return 'stays'
+    if (!next) return 'displaced'
+    const [oldSeat, seat] = [before.seating.at(place), after.seating.at(place)]
+    if (oldSeat && seat && isWheelchair(oldSeat) !== isWheelchair(seat)) return 'displaced'
+    // Wheelchair places are scarce. Where one comes to stand on a seat that is taken too, the other guest moves.
+    if (seat && !isWheelchair(seat) && seat.sameSpot.some(isInUse)) return 'displaced'
+    return saySame(old, next) ? 'stays' : 'relabelled'
+  }
+
+  function isLifted(claimed: Claimed): boolean {
+    const [old, seat] = [before.seating.at(claimed), after.seating.at(claimed)]
+    if (!old || claimed.claim?.state !== 'block' || !isPlainBlock(claimed)) return false
+    const isFromPlan = claimed.claim.kind === old.seat.heldFor && claimed.claim.operationId === undefined
+    return !seat || (isFromPlan && !seat.seat.heldFor) || seat.sameSpot.some(isInUse)
+  }
+
+  const claims = [...before.claims.values()]
+  const lifted = claims.filter(isLifted)
+  const freed = new Set(lifted)
+  const isUnclaimed = (place: Slot) => {
+    const claimed = claimAt(place)
+    return !claimed || freed.has(claimed)
+  }
+  const held = [...after.seating.seats()].filter(
+    seat =>
+      seat.seat.heldFor &&
+      !before.seating.at(seat)?.seat.heldFor &&
+      !claimAt(seat) &&
+      !seat.sameSpot.some(isInUse),
+  )
+  const heldKeys = new Set(held.map(slotKey))
+  const isOpen = (place: Slot) => isUnclaimed(place) && !heldKeys.has(slotKey(place))
+  const free = new Set([...after.seating.seats()].filter(seat => isOpen(seat) && seat.sameSpot.every(isOpen)))
+  const concerned = claims.filter(one => !isPlainBlock(one) && fateOf(one) !== 'stays')
+  const room: Room = { seating: after.seating, isFree: seat => free.has(seat) }
+  return { before, after, target, standing, fateOf, concerned, lifted, held, room }
+}
+
+/** An area that a manager renamed for this performance keeps its name, unless the plan renames it too. */
+function seatedAreas({ event, seating }: Performance, { sections }: Target): Area[] {
+  const old = new Map(seating.areas.map(area => [area.areaId, area]))
+  return sections.map(section => {
+    const known = old.get(areaIdOf(section))
+    const area = seatedArea(event.eventId, section)
+    return known?.section.name === section.name ? { ...area, name: known.name } : area
+  })
+}

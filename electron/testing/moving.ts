@@ -1,0 +1,36 @@
+import type { MoveChoices, MovePreview } from '#shared/contract/moves'
+import type { PlanVersionId } from '#shared/domain/event'
+import { newId } from '#shared/domain/ids'
+import type { HallPlan } from '#shared/hall/plan'
+import { adultPrice, frontTicket, newPerformance, seatOf } from './performances'
+import { cash, type TestTerminal } from './terminal'
+
+/** Puts a performance on sale on a published grid, with `frontTicket` and a ticket type for each standing area. */
+export async function putOnSale(
+  { events, seller }: Pick<TestTerminal, 'events' | 'seller'>,
+  eventId: string,
+  plan: PlanVersionId,
+  standing: HallPlan['standing'] = [],
+): Promise<void> {
+  const forStanding = standing.map(({ areaId, name }) => ({
+    ...frontTicket(),
+    type: areaId,
+    name,
+    sells: { by: 'area' as const, areaId },
+  }))
+  await events.create(seller, newPerformance(eventId, { plan, ticketTypes: [frontTicket(), ...forStanding] }))
+}
+
+/** What `sellAtOnce` takes to sell these seats of such a performance for cash. */
+export function saleOf(eventId: string, slots: readonly number[]) {
+  const expectedMinor = slots.length * adultPrice.priceMinor
+  const wanted = slots.flatMap(slot => seatOf(eventId, slot))
+  return { orderId: newId(), wanted, expectedMinor, payments: cash(expectedMinor) }
+}
+
+/** Accepts the chosen proposal of every party. */
+export const asProposed = ({ parties }: Pick<MovePreview, 'parties'>): MoveChoices =>
+  parties.map(({ partyId, proposals, chosen }) => ({
+    partyId,
+    seats: (proposals[chosen]?.seats ?? []).map(({ areaId, slot }) => ({ areaId, slot })),
+  }))

@@ -1,0 +1,130 @@
+import { nearestRow, nearestSeats, type Proposal, proposalOf, type Search } from './nearest'
+import { inSeatingOrder, type Party } from './parties'
+import { type HouseSeat, isWheelchair, type Seating, type Slot, slotKey } from './seating'
+import { leastDistance, middleOf, type Stretch, stretchesIn } from './stretches'
+
+/** How many proposals a party gets. */
+const proposalsAtMost = 3
+
+/** The new plan, and which of its seats nobody has. */
+export interface Room {
+  seating: Seating
+  isFree(seat: HouseSeat): boolean
+}
+
+/** The seats that a manager has chosen, by `partyId`. */
+export type Choices = ReadonlyMap<string, readonly Slot[]>
+
+/** A party's proposals, the best first. Without `chosen`, the house has no seats left for the party. */
+export interface Proposals {
+  party: Party
+  proposals: Proposal[]
+  chosen: Proposal | undefined
+}
+
+/** Equal seats together are best. Then come equal seats apart, other seats together, and other seats apart. */
+const rankOf = ({ isEqual, isTogether }: Proposal) => (isEqual ? 0 : 2) + (isTogether ? 0 : 1)
+const byMerit = (a: Proposal, b: Proposal) => rankOf(a) - rankOf(b) || a.cost - b.cost
+
+/**
+ * Proposes new seats for every party. The chosen proposals never overlap, and each other proposal is free as long as
+ * all other parties keep their choice. A choice of the manager stands while its seats are free.
+ */
+export function proposalsFor(parties: readonly Party[], room: Room, choices: Choices): Proposals[] {
+  if (parties.length === 0) return []
+  const stretches = stretchesIn(room.seating)
+  const seatAll = (nobodyLeaves: boolean) => {
+    const usher = createUsher(room, stretches, nobodyLeaves)
+    for (const party of parties) usher.confirm(party, choices.get(party.partyId))
+    // Nobody gets a seat of another zone before all who can have an equal one have it.
+    for (const equalOnly of [true, false])
+      for (const party of inSeatingOrder(parties)) usher.seat(party, equalOnly)
+    return usher
+  }
+  const generous = seatAll(false)
+  // A party that moves whole takes more free seats than it must. If somebody is left without, try without that.
+  const frugal = generous.chosen.size < parties.length ? seatAll(true) : generous
+  const usher = frugal.chosen.size > generous.chosen.size ? frugal : generous
+  return parties.map(party => ({ party, proposals: usher.offer(party), chosen: usher.chosen.get(party) }))
+}
+
+/** The manager's choice for each party; undefined if one is missing, or its seats are not free. */
+export function confirmed(parties: readonly Party[], room: Room, choices: Choices) {
+  const usher = createUsher(room, [], false)
+  for (const party of parties) usher.confirm(party, choices.get(party.partyId))
+  return usher.chosen.size === parties.length ? usher.chosen : undefined
+}
+
+/** Gives seats to one party after another, and remembers which are given. */
+function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: boolean) {
+  const chosen = new Map<Party, Proposal>()
+  const givenTo = new Map<HouseSeat, Party>()
+  const spotOf = (seat: HouseSeat) => [seat, ...seat.sameSpot.flatMap(one => room.seating.at(one) ?? [])]
+
+  const isFreeFor = (party: Party) => (seat: HouseSeat) =>
+    (givenTo.get(seat) ?? party) === party && room.isFree(seat) && !party.had.has(slotKey(seat))
+
+  function give(party: Party, proposal: Proposal): void {
+    chosen.set(party, proposal)
+    for (const seat of proposal.seats.flatMap(spotOf)) givenTo.set(seat, party)
+  }
+
+  function nearestFirst({ seats }: Party): Stretch[] {
+    const from = middleOf(seats)
+    const measured = stretches.map(stretch => ({ stretch, away: leastDistance(stretch, from) }))
+    return measured.sort((a, b) => a.away - b.away).map(({ stretch }) => stretch)
+  }
+
+  function best(search: Search): Proposal | undefined {
+    const loose = nearestSeats(search)
+    const mustStay = nobodyLeaves && search.party.staying.length > 0
+    return [mustStay ? undefined : nearestRow(search), loose]
+      .filter(one => one !== undefined)
+      .sort(byMerit)[0]
+  }
+
+  return {
+    chosen,
+
+    confirm(party: Party, slots: readonly Slot[] = []): void {
+      const isFree = isFreeFor(party)
+      const seats = party.seats.flatMap((old, n) => {
+        const seat = slots[n] && room.seating.at(slots[n])
+        if (!seat || isWheelchair(seat) !== isWheelchair(old)) return []
+        const isKept = slotKey(seat) === slotKey(old) && party.staying.includes(seat)
+        return isKept || isFree(seat) ? [seat] : []
+      })
+      const distinct = new Set(seats)
+      const overlap = seats.some(seat => spotOf(seat).some(one => one !== seat && distinct.has(one)))
+      if (distinct.size === party.seats.length && !overlap) give(party, proposalOf(party, seats))
+    },
+
+    seat(party: Party, equalOnly: boolean): void {
+      if (chosen.has(party)) return
+      const proposal = best({ party, stretches: nearestFirst(party), isFree: isFreeFor(party), equalOnly })
+      if (proposal) give(party, proposal)
+    },
+
+    /** The party's choice and the best others, no two with a new seat in common. */
+    offer(party: Party): Proposal[] {
+      const choice = chosen.get(party)
+      if (!choice) return []
+      const proposals = [choice]
+      const offered = new Set(choice.seats)
+      const isFreeForIt = isFreeFor(party)
+      const isFree = (seat: HouseSeat) => !offered.has(seat) && isFreeForIt(seat)
+      const search = { party, stretches: nearestFirst(party), isFree }
+      while (proposals.length < proposalsAtMost) {
+        // Once the manager has equal seats apart to choose, other seats together are the more useful offer.
+        const isApartOffered = proposals.some(one => rankOf(one) === 1)
+        const equal = best({ ...search, equalOnly: true })
+        const other = equal?.isTogether ? undefined : best({ ...search, equalOnly: false })
+        const next = isApartOffered && other?.isTogether ? other : (equal ?? other)
+        if (!next) break
+        proposals.push(next)
+        for (const seat of next.seats) offered.add(seat)
+      }
+      return proposals.sort(byMerit)
+    },
+  }
+}

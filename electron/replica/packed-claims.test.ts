@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { SlotState } from '#shared/domain/occupancy'
+import type { ClaimState } from '#shared/domain/occupancy'
 import { emptyClaims, freeSlots, holderOf, packedText, setSlot, stateOf } from './packed-claims'
 
-const change = fc.record({ slot: fc.nat(60), state: fc.constantFrom<SlotState>('.', 'h', 'r', 's', 'b') })
+const change = fc.record({ slot: fc.nat(60), state: fc.constantFrom<ClaimState>('.', 'h', 'r', 's', 'b') })
 
 it('says of every slot what was last said of it, and counts what it says', () => {
   fc.assert(
     fc.property(fc.array(change), changes => {
       const claims = emptyClaims()
-      const expected = new Map<number, SlotState>()
+      const expected = new Map<number, ClaimState>()
       for (const { slot, state } of changes) {
         setSlot(claims, slot, state, 'T01')
         expected.set(slot, state)
@@ -23,7 +23,7 @@ it('says of every slot what was last said of it, and counts what it says', () =>
       expect([...claims.holders.keys()].sort((a, b) => a - b)).toEqual(
         states.flatMap((state, slot) => (state === 'h' ? [slot] : [])),
       )
-      const count = (wanted: SlotState) => states.filter(state => state === wanted).length
+      const count = (wanted: ClaimState) => states.filter(state => state === wanted).length
       expect(claims.counts).toEqual({
         held: count('h'),
         reserved: count('r'),

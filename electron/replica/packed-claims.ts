@@ -1,5 +1,5 @@
 import type { BlockWhy } from '#shared/domain/block'
-import { type SlotState, slotState } from '#shared/domain/occupancy'
+import { type ClaimState, slotState } from '#shared/domain/occupancy'
 
 const code = { free: 46, h: 104, r: 114, s: 115, b: 98 } as const
 
@@ -37,7 +37,7 @@ export function growTo(claims: PackedClaims, capacity: number): void {
 }
 
 /** Puts `slot` into `state`; `by` says who holds it, for a hold, and why it is blocked, for a block. */
-export function setSlot(claims: PackedClaims, slot: number, state: SlotState, by?: string | BlockWhy): void {
+export function setSlot(claims: PackedClaims, slot: number, state: ClaimState, by?: string | BlockWhy): void {
   growTo(claims, slot + 1)
   count(claims, stateOf(claims, slot), -1)
   count(claims, state, 1)
@@ -60,7 +60,7 @@ export function holderOf({ holders, blocks }: PackedClaims, slot: number): strin
   return holders.get(slot) ?? (blocks.size > 0 ? blocks.get(slot) : undefined)
 }
 
-export function stateOf(claims: PackedClaims, slot: number): SlotState {
+export function stateOf(claims: PackedClaims, slot: number): ClaimState {
   switch (claims.bytes[slot]) {
     case code.h:
       return slotState.held
@@ -88,7 +88,7 @@ export function freeSlots(claims: PackedClaims, capacity: number): number[] {
   return free
 }
 
-function count(claims: PackedClaims, state: SlotState, by: number): void {
+function count(claims: PackedClaims, state: ClaimState, by: number): void {
   if (state === slotState.held) claims.counts.held += by
   else if (state === slotState.reserved) claims.counts.reserved += by
   else if (state === slotState.sold) claims.counts.sold += by

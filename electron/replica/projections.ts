@@ -1,4 +1,4 @@
-import { type SlotState, slotState } from '#shared/domain/occupancy'
+import { type ClaimState, slotState } from '#shared/domain/occupancy'
 import type { Change, KeyValue } from '../cluster/model'
 import {
   type Claim,
@@ -14,6 +14,7 @@ import {
 import { noteBasketEnd, noteMovedFrom } from './basket-ends'
 import { noteClaim, noteOrder } from './ends'
 import { emptyClaims, growTo, setSlot } from './packed-claims'
+import { planOf, sectionOf } from './seating'
 import type { AreaState, HouseState, ReplicaState, Touched } from './state'
 
 /**
@@ -116,20 +117,23 @@ const projections: Partial<Record<string, Projection>> = {
     versioned,
     (state, [venueId, sectionId], touched) => {
       for (const [eventId, house] of state.houses)
-        for (const { area } of house.areas.values())
-          if (
-            area?.value.kind === 'seated' &&
-            area.value.venueId === venueId &&
-            area.value.sectionId === sectionId
-          )
-            touched.rebuilt.add(eventId)
+        for (const kept of house.areas.values()) {
+          const area = kept.area?.value
+          if (area?.kind !== 'seated' || area.venueId !== venueId || area.sectionId !== sectionId) continue
+          kept.section = sectionOf(state, area)
+          touchRebuilt(touched, eventId)
+        }
     },
   ),
   [keyspace.hall.name]: record((s, [hallId = '']) => ({ map: s.halls, at: hallId }), versioned, touchHalls),
   [keyspace.plan.name]: record((s, _, key) => ({ map: s.plans, at: key }), versioned, touchHalls),
   [keyspace.event.name]: {
     put(state, [eventId = ''], value, kv, touched) {
-      houseOf(state, eventId).event = value === undefined ? undefined : versioned(value as never, kv)
+      const house = houseOf(state, eventId)
+      const planNow = () => house.event && planOf(state, house.event.value)
+      const before = planNow()
+      house.event = value === undefined ? undefined : versioned(value as never, kv)
+      if (planNow() !== before) touchRebuilt(touched, eventId)
       touchEdited(touched, eventId)
     },
     remove(state, [eventId = ''], _key, touched) {
@@ -155,6 +159,7 @@ const projections: Partial<Record<string, Projection>> = {
     put(state, [eventId = '', areaId = ''], value, kv, touched) {
       const kept = areaOf(state, eventId, areaId)
       kept.area = value === undefined ? undefined : versioned(value as never, kv)
+      kept.section = kept.area && sectionOf(state, kept.area.value)
       growTo(kept.claims, kept.area?.value.capacity ?? 0)
       touchRebuilt(touched, eventId)
     },
@@ -234,11 +239,16 @@ const projections: Partial<Record<string, Projection>> = {
   config: record(
     (s, _, key) => ({ map: s.settings, at: key }),
     value => value as unknown,
-    touchWelcome,
+    (state, [name = ''], touched) => {
+      touched.welcome = true
+      // Every house shows the list of price types.
+      if (`config:${name}` === keyspace.config.priceTypes.key())
+        for (const eventId of state.houses.keys()) touched.rebuilt.add(eventId)
+    },
   ),
 }
 
-const shownAs: Record<Claim['state'], SlotState> = {
+const shownAs: Record<Claim['state'], ClaimState> = {
   hold: slotState.held,
   reservation: slotState.reserved,
   sale: slotState.sold,

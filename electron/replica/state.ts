@@ -16,6 +16,8 @@ export interface Versioned<T> {
 export interface AreaState {
   area: Versioned<Area> | undefined
   claims: PackedClaims
+  /** The section that a seated area sells. */
+  section?: Section | undefined
 }
 
 /** One event with all that is sold for it. `event` may be missing while its areas or claims are already there. */

@@ -1,9 +1,11 @@
 import type { EventSummary, House, HouseChange } from '#shared/contract/events'
 import { isListed, placeCount, withdrawnOf } from '#shared/domain/event'
+import { isForOne } from '#shared/domain/price-terms'
 import type { Venue } from '#shared/domain/venue'
 import { settingOf } from './house-settings'
-import { holderOf, packedText, stateOf } from './packed-claims'
-import { planOf, sectionOf, stagesOf } from './seating'
+import { holderOf } from './packed-claims'
+import { planOf, stagesOf } from './seating'
+import { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
 import type { HouseState, ReplicaState, Touched } from './state'
 
 /** The event's row, or undefined when it is not to be listed at `nowMs` (draft, archived, long over, unreadable). */
@@ -19,9 +21,9 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
   if (!house || !event) return undefined
   // This runs for every sale, so the fields are written out: spreads would take a hundred times as long.
   const { eventId, name, presenter, type, location, start, end, salesUntil, status, currency } = event
-  const { capacity, sold, reserved, held, blocked } = occupancy(house)
+  const { capacity, sold, reserved, held, blocked, ended } = occupancy(house)
   const fromMinor = lowestPaidMinor(house)
-  const left = Math.max(0, capacity - sold - reserved - held - blocked)
+  const left = Math.max(0, capacity - sold - reserved - held - blocked - ended)
   return {
     eventId,
     name,
@@ -42,17 +44,21 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
   }
 }
 
+/** The lowest price that one person alone can pay. */
 function lowestPaidMinor(house: HouseState): number | undefined {
   let lowest: number | undefined
   for (const type of house.ticketTypes.values())
-    for (const { priceMinor } of type.value.prices)
-      if (priceMinor > 0 && (lowest === undefined || priceMinor < lowest)) lowest = priceMinor
+    for (const price of type.value.prices)
+      if (price.priceMinor > 0 && isForOne(price))
+        lowest = Math.min(price.priceMinor, lowest ?? price.priceMinor)
   return lowest
 }
 
 function occupancy(house: HouseState) {
-  const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0 }
-  for (const { area, claims } of house.areas.values()) {
+  const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0, ended: 0 }
+  for (const kept of house.areas.values()) {
+    const { area, claims } = kept
+    total.ended += lostToRivals(kept)
     total.capacity += area ? placeCount(area.value) : 0
     total.sold += claims.counts.sold
     total.reserved += claims.counts.reserved
@@ -69,16 +75,16 @@ export function houseView(state: ReplicaState, eventId: string): House | undefin
   if (!house || !event) return undefined
   const areas: House['areas'] = []
   const stageIds = new Set<string>()
-  for (const { area, claims } of house.areas.values()) {
+  for (const kept of house.areas.values()) {
+    const { area, claims, section } = kept
     if (!area) continue
-    const section = sectionOf(state, area.value)
     if (section?.stageId) stageIds.add(section.stageId)
     const { capacity } = area.value
     const within = ([slot]: readonly [number, unknown]) => slot < capacity
     areas.push({
       area: area.value,
       sectionJson: section && JSON.stringify(section),
-      states: packedText(claims, capacity),
+      states: shownText(kept, capacity),
       holders: Object.fromEntries([...claims.holders].filter(within)),
       ...(claims.blocks.size > 0 && { blocks: Object.fromEntries([...claims.blocks].filter(within)) }),
     })
@@ -86,7 +92,15 @@ export function houseView(state: ReplicaState, eventId: string): House | undefin
   const plan = planOf(state, event)
   const stages = stagesOf(state, event).filter(stage => plan || stageIds.has(stage.stageId))
   const drawn = plan && { zones: plan.zones, standing: plan.standing, fixtures: plan.fixtures }
-  return { event, stages, ...drawn, areas, ticketTypes: sortedTypes(house) }
+  const priceTypes = settingOf(state, 'priceTypes')?.types
+  return {
+    event,
+    stages,
+    ...drawn,
+    areas,
+    ticketTypes: sortedTypes(house),
+    ...(priceTypes && { priceTypes }),
+  }
 }
 
 /** The change to send to the screens that show this house; undefined if `touched` does not affect it. */
@@ -103,11 +117,12 @@ export function houseChange(state: ReplicaState, eventId: string, touched: Touch
   if (slots) {
     change.slots = {}
     for (const [areaId, numbers] of slots) {
-      const claims = house.areas.get(areaId)?.claims
-      if (!claims) continue
-      change.slots[areaId] = [...numbers].map(slot => {
-        const by = holderOf(claims, slot)
-        return by === undefined ? [slot, stateOf(claims, slot)] : [slot, stateOf(claims, slot), by]
+      const kept = house.areas.get(areaId)
+      if (!kept) continue
+      const withRivals = new Set([...numbers].flatMap(slot => [slot, ...rivalSlots(kept, slot)]))
+      change.slots[areaId] = [...withRivals].map(slot => {
+        const by = holderOf(kept.claims, slot)
+        return by === undefined ? [slot, shownState(kept, slot)] : [slot, shownState(kept, slot), by]
       })
     }
   }

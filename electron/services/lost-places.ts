@@ -1,7 +1,7 @@
 import type { Connection, KeyValue, Op, Txn } from '../cluster/model'
 import { absent, flattened, get, nested, packed, put, remove, unchanged } from '../cluster/txn'
-import { claimsOf, keyspace, type StoredLostSale } from '../keyspace'
-import type { ReplicaState } from '../replica'
+import { claimKey, claimsOf, keyspace, type StoredLostSale } from '../keyspace'
+import { placeAt, type ReplicaState, rivalsOf } from '../replica'
 
 /*
  * The places of a lost sale are kept from sale until somebody decides about it. Their claims are blocks, which every
@@ -13,13 +13,14 @@ import type { ReplicaState } from '../replica'
 const placesInPart = 50
 
 /**
- * Writes the record of a lost sale, and blocks those of its places that are free. Places that the house does not have
+ * Writes the record of a lost sale, and blocks those of its places that are free, as their rivals are.
+ * Places that the house does not have
  * any more are left out.
  * @param record the record as it was read; undefined: there is none
  * @param given claims that were kept for the sale, but turned out not to belong to it
  */
 export function keepingTxn(
-  { houses }: Pick<ReplicaState, 'houses'>,
+  state: ReplicaState,
   lost: StoredLostSale,
   record: KeyValue | undefined,
   given: readonly KeyValue[],
@@ -34,12 +35,15 @@ export function keepingTxn(
     lostSale: { terminalId, lostId },
   })
   const areas = new Map<string, number>()
-  const free = placesOf(lost).flatMap((claimKey): Op[] => {
-    const [eventId = '', areaId = '', slot] = keyspace.claim.parts(claimKey) ?? []
-    const area = houses.get(eventId)?.areas.get(areaId)?.area
-    if (!area || Number(slot) >= area.value.capacity) return []
+  const free = placesOf(lost).flatMap((placeKey): Op[] => {
+    const [eventId = '', areaId = '', slot] = keyspace.claim.parts(placeKey) ?? []
+    const house = state.houses.get(eventId)
+    const area = house?.areas.get(areaId)?.area
+    const place = house && placeAt(state, house, { areaId, slot: Number(slot) })
+    if (!area || !place) return []
     areas.set(keyspace.area.key(eventId, areaId), area.modRevision)
-    return [nested({ compare: [absent(claimKey)], success: [put(claimKey, claim)] })]
+    const rivals = rivalsOf(state, { ...place, eventId, areaId }).map(claimKey)
+    return [nested({ compare: [placeKey, ...rivals].map(absent), success: [put(placeKey, claim)] })]
   })
   const steps = [...given.map(kv => remove(kv.key)), ...free]
   const parts = Array.from({ length: Math.ceil(steps.length / placesInPart) }, (_, n) =>

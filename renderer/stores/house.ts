@@ -20,15 +20,15 @@ export type PlannedHouse = House & { plan: Plan }
 export const useHouse = create<HouseState>(() => ({ status: 'none' }))
 
 /** The parts of a house that do not change when places are taken or freed. */
-export type HouseFacts = Pick<House, 'event' | 'stages' | 'ticketTypes'>
+export type HouseFacts = Pick<House, 'event' | 'stages' | 'zones' | 'ticketTypes' | 'priceTypes'>
 
 /** The house on the screen without its places, as a hook; undefined while there is none. */
 export function useHouseFacts(): HouseFacts | undefined {
   return useHouse(
     useShallow(state => {
       if (state.status !== 'shown') return undefined
-      const { event, stages, ticketTypes } = state.house
-      return { event, stages, ticketTypes }
+      const { event, stages, zones, ticketTypes, priceTypes } = state.house
+      return { event, stages, zones, ticketTypes, priceTypes }
     }),
   )
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { blockWhy } from '../domain/block'
-import { area, event, eventStatus, instant, ticketType } from '../domain/event'
+import { area, event, eventStatus, instant, price, ticketType } from '../domain/event'
 import { id } from '../domain/ids'
 import { amountMinor, priceMinor } from '../domain/money'
 import { slotState } from '../domain/occupancy'
@@ -12,7 +12,7 @@ import { feedOf, reads, resume, writes } from './procedure'
 
 /**
  * A row of the events list, with its availability. Counts are slots: `left` = capacity − sold − reserved − held −
- * blocked.
+ * blocked, less the seats that are taken out for a wheelchair place.
  */
 export const eventSummary = z.looseObject({
   eventId: z.string(),
@@ -60,6 +60,8 @@ const house = z.looseObject({
   standing: z.array(standingArea).optional(),
   fixtures: z.array(fixture).optional(),
   ticketTypes: z.array(ticketType),
+  /** The house's list of price types, in the order of their keys. */
+  priceTypes: z.array(price.pick({ priceType: true, name: true })).optional(),
   areas: z.array(houseArea),
 })
 export type House = z.infer<typeof house>

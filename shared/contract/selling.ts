@@ -91,6 +91,7 @@ const cannotPay = refusing(
   'VOUCHER_UNUSABLE',
   'ORDER_EXISTS',
   'APPROVAL_NEEDED',
+  'PRICE_NOT_MET',
 )
 
 /** The input that turns a basket into an order. */

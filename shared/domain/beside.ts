@@ -35,7 +35,9 @@ export function besideOf(
   { count, zones }: { count: number; zones: readonly string[] },
 ): Beside | undefined {
   const areas = new Set(own.map(({ areaId }) => areaId))
-  const all = [...freeBlocks(parts, zones)]
+  const isOwn = ({ areaId }: SeatedPart, slot: number) =>
+    own.some(seat => seat.areaId === areaId && seat.slot === slot)
+  const all = [...freeBlocks(parts, zones, isOwn)]
   const pieces = all.filter(({ areaId }) => areas.has(areaId)).flatMap(of => piecesOf(of, own))
   // A companion seat is given only to the party that has its wheelchair place.
   const mayBeGiven = ({ kind, companionOf }: PlanSeat) =>

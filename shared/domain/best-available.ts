@@ -26,7 +26,8 @@ const splitsAtMost = (count: number) => (count > 20 ? 3 : 8)
  * A group's cost, in seat widths, is the mean distance of its seats from the best point of the house (eight widths from
  * the stage, in line with its middle; sideways distance counts half), plus eight for each lone free seat that it leaves
  * beside it. So a single customer gets a lone seat if that is no worse. A gap in a row is an aisle, and seats across it
- * are not side by side. Restricted-view seats come last. Wheelchair places and the companion seats beside them are
+ * are not side by side. A better grade comes first, and restricted-view seats come last.
+ * Wheelchair places and the companion seats beside them are
  * given only on request.
  *
  * A group is split only when there are not enough seats side by side: over consecutive rows if one part of the house
@@ -37,7 +38,8 @@ const splitsAtMost = (count: number) => (count > 20 ? 3 : 8)
  */
 export function bestGroups(parts: readonly SeatedPart[], wish: BestWish): BestGroup[] {
   const { count, most, wheelchairs = 0 } = wish
-  const { runs: together, looked } = sideBySide(freeBlocks(parts, wish.zones), wish)
+  const blocks = freeBlocks(parts, wish.zones, (part, slot) => wheelchairs > 0 && part.isFree(slot))
+  const { runs: together, looked } = sideBySide(blocks, wish)
   const groups = together.map(run => groupOf([run]))
   while (groups.length < Math.min(most, splitsAtMost(count))) {
     const runs = splitRuns(looked, count, wheelchairs)
@@ -66,17 +68,15 @@ export function leftOf(
   parts: readonly SeatedPart[],
   zones: readonly string[],
 ): Map<string, { seats: number; wheelchairs: number }> {
-  const left = new Map(parts.map(part => [part.areaId, { seats: 0, wheelchairs: 0 }]))
-  for (const { areaId, block, wanted } of freeBlocks(parts, zones)) {
-    const count = left.get(areaId)
-    if (!count) continue
-    for (const [n, { kind }] of block.seats.entries()) {
-      if (!wanted[n]) continue
-      if (isForAnybody(kind)) count.seats++
-      else if (kind === 'wheelchair') count.wheelchairs++
-    }
-  }
-  return left
+  return new Map(
+    parts.map(({ areaId, section, isFree }) => {
+      const free = section.rows.flatMap(row =>
+        row.seats.filter(seat => zones.includes(seat.zone) && isFree(seat.slot)),
+      )
+      const seats = free.filter(({ kind }) => isForAnybody(kind)).length
+      return [areaId, { seats, wheelchairs: free.filter(({ kind }) => kind === 'wheelchair').length }]
+    }),
+  )
 }
 
 /** `looked`: the blocks that were looked at; all of them when fewer than `most` runs were found. */

@@ -1,4 +1,6 @@
-import { type Block, blocksOf, isForAnybody, type Point } from './seating-blocks'
+import { rivalsIn } from './rivals'
+import type { Point } from './row-order'
+import { type Block, blocksOf, isForAnybody } from './seating-blocks'
 import type { Seat, Section, Stage } from './venue'
 
 /** One seated part of an event's house. */
@@ -40,11 +42,22 @@ export const aloneCost = 8
 /** The cost, in seat widths, of a companion who does not sit beside the wheelchair place. */
 const apartCost = 4
 
-/** The blocks of all parts, the one with the best seat first. Free seats are looked up lazily, block by block. */
-export function* freeBlocks(parts: readonly SeatedPart[], zones: readonly string[]): Generator<FreeBlock> {
-  const all = parts.flatMap(part => blocksOf(part.section, part.stage).map(block => ({ part, block })))
+/**
+ * The blocks of all parts, the one with the best seat first. Free seats are looked up lazily, block by block.
+ * @param isPutIn which of the wheelchair places that stand instead of other seats are in the rows; by default, none
+ */
+export function* freeBlocks(
+  parts: readonly SeatedPart[],
+  zones: readonly string[],
+  isPutIn: (part: SeatedPart, slot: number) => boolean = () => false,
+): Generator<FreeBlock> {
+  const all = parts.flatMap(part => {
+    const spares = rivalsIn(part.section).spares.filter(({ slot }) => isPutIn(part, slot))
+    return blocksOf(part.section, part.stage, spares).map(block => ({ part, block }))
+  })
   if (parts.length > 1) all.sort((a, b) => a.block.lowestCost - b.block.lowestCost)
-  for (const { part, block } of all) {
+  for (const { part, block: laidOut } of all) {
+    const block = laidOut.isTable ? fromFreeSeat(laidOut, part) : laidOut
     const isFree = block.seats.map(seat => part.isFree(seat.slot))
     yield {
       areaId: part.areaId,
@@ -53,6 +66,14 @@ export function* freeBlocks(parts: readonly SeatedPart[], zones: readonly string
       wanted: block.seats.map((seat, n) => isFree[n] === true && zones.includes(seat.zone)),
     }
   }
+}
+
+/** A table has no ends. Lists its seats from a free one that follows a taken one, so that no free run is cut in two. */
+function fromFreeSeat(table: Block, { isFree }: SeatedPart): Block {
+  const free = table.seats.map(({ slot }) => isFree(slot))
+  const first = free.findIndex((own, n) => own && !free.at(n - 1))
+  const turned = <T>(list: readonly T[]) => [...list.slice(first), ...list.slice(0, first)]
+  return first > 0 ? { ...table, seats: turned(table.seats), costs: turned(table.costs) } : table
 }
 
 /** A lower bound on the cost of `count` seats in a block. Only a single customer gets the bonus for a lone seat. */
@@ -103,6 +124,9 @@ export function middleOf(run: Span): Point {
     y: seats.reduce((sum, seat) => sum + seat.y, 0) / seats.length,
   }
 }
+
+/** How far the middle of a run is from the line of the stage's middle, in seat widths. */
+export const fromCentre = (run: Span): number => Math.abs(run.of.block.facing.aside(middleOf(run)))
 
 const plain = { fit: true, apart: 0 }
 

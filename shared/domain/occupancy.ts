@@ -2,8 +2,27 @@
  * What the screens know of one area's slots, packed: one character a slot, index = slot. Plain text survives every
  * transport, is compared with `===`, and 50,000 seats are 50 KB.
  */
-export const slotState = { free: '.', held: 'h', reserved: 'r', sold: 's', blocked: 'b' } as const
+export const slotState = {
+  free: '.',
+  held: 'h',
+  reserved: 'r',
+  sold: 's',
+  blocked: 'b',
+  /** A free wheelchair place that stands instead of other seats. It can be taken, but does not count as left. */
+  spare: 'w',
+  /** The place has no claim, but [a rival](./rivals.ts) has one. */
+  ended: 'x',
+  /** No seat of the section has this slot. */
+  none: '-',
+} as const
 export type SlotState = (typeof slotState)[keyof typeof slotState]
+
+/** The states that follow from a slot's own claim alone. */
+export type ClaimState = (typeof slotState)['free' | 'held' | 'reserved' | 'sold' | 'blocked']
+
+/** Whether a place in this state can be taken. */
+export const canBeTaken = (state: string | undefined): boolean =>
+  state === slotState.free || state === slotState.spare
 
 /** `states` with each `[slot, state]` of `changes` put in; slots past the end are ignored. */
 export function withSlots(

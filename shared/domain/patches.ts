@@ -1,8 +1,8 @@
 import { type Span, seatsOf } from './free-seats'
-import { distance } from './seating-blocks'
+import { distance } from './row-order'
 import type { Seat } from './venue'
 
-/** Seats at most so far apart, in seat widths, are neighbours: side by side, in front or behind. An aisle is wider. */
+/** Seats at most so far apart, in pitches, are neighbours: side by side, in front or behind. An aisle is wider. */
 const neighboursWithin = 1.9
 
 /** Maps each span to the spans that have a seat beside, in front of or behind one of its seats. */
@@ -14,7 +14,7 @@ export function neighboursOf<S extends Span>(spans: readonly S[]): Neighbours<S>
   for (const [n, one] of fromFront.entries())
     for (let m = n + 1; m < fromFront.length; m++) {
       const other = fromFront[m]
-      if (!other || other.top > one.bottom + neighboursWithin) break
+      if (!other || other.top > one.bottom + one.reach) break
       if (!areClose(one, other)) continue
       neighbours.get(one.span)?.push(other.span)
       neighbours.get(other.span)?.push(one.span)
@@ -48,6 +48,8 @@ export function patchesOf<S>(neighbours: Neighbours<S>): S[][] {
 interface Box<S extends Span> {
   span: S
   seats: readonly Seat[]
+  /** How far away its neighbours may be, in seat widths. */
+  reach: number
   left: number
   right: number
   top: number
@@ -68,14 +70,14 @@ function boxOf<S extends Span>(span: S): Box<S> {
     box.top = Math.min(box.top, y)
     box.bottom = Math.max(box.bottom, y)
   }
-  return { span, seats, ...box }
+  return { span, seats, reach: neighboursWithin * span.of.block.pitch, ...box }
 }
 
 function areClose(one: Box<Span>, other: Box<Span>): boolean {
   return (
     one.span.of.areaId === other.span.of.areaId &&
-    other.left <= one.right + neighboursWithin &&
-    one.left <= other.right + neighboursWithin &&
-    one.seats.some(a => other.seats.some(b => distance(a, b) <= neighboursWithin))
+    other.left <= one.right + one.reach &&
+    one.left <= other.right + one.reach &&
+    one.seats.some(a => other.seats.some(b => distance(a, b) <= one.reach))
   )
 }

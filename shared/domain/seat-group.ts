@@ -1,6 +1,6 @@
-import { middleOf, type Run, seatsOf } from './free-seats'
+import { fromCentre, middleOf, type Run, seatsOf } from './free-seats'
 import { neighboursOf, patchesOf } from './patches'
-import { distance } from './seating-blocks'
+import { distance } from './row-order'
 import type { Seat } from './venue'
 
 /** The reasons that explain the choice of a group's seats. */
@@ -62,7 +62,7 @@ function reasonsFor(runs: readonly Run[]): BestReason[] {
     ['side-by-side', runs.length === 1 && seats.length > 1],
     ['split', runs.length > 1],
     ['good-row', runs.every(run => run.of.block.rowCost <= goodRowWithin)],
-    ['central', runs.every(run => Math.abs(middleOf(run).x - run.of.block.axis) <= centralWithin)],
+    ['central', runs.every(run => fromCentre(run) <= centralWithin)],
     ['takes-a-lone-seat', alone < 0],
     ['leaves-a-lone-seat', alone > 0],
     ['restricted-view', seats.some(seat => seat.kind === 'restricted-view')],

@@ -1,57 +1,55 @@
+import { type Facing, sideFaced, sidesOf } from './facing'
+import { distance, inOrder, stepsOf } from './row-order'
 import type { Seat, SeatKind, Section, Stage } from './venue'
 
-/** A point of the plan, in seat widths. */
-export interface Point {
-  x: number
-  y: number
-}
+export { distance, type Point } from './row-order'
 
-/** Seats of one row that stand side by side, in their order, without an aisle between them. */
+/** Seats of one row that stand side by side, in their order, without an aisle between them; or those of one table. */
 export interface Block {
   row: string
+  isTable: boolean
   seats: readonly Seat[]
-  /** Each seat's distance from the best point of the house, in seat widths. */
+  /** Each seat's distance from the best point of the house, in seat widths, and what its grade and its view add. */
   costs: readonly number[]
   /** The smallest of `costs`. */
   lowestCost: number
   /** What the row adds to the cost of each of its seats. */
   rowCost: number
-  /** The x coordinate of the point that the seats face. */
-  axis: number
+  /** The side of the stage that the seats face. */
+  facing: Facing
+  /** The usual distance between neighbours, in seat widths. */
+  pitch: number
   hasWheelchairs: boolean
   /** No wheelchair place, no companion seat. */
   isPlain: boolean
 }
 
-/** Seats further apart than this, in seat widths, have an aisle between them. */
+/** Seats further apart than this, in pitches, have an aisle between them. */
 const aisleFrom = 1.5
+/** Even the armchairs of a box stand no further apart than this, in seat widths. */
+const widestPitch = 2.5
 /** The best row is this far from the stage's front edge: nearer ones look up, farther ones see less. In seat widths. */
 const bestDepth = 8
-/** Without a known stage, assume one that ends this far before the section's first row. */
-const assumedStageGap = 3
 /** A seat width sideways counts less than one further back. */
 const sidewaysWeight = 0.5
+/** One grade outweighs any position in the house. */
+const gradeCost = 200
+const usualGrade = 3
 /** Every seat with a restricted view comes after all others. */
 const restrictedViewCost = 10_000
 
 const laidOut = new WeakMap<Section, { stage: Stage | undefined; blocks: readonly Block[] }>()
 
 /**
- * The blocks of a section, the one with the best seat first. The result is cached for each section.
+ * The blocks of a section, the one with the best seat first. Without `spares`, the result is cached for each section.
  * @param stage the stage that the seats face; by default, a point in front of the section's middle
+ * @param spares wheelchair places to put in instead of the seats that they replace. All other such places are left out
  */
-export function blocksOf(section: Section, stage?: Stage): readonly Block[] {
+export function blocksOf(section: Section, stage?: Stage, spares: readonly Seat[] = []): readonly Block[] {
+  if (spares.length > 0) return layOut(section, stage, spares)
   const known = laidOut.get(section)
   if (known && known.stage === stage) return known.blocks
-  const focus = stage ? frontOf(stage) : beforeThe(section)
-  const blocks = section.rows
-    .flatMap(row => {
-      const seats = inOrder(row.seats)
-      const depth = seats.reduce((sum, seat) => sum + Math.abs(seat.y - focus.y), 0) / seats.length
-      const rowCost = Math.abs(depth - bestDepth)
-      return splitAtAisles(seats).map(block => blockOf(row.label, block, rowCost, focus))
-    })
-    .sort((a, b) => a.lowestCost - b.lowestCost)
+  const blocks = layOut(section, stage, [])
   laidOut.set(section, { stage, blocks })
   return blocks
 }
@@ -59,73 +57,61 @@ export function blocksOf(section: Section, stage?: Stage): readonly Block[] {
 /** A seat for anybody: wheelchair places and companion seats are given on request only. */
 export const isForAnybody = (kind: SeatKind) => kind === 'seat' || kind === 'restricted-view'
 
-export function distance(a: Point, b: Point): number {
-  // Several times faster than `Math.hypot`, which guards against numbers that no plan has.
-  return Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2)
+function layOut(section: Section, stage: Stage | undefined, spares: readonly Seat[]): Block[] {
+  const takenOut = new Set(spares.flatMap(spare => spare.insteadOf ?? []))
+  const stands = (seat: Seat) => (seat.insteadOf ? spares.includes(seat) : !takenOut.has(seat.slot))
+  const rows = section.rows.map(row => ({ ...row, seats: inOrder(row.seats.filter(stands)) }))
+  const usualPitch = pitchOf(rows.flatMap(row => stepsOf(row.seats))) ?? 1
+  const sides = sidesOf(section, stage)
+  return rows
+    .flatMap(({ label, isTable = false, seats }) => {
+      if (seats.length === 0) return []
+      const facing = sideFaced(sides, seats, isTable)
+      const depth = seats.reduce((sum, seat) => sum + Math.abs(facing.depth(seat)), 0) / seats.length
+      const pitch = pitchOf(stepsOf(seats)) ?? usualPitch
+      const ofRow = { row: label, isTable, facing, pitch, rowCost: Math.abs(depth - bestDepth) }
+      return (isTable ? [seats] : splitAtAisles(seats, pitch)).map(block => blockOf(ofRow, block))
+    })
+    .sort((a, b) => a.lowestCost - b.lowestCost)
 }
 
-function blockOf(row: string, seats: readonly Seat[], rowCost: number, focus: Point): Block {
+/** The step that a quarter of all steps stay below, so that aisles do not count. Fewer than three steps tell nothing. */
+function pitchOf(steps: readonly number[]): number | undefined {
+  if (steps.length < 3) return undefined
+  const step = Float64Array.from(steps).sort()[Math.floor(steps.length / 4)] ?? 1
+  return Math.min(widestPitch, Math.max(1, step))
+}
+
+function blockOf(
+  ofRow: Pick<Block, 'row' | 'isTable' | 'facing' | 'pitch' | 'rowCost'>,
+  seats: Seat[],
+): Block {
   const costs = seats.map(
     seat =>
-      rowCost +
-      sidewaysWeight * Math.abs(seat.x - focus.x) +
+      ofRow.rowCost +
+      sidewaysWeight * Math.abs(ofRow.facing.aside(seat)) +
+      gradeCost * ((seat.grade ?? usualGrade) - usualGrade) +
       (seat.kind === 'restricted-view' ? restrictedViewCost : 0),
   )
   const hasWheelchairs = seats.some(seat => seat.kind === 'wheelchair')
   const isPlain = seats.every(seat => isForAnybody(seat.kind))
-  return {
-    row,
-    seats,
-    costs,
-    lowestCost: Math.min(...costs),
-    rowCost,
-    axis: focus.x,
-    hasWheelchairs,
-    isPlain,
-  }
+  return { ...ofRow, seats, costs, lowestCost: Math.min(...costs), hasWheelchairs, isPlain }
 }
 
-/** Along the row, whichever way it runs on the plan. */
-function inOrder(seats: readonly Seat[]): Seat[] {
-  const runsSideways = extent(seats.map(seat => seat.x)).length >= extent(seats.map(seat => seat.y)).length
-  return [...seats].sort((a, b) => (runsSideways ? a.x - b.x : a.y - b.y) || a.slot - b.slot)
-}
-
-function splitAtAisles(seats: readonly Seat[]): Seat[][] {
+function splitAtAisles(seats: readonly Seat[], pitch: number): Seat[][] {
   const blocks: Seat[][] = []
   let before: Seat | undefined
   for (const seat of seats) {
-    if (before && areNeighbours(before, seat)) blocks.at(-1)?.push(seat)
+    if (before && areNeighbours(before, seat, pitch)) blocks.at(-1)?.push(seat)
     else blocks.push([seat])
     before = seat
   }
   return blocks
 }
 
-/** A companion seat belongs to its wheelchair place, however wide that is. */
-function areNeighbours(a: Seat, b: Seat): boolean {
-  return distance(a, b) < aisleFrom || a.companionOf === b.slot || b.companionOf === a.slot
-}
-
-function frontOf(stage: Stage): Point {
-  return {
-    x: extent(stage.points.map(([x]) => x)).middle,
-    y: Math.max(...stage.points.map(([, y]) => y)),
-  }
-}
-
-function beforeThe(section: Section): Point {
-  const seats = section.rows.flatMap(row => row.seats)
-  return {
-    x: extent(seats.map(seat => seat.x)).middle,
-    y: extent(seats.map(seat => seat.y)).low - assumedStageGap,
-  }
-}
-
-function extent(values: readonly number[]): { low: number; middle: number; length: number } {
-  const { low, high } = values.reduce(
-    (so, value) => ({ low: Math.min(so.low, value), high: Math.max(so.high, value) }),
-    { low: Number.POSITIVE_INFINITY, high: Number.NEGATIVE_INFINITY },
-  )
-  return { low, middle: (low + high) / 2, length: high - low }
+/** A wheelchair place is as wide as the seats that it replaces, and its companion seat belongs to it wherever it is. */
+function areNeighbours(a: Seat, b: Seat, pitch: number): boolean {
+  const overhang = ({ insteadOf }: Seat) => (insteadOf ? (insteadOf.length - 1) / 2 : 0)
+  const reach = pitch * (aisleFrom + overhang(a) + overhang(b))
+  return distance(a, b) < reach || a.companionOf === b.slot || b.companionOf === a.slot
 }

@@ -1,4 +1,4 @@
-import { freeBlocks, middleOf, type Run, runsOf, type SeatedPart } from './free-seats'
+import { freeBlocks, fromCentre, type Run, runsOf, type SeatedPart } from './free-seats'
 import type { Place } from './order'
 import { type BestGroup, groupOf } from './seat-group'
 
@@ -31,7 +31,7 @@ export function seatingOf(
     parts.flatMap(({ section }) => section.rows.flatMap(row => row.seats.map(seat => seat.zone))),
   )
   const runs: Run[] = []
-  for (const of of freeBlocks(parts, [...zones])) {
+  for (const of of freeBlocks(parts, [...zones], ({ areaId }, slot) => wanted.has(`${areaId} ${slot}`))) {
     const { seats } = of.block
     const isIn = (n: number) => wanted.has(`${of.areaId} ${seats[n]?.slot}`)
     for (let start = 0; start < seats.length; start++) {
@@ -63,6 +63,6 @@ function pieceOf(run: Run): Piece {
     row: run.of.block.row,
     slots: seats.map(seat => seat.slot),
     labels: seats.map(seat => seat.label),
-    fromCentre: Math.abs(middleOf(run).x - run.of.block.axis),
+    fromCentre: fromCentre(run),
   }
 }

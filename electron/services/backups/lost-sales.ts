@@ -1,10 +1,11 @@
 import type { Input, Service } from '#shared/contract/service'
-import type { Order } from '#shared/domain/order'
+import type { Order, TicketLine } from '#shared/domain/order'
 import { keptLines, openCard } from '#shared/domain/order-rules'
 import { Refusal, type RefusalData } from '#shared/errors/refusals'
 import type { KeyValue } from '../../cluster/model'
 import { absent, get, put, unchanged } from '../../cluster/txn'
 import { claimKey, claimsOf, keyspace, purchasesOf, type StoredLostSale } from '../../keyspace'
+import { placeAt, rivalsOf } from '../../replica'
 import { instantOf } from '../clock'
 import { freeingTxn, keptFor } from '../lost-places'
 import type { Uses } from '../uses'
@@ -39,6 +40,15 @@ export function createLostSales(options: LostSalesOptions): LostSales {
     return [...new Map(found.map(compare => [compare.key, compare])).values()]
   }
 
+  /** A performance that has moved to another plan may have lost the seat. */
+  function isInHouse(line: TicketLine): boolean {
+    const house = replica.state.houses.get(line.eventId)
+    return house !== undefined && placeAt(replica.state, house, line) !== undefined
+  }
+
+  /** The keys of the claims that would keep a ticket from its place. */
+  const claimsAgainst = (line: TicketLine) => [line, ...rivalsOf(replica.state, line)].map(claimKey)
+
   async function requireWhole(order: Order): Promise<void> {
     const isCoded =
       order.discounts.some(({ code }) => code !== undefined) ||
@@ -72,7 +82,9 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       await requireWhole(order)
       const claims = claimsOf(order)
       const kept = new Set((await keptFor(connection, lost)).map(({ key }) => key))
-      const others = [...claims.keys()].filter(key => !kept.has(key))
+      const unkept = keptLines(order).filter(line => claims.has(claimKey(line)) && !kept.has(claimKey(line)))
+      if (!unkept.every(isInHouse)) refuse('event')
+      const others = unkept.flatMap(claimsAgainst)
       if (others.length > placesAtMost) refuse('group')
       const at = instantOf(clock)
       const settled = { at, by, broughtBack: true }
@@ -103,7 +115,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
         results.flatMap(result => (result.op === 'get' ? result.kvs : [])).map(({ key }) => key),
       )
       if (taken.size === 0) throw new Refusal('EDITED_MEANWHILE', { what: number })
-      const places = keptLines(order).filter(line => taken.has(claimKey(line)))
+      const places = unkept.filter(line => claimsAgainst(line).some(key => taken.has(key)))
       refuse(
         'taken',
         places.map(({ placeLabel }) => placeLabel),

@@ -16,7 +16,7 @@ import { isNumbered } from '../../till/rules/bill'
 import type { Elsewhere } from '../../till/rules/elsewhere'
 import { type Adding, noSuchPriceNotice, noticeOf, type Remedy } from '../../till/rules/notices'
 import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
-import { mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
+import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
 import { type PlaceId, placeOf } from '../../till/rules/places'
 import { counterText, named } from '../../ui/text'
 import { type Choice, currentChoice } from './choice'
@@ -34,6 +34,9 @@ import { focusPlace } from './keys/keys'
 import { answersQuestion } from './keys/one-press'
 import { typedCount } from './keys/typed-count'
 import { letGo } from './letting-go'
+import { retypedWith, ticketsToAdd } from './prices/parties'
+import { checkTerms } from './prices/terms-met'
+import { sellBlocked, unblock } from './seat-map/blocked-seats'
 import { finder } from './seating/find-seats'
 import { addSeats, groupSize, moveGroup, otherSeats, takeSeatAway } from './seating/seat-keys'
 import { typedNext, typedTender } from './tender/cash'
@@ -76,21 +79,28 @@ function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
   notify(countNotice(meant, typed, wish, currentChoice()?.house.event.currency))
 }
 
-function add({ ticketType, priceType, count, accessible }: Adding) {
+/** Adds tickets as so many presses of the price's key would. */
+export function add({ ticketType, priceType, count: presses, accessible }: Adding): void {
   useDesk.setState({ ticketType })
   const choice = currentChoice()
   const { chosen } = choice ?? {}
   if (!choice || chosen?.type.type !== ticketType) return
+  const kind = { eventId: chosen.type.eventId, ticketType }
+  const count = ticketsToAdd(kind, priceFor(chosen.type, priceType), presses, currentBasket()?.lines ?? [])
   if (chosen.type.sells.by === 'area') addTickets(chosen, priceType, count)
   else if (groupSize() + count > mostAtOnce) notify({ tone: 'warn', ...counterText.atMost(mostAtOnce) })
   else addSeats(choice, priceType, count, accessible)
 }
 
-/** Changes the price type of a seat in the basket. */
+/** Changes the price type of a seat in the basket, with those of its party. */
 export function retypeLine(place: PlaceId, priceType: string): void {
-  const line = currentBasket()?.lines.find(own => isSamePlace(own, place))
+  const held = currentBasket()?.lines ?? []
+  const line = held.find(own => isSamePlace(own, place))
   useDesk.setState({ line: undefined })
-  if (line && canChange()) void places.retype([place], line.ticketType, priceType)
+  if (!line || !canChange()) return
+  const types = currentChoice()?.house.ticketTypes ?? []
+  const price = listedPrice({ ...line, priceType }, types)
+  void places.retype(retypedWith(held, line, price), line.ticketType, priceType)
 }
 
 /** Chooses the seat `by` further down the basket for the next price key; past either end none is chosen. */
@@ -115,8 +125,8 @@ export function bestSeats(accessible: 0 | 1): void {
   const { chosen } = choice ?? {}
   if (!choice || !chosen || !canChange()) return
   const { typed } = useDesk.getState()
-  const [first] = chosen.type.prices
-  if (chosen.type.sells.by !== 'zones' || !first) return
+  const first = priceFor(chosen.type)
+  if (chosen.type.sells.by !== 'zones') return
   if (chosen.whyNot) refuseToSell(choice, chosen.type, chosen.whyNot)
   else if (typed === '' && accessible === 0 && groupSize() > 0) {
     if (useDesk.getState().group?.ticketType === chosen.type.type) otherSeats(1)
@@ -135,16 +145,17 @@ function bestInstead(choice: Choice, otherwise: string) {
 }
 
 /** Adds tickets of general admission. */
-export function addTickets({ type, whyNot }: Offer, priceType: string, count = 1): void {
+function addTickets({ type, whyNot }: Offer, priceType: string, count: number): void {
   const choice = currentChoice()
   const price = type.prices.find(own => own.priceType === priceType)
   const { sells } = type
   const area = sells.by === 'area' && choice?.house.areas.find(own => own.area.areaId === sells.areaId)?.area
   if (!choice || !price || !area || count < 1 || !canChange()) return
+  const door = choice.house.standing?.find(own => own.areaId === area.areaId)?.door
   if (whyNot) refuseToSell(choice, type, whyNot)
   else if (pickedCount(useTill.getState().picks) + count > mostAtOnce)
     notify({ tone: 'warn', ...counterText.atMost(mostAtOnce) })
-  else void places.add(pickedOf(choice.house.event, area.name, type, price, count))
+  else void places.add(pickedOf(choice.house.event, { name: area.name, door }, type, price, count))
 }
 
 /** Takes one ticket of general admission away. */
@@ -176,7 +187,9 @@ async function refusePrice(
   const { totalMinor, currency } = currentBill()
   const meant = typedCount(typed, { totalMinor, currency })
   if (meant.means !== 'cash') useDesk.setState({ typed: '' })
-  const priceTypes = Array<string>('count' in meant ? meant.count : 1).fill(priceType)
+  const prices = choice.offers.flatMap(offer => offer.type.prices)
+  const party = prices.find(own => own.priceType === priceType)?.party ?? 1
+  const priceTypes = Array<string>(party * ('count' in meant ? meant.count : 1)).fill(priceType)
   const { elsewhere } = await finder()
   const found = elsewhere(choice, { ticketType: type.type, priceTypes, accessible: 0 }, [])
   notify(noSuchPriceNotice(counterText.noSuchPrice(named(type.name), named(name)), found))
@@ -224,7 +237,7 @@ export function confirm(): void {
 
 /** Sells what is in the basket for cash. */
 export function payCash(tenderedMinor: number): void {
-  if (!canChange()) return
+  if (!canChange() || !checkTerms()) return
   if (exchangeNow()) {
     exchangeForCash(tenderedMinor)
     return
@@ -246,36 +259,43 @@ export function sellAgain(tenderedMinor: number): void {
 export function remedy(offered: Remedy): void {
   if (!canChange()) return
   notify(undefined)
-  if (offered.does === 'add') {
-    const { typed = '' } = offered
-    // Digits typed since the question appeared take precedence.
-    useDesk.setState(now => ({ typed: now.typed || typed }))
-    add(offered)
-    return
+  switch (offered.does) {
+    case 'add':
+      // Digits typed since the question appeared take precedence.
+      useDesk.setState(now => ({ typed: now.typed || (offered.typed ?? '') }))
+      add(offered)
+      break
+    case 'hold-again':
+      if (offered.besides) useTill.setState(offered.besides)
+      if (offered.lines.length > 0) void places.holdAgain(offered.lines)
+      break
+    case 'settle-exchange':
+      offered.settle()
+      break
+    case 'take-elsewhere':
+      takeElsewhere(offered.wish)
+      break
+    case 'hold-seat':
+      void places.toggleSeat(offered.seat)
+      break
+    case 'sell-blocked':
+      sellBlocked(offered.seat)
+      break
+    case 'unblock':
+      unblock(offered.place)
+      break
+    case 'sell-at':
+      sellAt(offered)
+      break
   }
-  if (offered.does === 'hold-again') {
-    if (offered.besides) useTill.setState(offered.besides)
-    if (offered.lines.length > 0) void places.holdAgain(offered.lines)
-    return
-  }
-  if (offered.does === 'settle-exchange') {
-    offered.settle()
-    return
-  }
-  if (offered.does === 'take-elsewhere') {
-    takeElsewhere(offered.wish)
-    return
-  }
-  if (offered.does === 'hold-seat') {
-    void places.toggleSeat(offered.seat)
-    return
-  }
-  const { totalMinor, tenderedMinor } = offered
+}
+
+function sellAt({ totalMinor, tenderedMinor, currency }: Remedy & { does: 'sell-at' }) {
   const { typed } = useDesk.getState()
-  const tender = typedTender(typed, totalMinor, offered.currency)
+  const tender = typedTender(typed, totalMinor, currency)
   // Use the amount typed since the notice appeared, else the cash handed over before.
   const given =
-    typed !== '' && tender.says === 'enough' ? tender.tenderedMinor : inCash(tenderedMinor, offered.currency)
+    typed !== '' && tender.says === 'enough' ? tender.tenderedMinor : inCash(tenderedMinor, currency)
   useDesk.setState({ typed: '' })
   void payments.pay(given, totalMinor)
 }

@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
-import type { Price } from '#shared/domain/event'
 import { type HouseFacts, type PlannedHouse, useHouse } from '../../stores/house'
-import { chosenOffer, type Offer, offersOf, priceKeys } from '../../till/rules/offers'
+import { chosenOffer, type Offer, offersOf, type PriceKey, priceKeys } from '../../till/rules/offers'
 import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
 
@@ -14,7 +13,7 @@ export interface Choice<H extends HouseFacts = PlannedHouse> {
   offers: readonly Offer[]
   chosen: Offer | undefined
   /** The price types for F1 to F8, then those shown in a list. */
-  keys: readonly Pick<Price, 'priceType' | 'name'>[]
+  keys: readonly PriceKey[]
 }
 
 /** Sales open and close at set times; the screen checks the clock at this interval. */
@@ -23,7 +22,7 @@ const lookEveryMs = 10_000
 function choiceOf(house: PlannedHouse, ticketType: string | undefined, nowMs: number): Choice {
   const offers = offersOf(house, nowMs)
   const chosen = chosenOffer(offers, ticketType)
-  return { house, offers, chosen, keys: priceKeys(offers) }
+  return { house, offers, chosen, keys: priceKeys(offers, house.priceTypes) }
 }
 
 /** The choice now; undefined while no house is on the screen. */
@@ -48,5 +47,5 @@ export function useChoice(house: HouseFacts): Choice<HouseFacts> {
   const { event, ticketTypes } = house
   const offers = useMemo(() => offersOf({ event, ticketTypes }, now), [event, ticketTypes, now])
   const chosen = chosenOffer(offers, ticketType)
-  return { house, offers, chosen, keys: priceKeys(offers) }
+  return { house, offers, chosen, keys: priceKeys(offers, house.priceTypes) }
 }

@@ -2,11 +2,19 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Basket, Wanted } from '#shared/contract/selling'
 import type { TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
+import { partyOf } from '#shared/domain/price-terms'
 import { isRefusal } from '#shared/errors/refusals'
 import { mayStillOpen } from '../../transport/failures'
 import type { Elsewhere } from '../rules/elsewhere'
 import type { NearSeat } from '../rules/nearest-seats'
-import { type Failed, type Notice, noticeOf, releasedNotice, type SeatChoice } from '../rules/notices'
+import {
+  type Failed,
+  type Notice,
+  noticeOf,
+  releasedNotice,
+  type SeatChoice,
+  viewNotice,
+} from '../rules/notices'
 import { type Picked, wantedOf } from '../rules/picks'
 import { type PlaceId, placeOf } from '../rules/places'
 import { type Asked, saleIds, stillAsked, type TillStore } from '../till-store'
@@ -93,6 +101,7 @@ export function createMessages(options: PlacesOptions) {
         // The picks were removed while this hold was queued.
         if (picks.length + wanted.length === 0) return
         const ids = saleIds(till)
+        const staying = lines().filter(line => !instead?.some(place => isSamePlace(place, line)))
         try {
           const held = await ask({
             ...ids,
@@ -100,6 +109,9 @@ export function createMessages(options: PlacesOptions) {
             ...(instead && { instead: instead.map(placeOf) }),
           })
           till.setState({ picks: [] })
+          // The notice also stops an Enter that was pressed before the cashier could see these seats.
+          const view = viewNotice(held.lines.filter(line => !staying.some(own => isSamePlace(own, line))))
+          if (view) notify(view)
           await onHeld(held)
           for (const own of held.released ?? []) notify(releasedNotice(own, timeZone()))
         } catch (failure) {
@@ -139,10 +151,15 @@ export function createMessages(options: PlacesOptions) {
     return nearest(seat).map(near => ({ ...near, ticketType, priceType }))
   }
 
+  /** Releases these places, each with the rest of its party. */
   function drop(places: readonly PlaceId[]) {
     const { basketId } = till.getState()
     if (basketId === undefined || places.length === 0) return queue
-    const plain = places.map(placeOf)
+    const parties = lines().flatMap(line =>
+      line.party && places.some(place => isSamePlace(place, line)) ? partyOf(lines(), line) : [],
+    )
+    const others = places.filter(place => !parties.some(line => isSamePlace(line, place)))
+    const plain = [...others, ...new Set(parties)].map(placeOf)
     return inTurn(
       lines(),
       plain.map(place => ({ ...place, doing: 'drop' as const })),

@@ -1,6 +1,7 @@
 import type { Basket, Wanted } from '#shared/contract/selling'
 import type { TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
+import { placeLost } from '#shared/domain/rivals'
 import { isRefusal } from '#shared/errors/refusals'
 import { isNumbered } from '../rules/bill'
 import type { SeatChoice } from '../rules/notices'
@@ -39,6 +40,15 @@ export function createPlaces(options: PlacesOptions) {
         }),
       )
       return hold(wanted, [], undefined, () => onHeld(taken), holdingTheFree(options, taken))
+    },
+
+    /** Holds a blocked seat. `unblock` sends the step that takes it from the house into the basket with these ids. */
+    holdBlocked(seat: SeatChoice, unblock: (ids: { basketId: string; orderId: string }) => Promise<Basket>) {
+      if (!isOpen()) return settled()
+      if (till.getState().picks.length > 0) void holdPicks()
+      return hold([{ pick: 'slot', ...seat }], [], undefined, undefined, ({ basketId, orderId }) =>
+        unblock({ basketId, orderId }),
+      )
     },
 
     /** Holds `wanted` and releases `instead` in one step. The till stays busy until `onHeld` has finished. */
@@ -150,7 +160,7 @@ function holdingTheFree({ till, selling }: PlacesOptions, taken: PlaceId[]): typ
       try {
         return await selling.hold({ ...input, wanted })
       } catch (failure) {
-        const more = isRefusal(failure, 'SEAT_TAKEN') ? failure.data.taken : []
+        const more = isRefusal(failure, 'SEAT_TAKEN') ? failure.data.taken.map(placeLost) : []
         const isAnyLeft = wanted.some(
           want => want.pick !== 'slot' || !more.some(own => isSamePlace(own, want)),
         )

@@ -83,3 +83,9 @@ describe('numbersInWords', () => {
     [['A3'], 'A3'],
   ])('says of %j “%s”', (numbers, words) => expect(numbersInWords(numbers)).toBe(words))
 })
+
+it('prices picked parties as the terminal will, and says when a price has too few tickets', () => {
+  const family = { priceType: 'family', priceMinor: 50_03, party: 4 }
+  expect(billOf(undefined, [picked(8, family)])).toMatchObject({ totalMinor: 100_06, unmet: undefined })
+  expect(billOf(undefined, [picked(9, { fromCount: 10 })]).unmet).toMatchObject({ rule: 'from', has: 9 })
+})

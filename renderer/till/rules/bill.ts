@@ -2,17 +2,20 @@ import { type Charges, charged } from '#shared/domain/charges'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/domain/order'
 import { owedMinor, taxesIn } from '#shared/domain/order-rules'
 import { seatOf } from '#shared/domain/place-label'
+import { termsOn, type UnmetPrice, unmetPrice } from '#shared/domain/price-terms'
 import { named, placeText, tillText } from '../../ui/text'
 import type { ExchangePart } from './exchange-bill'
-import { type Picked, sameKind } from './picks'
+import { type Picked, sameKind, ticketsOf } from './picks'
 
 /**
  * A line of the basket panel: one numbered seat, or `count` places of general admission. `held` lists those places, and
- * is empty if they are only picked.
+ * is empty if they are only picked. For a party's price, `of` has the whole sum.
  */
 export type BillLine =
   | { kind: 'seat'; seat: TicketLine }
-  | { kind: 'places'; of: Omit<Picked, 'currency' | 'count'>; count: number; held: readonly TicketLine[] }
+  | { kind: 'places'; of: BillLineKind; count: number; held: readonly TicketLine[] }
+
+type BillLineKind = Omit<Picked, 'currency' | 'count'>
 
 /** Everything of one event, in the order it was added. */
 export interface BillGroup {
@@ -35,6 +38,8 @@ export interface Bill {
   totalMinor: number
   /** The tickets' currency; undefined while there are none. */
   currency: string | undefined
+  /** A price for which the tickets are too few. The bill cannot be paid like this. */
+  unmet?: UnmetPrice | undefined
   /** Set during an exchange. `totalMinor` is then the difference. */
   exchange?: ExchangePart
 }
@@ -67,10 +72,7 @@ export function billOf(
   for (const own of picks)
     groupOf(groups, own).lines.push({ kind: 'places', of: own, count: own.count, held: [] })
   const currency = basket?.currency ?? picks[0]?.currency
-  const picked = picks.flatMap(({ eventId, priceMinor, count }) =>
-    Array.from({ length: count }, () => ({ eventId, priceMinor })),
-  )
-  const lines = [...(basket?.lines ?? []), ...picked]
+  const lines = [...(basket?.lines ?? []), ...picks.flatMap(ticketsOf)]
   const { fees, taxes } = charged({ currency: currency ?? '', lines, discounts }, charges)
   return {
     groups,
@@ -81,7 +83,14 @@ export function billOf(
     taxes: taxesIn({ taxes, totalMinor: owedMinor({ lines, discounts, fees }) }),
     totalMinor: owedMinor({ lines, discounts, fees }),
     currency,
+    unmet: unmetPrice(lines),
   }
+}
+
+/** The single tickets of a line of the bill, each at its own price. */
+export function ticketsIn(line: BillLine): readonly (TicketLine | BillLineKind)[] {
+  if (line.kind === 'seat') return [line.seat]
+  return line.held.length > 0 ? line.held : ticketsOf({ ...line.of, count: line.count, currency: '' })
 }
 
 type Held = { lines: readonly TicketLine[]; currency: string }
@@ -104,12 +113,13 @@ function addHeld(group: BillGroup, line: TicketLine) {
     group.lines.push({ kind: 'seat', seat: line })
     return
   }
+  const priceMinor = line.repriced ? line.priceMinor : (termsOn(line).partyMinor ?? line.priceMinor)
   const known = group.lines.findIndex(
-    own => own.kind === 'places' && sameKind(own.of, line) && own.of.priceMinor === line.priceMinor,
+    own => own.kind === 'places' && sameKind(own.of, line) && own.of.priceMinor === priceMinor,
   )
   const own = group.lines[known]
   if (own?.kind === 'places') group.lines[known] = { ...own, count: own.count + 1, held: [...own.held, line] }
-  else group.lines.push({ kind: 'places', of: line, count: 1, held: [line] })
+  else group.lines.push({ kind: 'places', of: { ...line, priceMinor }, count: 1, held: [line] })
 }
 
 /** What is in `bill` in a few words: `Row F, seats 9–11`, `2 × Floor standing`, or how many tickets. */

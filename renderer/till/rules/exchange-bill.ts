@@ -1,6 +1,7 @@
 import type { Order, TicketLine } from '#shared/domain/order'
-import { withLinesInstead } from '#shared/domain/order-rules'
-import type { Bill } from './bill'
+import { isSamePlace, keptLines, withLinesInstead } from '#shared/domain/order-rules'
+import { unmetPrice } from '#shared/domain/price-terms'
+import { type Bill, ticketsIn } from './bill'
 
 /** The exchange details of a bill. The bill's total is then the amount due, or the refund if negative. */
 export interface ExchangePart {
@@ -16,11 +17,9 @@ export interface ExchangePart {
  * zero until new tickets are chosen.
  */
 export function exchangeBill(bill: Bill, order: Order, given: readonly TicketLine[]): Bill {
-  const taken = bill.groups.flatMap(({ lines }) =>
-    lines.flatMap(line =>
-      line.kind === 'seat' ? [line.seat] : Array.from({ length: line.count }, () => line.of),
-    ),
-  )
+  const taken = bill.groups.flatMap(({ lines }) => lines.flatMap(ticketsIn))
+  const before = keptLines(order)
+  const staying = before.filter(line => !given.some(own => isSamePlace(own, line)))
   const differenceMinor = withLinesInstead(order, given, taken).totalMinor - order.totalMinor
   const givenMinor = given.reduce((sum, { priceMinor }) => sum + priceMinor, 0)
   const besidesMinor = differenceMinor - bill.ticketsMinor + givenMinor
@@ -31,6 +30,7 @@ export function exchangeBill(bill: Bill, order: Order, given: readonly TicketLin
     taxes: [],
     totalMinor: taken.length === 0 ? 0 : differenceMinor,
     currency: bill.currency ?? order.currency,
+    unmet: unmetPrice([...staying, ...taken], before),
     exchange: { given, givenMinor, besidesMinor },
   }
 }

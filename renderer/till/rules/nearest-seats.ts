@@ -1,4 +1,4 @@
-import { slotState } from '#shared/domain/occupancy'
+import { canBeTaken } from '#shared/domain/occupancy'
 import { areaOf, labelOf, rowOf, seatAt } from '../../seat-plan/plan'
 import type { PlannedHouse } from '../../stores/house'
 import type { PlaceId } from './places'
@@ -45,5 +45,5 @@ export function nearestSeats(house: SeatedHouse, gone: PlaceId, count = 3): Near
 function freeSeatsOf({ plan, areas }: SeatedHouse): (index: number) => boolean {
   const statesOf = new Map(areas.map(({ area, states }) => [area.areaId, states]))
   const states = plan.areas.map(({ areaId }) => statesOf.get(areaId))
-  return index => states[rowOf(plan, index).area]?.[plan.slot[index] ?? -1] === slotState.free
+  return index => canBeTaken(states[rowOf(plan, index).area]?.[plan.slot[index] ?? -1])
 }

@@ -1,7 +1,9 @@
 import type { Released } from '#shared/contract/selling'
 import type { TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
-import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
+import type { UnmetPrice } from '#shared/domain/price-terms'
+import { endedBy, placeLost } from '#shared/domain/rivals'
+import { isRefusal, type RefusalCode, type TakenPlace } from '#shared/errors/refusals'
 import { dayAndTime, dayKey, timeOfDay } from '../../ui/dates'
 import { named, tillText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
@@ -31,6 +33,8 @@ export type Remedy =
   | ({ does: 'add'; typed?: string } & Adding)
   | { does: 'hold-again'; lines: readonly TicketLine[]; besides?: Besides }
   | { does: 'hold-seat'; seat: SeatChoice }
+  | { does: 'sell-blocked'; seat: SeatChoice }
+  | { does: 'unblock'; place: PlaceId }
   | { does: 'take-elsewhere'; wish: Elsewhere }
   | { does: 'settle-exchange'; settle: () => void }
   | { does: 'sell-at'; totalMinor: number; tenderedMinor: number; currency: string }
@@ -47,6 +51,8 @@ export interface Notice {
   others?: readonly (Remedy & { label: string })[]
   /** How many requested wheelchair places were not available. The next hold warns if it has none. */
   lacking?: number
+  /** The notice only repeats what the basket says of a restricted view, so another warning may replace it. */
+  isView?: boolean
 }
 
 /** A customer's state apart from the held places. */
@@ -62,6 +68,7 @@ const everyday: ReadonlySet<RefusalCode> = new Set([
   'BASKET_CHANGED',
   'LIMIT_EXCEEDED',
   'ONE_CURRENCY',
+  'PRICE_NOT_MET',
 ])
 
 /** The context of a failed call. `lines` are the tickets that were in the basket or were being added. */
@@ -114,18 +121,46 @@ export function noticeOf({
   }
   if (isRefusal(failure, 'SEAT_TAKEN')) {
     const { taken } = failure.data
+    const told = { ...notice, what: [notice.what, whyEnded(taken)].filter(Boolean).join(' ') }
     const [first, ...others] = nearest.map(({ label, ...seat }) => ({
       does: 'hold-seat' as const,
       seat,
       label: tillText.take(label),
     }))
-    if (first) return { ...notice, next: tillText.nearest, remedy: first, others }
+    if (first) return { ...told, next: tillText.nearest, remedy: first, others }
     return withHoldAgain(
-      notice,
-      lines.filter(line => !taken.some(place => isSamePlace(place, line))),
+      told,
+      lines.filter(line => !taken.some(place => isSamePlace(placeLost(place), line))),
     )
   }
   return notice
+}
+
+/** Where the first taken place is not the requested one but its rival, says what they have to do with each other. */
+function whyEnded([first]: readonly TakenPlace[]): string | undefined {
+  const ended = first && endedBy(first)
+  return ended && tillText.sameSpot(named(ended.placeLabel))
+}
+
+/** The basket has too few tickets for one of its prices. */
+export function unmetNotice({ name, rule, needs, has }: UnmetPrice): Notice {
+  const missing = needs - (has % needs)
+  return { tone: 'warn', what: tillText.unmet[rule](named(name), needs), next: tillText.unmet.next(missing) }
+}
+
+/** One sentence for each reason why seats among `lines` have a restricted view. */
+export function restrictedViews(lines: readonly TicketLine[]): string[] {
+  const seats = lines.filter(line => line.seatKind === 'restricted-view')
+  return [...new Set(seats.map(seat => seat.viewNote))].map(viewNote => {
+    const [first, ...others] = seats.filter(seat => seat.viewNote === viewNote)
+    return tillText.restrictedView(named(first?.placeLabel ?? ''), others.length, viewNote && named(viewNote))
+  })
+}
+
+/** Warns of the restricted views among seats that were just held; undefined if they have none. */
+export function viewNotice(lines: readonly TicketLine[]): Notice | undefined {
+  const what = restrictedViews(lines).join(' ')
+  return what ? { tone: 'warn', what, next: tillText.tellCustomer, isView: true } : undefined
 }
 
 /** The seats that were just held are ordinary ones, though a wheelchair place was asked for before. */

@@ -117,3 +117,20 @@ describe('placesOf', () => {
     expect(placesOf(ticket('a', 1), areas)).toBeUndefined()
   })
 })
+
+describe('the house’s list of price types', () => {
+  const listed = ['student', 'child', 'senior'].map(priceType => ({ priceType, name: priceType }))
+  it('keeps a key free for a price type that this event lacks, and puts those that it does not list last', () => {
+    expect(priceKeys(offersOf({ event, ticketTypes: [ticket('a', 1)] }, before), listed)).toEqual([
+      { priceType: 'student', name: 'student', isSold: false },
+      { priceType: 'child', name: 'Child', isSold: true },
+      { priceType: 'senior', name: 'senior', isSold: false },
+      { priceType: 'adult', name: 'Adult', isSold: true },
+    ])
+  })
+})
+
+it('gives a clicked seat the first price that one person alone can have', () => {
+  const family = { priceType: 'family', name: 'Family', priceMinor: 100, party: 4 }
+  expect(priceFor(ticket('a', 1, { prices: [family, ...ticket('a', 1).prices] })).priceType).toBe('adult')
+})

@@ -1,6 +1,7 @@
 import type { House } from '#shared/contract/events'
 import { type Price, placeCount, type TicketType, whyNotOnSale } from '#shared/domain/event'
 import { countSlots, slotState } from '#shared/domain/occupancy'
+import { isForOne } from '#shared/domain/price-terms'
 
 /** A ticket type as the counter offers it now: `whyNot` says why it cannot be sold. */
 export interface Offer {
@@ -29,22 +30,31 @@ export function chosenOffer(offers: readonly Offer[], type: string | undefined):
 /** The function keys a keyboard has for prices. */
 export const priceKeyCount = 8
 
-/**
- * The price types in key order: F1 to F8, then those shown in a list. All ticket types of the house share this order,
- * so that "adult" is always on the same key.
- */
-export function priceKeys(offers: readonly Offer[]): Pick<Price, 'priceType' | 'name'>[] {
-  const shared = new Map<string, Pick<Price, 'priceType' | 'name'>>()
-  for (const { type } of offers)
-    for (const { priceType, name } of type.prices)
-      if (!shared.has(priceType)) shared.set(priceType, { priceType, name })
-  return [...shared.values()]
+/** A price type in its place among the keys. `isSold`: some ticket type of the event has it. */
+export interface PriceKey extends Pick<Price, 'priceType' | 'name'> {
+  isSold: boolean
 }
 
-/** The price of `type` for `priceType`. Falls back to the type's first price. */
-export function priceFor(type: TicketType, priceType?: string): Price {
-  const price = type.prices.find(candidate => candidate.priceType === priceType) ?? type.prices[0]
-  if (!price) throw new Error(`The ticket type ${type.type} has no price`)
+/**
+ * The price types in key order: F1 to F8, then those shown in a list. The house's list gives the order, so that a price
+ * type has the same key in every zone and every event. Price types that the list lacks follow it.
+ */
+export function priceKeys(offers: readonly Offer[], listed: House['priceTypes'] = []): PriceKey[] {
+  const keys = new Map(listed.map(({ priceType, name }) => [priceType, { priceType, name, isSold: false }]))
+  for (const { type } of offers)
+    for (const { priceType, name } of type.prices)
+      if (!keys.get(priceType)?.isSold) keys.set(priceType, { priceType, name, isSold: true })
+  return [...keys.values()]
+}
+
+/** The price types that the event sells and that have no function key. */
+export const keysBeyond = (keys: readonly PriceKey[]): PriceKey[] =>
+  keys.slice(priceKeyCount).filter(key => key.isSold)
+
+/** The price of `type` for `priceType`. Falls back to the first price that one person alone can have. */
+export function priceFor({ type, prices }: TicketType, priceType?: string): Price {
+  const price = prices.find(own => own.priceType === priceType) ?? prices.find(isForOne) ?? prices[0]
+  if (!price) throw new Error(`The ticket type ${type} has no price`)
   return price
 }
 

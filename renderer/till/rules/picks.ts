@@ -1,8 +1,9 @@
 import { z } from 'zod'
 import type { Wanted } from '#shared/contract/selling'
-import { type Event, instant, type Price, type TicketType } from '#shared/domain/event'
+import { type Event, instant, type Price, price, type TicketType } from '#shared/domain/event'
 import { id } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
+import { termsOf, withPartyShares } from '#shared/domain/price-terms'
 
 /**
  * Places of general admission that are chosen but not held; payment sells them in one step. The price is the one quoted
@@ -18,7 +19,11 @@ export const picked = z.object({
   ticketName: z.string(),
   priceType: id,
   priceName: z.string(),
+  /** For a party's price: the whole sum. */
   priceMinor: amountMinor,
+  party: price.shape.party,
+  fromCount: price.shape.fromCount,
+  door: z.string().optional(),
   count: z.number().int().min(1),
 })
 export type Picked = z.infer<typeof picked>
@@ -27,20 +32,34 @@ export type Picked = z.infer<typeof picked>
 export const mostAtOnce = 100
 
 /** Builds a pick for an event's ticket type at one of its prices. */
-export function pickedOf(event: Event, areaName: string, type: TicketType, price: Price, count = 1): Picked {
+export function pickedOf(
+  event: Event,
+  area: { name: string; door?: string | undefined },
+  type: TicketType,
+  price: Price,
+  count = 1,
+): Picked {
   return {
     eventId: event.eventId,
     eventName: event.name,
     eventStart: event.start,
     currency: event.currency,
-    areaName,
+    areaName: area.name,
+    door: area.door,
     ticketType: type.type,
     ticketName: type.name,
     priceType: price.priceType,
     priceName: price.name,
     priceMinor: price.priceMinor,
+    party: price.party,
+    fromCount: price.fromCount,
     count,
   }
+}
+
+/** One entry for each picked ticket, at the price that the terminal will give it. */
+export function ticketsOf({ count, ...kind }: Picked): Omit<Picked, 'count'>[] {
+  return withPartyShares(Array.from({ length: count }, () => ({ ...kind, ...termsOf(kind) })))
 }
 
 type Kind = { eventId: string; ticketType: string; priceType: string }
@@ -63,23 +82,27 @@ export function withPick(picks: readonly Picked[], more: Picked): Picked[] {
   return picks.map(own => (own === known ? { ...own, count: own.count + count } : own))
 }
 
-/** `picks` with `count` of a kind taken away. */
+/** `picks` with `count` of a kind taken away, but no less than a whole party. */
 export function withoutPick(picks: readonly Picked[], kind: Kind, count = 1): Picked[] {
   return picks.flatMap(own => {
     if (!sameKind(own, kind)) return [own]
-    return own.count > count ? [{ ...own, count: own.count - count }] : []
+    const left = own.count - Math.max(count, own.party ?? 1)
+    return left > 0 ? [{ ...own, count: left }] : []
   })
 }
 
-/** A ticket's list price in `types`; undefined if they lack it, as for another event. */
-export function listedMinor(kind: Kind, types: readonly TicketType[]): number | undefined {
+/** A ticket's price in `types`; undefined if they lack it, as for another event. */
+export function listedPrice(kind: Kind, types: readonly TicketType[]): Price | undefined {
   const type = types.find(({ eventId, type }) => eventId === kind.eventId && type === kind.ticketType)
-  return type?.prices.find(({ priceType }) => priceType === kind.priceType)?.priceMinor
+  return type?.prices.find(({ priceType }) => priceType === kind.priceType)
 }
 
 /** `picks` at the prices `types` have now. Events other than that of `types` keep theirs. */
 export function repriced(picks: readonly Picked[], types: readonly TicketType[]): Picked[] {
-  return picks.map(own => ({ ...own, priceMinor: listedMinor(own, types) ?? own.priceMinor }))
+  return picks.map(own => {
+    const { priceMinor, party, fromCount } = listedPrice(own, types) ?? own
+    return { ...own, priceMinor, party, fromCount }
+  })
 }
 
 /** Converts `picks` to the terminal's request format. */

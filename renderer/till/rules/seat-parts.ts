@@ -1,5 +1,6 @@
 import type { SeatedPart } from '#shared/domain/best-available'
-import { slotState } from '#shared/domain/occupancy'
+import { canBeTaken, slotState } from '#shared/domain/occupancy'
+import { freeOfRivals } from '#shared/domain/rivals'
 import { sectionOf } from '../../seat-plan/section'
 import type { PlannedHouse } from '../../stores/house'
 import type { PlaceId } from './places'
@@ -23,11 +24,12 @@ export function seatedParts(
       new Set(places.filter(p => p.eventId === event.eventId && p.areaId === areaId).map(({ slot }) => slot))
     const mine = slotsOf(own)
     const others = slotsOf(unwanted)
+    const hasNoClaim = (slot: number) => canBeTaken(states[slot]) || states[slot] === slotState.ended
     return {
       areaId,
       section,
       stage: stages.find(({ stageId }) => stageId === section.stageId),
-      isFree: (slot: number) => !others.has(slot) && (mine.has(slot) || states[slot] === slotState.free),
+      isFree: freeOfRivals(section, slot => !others.has(slot) && (mine.has(slot) || hasNoClaim(slot))),
     }
   })
 }

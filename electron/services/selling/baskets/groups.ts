@@ -1,5 +1,7 @@
 import { type GroupPart, type GroupWanted, largestGroup } from '#shared/contract/group'
 import type { Wanted } from '#shared/contract/selling'
+import { placeCount, withdrawnOf } from '#shared/domain/event'
+import type { Place } from '#shared/domain/order'
 import {
   isRefusal,
   type PlacesLeft,
@@ -9,12 +11,12 @@ import {
 } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import { claimKey, keyspace } from '../../../keyspace'
-import type { Replica } from '../../../replica'
+import { lostToRivals, type Replica, rivalsOf } from '../../../replica'
 import type { Seller } from '../seller'
 import type { HoldingInTurn } from './holding'
 import type { OpenBasket, OpenBaskets } from './open-baskets'
 
-/** One compare for each place. This leaves a few compares for the basket and the ticket types. */
+/** One compare for each place, and one for each of its rivals. This leaves a few compares for the basket and the ticket types. */
 const placesPerStep = 100
 
 export interface HeldGroup {
@@ -49,13 +51,21 @@ export function createGroups(options: {
   /** The free places of each area of the events, counted by the cluster. */
   const placesLeft = async (eventIds: ReadonlySet<string>): Promise<PlacesLeft[]> => {
     const areas = [...eventIds].flatMap(eventId =>
-      [...(replica.state.houses.get(eventId)?.areas.values() ?? [])].flatMap(({ area }) => area?.value ?? []),
+      [...(replica.state.houses.get(eventId)?.areas.values() ?? [])].flatMap(kept =>
+        kept.area ? [{ area: kept.area.value, lost: lostToRivals(kept) }] : [],
+      ),
     )
     return Promise.all(
-      areas.map(async ({ eventId, areaId, name, capacity }) => {
+      areas.map(async ({ area, lost }) => {
+        const { eventId, areaId, name } = area
         const prefix = keyspace.claim.prefix(eventId, areaId)
         const { count } = await connection.range(prefix, `${prefix}~`, { countOnly: true })
-        return { eventId, areaId, areaName: name, left: Math.max(0, capacity - count) }
+        return {
+          eventId,
+          areaId,
+          areaName: name,
+          left: Math.max(0, placeCount(area) + withdrawnOf(area) - count - lost),
+        }
       }),
     )
   }
@@ -96,7 +106,7 @@ export function createGroups(options: {
         const failure = await takeSteps(
           seller,
           { basketId, orderId },
-          stepsOf(possible),
+          stepsOf(possible, place => 1 + rivalsOf(replica.state, { ...place, placeLabel: '' }).length),
           before.length + asked,
         )
         const basket = baskets.get(basketId)
@@ -157,7 +167,7 @@ const isShortage = (refusal: Refusal) => shortages.includes(refusal.code)
 const sizeOf = (part: GroupPart) => (part.pick === 'any' ? part.count : part.slots.length)
 
 /** Splits the parts into steps that each fit one transaction. */
-function* stepsOf(parts: readonly GroupPart[]): Generator<Wanted[]> {
+function* stepsOf(parts: readonly GroupPart[], comparesFor: (place: Place) => number): Generator<Wanted[]> {
   let step: Wanted[] = []
   let room = placesPerStep
   const whole = function* () {
@@ -169,9 +179,10 @@ function* stepsOf(parts: readonly GroupPart[]): Generator<Wanted[]> {
     if (part.pick === 'slots') {
       const { slots, ...rest } = part
       for (const slot of slots) {
-        if (room === 0) yield* whole()
+        const compares = comparesFor({ ...rest, slot })
+        if (room < compares) yield* whole()
         step.push({ ...rest, pick: 'slot', slot })
-        room--
+        room -= compares
       }
       continue
     }

@@ -2,6 +2,8 @@ import type { Wanted } from '#shared/contract/selling'
 import { newId } from '#shared/domain/ids'
 import type { Place } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
+import { withPartyShares } from '#shared/domain/price-terms'
+import { placeLost } from '#shared/domain/rivals'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../../../cluster/model'
 import { claimKey, type StoredBasket } from '../../../keyspace'
@@ -88,7 +90,7 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
       random,
       few: spread.few,
     })
-    const { alternatives, ticketTypes, currency } = choice
+    const { alternatives, needs, ticketTypes, currency } = choice
     if (already.length > 0 && currency !== basket.stored.currency) throw new Refusal('ONE_CURRENCY', {})
     const next: StoredBasket = { ...basket.stored, currency, stepId: newId() }
     const { modRevision: basketRevision, leaseId } = basket
@@ -98,6 +100,7 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
       already: before,
       instead,
       alternatives,
+      needs,
       ticketTypes,
       leaseId,
     })
@@ -121,7 +124,9 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
     if (unanswered) await makeHarmless(options, basket)
     const taken = takenPlaces(step.asked, read.slice(ticketTypes.length))
     // A retry can replace taken places, unless the cashier named them.
-    const asked = taken.filter(place => wanted.some(want => want.pick === 'slot' && isSamePlace(want, place)))
+    const asked = taken.filter(place =>
+      wanted.some(want => want.pick === 'slot' && isSamePlace(want, placeLost(place))),
+    )
     if (asked.length > 0 || (taken.length > 0 && !choice.random)) throw new Refusal('SEAT_TAKEN', { taken })
     avoid.push(...taken)
     // Let the replica catch up, so that the retry sees the taken places and the edited ticket types.
@@ -186,7 +191,7 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
     const keys = new Set(places.map(claimKey))
     const dropped = basket.stored.lines.filter(line => keys.has(claimKey(line)))
     if (dropped.length === 0) return basket
-    const lines = basket.stored.lines.filter(line => !keys.has(claimKey(line)))
+    const lines = withPartyShares(basket.stored.lines.filter(line => !keys.has(claimKey(line))))
     if (lines.length === 0) {
       await baskets.letGo(basket, 'released')
       return baskets.get(basket.stored.basketId)

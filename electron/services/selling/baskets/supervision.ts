@@ -1,5 +1,6 @@
 import { newId } from '#shared/domain/ids'
 import type { Place } from '#shared/domain/order'
+import { withPartyShares } from '#shared/domain/price-terms'
 import { Refusal } from '#shared/errors/refusals'
 import { claimKey } from '../../../keyspace'
 import { isUnanswered } from '../../refusing'
@@ -49,7 +50,7 @@ export function createSupervision(options: SupervisionOptions): Supervision {
           if (freed.length === 0) return
           const kept = {
             ...found.stored,
-            lines: found.stored.lines.filter(line => !freed.includes(line)),
+            lines: withPartyShares(found.stored.lines.filter(line => !freed.includes(line))),
             stepId: newId(),
           }
           const detail = {

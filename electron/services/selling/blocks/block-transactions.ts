@@ -1,10 +1,10 @@
-import { rangesOf } from '#shared/domain/block'
+import { rangesOf, slotsOf } from '#shared/domain/block'
 import type { Area, TicketType } from '#shared/domain/event'
 import type { Place, TicketLine } from '#shared/domain/order'
 import type { Compare, KeyValue } from '../../../cluster/model'
 import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
 import { type Claim, claimKey, claimTextsOf, keyspace, type StoredBasket } from '../../../keyspace'
-import type { Versioned } from '../../../replica'
+import type { NeededFree, Versioned } from '../../../replica'
 import type { AdministrativeStep } from '../../book'
 
 /*
@@ -26,28 +26,28 @@ export const comparedAtOnce = 100
 const areaKey = (area: Area) => keyspace.area.key(area.eventId, area.areaId)
 
 /**
- * Blocks free places. Reads back when refused: areas, then the claims, in this order.
- * @param step.places ascending in each area
+ * Blocks free places. Reads back when refused: areas, then the claims of the places and of their rivals, in this order.
  * @param step.seenAt the revision at which the caller saw all of them free, or 0
  */
 export function blockStep(step: {
   eventId: string
   areas: readonly Versioned<Area>[]
   places: readonly { areaId: string; slot: number }[]
+  rivals: readonly NeededFree[]
   seenAt: number
   block: Block
 }): Guarded {
-  const { eventId, areas, places, seenAt, block } = step
+  const { eventId, areas, places, rivals, seenAt, block } = step
   const keys = places.map(place => claimKey({ eventId, ...place }))
   const text = keyspace.claim.encode(block)
   return {
     // An area that is made smaller at the same moment must not get a claim past its end.
     compare: [
       ...areas.map(area => unchanged(areaKey(area.value), area.modRevision)),
-      ...nobodyHas(eventId, places, seenAt),
+      ...nobodyHas(eventId, slotsOf(rangesOf([...places, ...rivals])), seenAt),
     ],
     success: keys.map(key => put(key, text)),
-    failure: [...areas.map(area => get(areaKey(area.value))), ...keys.map(get)],
+    failure: [...areas.map(area => get(areaKey(area.value))), ...[...keys, ...rivals.map(claimKey)].map(get)],
   }
 }
 
@@ -102,17 +102,18 @@ export function changeStep(blocks: readonly KeyValue[], change: (block: Block) =
 
 /**
  * Turns blocks into holds of a basket, opening it when `basketRevision` is 0: compares as a hold does, but each claim
- * is the block it was read as. Reads back when refused: basket, ticket types, claims, in this order.
+ * is the block it was read as. Reads back when refused: basket, ticket types, claims, rivals' claims, in this order.
  */
 export function blocksIntoBasketStep(step: {
   basket: StoredBasket
   basketRevision: number
   added: readonly TicketLine[]
   blocks: readonly KeyValue[]
+  rivals: readonly NeededFree[]
   ticketTypes: readonly Versioned<TicketType>[]
   leaseId: string
 }): Guarded {
-  const { basket, basketRevision, added, blocks, ticketTypes, leaseId } = step
+  const { basket, basketRevision, added, blocks, rivals, ticketTypes, leaseId } = step
   const { terminalId, basketId, sellerName } = basket
   const basketKey = keyspace.basket.key(terminalId, basketId)
   const typeKeys = ticketTypes.map(({ value }) => keyspace.ticketType.key(value.eventId, value.type))
@@ -122,12 +123,17 @@ export function blocksIntoBasketStep(step: {
       unchanged(basketKey, basketRevision),
       ...ticketTypes.map(({ modRevision }, n) => unchanged(typeKeys[n] ?? '', modRevision)),
       ...blocks.map(({ key, modRevision }) => unchanged(key, modRevision)),
+      ...rivals.map(rival => absent(claimKey(rival))),
     ],
     success: [
       ...added.map(line => put(claimKey(line), claimText(line), { leaseId })),
       put(basketKey, keyspace.basket.encode(basket), { leaseId }),
     ],
-    failure: [get(basketKey), ...typeKeys.map(get), ...added.map(line => get(claimKey(line)))],
+    failure: [
+      get(basketKey),
+      ...typeKeys.map(get),
+      ...[...added, ...rivals].map(place => get(claimKey(place))),
+    ],
   }
 }
 

@@ -6,12 +6,12 @@ import type { Place } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../../../cluster/model'
 import { claimKey, keyspace } from '../../../keyspace'
-import { stateOf } from '../../../replica'
+import { placeAt, rivalsOf, stateOf } from '../../../replica'
 import type { Entry } from '../../book'
 import type { Uses } from '../../uses'
 import { blockIn, isLiftable, readClaims } from '../places/claim-reads'
 import { readBack, takenPlaces } from '../places/conflicts'
-import { placeAt } from '../places/places'
+import { requireNoRivals } from '../places/rivals'
 import {
   areasAtOnce,
   type Block,
@@ -65,10 +65,10 @@ export function createBlocks(options: BlocksOptions): Blocks {
       requireAhead(releaseAt)
       await book.settled()
       for (let attempt = 1; attempt <= tries; attempt++) {
-        const { places, areas, seenAt } = findPlaces(options, eventId, ranges)
+        const { places, rivals, areas, seenAt } = findPlaces(options, eventId, ranges)
         const until = releaseAt ? { releaseAt } : {}
         const block: Block = { state: 'block', kind, reason, by: by.username, ...until, operationId }
-        const guarded = blockStep({ eventId, areas, places, seenAt, block })
+        const guarded = blockStep({ eventId, areas, places, rivals, seenAt, block })
         const detail = { operationId, kind, reason, ...until }
         const result = await book.administer({
           ...guarded,
@@ -78,7 +78,7 @@ export function createBlocks(options: BlocksOptions): Blocks {
         const claims = readBack(result.results).slice(areas.length)
         // An earlier copy of this very step may have done it.
         if (claims.some(kv => kv && blockIn(kv)?.operationId === operationId)) return { count: places.length }
-        const taken = takenPlaces(places, claims)
+        const taken = takenPlaces([...places, ...rivals], claims)
         if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
         await replica.reached(result.revision)
       }
@@ -223,8 +223,8 @@ function entry<Name extends ActionName, More>(
 }
 
 /**
- * The places as this terminal knows them, and the revision at which all of them are free there, or 0.
- * @throws Refusal `NOT_FOUND`, `LIMIT_EXCEEDED`
+ * The places and their rivals as this terminal knows them, and the revision at which all of them are free there, or 0.
+ * @throws Refusal `NOT_FOUND`, `LIMIT_EXCEEDED`, `SEAT_TAKEN`
  */
 function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonly SlotRange[]) {
   if (slotCount(ranges) > blockedAtOnce)
@@ -241,11 +241,13 @@ function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonl
   )
   if (areas.length > areasAtOnce)
     throw new Refusal('LIMIT_EXCEEDED', { name: 'areas in one step', limit: areasAtOnce })
-  const shownFree = places.every(({ areaId, slot }) => {
+  requireNoRivals(replica.state, places, places, 'block')
+  const rivals = places.flatMap(place => rivalsOf(replica.state, place))
+  const shownFree = [...places, ...rivals].every(({ areaId, slot }) => {
     const claims = house.areas.get(areaId)?.claims
     return !claims || stateOf(claims, slot) === slotState.free
   })
-  return { places, areas, seenAt: shownFree ? replica.state.revision : 0 }
+  return { places, rivals, areas, seenAt: shownFree ? replica.state.revision : 0 }
 }
 
 /** A compact form for the audit record: `{ hall: '0–19 25' }`. */

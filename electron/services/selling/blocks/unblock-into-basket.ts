@@ -1,8 +1,10 @@
 import type { Wanted } from '#shared/contract/selling'
 import type { Place } from '#shared/domain/order'
+import { withPartyShares } from '#shared/domain/price-terms'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../../../cluster/model'
 import type { StoredBasket } from '../../../keyspace'
+import { rivalsOf } from '../../../replica'
 import { isUnanswered } from '../../refusing'
 import type { Uses } from '../../uses'
 import { blankBaskets } from '../baskets/blank-basket'
@@ -10,7 +12,7 @@ import type { HoldLeases } from '../baskets/hold-lease'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'
 import { choose } from '../places/choose'
 import { isLiftable, readClaims } from '../places/claim-reads'
-import { readBack } from '../places/conflicts'
+import { readBack, takenPlaces } from '../places/conflicts'
 import type { Seller } from '../seller'
 import { houseClockMs } from '../time/house-clock'
 import { blocksIntoBasketStep } from './block-transactions'
@@ -91,11 +93,12 @@ async function tryOnce(
   const next: StoredBasket = {
     ...basket.stored,
     currency,
-    lines: [...already, ...lines],
+    lines: withPartyShares([...already, ...lines]),
     stepId: operationId,
   }
   const { modRevision: basketRevision, leaseId } = basket
-  const step = { basket: next, basketRevision, added: lines, blocks, ticketTypes, leaseId }
+  const rivals = lines.flatMap(line => rivalsOf(replica.state, line))
+  const step = { basket: next, basketRevision, added: lines, blocks, rivals, ticketTypes, leaseId }
   const result = await book.administerInTurn({
     ...blocksIntoBasketStep(step),
     entry: {
@@ -111,6 +114,8 @@ async function tryOnce(
   }
   const [seen, ...read] = readBack(result.results)
   if ((seen?.modRevision ?? 0) !== basketRevision) throw baskets.moved(basket, seen)
+  const taken = takenPlaces(rivals, read.slice(ticketTypes.length + lines.length))
+  if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
   const edits = read.slice(0, ticketTypes.length).map(type => type?.modRevision ?? 0)
   await replica.reached(Math.max(0, ...edits))
   return false

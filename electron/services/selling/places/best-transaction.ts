@@ -1,17 +1,19 @@
-import type { TicketType } from '#shared/domain/event'
 import type { Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
+import { withPartyShares } from '#shared/domain/price-terms'
+import { Refusal } from '#shared/errors/refusals'
 import type { Compare, Op, Txn, TxnResult } from '../../../cluster/model'
 import { absent, get, maxOps, nested, packed, put, remove, unchanged } from '../../../cluster/txn'
 import { claimKey, claimTextsOf, keyspace, type StoredBasket } from '../../../keyspace'
-import type { Versioned } from '../../../replica'
+import type { NeededFree } from '../../../replica'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
+import type { Choice } from './choose'
 
 /** A transaction on one of several sets of places, whichever is free first. */
 export interface OneOf {
   txn: Txn
-  /** Every place it asks for that is not `mine`, in the order in which a refusal reads their claims back. */
-  asked: readonly TicketLine[]
+  /** Every place that it needs free, in the order in which a refusal reads their claims back. */
+  asked: readonly NeededFree[]
   /** Which set was taken; nothing when none was. */
   taken(result: TxnResult): number | undefined
 }
@@ -21,22 +23,30 @@ export interface OneOf {
  * compares what must hold whichever is taken: `compare`, and the places that all of them have. As many alternatives are
  * offered as one transaction carries. Reads back when refused: the keys `reads`, then the claims of `asked`, in this
  * order.
+ * @throws Refusal `LIMIT_EXCEEDED` if the first alternative has too many places and rivals to compare
  */
-export function oneOf(step: {
-  alternatives: readonly (readonly TicketLine[])[]
-  compare: readonly Compare[]
-  reads: readonly string[]
-  /** Places that need not be free, because the caller owns them. `compare` must cover their owner. */
-  mine?: readonly Place[]
-  /** The writes if set `index` is taken. Every set needs the same number of them, apart from those for `mine`. */
-  write(lines: readonly TicketLine[], index: number): readonly Op[]
-}): OneOf {
+export function oneOf(
+  step: Pick<Choice, 'alternatives' | 'needs'> & {
+    compare: readonly Compare[]
+    reads: readonly string[]
+    /** Places that need not be free, because the caller owns them. `compare` must cover their owner. */
+    mine?: readonly Place[]
+    /** The writes if set `index` is taken. Every set needs the same number of them, apart from those for `mine`. */
+    write(lines: readonly TicketLine[], index: number): readonly Op[]
+  },
+): OneOf {
   const { compare, reads, write, mine = [] } = step
-  const sets = step.alternatives.map(lines => lines.filter(line => !mine.some(own => isSamePlace(own, line))))
+  const isNotMine = (place: NeededFree) => !mine.some(own => isSamePlace(own, place))
+  const sets = step.alternatives.map(lines => lines.filter(isNotMine).flatMap(step.needs).filter(isNotMine))
   const [first = [], ...others] = sets
+  const room = maxOps - compare.length
+  if (first.length > room) {
+    const rivals = first.filter(place => place.ends).length
+    throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: Math.max(1, room - rivals) })
+  }
   const common = first.filter(line => others.every(lines => lines.includes(line)))
-  const readBack = (lines: readonly TicketLine[]): Op[] => [...reads, ...lines.map(claimKey)].map(get)
-  const free = (lines: readonly TicketLine[]) => lines.map(line => absent(claimKey(line)))
+  const readBack = (lines: readonly NeededFree[]): Op[] => [...reads, ...lines.map(claimKey)].map(get)
+  const free = (lines: readonly NeededFree[]) => lines.map(line => absent(claimKey(line)))
   const firstWrites = write(step.alternatives[0] ?? [], 0)
   const offered = offerable({
     compares: compare.length + common.length,
@@ -113,26 +123,27 @@ export interface HoldOneOf extends Pick<OneOf, 'txn' | 'asked'> {
  * `instead` need not be free, since the basket has them: those not taken again are freed in the same step. Reads back
  * when refused: basket, ticket types, claims of `asked`, in this order.
  */
-export function holdOneOf(step: {
-  /** The basket to write, apart from its lines. */
-  basket: StoredBasket
-  basketRevision: number
-  already: readonly TicketLine[]
-  instead: readonly TicketLine[]
-  alternatives: readonly (readonly TicketLine[])[]
-  ticketTypes: readonly Versioned<TicketType>[]
-  leaseId: string
-}): HoldOneOf {
-  const { already, instead, alternatives, ticketTypes, basketRevision, leaseId } = step
+export function holdOneOf(
+  step: Pick<Choice, 'alternatives' | 'needs' | 'ticketTypes'> & {
+    /** The basket to write, apart from its lines. */
+    basket: StoredBasket
+    basketRevision: number
+    already: readonly TicketLine[]
+    instead: readonly TicketLine[]
+    leaseId: string
+  },
+): HoldOneOf {
+  const { already, instead, alternatives, needs, ticketTypes, basketRevision, leaseId } = step
   const { terminalId, basketId, sellerName } = step.basket
   const key = keyspace.basket.key(terminalId, basketId)
   const claimText = claimTextsOf({ state: 'hold', terminalId, basketId, sellerName })
   const basketWith = (lines: readonly TicketLine[]): StoredBasket => ({
     ...step.basket,
-    lines: arranged(already, instead, lines),
+    lines: withPartyShares(arranged(already, instead, lines)),
   })
   const { txn, asked, taken } = oneOf({
     alternatives,
+    needs,
     compare: [unchanged(key, basketRevision), ...onSale(ticketTypes)],
     reads: [key, ...ticketTypes.map(type => ticketTypeKey(type.value))],
     mine: instead,

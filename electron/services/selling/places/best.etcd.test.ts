@@ -306,6 +306,7 @@ describe('one transaction with several sets of places', () => {
       already: [],
       instead: [],
       alternatives,
+      needs: line => [line],
       ...more,
       ticketTypes: [{ value: keyspace.ticketType.read(type), modRevision: type.modRevision }],
       leaseId: await keys.leases.grant(60),

@@ -10,19 +10,16 @@ import {
 import type { Area, TicketType } from '#shared/domain/event'
 import { slotState } from '#shared/domain/occupancy'
 import type { Place } from '#shared/domain/order'
-import { seatLabel } from '#shared/domain/place-label'
-import type { SeatKind } from '#shared/domain/venue'
+import { freeOfRivals } from '#shared/domain/rivals'
 import { Refusal } from '#shared/errors/refusals'
-import { keyspace } from '../../../keyspace'
-import { type HouseState, type ReplicaState, stateOf } from '../../../replica'
-
-/** A place, made concrete. */
-export interface FoundPlace {
-  area: Area
-  slot: number
-  placeLabel: string
-  kind?: SeatKind
-}
+import {
+  type HouseState,
+  type PlaceFound,
+  placeAt,
+  type ReplicaState,
+  stagesOf,
+  stateOf,
+} from '../../../replica'
 
 /** The first choice is drawn from at most this many groups. */
 const widestSpread = 64
@@ -44,7 +41,7 @@ export function bestPlaces(
   type: TicketType,
   want: WantedBest,
   options: { taken: readonly Place[]; own?: readonly Place[]; few: number; random: () => number },
-): FoundPlace[][] {
+): PlaceFound[][] {
   const { few, random } = options
   const zones = type.sells.by === 'zones' ? type.sells.zones : []
   const parts = seatedParts(state, house, want, options)
@@ -55,7 +52,9 @@ export function bestPlaces(
   const ranked = bestGroups(parts, { count, zones, wheelchairs, most })
   if (ranked.length === 0) throw soldOut(parts, zones, type, want)
   const offers = inTurn(ranked, few, ranked.length < most ? offeredAtLast : offered, random)
-  return offers.map(group => placesOf(parts, group))
+  return offers.map(group =>
+    group.seats.flatMap(({ areaId, seat: { slot } }) => placeAt(state, house, { areaId, slot }) ?? []),
+  )
 }
 
 /**
@@ -96,30 +95,21 @@ function seatedParts(
   want: WantedBest,
   { taken, own = [] }: { taken: readonly Place[]; own?: readonly Place[] },
 ): AreaPart[] {
-  return [...house.areas].flatMap(([areaId, { area: versioned, claims }]) => {
+  const stages = house.event ? stagesOf(state, house.event.value) : []
+  return [...house.areas].flatMap(([areaId, { area: versioned, claims, section }]) => {
     const area = versioned?.value
     if (area?.kind !== 'seated' || (want.areaId !== undefined && want.areaId !== areaId)) return []
-    const section = state.sections.get(keyspace.section.key(area.venueId, area.sectionId))?.value
     if (!section) return []
-    const stages = state.venues.get(area.venueId)?.value.stages
     const slotsOf = (places: readonly Place[]) =>
       new Set(places.filter(p => p.eventId === want.eventId && p.areaId === areaId).map(p => p.slot))
     const others = slotsOf(taken)
     const mine = slotsOf(own)
-    const isFree = (slot: number) =>
+    const isUnclaimed = (slot: number) =>
       slot < area.capacity &&
       (stateOf(claims, slot) === slotState.free || mine.has(slot)) &&
       !others.has(slot)
-    const stage = stages?.find(({ stageId }) => stageId === section.stageId)
-    return [{ area, areaId, section, stage, isFree }]
-  })
-}
-
-function placesOf(parts: readonly AreaPart[], group: BestGroup): FoundPlace[] {
-  return group.seats.flatMap(({ areaId, row, seat }) => {
-    const part = parts.find(each => each.areaId === areaId)
-    const { slot, label, kind } = seat
-    return part ? [{ area: part.area, slot, placeLabel: seatLabel(row, label), kind }] : []
+    const stage = stages.find(({ stageId }) => stageId === section.stageId)
+    return [{ area, areaId, section, stage, isFree: freeOfRivals(section, isUnclaimed) }]
   })
 }
 

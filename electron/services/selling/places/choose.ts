@@ -4,6 +4,7 @@ import { type Event, type TicketType, whyNotOnSale } from '#shared/domain/event'
 import { slotState } from '#shared/domain/occupancy'
 import type { Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
+import { termsOf } from '#shared/domain/price-terms'
 import { isComp } from '#shared/domain/yes'
 import { Refusal } from '#shared/errors/refusals'
 import { keyspace } from '../../../keyspace'
@@ -11,15 +12,21 @@ import {
   type AreaState,
   freeSlots,
   type HouseState,
+  type NeededFree,
+  type PlaceFound,
+  placeAt,
   type ReplicaState,
   stateOf,
   type Versioned,
 } from '../../../replica'
-import { bestPlaces, type FoundPlace } from './best'
+import { bestPlaces } from './best'
 import { freeToAll } from './free-to-all'
-import { placeAt } from './places'
+import { neededFree, requireNoRivals, rivalsAmong } from './rivals'
 
-/** A request made concrete: priced tickets, and the ticket types whose revisions guarantee those prices. */
+/**
+ * A request made concrete: priced tickets, and the ticket types whose revisions guarantee those prices. A party's
+ * tickets get their shares later, from `withPartyShares`, when all tickets of the basket or the order are together.
+ */
 export interface Choice {
   lines: TicketLine[]
   ticketTypes: Versioned<TicketType>[]
@@ -28,6 +35,8 @@ export interface Choice {
   random: boolean
   /** The lines, and what could be had instead of them: one set of places after another, at the same prices. */
   alternatives: readonly (readonly TicketLine[])[]
+  /** The places that must have no claim for a line to be taken: its own, and its rivals. */
+  needs(line: TicketLine): readonly NeededFree[]
 }
 
 /**
@@ -36,7 +45,8 @@ export interface Choice {
  * @param taken places not to draw, beside those the replica knows to be taken
  * @param own places that may be drawn although they are taken: the caller holds them
  * @param few from how many of the best groups one is drawn (8)
- * @throws Refusal `NOT_FOUND`, `NOT_ON_SALE`, `SOLD_OUT`, `LIMIT_EXCEEDED`, `ONE_CURRENCY`
+ * @throws Refusal `NOT_FOUND`, `NOT_ON_SALE`, `SOLD_OUT`, `LIMIT_EXCEEDED`, `ONE_CURRENCY`, and `SEAT_TAKEN` for a place
+ * that is requested twice or together with its rival
  */
 export function choose(
   state: ReplicaState,
@@ -76,11 +86,12 @@ export function choose(
     const places =
       want.pick === 'slot'
         ? [oneSlot(state, house, type.value, want)]
-        : anySlots(house, type.value, want, taken, options.random)
+        : anySlots(state, house, type.value, want, taken, options.random)
     for (const place of places)
       lines.push(once(lines, ticket(event, type.value, want.priceType, place, free)))
   }
   const all = [...options.already, ...lines]
+  requireNoRivals(state, lines, all)
   for (const type of ticketTypes.values()) withinLimit(type.value, all)
   if (lines.length > 100 || ticketTypes.size > 20)
     throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: 100 })
@@ -89,12 +100,14 @@ export function choose(
     throw new Refusal('LIMIT_EXCEEDED', { name: 'one basket', limit: largestGroup })
   const [currency, other] = currencies
   if (currency === undefined || other !== undefined) throw new Refusal('ONE_CURRENCY', {})
+  const offers = best.length > 0 ? together(lines, best) : [lines]
   return {
     lines,
     ticketTypes: [...ticketTypes.values()],
     currency,
     random: wanted.some(want => want.pick !== 'slot'),
-    alternatives: best.length > 0 ? together(lines, best) : [lines],
+    alternatives: offers.filter(offer => rivalsAmong(state, offer, offer).length === 0),
+    needs: neededFree(state),
   }
 }
 
@@ -141,7 +154,7 @@ function oneSlot(
   house: HouseState,
   type: TicketType,
   want: Wanted & { pick: 'slot' },
-): FoundPlace {
+): PlaceFound {
   const found = placeAt(state, house, want)
   const sold =
     found &&
@@ -149,8 +162,7 @@ function oneSlot(
       ? type.sells.by === 'area' && type.sells.areaId === want.areaId
       : type.sells.by === 'zones' && type.sells.zones.includes(found.zone))
   if (!sold) throw new Refusal('NOT_FOUND', { what: 'place', id: `${want.areaId} ${want.slot}` })
-  const { area, placeLabel, kind } = found
-  return { area, slot: want.slot, placeLabel, ...(kind && { kind }) }
+  return found
 }
 
 /**
@@ -158,12 +170,13 @@ function oneSlot(
  * fifteen times at 32).
  */
 function anySlots(
+  state: ReplicaState,
   house: HouseState,
   type: TicketType,
   want: Wanted & { pick: 'any' },
   taken: readonly Place[],
   random: () => number,
-): FoundPlace[] {
+): PlaceFound[] {
   const kept = type.sells.by === 'area' ? house.areas.get(type.sells.areaId) : undefined
   const area = kept?.area?.value
   if (!kept || area?.kind !== 'general-admission')
@@ -173,7 +186,7 @@ function anySlots(
   )
   const drawn = draw(kept, area.capacity, want.count, others, random)
   if (drawn.length < want.count) throw new Refusal('SOLD_OUT', { areaName: area.name, left: drawn.length })
-  return drawn.map(slot => ({ area, slot, placeLabel: area.name }))
+  return drawn.flatMap(slot => placeAt(state, house, { areaId: area.areaId, slot }) ?? [])
 }
 
 /** In a half-sold area, two random draws find a free place on average. Only a fuller area needs a complete scan. */
@@ -210,7 +223,7 @@ function ticket(
   event: Event,
   type: TicketType,
   priceType: string,
-  place: FoundPlace,
+  place: PlaceFound,
   free: readonly string[],
 ): TicketLine {
   const price = type.prices.find(candidate => candidate.priceType === priceType)
@@ -228,8 +241,11 @@ function ticket(
     priceType,
     priceName: price.name,
     priceMinor: price.priceMinor,
+    ...termsOf(price),
     ...(isComp({ priceType, prices: type.prices }, free) && { isComp: true }),
     ...(place.kind && place.kind !== 'seat' && { seatKind: place.kind }),
+    ...(place.door && { door: place.door }),
+    ...(place.viewNote && { viewNote: place.viewNote }),
   }
 }
 

@@ -4,7 +4,7 @@ import { Refusal, type TakenPlace } from '#shared/errors/refusals'
 import type { KeyValue, OpResult } from '../../../cluster/model'
 import { flattened } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { type ReplicaState, stateOf } from '../../../replica'
+import { type NeededFree, type ReplicaState, stateOf } from '../../../replica'
 
 /** What a refused transaction read back, one entry for each key. */
 export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[] {
@@ -13,20 +13,30 @@ export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[]
 
 /** Which of `lines` somebody has, by the claims that were read with the refusal, in the same order. */
 export function takenPlaces(
-  lines: readonly (Place & Pick<TicketLine, 'placeLabel'>)[],
+  lines: readonly NeededFree[],
   claims: readonly (KeyValue | undefined)[],
 ): TakenPlace[] {
   return lines.flatMap((line, n) => {
     const kv = claims[n]
     if (!kv) return []
-    const { eventId, areaId, slot, placeLabel } = line
+    const { eventId, areaId, slot, placeLabel, ends } = line
     const decoded = keyspace.claim.decode(kv.value)
     const claim = decoded.ok ? decoded.value : undefined
     const who =
       claim?.state === 'block'
         ? claim.reason && { reason: claim.reason }
         : claim && { terminalId: claim.terminalId, sellerName: claim.sellerName }
-    return [{ eventId, areaId, slot, placeLabel, state: claim?.state ?? 'block', ...(who || {}) }]
+    return [
+      {
+        eventId,
+        areaId,
+        slot,
+        placeLabel,
+        state: claim?.state ?? 'block',
+        ...(who || {}),
+        ...(ends && { ends }),
+      },
+    ]
   })
 }
 

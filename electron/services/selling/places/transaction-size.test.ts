@@ -14,6 +14,7 @@ function holdOf(alternatives: number[][], held: number[], others: number) {
   const keys = Array.from({ length: others }, (_, n) => `k${n}`)
   const compare: Compare[] = keys.map(present)
   return oneOf({
+    needs: line => [line],
     alternatives: alternatives.map(slots => slots.map(seat)),
     compare,
     reads: keys,

@@ -1,8 +1,10 @@
 import type { Wanted } from '#shared/contract/selling'
 import type { Input } from '#shared/contract/service'
-import type { Order, Place, TicketLine } from '#shared/domain/order'
+import type { Order, Place } from '#shared/domain/order'
+import { requirePricesMet, withPartyShares } from '#shared/domain/price-terms'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import { maxOps } from '../../../cluster/txn'
+import type { NeededFree } from '../../../replica'
 import { instantOf } from '../../clock'
 import type { Other } from '../changes/step-plan'
 import { requirePaid, type Tender } from '../changes/tenders'
@@ -41,9 +43,11 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
           random,
           few: spread.few,
         })
-        const { lines, alternatives, ticketTypes, currency } = choice
+        const { alternatives, ticketTypes, currency } = choice
+        const lines = withPartyShares(choice.lines)
+        requirePricesMet(lines)
         requireOneStep(lines, ticketTypes, payments)
-        let asked: readonly TicketLine[] = lines
+        let asked: readonly NeededFree[] = lines
         const { charges, totalMinor: actualMinor } = priced(options, { currency, lines, discounts: [] })
         if (actualMinor !== expectedMinor)
           throw new Refusal('PRICE_CHANGED', { expectedMinor, actualMinor, currency })
@@ -54,7 +58,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
             others ??= await spend(options, making, currency)
             const what = { lines, currency, startedAt, language, making, discounts: [], charges, others }
             const sale = saleOf(options, seller, orderId, what)
-            const step = sellAtOnceTxn(book, page, sale, alternatives, ticketTypes)
+            const step = sellAtOnceTxn(book, page, sale, choice)
             asked = step.asked
             return {
               ...step,

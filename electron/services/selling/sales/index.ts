@@ -2,6 +2,7 @@ import type { SaleReceipt } from '#shared/contract/selling'
 import type { Input, Service } from '#shared/contract/service'
 import type { Order, Place } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
+import { requirePricesMet } from '#shared/domain/price-terms'
 import { Refusal } from '#shared/errors/refusals'
 import { requireAhead } from '../changes/reservations'
 import { requirePaid } from '../changes/tenders'
@@ -13,7 +14,10 @@ import { createOrderMaker } from './make-order'
 import { commitTxn, type Making } from './order-transactions'
 import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
 
-/** Turns places into orders. @throws Refusal `APPROVAL_NEEDED` for comps without a supervisor's yes */
+/**
+ * Turns places into orders.
+ * @throws Refusal `APPROVAL_NEEDED` for comps without a supervisor's yes, `PRICE_NOT_MET` for too few tickets at a price
+ */
 export interface Sales
   extends Service<
     'selling',
@@ -52,6 +56,7 @@ export function createSales(options: SalesOptions): Sales {
         () =>
           baskets.withBasket(basketId, async basket => {
             const { lines, currency, openedAt: startedAt } = basket.stored
+            requirePricesMet(lines)
             const what = { lines, currency, startedAt, buyer, language, making }
             const besides = async () => {
               const { discounts, others } = await discounted(connection, vouchers, lines, houseNow(options))

@@ -1,19 +1,19 @@
 import { withCashRounded } from '#shared/domain/cash'
 import { type Charges, charged } from '#shared/domain/charges'
-import type { TicketType } from '#shared/domain/event'
 import type { Invoice } from '#shared/domain/invoice'
 import type { Order, TicketLine } from '#shared/domain/order'
 import { owedMinor, withShares } from '#shared/domain/order-rules'
+import { withPartyShares } from '#shared/domain/price-terms'
 import type { Op, Txn, TxnResult } from '../../../cluster/model'
 import { absent, get, packed, put, remove, unchanged } from '../../../cluster/txn'
 import { claimsOf, keyspace, type Ledger, purchasesOf } from '../../../keyspace'
-import type { Versioned } from '../../../replica'
 import type { Book, LedgerSnapshot } from '../../book'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
 import { withAsked } from '../changes/asked-cards'
 import type { Other } from '../changes/step-plan'
 import { paymentsOf, type Tender } from '../changes/tenders'
 import { type OneOf, oneOf } from '../places/best-transaction'
+import type { Choice } from '../places/choose'
 
 /*
  * The transactions that make an order, as values. Each compares the order as absent, the ledger whose numbers it takes,
@@ -182,13 +182,15 @@ export function sellAtOnceTxn(
   book: Book,
   latest: LedgerSnapshot,
   sale: Omit<Sale, 'lines'>,
-  alternatives: readonly (readonly TicketLine[])[],
-  ticketTypes: readonly Versioned<TicketType>[],
+  { alternatives, needs, ticketTypes }: Pick<Choice, 'alternatives' | 'needs' | 'ticketTypes'>,
 ): SellOneOf {
-  const sales = alternatives.map(lines => memoized(() => saleOps(book, latest, { ...sale, lines })))
+  const sales = alternatives.map(lines =>
+    memoized(() => saleOps(book, latest, { ...sale, lines: withPartyShares(lines) })),
+  )
   const orderKey = keyspace.order.key(sale.orderId)
   const { txn, asked, taken } = oneOf({
     alternatives,
+    needs,
     compare: [
       absent(orderKey),
       unchanged(book.key, latest.modRevision),

@@ -27,6 +27,7 @@ import { LastSaleStrip } from './last-sale-strip'
 import { LostAnswerCard } from './lost-answer-card'
 import { OpenPayments } from './open-payments'
 import { RecallList } from './recall-list'
+import { RestrictedViews } from './restricted-views'
 import { BasketTools, RecallButton } from './tools'
 import { UndoStrip } from './undo-strip'
 import { YesForm } from './yes-form'
@@ -90,6 +91,7 @@ export function BasketPanel() {
         )}
         {exchange && <ReturningLines bill={whole} />}
       </div>
+      {bill.ticketCount > 0 && basket && <RestrictedViews lines={basket.lines} />}
       {bill.ticketCount > 0 &&
         sale.step === 'open' &&
         !isForm &&

@@ -1,11 +1,11 @@
 import { X } from 'lucide-react'
 import { memo, type ReactNode, useEffect, useRef } from 'react'
-import type { TicketLine } from '#shared/domain/order'
+import { type TicketLine, ticketsMinor } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { useHouse } from '../../../stores/house'
 import { places, useTill } from '../../../till/page-till'
-import { type Bill, type BillLine, seatNumber } from '../../../till/rules/bill'
-import { listedMinor } from '../../../till/rules/picks'
+import { type Bill, type BillLine, seatNumber, ticketsIn } from '../../../till/rules/bill'
+import { listedPrice } from '../../../till/rules/picks'
 import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { Money } from '../../../ui/money'
@@ -75,20 +75,22 @@ function PlacesLine({ line, currency }: { line: BillLine & { kind: 'places' }; c
   // Held tickets keep their price. Picked tickets keep the quoted price until the customer accepts a new one.
   const isOld = held.length === 0 && nowMinor !== undefined && nowMinor !== of.priceMinor
   const money = (minor: number) => formatMoney(minor, currency)
+  const priced = of.party
+    ? counterText.pricedParty(named(of.priceName), money(of.priceMinor), of.party)
+    : counterText.pricedEach(named(of.priceName), money(of.priceMinor))
   return (
     <Line
       tile={`${count}×`}
       tileLook="bg-accent-soft text-accent"
-      title={named(of.ticketName)}
+      title={[named(of.ticketName), of.door && counterText.door(of.door)].filter(Boolean).join(' · ')}
       detail={
         isOld
           ? counterText.priceIsNow(money(nowMinor), money(of.priceMinor), named(of.priceName))
-          : (whyRepriced(held[0], currency) ??
-            counterText.pricedEach(named(of.priceName), money(of.priceMinor)))
+          : (whyRepriced(held[0], currency) ?? priced)
       }
       isWarning={isOld}
       name={`${named(of.ticketName)}, ${named(of.priceName)}`}
-      totalMinor={of.priceMinor * count}
+      totalMinor={ticketsMinor(ticketsIn(line))}
       currency={currency}
       isGoing={false}
       onRemove={() => void places.takeAway(of, count)}
@@ -97,9 +99,9 @@ function PlacesLine({ line, currency }: { line: BillLine & { kind: 'places' }; c
 }
 
 /** A ticket's current list price, if its event is on the screen. */
-function useListedMinor(kind: Parameters<typeof listedMinor>[0]): number | undefined {
+function useListedMinor(kind: Parameters<typeof listedPrice>[0]): number | undefined {
   return useHouse(state =>
-    state.status === 'shown' ? listedMinor(kind, state.house.ticketTypes) : undefined,
+    state.status === 'shown' ? listedPrice(kind, state.house.ticketTypes)?.priceMinor : undefined,
   )
 }
 

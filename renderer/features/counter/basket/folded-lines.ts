@@ -29,6 +29,6 @@ export function foldedLines(lines: readonly BillLine[]): (BillLine | FoldedLine)
   })
 }
 
-function kindOf({ areaId, ticketType, priceType, priceMinor, seatKind }: TicketLine): string {
-  return JSON.stringify([areaId, ticketType, priceType, priceMinor, seatKind])
+function kindOf({ areaId, ticketType, priceType, priceMinor, seatKind, door }: TicketLine): string {
+  return JSON.stringify([areaId, ticketType, priceType, priceMinor, seatKind, door])
 }

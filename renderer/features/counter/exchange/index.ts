@@ -7,6 +7,7 @@ import { stillWanted } from '../../../till/rules/exchange-bill'
 import { orderPath } from '../../../ui/paths'
 import { exchangeText } from '../../../ui/text'
 import { useDesk } from '../desk'
+import { checkTerms } from '../prices/terms-met'
 
 /** The exchange that this counter works on at this moment. */
 export const exchangeNow = (): Exchange | undefined => exchangeInForce(useExchange.getState())
@@ -31,7 +32,7 @@ function isMeant(again: () => void): boolean {
 /** Makes the exchange with the given payments or refund method. */
 export function settleExchange(settlement: Partial<Settlement>, isSure = false): void {
   const exchange = exchangeNow()
-  if (!exchange || currentBill().ticketCount === 0) return
+  if (!exchange || currentBill().ticketCount === 0 || !checkTerms()) return
   if (!isSure && !isMeant(() => settleExchange(settlement, true))) return
   useDesk.setState({ typed: '' })
   void exchanging.settle({ payments: [], to: { method: 'cash' }, ...settlement })

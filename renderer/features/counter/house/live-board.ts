@@ -6,7 +6,7 @@ import { useBaskets } from '../../../stores/baskets'
 import { useHouse } from '../../../stores/house'
 import { useTerminal } from '../../../stores/terminal'
 import { currentBasket, useTill } from '../../../till/page-till'
-import { type Offer, offerForZone } from '../../../till/rules/offers'
+import type { Offer } from '../../../till/rules/offers'
 import type { PlaceId } from '../../../till/rules/places'
 import type { Board } from '../seat-map/board'
 import type { AreaPlace, MapView } from '../seat-map/looks'
@@ -17,10 +17,12 @@ import { followOverdue, useOverdue } from './overdue'
  * to the stores directly, so a change goes from the feed to the canvas without React.
  */
 export function useLiveBoard(board: Board, eventId: string, offers: readonly Offer[]): void {
-  const { plan } = board
   const zonesOnSale = useMemo(
-    () => new Set(plan.zones.filter(zone => offerForZone(offers, zone)?.whyNot === undefined)),
-    [plan, offers],
+    () =>
+      new Set(
+        offers.flatMap(({ type: { sells }, whyNot }) => (sells.by === 'zones' && !whyNot ? sells.zones : [])),
+      ),
+    [offers],
   )
   useLayoutEffect(() => follow(board, eventId, zonesOnSale), [board, eventId, zonesOnSale])
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useCallback } from 'react'
+import { type ReactNode, useCallback, useEffect, useRef } from 'react'
 import { zoneColour } from '../../../seat-map/palette'
 import type { HouseFacts } from '../../../stores/house'
 import { placesStanding } from '../../../till/rules/availability'
@@ -40,22 +40,24 @@ export interface OfferChipsProps {
 export function OfferChips({ choice, board, seatOffers }: OfferChipsProps) {
   return (
     <fieldset
-      className="relative flex min-h-11 min-w-0 shrink-0 flex-wrap items-center gap-1.5 px-3 py-2"
+      className="relative flex min-h-11 min-w-0 shrink-0 items-start gap-1.5 px-3 py-2"
       aria-label={counterText.zones}
     >
-      {seatOffers.map(({ offer, zones }, order) => (
-        <SeatsChip
-          key={offer.type.type}
-          choice={choice}
-          board={board}
-          offer={offer}
-          swatch={swatches[zoneColour(order)]}
-          zones={zones}
-        />
-      ))}
-      {choice.offers.map(offer => (
-        <PlacesChip key={offer.type.type} choice={choice} offer={offer} />
-      ))}
+      <div className="flex max-h-26 min-w-0 flex-wrap items-center gap-1.5 overflow-y-auto">
+        {seatOffers.map(({ offer, zones }, order) => (
+          <SeatsChip
+            key={offer.type.type}
+            choice={choice}
+            board={board}
+            offer={offer}
+            swatch={swatches[zoneColour(order)]}
+            zones={zones}
+          />
+        ))}
+        {choice.offers.map(offer => (
+          <PlacesChip key={offer.type.type} choice={choice} offer={offer} />
+        ))}
+      </div>
       <BestSeats choice={choice} />
     </fieldset>
   )
@@ -115,8 +117,14 @@ function OfferChip({
   const price = priceFor(offer.type)
   const isPressed = chosen?.type.type === offer.type.type
   const isLow = standing === 'low'
+  const chip = useRef<HTMLButtonElement>(null)
+  // A house with many zones shows only a few rows of them.
+  useEffect(() => {
+    if (isPressed) chip.current?.scrollIntoView({ block: 'nearest' })
+  }, [isPressed])
   return (
     <button
+      ref={chip}
       type="button"
       aria-pressed={isPressed}
       onClick={() => {
@@ -124,8 +132,8 @@ function OfferChip({
         if (zones) toggleFilter({ by: 'zones', zones })
       }}
       className={classes(
-        'inline-flex h-7 any-pointer-coarse:h-11 items-center gap-1.5 whitespace-nowrap rounded-control border bg-surface px-2 text-meta transition-colors hover:bg-hover',
-        isPressed ? 'border-ink outline outline-ink -outline-offset-2' : 'border-line-strong',
+        'inline-flex h-7 any-pointer-coarse:h-11 items-center gap-1.5 whitespace-nowrap rounded-control border bg-surface px-2 text-meta -outline-offset-2 transition-colors hover:bg-hover',
+        isPressed ? 'border-ink outline outline-ink' : 'border-line-strong',
       )}
     >
       {swatch && <span aria-hidden className={classes('size-3 rounded-[3px] border', swatch)} />}

@@ -4,8 +4,9 @@ import { useCurrentBasket, useTill } from '../../../till/page-till'
 import type { Offer } from '../../../till/rules/offers'
 import { sameKind } from '../../../till/rules/picks'
 import { counterText, formatMoney, named } from '../../../ui/text'
-import { addTickets, takeAway } from '../acts'
+import { add, takeAway } from '../acts'
 import { behindKeys } from '../keys/in-turn'
+import { priceInWords } from '../prices/price-words'
 import { useSelling } from '../use-selling'
 
 const buttonLook =
@@ -25,7 +26,8 @@ export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer
   )
   return (
     <div className="grid grid-cols-4 narrow:grid-cols-3 min-[1840px]:grid-cols-8 gap-x-3 gap-y-2 pr-4 pb-3 pl-5">
-      {type.prices.map(({ priceType, name, priceMinor }) => {
+      {type.prices.map(price => {
+        const { priceType, name, priceMinor, party = 1 } = price
         const kind = { eventId, ticketType: type.type, priceType }
         const count =
           picks.reduce((sum, own) => (sameKind(own, kind) ? sum + own.count : sum), 0) +
@@ -33,7 +35,7 @@ export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer
         return (
           <fieldset key={priceType} aria-label={named(name)} className="min-w-0">
             <p className="flex justify-between gap-2 pb-1 text-meta">
-              <span className="truncate font-[550]">{named(name)}</span>
+              <span className="truncate font-[550]">{priceInWords(price)}</span>
               <span className="text-ink-soft">
                 {priceMinor === 0 ? counterText.free : formatMoney(priceMinor, currency)}
               </span>
@@ -52,8 +54,8 @@ export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer
               <button
                 type="button"
                 aria-label={counterText.oneMore(name)}
-                disabled={picked >= left || !canSell}
-                onClick={() => behindKeys(() => addTickets(offer, priceType))}
+                disabled={picked + party > left || !canSell}
+                onClick={() => behindKeys(() => add({ ...kind, count: 1, accessible: 0 }))}
                 className={buttonLook}
               >
                 <Plus size={16} aria-hidden />

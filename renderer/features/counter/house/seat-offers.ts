@@ -8,8 +8,9 @@ export interface SeatOffer {
 
 /** Groups a plan's zones by offer, in the order of the offers. Zones without an offer are left out. */
 export function seatOffersOf(zones: readonly string[], offers: readonly Offer[]): SeatOffer[] {
+  const soldAs = zones.map(zone => offerForZone(offers, zone))
   return offers.flatMap(offer => {
-    const own = zones.filter(zone => offerForZone(offers, zone) === offer)
+    const own = zones.filter((_, n) => soldAs[n] === offer)
     return own.length > 0 ? [{ offer, zones: own }] : []
   })
 }

@@ -6,12 +6,14 @@ import type { HouseFacts } from '../../../stores/house'
 import { useSeatPlan } from '../../../stores/house'
 import { useTerminal } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
-import { toggleSeat } from '../acts'
+import { canChange, toggleSeat } from '../acts'
 import { useChoice } from '../choice'
 import { behindKeys } from '../keys/in-turn'
+import { askAboutBlocked } from '../seat-map/blocked-seats'
 import { createBoard } from '../seat-map/board'
 import type { Chosen } from '../seat-map/choosing'
 import { describeSeat } from '../seat-map/describe'
+import { look } from '../seat-map/looks'
 import { SeatMap } from '../seat-map/seat-map'
 import { takeSeats } from '../seat-map/take-seats'
 import { useLiveBoard } from './live-board'
@@ -23,7 +25,7 @@ import { seatOffersOf } from './seat-offers'
  * redraws only itself and its counts.
  */
 export function SeatedHouse({ house }: { house: HouseFacts }) {
-  const { event } = house
+  const { event, zones } = house
   const choice = useChoice(house)
   const { plan, grid, board } = usePlan()
   const { offers } = choice
@@ -37,17 +39,23 @@ export function SeatedHouse({ house }: { house: HouseFacts }) {
     [plan, seatOffers],
   )
   const describe = useCallback(
-    (index: number) => describeSeat({ board, offers, currency: event.currency, terminalId }, index),
-    [board, offers, event.currency, terminalId],
+    (index: number) => describeSeat({ board, offers, zones, currency: event.currency, terminalId }, index),
+    [board, offers, zones, event.currency, terminalId],
   )
   const toggle = (index: number) => {
     const place = { eventId: event.eventId, areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 }
-    behindKeys(() => toggleSeat(place, plan.zones[plan.zone[index] ?? 0] ?? ''))
+    const zone = plan.zones[plan.zone[index] ?? 0] ?? ''
+    behindKeys(() => {
+      if (board.looks[index] !== look.blocked) toggleSeat(place, zone)
+      else if (canChange()) askAboutBlocked(place, zone, describe(index))
+    })
   }
   return (
     <>
       <OfferChips choice={choice} board={board} seatOffers={seatOffers} />
       <SeatMap
+        // The map remembers seats by their index, which means nothing in other sections.
+        key={plan.areas.map(({ about }) => `${about.sectionId} ${about.version}`).join()}
         plan={plan}
         grid={grid}
         board={board}

@@ -9,6 +9,7 @@ import { Meter } from '../../../ui/meter'
 import { Money } from '../../../ui/money'
 import { count, counterText, named } from '../../../ui/text'
 import { useDesk } from '../desk'
+import { priceInWords } from '../prices/price-words'
 import { PriceSteppers } from './price-steppers'
 import { usePlacesOf } from './use-places-of'
 
@@ -91,9 +92,9 @@ function Prices({ type, currency }: { type: TicketType; currency: string }) {
   const more = type.prices.length - pricesShown
   return (
     <span className="grid w-37.5 shrink-0 grid-cols-[minmax(0,1fr)_auto] gap-x-2 text-meta narrow:hidden">
-      {type.prices.slice(0, pricesShown).map(({ priceType, name, priceMinor }) => (
+      {type.prices.slice(0, pricesShown).map(({ priceType, priceMinor, ...price }) => (
         <span key={priceType} className="contents">
-          <span className="truncate text-ink-soft">{named(name)}</span>
+          <span className="truncate text-ink-soft">{priceInWords(price)}</span>
           <span className="text-right font-semibold tabular-nums">
             <Money minor={priceMinor} currency={currency} />
           </span>

@@ -2,7 +2,7 @@ import { navigate } from 'wouter/use-hash-location'
 import { useHouse } from '../../../stores/house'
 import { currentBasket, undoing, useTill } from '../../../till/page-till'
 import { billOf } from '../../../till/rules/bill'
-import { priceKeyCount } from '../../../till/rules/offers'
+import { keysBeyond } from '../../../till/rules/offers'
 import { toggleOverlay } from '../../../ui/overlay'
 import { counterPath, orderPath } from '../../../ui/paths'
 import {
@@ -112,7 +112,7 @@ export function situationNow(): Situation {
     isUnprinted: unprinted() !== undefined,
     isExchanging: exchangeNow() !== undefined,
     lineIsChosen: useDesk.getState().line !== undefined,
-    hasMorePrices: (currentChoice()?.keys.length ?? 0) > priceKeyCount,
+    hasMorePrices: keysBeyond(currentChoice()?.keys ?? []).length > 0,
     hasNext: nextPerformance(Date.now()) !== undefined,
     house: house.status !== 'shown' ? 'none' : house.house.plan.count > 0 ? 'seated' : 'standing',
   }

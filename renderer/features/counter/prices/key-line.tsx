@@ -1,11 +1,14 @@
 import type { ReactNode } from 'react'
 import { isSamePlace } from '#shared/domain/order-rules'
+import type { UnmetPrice } from '#shared/domain/price-terms'
 import { useEvent } from '../../../stores/events'
 import type { HouseFacts } from '../../../stores/house'
 import { inCash } from '../../../stores/terminal'
 import { useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
 import { eventStanding } from '../../../till/rules/availability'
 import type { Bill } from '../../../till/rules/bill'
+import { unmetNotice } from '../../../till/rules/notices'
+import { priceFor, priceKeyCount } from '../../../till/rules/offers'
 import type { PlaceId } from '../../../till/rules/places'
 import { Kbd } from '../../../ui/kbd'
 import { toggleOverlay } from '../../../ui/overlay'
@@ -69,10 +72,20 @@ function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
       </>
     )
   if (line) return <WhatLineBecomes line={line} />
+  if (bill.unmet) return <WhatIsMissing unmet={bill.unmet} />
   if (bill.exchange && bill.ticketCount > 0 && bill.totalMinor <= 0)
     return <KeyDoes name={keys.enter} what={whatExchangeDoes(bill)} hasSum />
   if (bill.ticketCount > 0) return <WhatEnterSells bill={bill} typed={typed} />
   return typed === '' ? <FirstStep house={house} /> : <HowMany typed={typed} />
+}
+
+function WhatIsMissing({ unmet }: { unmet: UnmetPrice }) {
+  const { what, next } = unmetNotice(unmet)
+  return (
+    <span className="truncate">
+      <strong className="font-semibold text-warn">{what}</strong> {next}
+    </span>
+  )
 }
 
 /** Shows digits typed before the first ticket as a count. */
@@ -129,15 +142,18 @@ function WhatEnterSells({ bill, typed }: { bill: Bill; typed: string }) {
 /** What to do with an empty basket. */
 function FirstStep({ house }: { house: HouseFacts }): ReactNode {
   const { chosen, keys } = useChoice(house)
-  const [first] = keys
+  const usual = chosen && priceFor(chosen.type)
+  const at = keys.findIndex(key => key.priceType === usual?.priceType)
+  const first = keys[at]
+  const keyName = at < priceKeyCount ? `F${at + 1}` : 'M'
   const event = useEvent(house.event.eventId)
   if (event && eventStanding(event) === 'sold-out') return counterText.soldOutHint
   if (!chosen || !first) return null
   if (chosen.type.sells.by === 'area')
-    return <KeyDoes name="F1" what={counterText.addsOne(named(first.name), named(chosen.type.name))} />
+    return <KeyDoes name={keyName} what={counterText.addsOne(named(first.name), named(chosen.type.name))} />
   return (
     <>
-      <KeyDoes name="F1" what={counterText.holdsBest(named(first.name), named(chosen.type.name))} />
+      <KeyDoes name={keyName} what={counterText.holdsBest(named(first.name), named(chosen.type.name))} />
       <span className="text-ink-faint">{counterText.orClickSeats}</span>
     </>
   )

@@ -1,7 +1,9 @@
-import { useState } from 'react'
+import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
+import { answersTo } from '#shared/domain/folded'
 import type { HouseFacts } from '../../../stores/house'
-import { priceKeyCount } from '../../../till/rules/offers'
+import { keysBeyond, type PriceKey, priceKeyCount } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
+import { controlLook } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
 import { Kbd } from '../../../ui/kbd'
 import { counterText, formatMoney, named } from '../../../ui/text'
@@ -9,59 +11,99 @@ import { pressPrice } from '../acts'
 import type { Choice } from '../choice'
 import { useDesk } from '../desk'
 import { useOwnKeys } from '../tender/use-own-keys'
+import { priceInWords } from './price-words'
 
 export const toggleMorePrices = () =>
   useDesk.setState(({ isMorePrices }) => ({ isMorePrices: !isMorePrices }))
 
-/** The price types beyond F8. The cashier picks one with a digit, or with the arrow keys and Enter. */
+/**
+ * The price types beyond F8. The cashier types the beginning of a name, or uses the arrow keys, and presses Enter. The
+ * first nine have a digit, which is the same in every event.
+ */
 export function MorePrices({ choice }: { choice: Choice<HouseFacts> }) {
-  const more = choice.keys.slice(priceKeyCount)
+  const [text, setText] = useState('')
   const [at, setAt] = useState(0)
-  const take = (n: number) => {
+  const found = keysBeyond(choice.keys).filter(({ name }) => answersTo(text, named(name)))
+  const digitOf = (key: PriceKey) => choice.keys.indexOf(key) - priceKeyCount + 1
+  const take = (key: PriceKey | undefined) => {
+    if (!key) return
     useDesk.setState({ isMorePrices: false })
-    pressPrice(priceKeyCount + n, false)
+    pressPrice(choice.keys.indexOf(key), false)
+  }
+  const moveTo = (n: number) => {
+    setAt(n)
+    root.current?.querySelectorAll('button')[n]?.scrollIntoView({ block: 'nearest' })
   }
   const root = useOwnKeys({
-    ...Object.fromEntries(more.slice(0, 9).map((_, n) => [String(n + 1), () => take(n)])),
-    ArrowDown: () => setAt(Math.min(more.length - 1, at + 1)),
-    ArrowUp: () => setAt(Math.max(0, at - 1)),
-    Enter: () => take(at),
+    ArrowDown: () => moveTo(Math.min(found.length - 1, at + 1)),
+    ArrowUp: () => moveTo(Math.max(0, at - 1)),
+    Enter: () => take(found[at]),
     Escape: toggleMorePrices,
   })
+  const field = useRef<HTMLInputElement>(null)
+  useLayoutEffect(() => field.current?.focus(), [])
+  const takeByDigit = (event: KeyboardEvent) => {
+    const key = text === '' ? found.find(own => String(digitOf(own)) === event.key) : undefined
+    if (key) event.preventDefault()
+    take(key)
+  }
   return (
     <section
       ref={root}
       aria-label={counterText.otherPrices}
       className={classes(
         floatingLook,
-        'absolute right-3 bottom-full z-10 mb-1 max-h-72 w-72 overflow-y-auto p-1.5',
+        'absolute right-3 bottom-full z-10 mb-1 grid w-80 grid-cols-1 gap-1 p-1.5',
       )}
     >
-      {more.map(({ priceType, name }, n) => {
-        const price = choice.chosen?.type.prices.find(own => own.priceType === priceType)
-        return (
-          <button
-            key={priceType}
-            type="button"
-            aria-current={n === at || undefined}
-            onPointerMove={() => setAt(n)}
-            onClick={() => take(n)}
-            className={classes(
-              'flex h-11 w-full items-center gap-2.5 rounded-control px-2.5 text-left text-label',
-              n === at && 'bg-accent-soft',
-              !price && 'text-ink-off',
-            )}
-          >
-            {n < 9 && <Kbd>{n + 1}</Kbd>}
-            <span className="min-w-0 grow truncate">{named(name)}</span>
-            <span className="tabular-nums">
-              {price
-                ? formatMoney(price.priceMinor, choice.house.event.currency, 'short')
-                : counterText.noPrice}
-            </span>
-          </button>
-        )
-      })}
+      <div className="max-h-66 overflow-y-auto">
+        {found.map((key, n) => {
+          const price = choice.chosen?.type.prices.find(own => own.priceType === key.priceType)
+          return (
+            <button
+              key={key.priceType}
+              type="button"
+              aria-current={n === at || undefined}
+              onPointerMove={() => setAt(n)}
+              onClick={() => take(key)}
+              className={classes(
+                'flex h-11 w-full items-center gap-2.5 rounded-control px-2.5 text-left text-label',
+                n === at && 'bg-accent-soft',
+                !price && 'text-ink-off',
+              )}
+            >
+              <span className="w-5 shrink-0">
+                {text === '' && digitOf(key) <= 9 && <Kbd>{digitOf(key)}</Kbd>}
+              </span>
+              <span className="min-w-0 grow truncate">{priceInWords(price ?? key)}</span>
+              <span className="tabular-nums">
+                {price
+                  ? formatMoney(price.priceMinor, choice.house.event.currency, 'short')
+                  : counterText.noPrice}
+              </span>
+            </button>
+          )
+        })}
+        {found.length === 0 && (
+          <p role="status" className="px-2.5 py-3 text-ink-soft text-meta [overflow-wrap:anywhere]">
+            {counterText.noPriceFound(text)}
+          </p>
+        )}
+      </div>
+      <input
+        ref={field}
+        value={text}
+        aria-label={counterText.searchPrices}
+        placeholder={counterText.searchPrices}
+        autoComplete="off"
+        spellCheck={false}
+        onKeyDown={takeByDigit}
+        onChange={event => {
+          setText(event.target.value)
+          moveTo(0)
+        }}
+        className={classes(controlLook, 'h-9')}
+      />
     </section>
   )
 }

@@ -1,7 +1,7 @@
 import type { HouseFacts } from '../../../stores/house'
 import { useBill, useCurrentBasket, useTill } from '../../../till/page-till'
 import { countByPriceType } from '../../../till/rules/bill'
-import { priceKeyCount } from '../../../till/rules/offers'
+import { keysBeyond, priceKeyCount } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
 import { Kbd } from '../../../ui/kbd'
 import { counterText, formatMoney, named } from '../../../ui/text'
@@ -11,6 +11,7 @@ import { type Gathering, useDesk } from '../desk'
 import { behindKeys } from '../keys/in-turn'
 import { useSelling } from '../use-selling'
 import { MorePrices, toggleMorePrices } from './more-prices'
+import { termsInWords } from './price-words'
 
 /** F1 to F8 with their prices. Keys in use show their ticket count. */
 export function PriceKeys({ house }: { house: HouseFacts }) {
@@ -20,6 +21,8 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
   const canSell = useSelling().is === 'possible'
   const typed = useTypedCount()
   const isMorePrices = useDesk(state => state.isMorePrices)
+  const keys = choice.keys.slice(0, priceKeyCount)
+  const more = keysBeyond(choice.keys)
   return (
     <div
       role="toolbar"
@@ -27,8 +30,9 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
       className="relative flex gap-1.5 narrow:gap-1 bg-surface px-3 narrow:px-2 py-2"
     >
       {isMorePrices && <MorePrices choice={choice} />}
-      {choice.keys.slice(0, priceKeyCount).map(({ priceType, name }, index) => {
+      {keys.slice(0, keys.findLastIndex(key => key.isSold) + 1).map(({ priceType, name }, index) => {
         const price = choice.chosen?.type.prices.find(own => own.priceType === priceType)
+        const terms = price && termsInWords(price)
         const count = counts.get(priceType) ?? 0
         const isMarked = isOpen && canSell && count > 0
         return (
@@ -48,7 +52,10 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
               index === 4 && 'ml-1.5',
             )}
           >
-            <span className="truncate font-semibold text-meta">{named(name)}</span>
+            <span className="truncate font-semibold text-meta">
+              {named(name)}
+              {terms && <span className="font-normal text-ink-soft"> {terms}</span>}
+            </span>
             <span className="flex flex-wrap items-end justify-between gap-x-1 text-meta">
               <KeyCap name={`F${index + 1}`} isMarked={isMarked} />
               <span className="tabular-nums">{priceText(price?.priceMinor, house.event.currency)}</span>
@@ -66,7 +73,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
           </button>
         )
       })}
-      {choice.keys.length > priceKeyCount && (
+      {more.length > 0 && (
         <button
           type="button"
           aria-keyshortcuts="M"
@@ -75,9 +82,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
           onClick={toggleMorePrices}
           className="flex h-12.5 min-w-14 flex-col justify-between rounded-control border border-line-strong bg-surface px-1.5 py-1.5 text-left text-meta transition-colors enabled:hover:bg-hover disabled:text-ink-off"
         >
-          <span className="truncate font-semibold">
-            {counterText.morePrices(choice.keys.length - priceKeyCount)}
-          </span>
+          <span className="truncate font-semibold">{counterText.morePrices(more.length)}</span>
           <Kbd>M</Kbd>
         </button>
       )}

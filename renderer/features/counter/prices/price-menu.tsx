@@ -6,6 +6,7 @@ import { MenuPanel, menuItemLook } from '../../../ui/menu'
 import { counterText, formatMoney, named } from '../../../ui/text'
 import { retypeLine } from '../acts'
 import { PriceName, priceLook } from './price-name'
+import { priceInWords } from './price-words'
 
 /** The prices that a seat in the basket can have. */
 export function PriceMenu(props: {
@@ -25,8 +26,8 @@ export function PriceMenu(props: {
         <PriceName name={named(seat.priceName)} />
       </Menu.Trigger>
       <MenuPanel>
-        <Menu.RadioGroup value={seat.priceType}>
-          {prices.map(({ priceType, name, priceMinor }) => (
+        <Menu.RadioGroup value={seat.priceType} className="max-h-80 overflow-y-auto">
+          {prices.map(({ priceType, priceMinor, ...price }) => (
             <Menu.RadioItem
               key={priceType}
               value={priceType}
@@ -37,7 +38,7 @@ export function PriceMenu(props: {
               <Menu.RadioItemIndicator className="absolute left-2">
                 <Check size={15} aria-hidden />
               </Menu.RadioItemIndicator>
-              <span className="grow">{named(name)}</span>
+              <span className="grow">{priceInWords(price)}</span>
               <span className="pl-4 text-ink-soft tabular-nums">
                 {formatMoney(priceMinor, currency, 'short')}
               </span>

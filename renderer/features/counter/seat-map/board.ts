@@ -1,4 +1,4 @@
-import { type Plan, rowOf, seatAt } from '../../../seat-plan/plan'
+import { marksOf, type Plan, rowOf, seatAt } from '../../../seat-plan/plan'
 import { type AreaView, look, lookOfState, type MapView } from './looks'
 
 interface Places {
@@ -67,7 +67,8 @@ export function createBoard(plan: Plan): Board {
   function placesOf(index: number): Places[] {
     const zone = zones[plan.zone[index] ?? -1]
     const area = areas[areaOfRow[plan.row[index] ?? -1] ?? -1]
-    return zone && area ? [zone, area] : []
+    // A wheelchair place that stands instead of other seats adds nothing to them.
+    return zone && area && !marksOf(plan, index).insteadOf ? [zone, area] : []
   }
 
   function show(index: number, own: number) {
@@ -147,7 +148,7 @@ export function createBoard(plan: Plan): Board {
       const isAnew = !sameSet(zonesOnSale, view.zonesOnSale)
       zonesOnSale = view.zonesOnSale
       setAreas(view.areas, isAnew)
-      setMarks(marksOf(plan, view))
+      setMarks(overridesOf(plan, view))
       tell()
     },
     takeChanged() {
@@ -163,7 +164,7 @@ export function createBoard(plan: Plan): Board {
 }
 
 /** The looks that override those from the house's feed. Later layers win. */
-function marksOf(plan: Plan, { overdue = [], ours, asked, unknown }: MapView): Map<number, number> {
+function overridesOf(plan: Plan, { overdue = [], ours, asked, unknown }: MapView): Map<number, number> {
   const marks = new Map<number, number>()
   const layers = [
     [overdue, look.overdue],

@@ -3,6 +3,7 @@ import { toPlan } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import type { Frame } from '../../../seat-map/use-gestures'
 import { labelOf, type Plan, rowOf } from '../../../seat-plan/plan'
+import { numbersInWords } from '../../../till/rules/bill'
 import { mapText } from '../../../ui/text'
 import { look } from './looks'
 
@@ -77,7 +78,7 @@ export function seatsInWords(plan: Plan, seats: readonly number[], mostRows = 3)
   return [...words, ...(more > 0 ? [mapText.andMore(more)] : [])].join('; ')
 }
 
-/** Joins neighbouring seats into runs, each named by its first and last label. */
+/** Joins neighbouring seats into runs. A run whose numbers follow one another is named by its first and its last. */
 function runs(plan: Plan, seats: readonly number[]): string {
   const found: number[][] = []
   for (const index of [...seats].sort((a, b) => a - b)) {
@@ -85,8 +86,5 @@ function runs(plan: Plan, seats: readonly number[]): string {
     if (run && run.at(-1) === index - 1) run.push(index)
     else found.push([index])
   }
-  const label = (index: number | undefined) => labelOf(plan, index ?? -1)
-  return found
-    .map(run => (run.length === 1 ? label(run[0]) : `${label(run[0])}–${label(run.at(-1))}`))
-    .join(', ')
+  return found.map(run => numbersInWords(run.map(index => labelOf(plan, index)))).join(', ')
 }

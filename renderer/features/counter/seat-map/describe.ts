@@ -1,6 +1,7 @@
 import { slotState } from '#shared/domain/occupancy'
+import type { Zone } from '#shared/domain/venue'
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { areaOf, labelOf, rowOf, seatKinds } from '../../../seat-plan/plan'
+import { areaOf, labelOf, marksOf, type Plan, rowOf, seatKinds } from '../../../seat-plan/plan'
 import { type Offer, offerForZone, priceFor } from '../../../till/rules/offers'
 import { counterText, formatMoney, named, placeText, translated } from '../../../ui/text'
 import type { Board } from './board'
@@ -9,6 +10,8 @@ import { type AreaView, look } from './looks'
 export interface SeatFacts {
   board: Board
   offers: readonly Offer[]
+  /** The names of the price zones, if the event has a plan. */
+  zones?: readonly Zone[] | undefined
   currency: string
   /** This till. */
   terminalId: string | undefined
@@ -16,12 +19,24 @@ export interface SeatFacts {
 
 export function describeSeat(facts: SeatFacts, index: number): SeatWords {
   const { plan } = facts.board
-  const note = counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat']
+  const note = notesOf(plan, index).join(' · ')
   return {
     title: placeText.seat(named(areaOf(plan, index).name), rowOf(plan, index).label, labelOf(plan, index)),
     ...stateWords(facts, index),
     ...(note && { note }),
   }
+}
+
+/** What is special about a seat, and its door. */
+function notesOf(plan: Plan, index: number): string[] {
+  const { door, viewNote, insteadOf } = marksOf(plan, index)
+  const kind = counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat']
+  const replaced = insteadOf?.map(slot => labelOf(plan, areaOf(plan, index).indexOfSlot[slot] ?? -1))
+  return [
+    kind && counterText.withReason(kind, named(viewNote ?? '')),
+    replaced && counterText.insteadOf(replaced),
+    door && counterText.door(door),
+  ].flatMap(words => words || [])
 }
 
 function stateWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'till'> {
@@ -64,8 +79,13 @@ function offerWords(facts: SeatFacts, index: number): string {
 }
 
 function whyNotOnSale(facts: SeatFacts, index: number): string {
-  const whyNot = offerForZone(facts.offers, zoneOf(facts, index))?.whyNot
-  return whyNot ? counterText.whyNot[whyNot] : counterText.seatLook.notOnSale
+  const text = counterText.seatLook
+  if (stateOf(facts, index) === slotState.ended)
+    return marksOf(facts.board.plan, index).insteadOf ? text.seatsStay : text.takenOut
+  const zoneId = zoneOf(facts, index)
+  const whyNot = offerForZone(facts.offers, zoneId)?.whyNot
+  const zone = facts.zones?.find(own => own.zoneId === zoneId)
+  return whyNot ? counterText.whyNot[whyNot] : zone ? text.noTicket(named(zone.name)) : text.notOnSale
 }
 
 function viewOf({ board }: SeatFacts, index: number): AreaView | undefined {
@@ -83,7 +103,7 @@ function stateOf(facts: SeatFacts, index: number): string {
 function blockWords(facts: SeatFacts, index: number): string {
   const why = viewOf(facts, index)?.blocks?.[slotOf(facts, index)]
   if (!why) return counterText.seatLook.blocked
-  return counterText.blockedFor(counterText.blockKind[why.kind], translated(why.reason))
+  return counterText.withReason(counterText.blockKind[why.kind], translated(why.reason))
 }
 
 function holderWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'till'> {

@@ -16,7 +16,7 @@ export const look = {
   gone: 5,
   /** Part of a sale whose answer was lost. */
   unknown: 6,
-  /** Free, but no ticket for its zone is on sale. */
+  /** Nobody has it, but no ticket for its zone is on sale, or its rival is taken. */
   notOnSale: 7,
   /** Reserved, but the reservation has expired: another customer can have the seat. */
   overdue: 8,
@@ -46,6 +46,8 @@ export type AreaPlace = Pick<Place, 'areaId' | 'slot'>
 /** Indexed by the character code of a slot's state. Unknown states are not for sale. */
 const lookOfCode = new Uint8Array(128).fill(look.gone)
 lookOfCode[slotState.free.charCodeAt(0)] = look.free
+lookOfCode[slotState.spare.charCodeAt(0)] = look.free
+lookOfCode[slotState.ended.charCodeAt(0)] = look.notOnSale
 lookOfCode[slotState.held.charCodeAt(0)] = look.other
 lookOfCode[slotState.blocked.charCodeAt(0)] = look.blocked
 

@@ -49,7 +49,7 @@ const restReach = 1.5
 /** How far outside a section a click still hits it, in pixels. */
 const sectionReach = 24
 /** Seats that a click does something with. */
-const canToggle = new Set<Look | undefined>([look.free, look.ours, look.overdue])
+const canToggle = new Set<Look | undefined>([look.free, look.ours, look.overdue, look.blocked])
 const nothing: ReadonlySet<number> = new Set()
 
 /**

@@ -20,7 +20,10 @@ export function givenBack(
   priceType: string,
 ): GivenBack | undefined {
   const ofPrice = lines.filter(line => line.priceType === priceType)
-  if (ofPrice.length === 0) return undefined
+  const last = ofPrice.at(-1)
+  if (!last) return undefined
+  // A party leaves as a whole, so none of its seats can go to somebody else.
+  if (last.party) return { drop: last }
   const lineAt = (piece: Piece, slot: number | undefined) =>
     lines.find(line => line.areaId === piece.areaId && line.slot === slot)
   const smallest = pieces.at(-1)
@@ -32,9 +35,7 @@ export function givenBack(
   const end = ends.find(line => line.priceType === priceType)
   if (end) return { drop: end }
   const [drop] = ends
-  const line = ofPrice.at(-1)
-  if (!line) return undefined
   // A different ticket type may lack that price, so release the ticket's own seat.
-  if (!drop || drop.ticketType !== line.ticketType) return { drop: line }
-  return { drop, becomes: { line, priceType: drop.priceType } }
+  if (!drop || drop.ticketType !== last.ticketType) return { drop: last }
+  return { drop, becomes: { line: last, priceType: drop.priceType } }
 }

@@ -1,6 +1,7 @@
 import type { Basket, Wanted } from '#shared/contract/selling'
 import type { TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
+import { partyOf } from '#shared/domain/price-terms'
 import { seatAt } from '../../../seat-plan/plan'
 import type { BasketsState } from '../../../stores/baskets'
 import type { PlannedHouse } from '../../../stores/house'
@@ -8,6 +9,7 @@ import { basketShown, whenShown } from '../../../till/basket/when-shown'
 import { currentBasket, notify, places, useNotice, useTill } from '../../../till/page-till'
 import { isNumbered } from '../../../till/rules/bill'
 import { offerForZone, priceFor } from '../../../till/rules/offers'
+import { listedPrice } from '../../../till/rules/picks'
 import { type PlaceId, placeOf } from '../../../till/rules/places'
 import type { Wish } from '../../../till/rules/wishes'
 import { type Choice, currentChoice } from '../choice'
@@ -68,12 +70,13 @@ export function addSeats({ house, chosen }: Choice, priceType: string, count: nu
   }, gatherMs)
 }
 
-/** Gives one seat with a ticket of that price back; the others stay together. */
+/** Gives one seat with a ticket of that price back, or one party; the others stay together. */
 export function takeSeatAway({ house }: Choice, priceType: string): void {
   const { gathering } = useDesk.getState()
   const at = gathering?.priceTypes.lastIndexOf(priceType) ?? -1
   if (gathering && at >= 0) {
-    const priceTypes = gathering.priceTypes.toSpliced(at, 1)
+    const party = listedPrice({ ...gathering, priceType }, house.ticketTypes)?.party ?? 1
+    const priceTypes = gathering.priceTypes.toSpliced(Math.max(0, at + 1 - party), party)
     useDesk.setState({ gathering: priceTypes.length > 0 ? { ...gathering, priceTypes } : undefined })
     return
   }
@@ -240,12 +243,13 @@ async function holdBest(
 ) {
   const { eventId, ticketType, priceTypes, accessible } = wish
   const kept = (currentBasket()?.lines ?? []).filter(line => !instead.some(own => isSamePlace(own, line)))
+  const hasParty = priceTypes.some(priceType => listedPrice({ ...wish, priceType }, house.ticketTypes)?.party)
   const want: Wanted = {
     pick: 'best',
     eventId,
     ticketType,
     count: priceTypes.length,
-    priceTypes: sharedOut(priceTypes),
+    priceTypes: hasParty ? [...priceTypes] : sharedOut(priceTypes),
     ...(accessible > 0 && { accessible }),
   }
   await places.exchange([want], instead, async basket => {
@@ -273,7 +277,8 @@ async function giveBack(house: PlannedHouse, priceType: string) {
       basketShown,
     )
   else await places.drop([drop])
-  const left = chosen.filter(line => !isSamePlace(line, drop))
+  const gone = becomes ? [drop] : partyOf(all, all.find(line => isSamePlace(line, drop)) ?? drop)
+  const left = chosen.filter(line => !gone.some(own => isSamePlace(own, line)))
   if (group && left.length < chosen.length)
     useDesk.setState({
       group: left.length > 0 ? groupOf(house, group.ticketType, group.accessible, left) : undefined,

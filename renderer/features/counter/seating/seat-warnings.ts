@@ -29,7 +29,7 @@ export async function warnOfSeats(
 ): Promise<void> {
   const { group } = useDesk.getState()
   const { notice } = useNotice.getState()
-  if (notice) return
+  if (notice && !notice.isView) return
   if (byHand) {
     if (beside < count) notify(besideNotice(byHand, beside, count))
     return

@@ -4,10 +4,12 @@ import type { Seating } from '#shared/domain/why-best'
 import { numbersInWords } from '../../../till/rules/bill'
 import { counterText, named } from '../../../ui/text'
 
-/** A seat's area and ticket name, preceded by its kind if it is not an ordinary seat. */
-export function whereInWords({ seatKind, areaName, ticketName }: TicketLine): string {
+/** A seat's area, door and ticket name, preceded by its kind if it is not an ordinary seat. */
+export function whereInWords({ seatKind, areaName, door, ticketName }: TicketLine): string {
   const kind = seatKind && counterText.seatKind[seatKind]
-  return [kind, named(areaName), named(ticketName)].filter(Boolean).join(' · ')
+  return [kind, named(areaName), door && counterText.door(door), named(ticketName)]
+    .filter(Boolean)
+    .join(' · ')
 }
 
 /** Summarizes where a group sits: `row F, 9–11`, its consecutive rows, or the number of separate parts. */

@@ -1,16 +1,20 @@
 import { currentBill, devicePayments, payments, useTill } from '../../../till/page-till'
 import { useDesk } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
+import { checkTerms } from '../prices/terms-met'
 import { sellingNow } from '../use-selling'
 import { type Part, tendersOf } from './split'
 import { type Panel, showPanel, useTender } from './tender-store'
 
 /* The cashier's payment actions, by key or pointer. Each reads the current stores. */
 
-/** Whether the basket can be paid now. */
-export function canTender(): boolean {
+/** Whether the basket can be paid now. If a price needs more tickets, a notice says so. */
+function canTender(): boolean {
   return (
-    sellingNow().is === 'possible' && useTill.getState().sale.step === 'open' && currentBill().ticketCount > 0
+    sellingNow().is === 'possible' &&
+    useTill.getState().sale.step === 'open' &&
+    currentBill().ticketCount > 0 &&
+    checkTerms()
   )
 }
 

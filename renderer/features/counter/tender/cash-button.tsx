@@ -89,5 +89,6 @@ function whyLocked(bill: Bill, sale: Sale, selling: Selling): Locked | undefined
   if (selling.is !== 'possible') return { why: selling.is, since: selling.since }
   if (sale.step === 'checking') return { why: 'checking', since: sale.attempt.sentAt }
   if (sale.step === 'not-sold') return { why: 'give-back' }
+  if (bill.unmet) return { why: 'unmet' }
   return bill.ticketCount === 0 ? { why: 'empty' } : undefined
 }

@@ -32,7 +32,7 @@ export function Tender({ bill }: { bill: Bill }) {
   const isSelling = useSelling().is === 'possible'
   const isAtDevice = sale.step === 'device' || sale.step === 'settling'
   const currency = (isAtDevice ? sale.payment.currency : bill.currency) ?? houseCurrency ?? fallbackCurrency
-  const canPay = isSelling && sale.step === 'open' && ticketCount > 0
+  const canPay = isSelling && sale.step === 'open' && ticketCount > 0 && !bill.unmet
   const totalMinor = isAtDevice ? sale.payment.totalMinor : bill.totalMinor
   return (
     <section

@@ -9,6 +9,13 @@ export const mapText: Catalogue['mapText'] = {
   framed: (free, notFree) => `${seats(free)}${notFree > 0 ? ` · ${count(notFree)} nicht frei` : ''}`,
   held: n => (n === 0 ? 'Nichts wurde gehalten.' : `${seats(n)} gehalten.`),
   notFree: places => `Nicht frei: ${places}.`,
+  blocked: {
+    what: (seat, why) => `${seat}. ${why}.`,
+    managersOnly: 'Nur die Leitung kann ihn verkaufen oder freigeben.',
+    next: 'Beides hebt die Sperre auf.',
+    sell: 'In den Warenkorb',
+    release: 'Für alle freigeben',
+  },
   andMore: n => `und ${count(n)} weitere`,
   rowSeats: (row, labels) => `Reihe ${row}, ${labels}`,
 }

@@ -14,6 +14,15 @@ export const tillText: Catalogue['tillText'] = {
   sellFor: (minor, currency) => `Für ${formatMoney(minor, currency)} verkaufen`,
   take: seat => `${seat} nehmen`,
   nearest: 'In der Nähe frei:',
+  sameSpot: place => `${place} steht an derselben Stelle; nur einer von beiden lässt sich verkaufen.`,
+  restrictedView: (place, more, reason) =>
+    `Sichteinschränkung${reason ? ` (${reason})` : ''}: ${place}${more > 0 ? ` und ${count(more)} mehr` : ''}.`,
+  tellCustomer: 'Weisen Sie vor dem Verkauf darauf hin.',
+  unmet: {
+    party: (priceName, n) => `${priceName} ist ein Preis für ${count(n)} Personen.`,
+    from: (priceName, n) => `${priceName} gilt ab ${tickets(n)}.`,
+    next: missing => `Nehmen Sie noch ${count(missing)} dazu, oder wählen Sie einen anderen Preis.`,
+  },
   ordinarySeats: { what: 'Das sind normale Plätze, keine Rollstuhlplätze.', next: 'Rollstuhlplätze:' },
   parted: (n, patches) => ({
     what: `${seats(n)} in ${count(patches)} getrennten Gruppen.`,

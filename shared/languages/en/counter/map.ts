@@ -14,6 +14,14 @@ export const mapText = {
   /** After several seats were asked for together. */
   held: (n: number) => (n === 0 ? 'Nothing was held.' : `${seats(n)} held.`),
   notFree: (places: string) => `Not free: ${places}.`,
+  /** When a blocked seat is chosen. */
+  blocked: {
+    what: (seat: string, why: string) => `${seat}. ${why}.`,
+    managersOnly: 'Only a manager can sell or release it.',
+    next: 'Either step lifts the block.',
+    sell: 'Into the basket',
+    release: 'Release for all',
+  },
   andMore: (n: number) => `and ${count(n)} more`,
   rowSeats: (row: string, labels: string) => `row ${row}, ${labels}`,
 }

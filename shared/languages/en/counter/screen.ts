@@ -71,6 +71,9 @@ export const counterText = {
     overdue: 'Reserved, and its time is over: a click releases it',
     unknown: 'Not known yet: its sale is being checked',
     notOnSale: 'Not on sale',
+    noTicket: (zoneName: string) => `Not on sale: no ticket type sells ${zoneName}`,
+    takenOut: 'Not available: taken out for a wheelchair place',
+    seatsStay: 'Not available: a seat that it replaces is taken',
   },
   /** The kinds of block. The house's own reason is appended. */
   blockKind: {
@@ -85,7 +88,7 @@ export const counterText = {
     withdrawn: 'Withdrawn',
     other: 'Blocked',
   },
-  blockedFor: (kind: string, reason: string) => (reason === '' ? kind : `${kind}: ${reason}`),
+  withReason: (kind: string, reason: string) => (reason === '' ? kind : `${kind}: ${reason}`),
   seatKind: {
     seat: undefined,
     other: 'Special seat',
@@ -93,6 +96,9 @@ export const counterText = {
     companion: 'Companion seat',
     'restricted-view': 'Restricted view',
   },
+  insteadOf: (labels: readonly string[]) =>
+    `instead of ${isOne(labels.length) ? 'seat' : 'seats'} ${labels.join(', ')}`,
+  door: (door: string) => `Door ${door}`,
   legend: 'Legend',
   legendEntries: {
     ours: 'This basket',
@@ -157,6 +163,10 @@ export const counterText = {
   },
   priceTypes: 'Price types',
   otherPrices: 'Other price types',
+  searchPrices: 'Search price types',
+  noPriceFound: (text: string) => `No price type matches “${text}”.`,
+  forParty: (n: number) => `for ${count(n)}`,
+  fromCount: (n: number) => `from ${count(n)}`,
   times: (typed: string) => `${typed} ×`,
   addsSoMany: 'adds so many at its price',
   noPrice: 'none',
@@ -228,6 +238,7 @@ export const counterText = {
   notHeld: 'nothing held until Enter',
   priceIsNow: (now: string, told: string, priceName: string) => `Now ${now}, was ${told} · ${priceName}`,
   pricedEach: (priceName: string, price: string) => `${priceName} · ${price} each`,
+  pricedParty: (priceName: string, price: string, n: number) => `${priceName} · ${price} for ${count(n)}`,
   timeLeft: 'Time left to pay',
   holdEndsSoon: 'Hold is about to end',
   remove: (name: string) => `Remove ${name}`,
@@ -250,6 +261,7 @@ export const counterText = {
     'not-connected': 'Not connected',
     checking: 'Checking the last sale',
     'give-back': 'Finish the last sale first',
+    unmet: 'A price needs more tickets',
     empty: 'Nothing to pay',
   },
   since: (time: string) => `since ${time}`,

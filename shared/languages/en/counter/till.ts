@@ -14,6 +14,16 @@ export const tillText = {
   sellFor: (totalMinor: number, currency: string) => `Sell for ${formatMoney(totalMinor, currency)}`,
   take: (seat: string) => `Take ${seat}`,
   nearest: 'Nearest free:',
+  sameSpot: (place: string) => `${place} stands on the same spot, so only one of them can be sold.`,
+  restrictedView: (place: string, more: number, reason: string | undefined) =>
+    `Restricted view${reason ? ` (${reason})` : ''}: ${place}${more > 0 ? ` and ${count(more)} more` : ''}.`,
+  tellCustomer: 'Tell the customer before you sell.',
+  /** Too few tickets for a price. */
+  unmet: {
+    party: (priceName: string, n: number) => `${priceName} is one price for ${count(n)} people.`,
+    from: (priceName: string, n: number) => `${priceName} begins at ${tickets(n)}.`,
+    next: (missing: number) => `Add ${count(missing)} more, or choose another price.`,
+  },
   ordinarySeats: {
     what: 'These are ordinary seats, not wheelchair places.',
     next: 'Wheelchair places:',

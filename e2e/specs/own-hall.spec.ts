@@ -1,0 +1,107 @@
+import type { PlanSeat } from '#shared/hall/plan'
+import { gridPlan } from '#shared/testing/grid-plan'
+import { allowOwnHalls, sellOwnHall } from '../../electron/testing/own-hall'
+import { startTerminal } from '../../electron/testing/terminal'
+import { connectTo } from '../drivers/cluster'
+import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
+
+const marks: Record<string, Partial<PlanSeat>> = {
+  's1-1-1': { kind: 'restricted-view', viewNote: 'Behind a pillar' },
+  's1-1-9': { kind: 'wheelchair', label: 'W', x: 7.5, insteadOf: ['s1-1-7', 's1-1-8'] },
+}
+const plan = (rows: number) =>
+  gridPlan({ rows, seats: 9, change: seat => ({ door: '2', ...marks[seat.seatId] }) })
+const prices = [
+  { priceType: 'family', name: 'Family', priceMinor: 50_03, party: 4 },
+  { priceType: 'group', name: 'School group', priceMinor: 9_00, fromCount: 10 },
+]
+
+test('the counter sells a house’s own hall: parties, groups, restricted views, held-back seats and a new plan', async ({
+  startTill,
+}) => {
+  const till = await startTill({ demo: true })
+  const counter = await openCounter(till, 'manager')
+  const { page, basket, notice } = counter
+  const press = async (...keys: string[]) => {
+    for (const key of keys) await page.keyboard.press(key)
+  }
+  const keys = connectTo(till.endpoints)
+  await allowOwnHalls(keys)
+  await using office = await startTerminal(
+    { connection: () => keys },
+    { id: 'T90', namespace: keys.namespace },
+  )
+  await sellOwnHall(office, plan(6), prices)
+  await counter.search('a gala')
+  await counter.openEvent('A Gala')
+
+  await test.step('one key adds a family side by side, and it leaves as a whole', async () => {
+    await press('m', '1')
+    await counter.expectTotal('€50.03')
+    await expect(page.getByText(/^Best 4: Row \d, \d–\d$/)).toBeVisible()
+    await expect(basket.getByText(/Door 2/)).toHaveCount(4)
+    await basket
+      .getByRole('button', { name: /^Remove/ })
+      .first()
+      .click()
+    await expect(basket).toContainText('Nothing chosen yet')
+  })
+
+  await test.step('a group’s price is found by name, and is not sold to too few', async () => {
+    await press('9', 'm', 'g', 'r', 'Enter')
+    await expect(counter.pay).toContainText('A price needs more tickets')
+    await press('Enter')
+    await expect(notice).toContainText('School group begins at 10 tickets. Add 1 more')
+    await press('m', '2')
+    await expect(counter.pay).toContainText('€90.00')
+    await counter.empty()
+  })
+
+  await test.step('a restricted view is named before the sale', async () => {
+    await counter.goToRow('Section 1, row 1')
+    await counter.clickSeat('1')
+    await expect(notice).toContainText('Restricted view (Behind a pillar): Row 1, seat 1.')
+    await expect(basket.getByRole('note')).toContainText('Behind a pillar')
+    await counter.empty()
+  })
+
+  await test.step('a wheelchair place ends the seats that it replaces', async () => {
+    await counter.clickSeat('W')
+    await expect(counter.seat('8')).toHaveAccessibleName(/taken out for a wheelchair place/)
+    expect(await counter.placesLeft()).toBe(51)
+    await counter.clickSeat('8')
+    await expect(notice).toContainText('Row 1, seat 8 stands on the same spot')
+    await counter.empty()
+  })
+
+  await test.step('a manager releases one held-back seat and sells another', async () => {
+    const ranges = [{ areaId: 's1', first: 2, last: 3 }]
+    await office.selling.blocks.block(office.seller, {
+      operationId: 'hold',
+      eventId: 'gala',
+      ranges,
+      kind: 'artist',
+      reason: '',
+    })
+    await expect(counter.seat('3')).toHaveAccessibleName(/Held for the artists/)
+    await counter.clickSeat('3')
+    await press('j')
+    await expect(counter.seat('3')).toHaveAccessibleName(/Adult €20/)
+    await counter.clickSeat('4')
+    await expect(notice).toContainText('Held for the artists')
+    await press('Enter')
+    await counter.expectTotal('€20.00')
+    await page.keyboard.type('50')
+    await press('Enter')
+    await expect(counter.lastSale).toContainText('€30.00')
+  })
+
+  await test.step('a smaller plan appears at once, wherever the keyboard was', async () => {
+    await counter.goToRow('Section 1, row 6')
+    await sellOwnHall(office, plan(2), prices)
+    await expect(page.getByText('1 of 17 sold')).toBeVisible()
+    await press('F1')
+    await expect(basket.getByText(/^Row [12], seat/)).toBeVisible()
+  })
+})

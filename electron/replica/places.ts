@@ -1,0 +1,69 @@
+import type { Area } from '#shared/domain/event'
+import type { Place } from '#shared/domain/order'
+import { seatLabel } from '#shared/domain/place-label'
+import type { EndedPlace } from '#shared/domain/rivals'
+import type { Seat, Section } from '#shared/domain/venue'
+import { planOf } from './seating'
+import { rivalSlots } from './shown-slots'
+import type { HouseState, ReplicaState } from './state'
+
+/** An existing slot. Only a seat has a `zone` and a `kind`. */
+export interface PlaceFound extends Partial<Pick<Seat, 'zone' | 'kind' | 'door' | 'viewNote'>> {
+  area: Area
+  slot: number
+  placeLabel: string
+}
+
+/** What `slot` of `areaId` is, as this terminal knows the house; undefined when there is no such place. */
+export function placeAt(
+  state: ReplicaState,
+  house: HouseState,
+  { areaId, slot }: { areaId: string; slot: number },
+): PlaceFound | undefined {
+  const kept = house.areas.get(areaId)
+  const area = kept?.area?.value
+  if (!area || slot >= area.capacity) return undefined
+  if (area.kind === 'general-admission') {
+    const plan = house.event && planOf(state, house.event.value)
+    const door = plan?.standing.find(own => own.areaId === areaId)?.door
+    return { area, slot, placeLabel: area.name, door }
+  }
+  const found = kept?.section && seatsOf(kept.section).get(slot)
+  if (!found) return undefined
+  const { label, zone, kind, door, viewNote } = found.seat
+  return { area, slot, placeLabel: seatLabel(found.row, label), zone, kind, door, viewNote }
+}
+
+/** A place that must have no claim. It is a requested place itself, or the rival that `ends` one. */
+export type NeededFree = Pick<Place, 'eventId' | 'areaId' | 'slot'> & {
+  placeLabel: string
+  ends?: EndedPlace
+}
+
+/** The rivals of a place. A transaction that claims the place must compare that they have no claim. */
+export function rivalsOf(state: ReplicaState, place: Omit<NeededFree, 'ends'>): NeededFree[] {
+  const { eventId, areaId, slot, placeLabel } = place
+  const house = state.houses.get(eventId)
+  const kept = house?.areas.get(areaId)
+  if (!house || !kept) return []
+  return rivalSlots(kept, slot).map(rival => ({
+    eventId,
+    areaId,
+    slot: rival,
+    placeLabel: placeAt(state, house, { areaId, slot: rival })?.placeLabel ?? '',
+    ends: { slot, placeLabel },
+  }))
+}
+
+const seatIndex = new WeakMap<Section, Map<number, { row: string; seat: Seat }>>()
+
+function seatsOf(section: Section) {
+  let index = seatIndex.get(section)
+  if (!index) {
+    index = new Map()
+    for (const { label: row, seats } of section.rows)
+      for (const seat of seats) index.set(seat.slot, { row, seat })
+    seatIndex.set(section, index)
+  }
+  return index
+}

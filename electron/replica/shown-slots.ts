@@ -1,0 +1,49 @@
+import { type SlotState, slotState, withSlots } from '#shared/domain/occupancy'
+import { rivalsIn } from '#shared/domain/rivals'
+import { packedText, stateOf } from './packed-claims'
+import type { AreaState } from './state'
+
+/* What screens show of an area's slots: the claims, and what the section adds to them. */
+
+/** The rivals of a slot; most have none. */
+export const rivalSlots = ({ section }: AreaState, slot: number): readonly number[] =>
+  (section && rivalsIn(section).bySlot.get(slot)) ?? []
+
+/** The state of a slot that has a seat. */
+export function shownState(kept: AreaState, slot: number): SlotState {
+  const own = stateOf(kept.claims, slot)
+  const rivals = rivalSlots(kept, slot)
+  if (own !== slotState.free || rivals.length === 0) return own
+  if (rivals.some(rival => stateOf(kept.claims, rival) !== slotState.free)) return slotState.ended
+  return isSpare(kept, slot) ? slotState.spare : own
+}
+
+/** One character for each of the area's `capacity` slots: what a feed sends. */
+export function shownText(kept: AreaState, capacity: number): string {
+  const { claims, section } = kept
+  const text = packedText(claims, capacity)
+  if (!section) return text
+  const hasSeat = new Uint8Array(capacity)
+  for (const row of section.rows) for (const { slot } of row.seats) hasSeat[slot] = 1
+  const others: [number, SlotState][] = []
+  for (let slot = hasSeat.indexOf(0); slot >= 0; slot = hasSeat.indexOf(0, slot + 1))
+    others.push([slot, slotState.none])
+  for (const slot of rivalsIn(section).bySlot.keys()) others.push([slot, shownState(kept, slot)])
+  return withSlots(text, others)
+}
+
+/**
+ * How many fewer places are left than the area's places less its claims. A wheelchair place that stands instead of two
+ * seats has one claim, and uses up both.
+ */
+export function lostToRivals(kept: AreaState): number {
+  let lost = 0
+  for (const slot of kept.section ? rivalsIn(kept.section).bySlot.keys() : []) {
+    if (!isSpare(kept, slot)) lost += Number(shownState(kept, slot) === slotState.ended)
+    else if (stateOf(kept.claims, slot) !== slotState.free) lost--
+  }
+  return lost
+}
+
+const isSpare = ({ section }: AreaState, slot: number) =>
+  section !== undefined && rivalsIn(section).spares.some(spare => spare.slot === slot)

@@ -1,0 +1,40 @@
+import type { TicketLine } from '#shared/domain/order'
+import { isSamePlace } from '#shared/domain/order-rules'
+import { Refusal } from '#shared/errors/refusals'
+import { type NeededFree, type ReplicaState, rivalsOf } from '../../../replica'
+
+/** The rivals of `wanted` that are among `places`. */
+export function rivalsAmong(
+  state: ReplicaState,
+  wanted: readonly NeededFree[],
+  places: readonly NeededFree[],
+): NeededFree[] {
+  return wanted
+    .flatMap(place => rivalsOf(state, place))
+    .filter(rival => places.some(place => isSamePlace(place, rival)))
+}
+
+/**
+ * No compare can see a claim that its own transaction writes, so a request for two rivals is refused before it is sent.
+ * @param all everything that the requester would then have
+ * @throws Refusal `SEAT_TAKEN`
+ */
+export function requireNoRivals(
+  state: ReplicaState,
+  wanted: readonly NeededFree[],
+  all: readonly NeededFree[],
+  taken: 'hold' | 'block' = 'hold',
+): void {
+  const last = rivalsAmong(state, wanted, all).at(-1)
+  if (last) throw new Refusal('SEAT_TAKEN', { taken: [{ ...last, state: taken }] })
+}
+
+/** Gives a line and its rivals. The same line always gives the same objects, so that alternatives can share them. */
+export function neededFree(state: ReplicaState): (line: TicketLine) => readonly NeededFree[] {
+  const known = new Map<TicketLine, NeededFree[]>()
+  return line => {
+    const places = known.get(line) ?? [line, ...rivalsOf(state, line)]
+    known.set(line, places)
+    return places
+  }
+}

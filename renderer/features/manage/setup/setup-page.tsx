@@ -4,6 +4,7 @@ import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { setupText } from '../../../ui/text/later'
+import { hallsPath } from '../halls/paths'
 import { HouseCard } from '../settings/house-card'
 import { useSettings } from '../settings/use-settings'
 import { ComputerStep } from './computer-step'
@@ -37,7 +38,10 @@ export function SetupPage() {
           ))}
         </ol>
         <div className="mt-5 ml-10 flex flex-wrap gap-2">
-          <Button kind="primary" size="touch" onClick={() => navigate('/manage/events/new')}>
+          <Button kind="primary" size="touch" onClick={() => navigate(hallsPath)}>
+            {setupText.firstHall}
+          </Button>
+          <Button size="touch" onClick={() => navigate('/manage/events/new')}>
             {setupText.firstEvent}
           </Button>
           {isAdmin && (

@@ -15,7 +15,7 @@ export const typingText: Catalogue['typingText'] = {
     ['A-E Preiszone Vorn', 'eine Preiszone für gezeichnete Reihen'],
     ['F 1-4 Hausplätze', 'gesperrt; auch Presse, Mitwirkende, Technik, barrierefrei, Kontingent'],
     ['O 19-20 eingeschränkte Sicht: Säule', 'mit dem Grund'],
-    ['Rang: Ebene 1', 'der nächste Block'],
+    ['Rang: Ebene 1. Stock', 'der nächste Block'],
     ['A-K 24 Plätze, gebogen, ohne I, von rechts', 'auch: ungerade, gerade, ausbaubar, Güte 1'],
     ['L-M 1-30 Gänge nach 8 und 22, Hunderter in der Mitte', 'drei Teile'],
     ['Gang', 'ein Gang quer durch den Saal'],

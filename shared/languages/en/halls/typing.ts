@@ -16,7 +16,7 @@ export const typingText = {
     ['A-E zone Front', 'a price zone for rows that are drawn'],
     ['F 1-4 house seats', 'held back; also press, artists, technical, access, quota'],
     ['O 19-20 restricted view: pillar', 'with its reason'],
-    ['Balcony: level 1', 'the next section'],
+    ['Balcony: level First floor', 'the next section'],
     ['A-K 24 seats, curved, without I, from the right', 'also: odd, even, removable, grade 1'],
     ['L-M 1-30 aisles after 8 and 22, hundreds in the middle', 'three blocks'],
     ['aisle', 'an aisle across the hall'],

@@ -4,6 +4,7 @@ export const setupText = {
   title: 'Set up this till',
   intro: 'Four short steps. You can skip any of them, and come back under Manage.',
   steps: { house: 'House', printer: 'Printer', scanner: 'Scanner', computer: 'Computer' },
+  firstHall: 'Draw your hall',
   firstEvent: 'Create an event',
   secondTill: 'Invite a second till',
   tryOut: {

@@ -1,5 +1,5 @@
 import { FileUp, Keyboard, Redo2, Undo2 } from 'lucide-react'
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import type { HallPlan } from '#shared/hall/plan'
 import { Button, IconButton } from '../../../../ui/button'
@@ -8,7 +8,7 @@ import { useAction } from '../../../../ui/use-action'
 import { HallEditor } from '../editor/hall-editor'
 import { ExportMenu } from '../files/export-menu'
 import { ImportView } from '../files/import-view'
-import { type LayoutId, newEventPath } from '../paths'
+import { type LayoutId, layoutPath, newEventPath } from '../paths'
 import { VersionTag } from '../version-tag'
 import { FailureBanner, OtherEditor, Published } from './banners'
 import { isUnsaved, shownPlan } from './editing'
@@ -18,6 +18,8 @@ import { useEditing } from './use-editing'
 import { usePageKeys } from './use-page-keys'
 
 const text = hallsText.layout
+/** The key that takes a plan also publishes it. Pressed twice within this time, it only takes the plan. */
+const samePressMs = 500
 
 /** The newest plan of a layout: it is typed, imported or drawn here, saved as the draft by itself, and published. */
 export function LayoutPage(id: LayoutId) {
@@ -31,7 +33,7 @@ function Layout(found: FoundLayout) {
   const [newest] = layout.versions
   const { editing, state, other } = useEditing(hall, layout.layoutId, newest?.textId)
   const [chosen, choose] = useState<'editor' | 'typing' | 'import'>(newest ? 'editor' : 'typing')
-  const [lines, setLines] = useState('')
+  const takenAt = useRef(Number.NEGATIVE_INFINITY)
   const [justPublished, setJustPublished] = useState<HallPlan>()
   const [, navigate] = useLocation()
   const plan = shownPlan(state)
@@ -48,6 +50,7 @@ function Layout(found: FoundLayout) {
   const putOnSale = () => navigate(newEventPath(id))
   const back = () => choose('editor')
   const take = (taken: HallPlan) => {
+    takenAt.current = performance.now()
     editing.change(taken)
     back()
   }
@@ -58,7 +61,7 @@ function Layout(found: FoundLayout) {
     'Alt+T': () => choose('typing'),
     'Alt+I': () => choose('import'),
     'Alt+S': isPublished && putOnSale,
-    'Ctrl+Enter': canPublish && publishing.run,
+    'Ctrl+Enter': canPublish && (() => performance.now() - takenAt.current > samePressMs && publishing.run()),
   })
 
   const actions = (
@@ -120,7 +123,7 @@ function Layout(found: FoundLayout) {
         <HallEditor {...{ plan, licensedCapacity }} onPlan={other ? undefined : editing.change} />
       )}
       {plan && view === 'typing' && (
-        <TypingView {...{ plan, licensedCapacity, lines }} onLines={setLines} onDone={take} onCancel={back} />
+        <TypingView {...{ plan, licensedCapacity }} keptAs={layoutPath(id)} onDone={take} onCancel={back} />
       )}
       {plan && view === 'import' && (
         <ImportView {...{ plan, licensedCapacity }} onDone={take} onCancel={back} />

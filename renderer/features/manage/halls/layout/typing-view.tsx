@@ -1,4 +1,4 @@
-import { useDeferredValue, useId, useMemo, useRef } from 'react'
+import { useDeferredValue, useEffect, useId, useMemo, useRef, useState } from 'react'
 import type { HallPlan } from '#shared/hall/plan'
 import { hallTyper } from '#shared/hall/typing/index'
 import { typingText as english } from '#shared/languages/en/halls/typing'
@@ -15,14 +15,17 @@ interface TypingViewProps {
   /** The plan that the lines are drawn into. */
   plan: HallPlan
   licensedCapacity: number | undefined
-  lines: string
-  onLines(lines: string): void
+  /** The tab keeps the lines under this name, so that they outlast a reload and can be corrected later. */
+  keptAs: string
   onDone(plan: HallPlan): void
   onCancel(): void
 }
 
 /** Lines of text beside the plan that they draw. */
-export function TypingView({ plan, licensedCapacity, lines, onLines, onDone, onCancel }: TypingViewProps) {
+export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }: TypingViewProps) {
+  const storageName = `ticketcd.lines.${keptAs}`
+  const [lines, setLines] = useState(() => sessionStorage.getItem(storageName) ?? '')
+  useEffect(() => sessionStorage.setItem(storageName, lines), [storageName, lines])
   const drawnLines = useDeferredValue(lines)
   const typed = useMemo(() => typeHall(drawnLines, plan), [drawnLines, plan])
   const fieldId = useId()
@@ -41,7 +44,7 @@ export function TypingView({ plan, licensedCapacity, lines, onLines, onDone, onC
     field.current?.setSelectionRange(lines.lastIndexOf('\n', end - 1) + 1, end)
   }
   function add(line: string) {
-    onLines(`${lines.trimEnd()}\n${line}\n`.trimStart())
+    setLines(`${lines.trimEnd()}\n${line}\n`.trimStart())
     field.current?.focus()
   }
   usePageKeys({ 'Ctrl+Enter': take, Escape: onCancel })
@@ -58,7 +61,7 @@ export function TypingView({ plan, licensedCapacity, lines, onLines, onDone, onC
           // biome-ignore lint/a11y/noAutofocus: the manager came here to type
           autoFocus
           value={lines}
-          onChange={event => onLines(event.target.value)}
+          onChange={event => setLines(event.target.value)}
           placeholder={text.placeholder}
           spellCheck={false}
           maxLength={100_000}
@@ -66,7 +69,14 @@ export function TypingView({ plan, licensedCapacity, lines, onLines, onDone, onC
         />
         <div role="status" className="max-h-16 shrink-0 overflow-y-auto text-danger text-meta">
           {typed.problems.slice(0, 3).map(({ line, kind, what }) => (
-            <p key={line}>{text.inLine(line, text.problems[kind](what))}</p>
+            <button
+              key={line}
+              type="button"
+              onClick={() => selectLine(line)}
+              className="block text-left hover:underline"
+            >
+              {text.inLine(line, text.problems[kind](what))}
+            </button>
           ))}
         </div>
         <section aria-label={text.help} className="min-h-0 flex-1 overflow-y-auto">
@@ -78,7 +88,7 @@ export function TypingView({ plan, licensedCapacity, lines, onLines, onDone, onC
               onClick={() => add(line)}
               className="block w-full rounded-key px-1.5 py-0.5 text-left text-meta -outline-offset-2 hover:bg-hover"
             >
-              <code className="font-mono">{line}</code> <span className="text-ink-faint">{does}</span>
+              <code className="font-mono">{line}</code> <span className="text-ink-faint">– {does}</span>
             </button>
           ))}
         </section>

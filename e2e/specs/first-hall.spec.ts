@@ -61,7 +61,9 @@ test('a new house types its 314 places and its studio, puts both on sale, and se
   await expect(page.getByRole('region', { name: 'Hamlet' })).toBeVisible()
   await keys.press('F1', 'F1')
   // Seats 1 and 2 have the aisle between them, so two neighbours are both odd or both even.
-  await expect(page.getByRole('region', { name: 'Basket' })).toContainText(/seat (3.*seat 1|2.*seat 4)/s)
+  await expect(page.getByRole('complementary', { name: 'Basket' })).toContainText(
+    /seat (3.*seat 1|2.*seat 4)/s,
+  )
   await expect(page.getByRole('button', { name: /Cash, exact.*76\.00/ })).toBeEnabled()
   await keys.press('Enter')
   await expect(page.getByRole('option', { name: /Hamlet.*308 left/ })).toBeVisible()

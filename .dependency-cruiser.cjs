@@ -101,6 +101,8 @@ const mayImport = {
     'electron/lab/bench/index.ts',
     'electron/lab/campaign/index.ts',
     'electron/logging',
+    // Import and export use the halls' service, which reads a replica.
+    'electron/replica',
     'electron/services',
     'electron/warehouse',
   ],

@@ -1,16 +1,11 @@
 import { randomInt } from 'node:crypto'
-import { hostname } from 'node:os'
 import type { Connection } from '../cluster/model'
 import { keyspace, type User } from '../keyspace'
-import { createBook } from '../services/book'
-import { systemClock } from '../services/clock'
 import { editUser } from '../services/users/edit-user'
 import { hashPassword } from '../services/users/passwords'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
-
-/** The command has its own audit trail: the till may be running, and must be the only writer of the till's trail. */
-const trailId = 'CLI'
+import { commandActor, commandBook } from './trail'
 
 /** `cli new-password [USERNAME]`: how the owner of a data folder gets in when no admin can. */
 export const newPasswordCommand: Command = {
@@ -67,13 +62,13 @@ function chosen(admins: readonly User[], asked: string | undefined): User {
 }
 
 async function setPassword(connection: Connection, username: string, password: string): Promise<User> {
-  const book = createBook({ connection, terminalId: trailId, clock: systemClock })
+  const book = commandBook(connection)
   const passwordHash = await hashPassword(password)
   return editUser(
     { connection, book },
     {
       username,
-      by: { username: hostname() },
+      by: commandActor(),
       change: user => ({
         value: { ...user, passwordHash },
         action: 'password-given',

@@ -46,6 +46,14 @@ export const houseCommands: Commands = {
     summary: 'prints what was sold, by event, day, seller…',
     load: async () => (await import('./report')).reportCommand,
   },
+  import: {
+    summary: 'reads a hall’s plan from a file',
+    load: async () => (await import('./transfer')).importCommand,
+  },
+  export: {
+    summary: 'writes a hall’s plan to a file',
+    load: async () => (await import('./transfer')).exportCommand,
+  },
 }
 
 const commonOptions = {

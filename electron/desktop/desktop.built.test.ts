@@ -248,6 +248,11 @@ describe('a document', () => {
       expect(await desktop.do('download', made, type, `${name}.${ending}`), ending).toBe('asked')
   })
 
+  it('is a hall’s plan, and a person says where it is kept', async () => {
+    expect(await desktop.do('download', made, 'text/csv', 'plan-main-hall.csv')).toBe('asked')
+    expect(await desktop.do('download', made, 'application/json', 'plan-main-hall.json')).toBe('asked')
+  })
+
   it.each([
     ['that is named like a report', made, 'text/csv', 'report-1.csv.exe'],
     ['that is no report, whatever it says', made, 'text/csv', 'report-1.exe'],

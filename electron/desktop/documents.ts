@@ -13,15 +13,16 @@ interface Download {
 }
 
 const nameOfOurs = /^(tickets|receipt|invoice)-[\w., -]{1,200}\.pdf$/
-/** The MIME types of saved reports, by file extension. */
-const reportTypes: Record<string, string | undefined> = {
+/** The MIME types of exported reports and plans, by file extension. */
+const exportTypes: Record<string, string | undefined> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   csv: 'text/csv',
+  json: 'application/json',
   parquet: 'application/vnd.apache.parquet',
   png: 'image/png',
   pdf: 'application/pdf',
 }
-const nameOfReport = /^report-[\w-]{1,200}\.(\w+)$/
+const nameOfExport = /^(?:report|plan)-[\w-]{1,200}\.(\w+)$/
 
 /**
  * Returns the file name under which a download is opened. Returns undefined unless it is a PDF that our own page made,
@@ -32,17 +33,17 @@ function documentName({ url, mimeType, fileName }: Download, isOurs: (url: strin
   return made && mimeType === 'application/pdf' && nameOfOurs.test(fileName) ? basename(fileName) : undefined
 }
 
-/** Whether the download is a report that our own page made, with a MIME type that matches its extension. */
-function isReport({ url, mimeType, fileName }: Download, isOurs: (url: string) => boolean) {
+/** Whether the download is an export that our own page made, with a MIME type that matches its extension. */
+function isExport({ url, mimeType, fileName }: Download, isOurs: (url: string) => boolean) {
   const made = url.startsWith('blob:') && isOurs(url.slice('blob:'.length))
-  const [, ending = ''] = nameOfReport.exec(fileName) ?? []
-  return made && reportTypes[ending] === mimeType.split(';', 1)[0]
+  const [, ending = ''] = nameOfExport.exec(fileName) ?? []
+  return made && exportTypes[ending] === mimeType.split(';', 1)[0]
 }
 
 /**
  * Opens the documents that pages hand over (renderer/ui/documents.ts) in the computer's viewer, which can print and
  * save them. They are stored in a folder that only this user can read, because a ticket's code admits anyone who has
- * it. For a report, the user is asked where to save it. Every other download is cancelled.
+ * it. For an export, the user is asked where to save it. Every other download is cancelled.
  *
  * @returns a function that deletes the folder; call it when the application ends
  */
@@ -53,7 +54,7 @@ export function openDocuments(session: Session, isOurs: (url: string) => boolean
     const url = item.getURL()
     const download = { url, mimeType: item.getMimeType(), fileName: item.getFilename() }
     // Without a save path, Electron asks the user where to save the file.
-    if (isReport(download, isOurs)) return
+    if (isExport(download, isOurs)) return
     const name = documentName(download, isOurs)
     if (!name) {
       event.preventDefault()

@@ -21,6 +21,13 @@ export function showDocument({ fileName, base64 }: MadeDocument): void {
   if (!tab) download(address, fileName)
 }
 
+/** Downloads a file under this name; the desktop application asks where to save it. */
+export function saveFile(content: Blob, fileName: string): void {
+  const address = URL.createObjectURL(content)
+  setTimeout(() => URL.revokeObjectURL(address), keptMs)
+  download(address, fileName)
+}
+
 function download(address: string, fileName: string): void {
   const link = document.createElement('a')
   link.href = address

@@ -41,7 +41,6 @@ export const {
   passwordText,
   pinText,
   placeText,
-  planFilesText,
   planText,
   printingText,
   refusalText,

@@ -11,6 +11,7 @@ export const {
   healthText,
   keptOutText,
   maintenanceText,
+  planFilesText,
   proofText,
   readinessText,
   rescueText,

@@ -17,6 +17,7 @@ import type { ReportName } from '#shared/domain/reports'
 import type { Catalogue } from '#shared/languages/index'
 import { useTerminal } from '../../../stores/terminal'
 import type { DesktopBridge } from '../../../transport/message-port'
+import { saveFile } from '../../../ui/documents'
 import { MenuPanel, menuItemLook } from '../../../ui/menu'
 import { booksText, reportsText } from '../../../ui/text'
 import { catalogueOf, language } from '../../../ui/text/language'
@@ -110,17 +111,6 @@ function Item({ icon: Icon, label, onPick }: { icon: LucideIcon; label: string; 
       {label}
     </Menu.Item>
   )
-}
-
-/** Downloads a file under this name; the desktop application asks where to save it. */
-function saveFile(content: Blob, fileName: string): void {
-  const address = URL.createObjectURL(content)
-  const link = document.createElement('a')
-  link.href = address
-  link.download = fileName
-  link.click()
-  // The browser has read the content by then.
-  setTimeout(() => URL.revokeObjectURL(address), 60_000)
 }
 
 /** The report's filter in another language than the screen's. */

@@ -1,0 +1,13 @@
+import { hostname } from 'node:os'
+import type { Connection } from '../cluster/model'
+import { type Actor, type Book, createBook } from '../services/book'
+import { systemClock } from '../services/clock'
+
+/** Commands have their own audit trail: the till may be running, and must be the only writer of the till's trail. */
+export const trailId = 'CLI'
+
+export const commandBook = (connection: Connection): Book =>
+  createBook({ connection, terminalId: trailId, clock: systemClock })
+
+/** Nobody signs in to a command, so the audit trail names the computer. */
+export const commandActor = (): Actor => ({ username: hostname() })

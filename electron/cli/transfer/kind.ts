@@ -1,0 +1,19 @@
+import type { Command, Invocation } from '../command'
+
+/** Something that `import` reads and `export` writes. */
+export interface Kind {
+  import: Pick<Command, 'help' | 'options'> & { run(path: string, invocation: Invocation): Promise<Imported> }
+  export: Pick<Command, 'help'> & { run(id: string, path: string, invocation: Invocation): Promise<Outcome> }
+}
+
+export interface Outcome {
+  /** For people. */
+  lines: string[]
+  /** For programs: the fields of the last line after `kind`. */
+  result: { ok: boolean; [field: string]: unknown }
+}
+
+/** `read` counts the things in the file: those that are `rejected`, and those that are or would be `written`. */
+export interface Imported extends Outcome {
+  result: Outcome['result'] & { read: number; written: number; rejected: number }
+}

@@ -1,0 +1,71 @@
+import { writeFile } from 'node:fs/promises'
+import { extname } from 'node:path'
+import type { HallRow } from '#shared/contract/halls'
+import { csvOf } from '#shared/hall/files/own/write-csv'
+import { pretixJsonOf } from '#shared/hall/files/pretix/write-pretix'
+import { type HallPlan, seatsIn } from '#shared/hall/plan'
+import { CommandFailure } from '../../command'
+import type { Kind } from '../kind'
+import { type House, named, namesOf, withHouse } from './house'
+
+const writers: Record<string, (plan: HallPlan, name: string, house: House) => string> = {
+  '.csv': (plan, _, { words }) => csvOf(plan, words.format.decimalMark),
+  '.json': pretixJsonOf,
+}
+
+export const exportPlan: Kind['export'] = {
+  help: `export plan ID FILE writes a hall's plan: as our own CSV if FILE ends in .csv, for pretix if it ends in .json.
+ID is HALL, HALL/LAYOUT or HALL/LAYOUT/VERSION, with names or ids. Without a version it is the published one, or else
+the newest.
+
+With --json the last line is {"kind":"plan","hallId","layoutId","version","seats","sections","ok"}.`,
+
+  async run(id, path, invocation) {
+    const write = writers[extname(path).toLowerCase()]
+    if (!write) throw new CommandFailure('FILE must end in .csv, or in .json for pretix.', 2)
+    return withHouse(invocation, async house => {
+      const { hall, layout, version } = versionNamed(house.halls.list.state().halls, id)
+      const found = { hallId: hall.hallId, layoutId: layout.layoutId, version }
+      const plan = await house.planOf(found)
+      await writeFile(path, write(plan, hall.name, house)).catch(cause => {
+        const why = cause.code === 'ENOENT' ? 'its folder does not exist' : cause.message
+        throw new CommandFailure(`${path} cannot be written: ${why}.`, 1, { cause })
+      })
+      return {
+        lines: [`Wrote version ${version} of ${hall.name}, ${layout.name} to ${path}.`],
+        result: { ...found, seats: [...seatsIn(plan)].length, sections: plan.sections.length, ok: true },
+      }
+    })
+  },
+}
+
+function versionNamed(halls: readonly HallRow[], id: string) {
+  // A hall's name may contain a slash.
+  const parts = id.split('/')
+  const tries = parts.map((_, n) => ({
+    hall: named(halls, one => one.hallId, parts.slice(0, n + 1).join('/')),
+    rest: parts.slice(n + 1),
+  }))
+  const { hall, rest: [layoutName, number] = [] } = tries.findLast(one => one.hall) ?? {}
+  if (!hall)
+    throw new CommandFailure(
+      `There is no hall "${id}". ${halls[0] ? `The halls are ${namesOf(halls)}.` : 'The house has none yet.'}`,
+    )
+  if (layoutName === undefined && hall.layouts.length > 1)
+    throw new CommandFailure(
+      `${hall.name} has the layouts ${namesOf(hall.layouts)}. Name one as HALL/LAYOUT.`,
+      2,
+    )
+  const layout =
+    layoutName === undefined ? hall.layouts[0] : named(hall.layouts, one => one.layoutId, layoutName)
+  if (!layout)
+    throw new CommandFailure(`${hall.name} has no layout "${layoutName}", but ${namesOf(hall.layouts)}.`)
+  const { versions } = layout
+  const usual = versions.find(({ state }) => state === 'published') ?? versions[0]
+  const chosen = number === undefined ? usual : versions.find(({ version }) => String(version) === number)
+  if (!chosen)
+    throw new CommandFailure(
+      `${hall.name}, ${layout.name} has no ${number ? `version ${number}` : 'plan yet'}.`,
+    )
+  return { hall, layout, version: chosen.version }
+}

@@ -1,0 +1,79 @@
+import { answersTo, type Question } from '#shared/hall/files/reading'
+import { faultsOf, type Trial } from '#shared/hall/files/trial'
+import { problemsOf, stopsPublishing } from '#shared/hall/problems'
+import { planFilesText as text } from '#shared/languages/en/halls/files'
+import { planText } from '#shared/languages/en/halls/plan'
+import type { Imported } from '../kind'
+
+const rejectionsShown = 20
+
+/** Why a plan cannot be published, in sentences; none if it can. */
+export function obstaclesOf(trial: Trial, capacity: number | undefined, allowsRejected: boolean): string[] {
+  const problems = problemsOf(trial.plan, capacity)
+    .filter(({ kind }) => stopsPublishing[kind])
+    .map(({ kind, count, limit = 0, name = '', seats: [one] }) => {
+      const where = one ? planText.seatAt(one.section.name, one.row.label, one.seat.label) : name
+      return planText.problems[kind]({ count, limit, where })
+    })
+  const lacksSeats = faultsOf(trial).length > 0 && !allowsRejected
+  return lacksSeats
+    ? [...problems, 'Parts of the file were rejected. Mend them, or add --allow-rejected.']
+    : problems
+}
+
+const inWords = ({ id, answer, count, examples }: Question) => ({
+  id,
+  text: text.questions[id].ask(count),
+  count,
+  examples,
+  answer,
+  answers: answersTo[id],
+})
+
+function questionLines({ id, text: question, examples, count, answer, answers }: ReturnType<typeof inWords>) {
+  const words: Record<string, string> = text.questions[id].answers
+  return [
+    `${question} (${text.examples(examples, examples.length === count)})`,
+    ...answers.map(one => `  ${one === answer ? '*' : ' '} ${`${id}=${one}`.padEnd(28)}${words[one]}`),
+  ]
+}
+
+/** @param end what has become of the plan. `written` counts its seats */
+export function reportOf(
+  trial: Trial,
+  obstacles: string[],
+  end: { sentence: string; written: number; more?: object },
+): Imported {
+  const { seats, rejected } = trial
+  const sections = trial.plan.sections.length
+  const questions = trial.questions.map(inWords)
+  const rejections = rejected
+    .slice(0, rejectionsShown)
+    .map(({ line, reason, value }) => text.inLine(line, text.rejections[reason](value)))
+  const unshown = rejected.length > rejectionsShown ? [text.more(rejected.length - rejectionsShown)] : []
+  return {
+    lines: [
+      text.found(seats, sections),
+      ...questions.flatMap(questionLines),
+      ...rejections,
+      ...unshown,
+      ...obstacles,
+      end.sentence,
+    ],
+    result: {
+      read: seats + rejected.length,
+      written: end.written,
+      rejected: rejected.length,
+      seats,
+      sections,
+      questions,
+      ...end.more,
+      ok: obstacles.length === 0,
+    },
+  }
+}
+
+export const refusedReport = (sentence: string): Imported => ({
+  lines: [sentence],
+  result: { read: 0, written: 0, rejected: 0, seats: 0, sections: 0, questions: [], ok: false },
+})

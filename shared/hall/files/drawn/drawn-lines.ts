@@ -1,0 +1,112 @@
+import { pairsOf } from '../geometry'
+import { type Line, type Sheet, tidied } from '../sheets/sheet'
+import { isSumWord, rowNamedBy } from '../words'
+
+export interface Cell {
+  column: number
+  text: string
+  fill: string | undefined
+}
+
+/** A line of a drawing, with its cells sorted by what they are. */
+export interface DrawnLine {
+  number: number
+  row?: string | undefined
+  seats: Cell[]
+  /** Names of sections, the stage, doors. */
+  words: Cell[]
+}
+
+/** `12`, `12a`, `A12` or `A-12`: the row and the seat. */
+export const numbered = /^(?:([a-z]{1,2})[ -]?|(\d{1,3})[-/](?=\d))?(\d{1,4}[a-z]?)$/i
+const isMark = (text: string) => /^([a-z]{1,2}|\p{L}|[#♿●○■□*]\uFE0F?)$/iu.test(text)
+const isGap = (text: string) => /^[-_.|=–]*$/.test(text)
+
+/** @returns the lines of a sheet in which a hall is drawn; undefined if it is something else */
+export function drawnLines(sheet: Sheet): DrawnLine[] | undefined {
+  const lines = sheet.lines.filter(({ cells }) => !isSumWord(cells.find(Boolean) ?? '')).map(sorted)
+  const withSeats = () => lines.filter(({ seats }) => seats.length > 0)
+  const count = (part: 'seats' | 'words') => withSeats().reduce((sum, line) => sum + line[part].length, 0)
+  if (count('seats') < 2 || count('seats') < 3 * count('words') || isList(withSeats())) return undefined
+  dropRuler(withSeats())
+  takeLabelColumn(withSeats())
+  takeLetters(withSeats())
+  dropCounts(withSeats())
+  return count('seats') > 0 ? lines : undefined
+}
+
+function sorted({ number, cells, fills }: Line): DrawnLine {
+  const line: DrawnLine = { number, seats: [], words: [] }
+  for (const [column, raw] of cells.entries()) {
+    const cell = { column, text: tidied(raw), fill: fills?.[column] }
+    const row = rowNamedBy(cell.text)
+    if (row) line.row = row
+    else if (numbered.test(cell.text) || isMark(cell.text)) line.seats.push(cell)
+    else if (!isGap(cell.text)) line.words.push(cell)
+  }
+  // A legend, such as `x`, `free seat`, or a title with a year.
+  const isLegend = !line.row && line.seats.length <= line.words.length
+  return isLegend ? { ...line, seats: [] } : line
+}
+
+/** A list without headings has few columns, and repeats the beginning of the line above. */
+function isList(lines: readonly DrawnLine[]): boolean {
+  const isNarrow = lines.every(({ seats }) => seats.length <= 4)
+  const pairs = pairsOf(lines.map(({ seats }) => seats.map(({ text }) => text)))
+  const repeats = pairs.filter(
+    ([a, b]) => a[0] === b[0] && a.join() !== b.join() && numbered.test(b.at(-1) ?? ''),
+  )
+  return isNarrow && repeats.length > pairs.length / 2
+}
+
+const hasNumbers = (line: DrawnLine) =>
+  line.seats.filter(({ text }) => numbered.test(text)).length > line.seats.length / 2
+
+/** A line of column numbers above or below rows of marks. */
+function dropRuler(lines: readonly DrawnLine[]): void {
+  const rulers = lines.filter(hasNumbers)
+  if (rulers.length < lines.length / 2) for (const line of rulers) line.seats = []
+}
+
+/** The first column labels the rows if it changes from line to line, and does not go on as the seats beside it do. */
+function takeLabelColumn(lines: readonly DrawnLine[]): void {
+  const column = lines.reduce((least, { seats }) => Math.min(least, seats[0]?.column ?? least), Infinity)
+  const labelled = lines.filter(({ seats }) => seats[0]?.column === column && seats.length > 1)
+  const changes = pairsOf(labelled).every(([a, b]) => a.seats[0]?.text !== b.seats[0]?.text)
+  const isSeat = ({ seats: [a, b, c] }: DrawnLine) => {
+    const [first, second, third] = [a, b, c].map(cell => Number(numbered.exec(cell?.text ?? '')?.[3]))
+    if (Number.isNaN(second)) return a?.text === b?.text
+    const step = Number(second) - Number(first)
+    return Math.abs(step) <= 2 && step !== 0 && (!c || step === Number(third) - Number(second))
+  }
+  const areLabels = labelled.length >= lines.length - 1 && changes && !lines.some(({ row }) => row)
+  if (!areLabels || labelled.filter(isSeat).length > labelled.length * 0.7) return
+  const firstOf = (line: DrawnLine) => line.seats[0]?.text
+  // The label may be repeated at the row's other end, or in its aisle.
+  const repeats = (at: number) =>
+    labelled.length > 1 &&
+    labelled.every(line => line.seats.some(one => one.column === at && one.text === firstOf(line)))
+  const repeated = new Set([column, ...(labelled[0]?.seats ?? []).map(one => one.column).filter(repeats)])
+  for (const line of labelled) {
+    line.row = firstOf(line)
+    line.seats = line.seats.filter(one => !repeated.has(one.column))
+  }
+}
+
+/** Among numbers, letters at an end of a line are its row, wherever the line begins. */
+function takeLetters(lines: readonly DrawnLine[]): void {
+  for (const line of lines.filter(hasNumbers)) {
+    line.row ??= [line.seats[0], line.seats.at(-1)].find(cell => cell && /^[a-z]+$/i.test(cell.text))?.text
+    line.seats = line.seats.filter(({ text }) => text !== line.row || numbered.test(text))
+  }
+}
+
+/** A last column that counts each row's seats. */
+function dropCounts(lines: readonly DrawnLine[]): void {
+  const column = lines[0]?.seats.at(-1)?.column
+  const counts = ({ seats }: DrawnLine) =>
+    seats.at(-1)?.column === column && seats.at(-1)?.text === String(seats.length - 1)
+  const repeatsSeat = ({ seats }: DrawnLine) =>
+    seats.slice(0, -1).some(({ text }) => text === seats.at(-1)?.text || !numbered.test(text))
+  if (lines.every(counts) && lines.some(repeatsSeat)) for (const { seats } of lines) seats.pop()
+}

@@ -1,0 +1,98 @@
+import { rowLabels } from '../../numbering'
+import { checkSeatCount, rowName, rowsOf } from '../draft'
+import type { Reading, RejectionReason } from '../reading'
+import { rowNamedBy } from '../words'
+import type { Entry } from './entries'
+
+/** The seats that one line gives one row: those of `labels`, or the numbers from `first` to `last`. */
+export interface Block {
+  entry: Entry
+  section: string
+  row: string
+  labels?: string[]
+  first: number
+  last: number
+  quantity?: number | undefined
+}
+
+type Seats = Pick<Block, 'labels' | 'first' | 'last' | 'quantity'>
+type Fault = { reason: RejectionReason; value: string }
+
+const range = /^(\w+) ?(?:[-–—]|\.{2,}|to|bis) ?(\w+)$/i
+/** What spreadsheets make of `1-12`. */
+const date = /^\d{1,4}[-./]\d\d?[-./]\d{2,4}|^\d\d?[-. ]+\p{L}{3}\b|^\p{L}{3}[-. ]+\d\d$/u
+const isWhole = (text: string) => /^\d{1,6}$/.test(text)
+
+/** The blocks of a line: one, or one for each row of `A-F`. None if the line is rejected. */
+export function blocksOf(entry: Entry, reading: Reading): Block[] {
+  // `A12` names its row too.
+  const [, letters, digits] =
+    entry.row || entry.table ? [] : (/^([a-z]{1,2})[ -]?(\d+)$/i.exec(entry.seat ?? '') ?? [])
+  const row = entry.row ?? entry.table ?? letters
+  const seats = seatsOf(digits ? { ...entry, seat: digits } : entry)
+  if (!row) reading.reject('no-row', entry.seat ?? entry.first ?? entry.section, entry.line)
+  else if (date.test(row)) reading.reject('date', row, entry.line)
+  else if ('reason' in seats) reading.reject(seats.reason, seats.value || row, entry.line)
+  else {
+    const rows = seats.labels ? [row] : rowsIn(row)
+    return rows.map(one => ({ entry, section: entry.section, row: rowNamedBy(one) ?? one, ...seats }))
+  }
+  return []
+}
+
+function rowsIn(text: string): string[] {
+  const [, from, to = ''] = range.exec(text) ?? []
+  const labels = from && /^([A-Z]{1,2}|\d+)$/i.test(from) ? rowLabels(from, 200) : []
+  return labels.includes(to) ? labels.slice(0, labels.indexOf(to) + 1) : [text]
+}
+
+function seatsOf({ seat, first = seat, last, quantity }: Entry): Seats | Fault {
+  // A column `Seats` holds quantities or ranges.
+  const [spanned, counted] = !first && quantity && !isWhole(quantity) ? [quantity] : [first, quantity]
+  const [, from = spanned, to = last] = (!last && range.exec(spanned ?? '')) || []
+  const given = [spanned, last, counted].find(text => text && date.test(text))
+  if (given) return { reason: 'date', value: given }
+  if (from === undefined && !counted) return { reason: 'no-seat', value: '' }
+  if (seat && !last && (!to || !isWhole(from ?? '')) && (counted ?? '1') === '1')
+    return { labels: seat.split(/ ?[,;] ?/).filter(Boolean), first: 0, last: 0 }
+  const wrong = [from, to, counted].find(text => text !== undefined && !isWhole(text))
+  if (wrong) return { reason: 'not-a-number', value: wrong }
+  const count = counted === undefined ? undefined : Number(counted)
+  const start = Number(from ?? 1)
+  const end = to === undefined ? start + (count ?? 1) - 1 : Number(to)
+  const seats = { first: Math.min(start, end), last: Math.max(start, end), quantity: count }
+  const fits = count === undefined || (count > 0 && (count === spanOf(seats) || isEveryOther(seats)))
+  return fits ? seats : { reason: 'quantity', value: `${start}–${end}: ${count}` }
+}
+
+const spanOf = ({ first, last }: Seats) => last - first + 1
+const couldSkip = (seats: Seats) => !seats.labels && spanOf(seats) > 1 && spanOf(seats) % 2 === 1
+const isEveryOther = (seats: Seats) => couldSkip(seats) && seats.quantity === (spanOf(seats) + 1) / 2
+
+/** Gives each block its labels. `1` to `19` can be nineteen seats, or the ten odd ones. */
+export function withLabels(blocks: readonly Block[], reading: Reading): (Block & { labels: string[] })[] {
+  const names = (some: readonly Block[]) => some.map(one => `${rowName(one)}: ${one.first}–${one.last}`)
+  const uncounted = blocks.filter(block => !block.labels && block.quantity === undefined)
+  const unsure = uncounted.filter(couldSkip)
+  const interleave = rowsOf(unsure).some(([a, b]) => b && (a.first + b.first) % 2 === 1 && overlap(a, b))
+  const areUnsure = interleave || unsure.length === uncounted.length
+  const counted = reading.ask('odd-only', names(blocks.filter(isEveryOther)))
+  const guessed = reading.ask('maybe-odd', names(areUnsure ? unsure : []), interleave ? 'every-other' : 'all')
+  const skips = (block: Block) =>
+    isEveryOther(block)
+      ? counted === 'every-other'
+      : areUnsure && block.quantity === undefined && couldSkip(block) && guessed === 'every-other'
+  let total = 0
+  return blocks.map(block => {
+    const step = skips(block) ? 2 : 1
+    const length = block.labels?.length ?? Math.ceil(spanOf(block) / step)
+    total += length
+    checkSeatCount(total)
+    return {
+      ...block,
+      labels: block.labels ?? Array.from({ length }, (_, n) => String(block.first + n * step)),
+    }
+  })
+}
+
+const overlap = (a: Block, b: Block) => a.first < b.last && b.first < a.last

@@ -1,0 +1,93 @@
+import type { Reading } from '../reading'
+import { type Sheet, tidied } from '../sheets/sheet'
+import { isSumWord, rowNamedBy } from '../words'
+import { type Column, type Columns, columnsOf } from './columns'
+
+/** A line of a list, by column. Blank cells are absent. */
+export interface Entry extends Partial<Record<Column, string>> {
+  line: number
+  section: string
+}
+
+/** The headings are within so many lines; titles and notes may stand above them. */
+const titleLinesAtMost = 30
+
+export const headingLineOf = ({ lines }: Sheet): number =>
+  lines.slice(0, titleLinesAtMost).findIndex(({ cells }) => columnsOf(cells))
+
+/**
+ * The lines of a list that describe seats. Sums and repeated headings are passed over, and a line with nothing but a
+ * name names the section of the lines below it.
+ */
+export function entriesOf(sheet: Sheet, usualSection: string, reading: Reading): Entry[] {
+  const [heading, ...lines] = sheet.lines.slice(headingLineOf(sheet))
+  const columns = heading && columnsOf(heading.cells)
+  if (!columns) return []
+  reading.ask('unread-columns', columns.unread)
+  const headingText = heading.cells.map(tidied).join().toLowerCase()
+  const entries: Entry[] = []
+  let section = 'section' in columns.at ? '' : (firstSectionOf(sheet, columns) ?? usualSection)
+  for (const { number, cells: raw } of lines) {
+    const cells = raw.map(tidied)
+    const entry = entryOf(cells, columns, number)
+    if (isSum(cells, entry) || cells.join().toLowerCase() === headingText) continue
+    const name = nameIn(cells)
+    if (name) section = name
+    else if (cells.some(cell => /[\p{L}\p{N}]/u.test(cell)))
+      entries.push({ ...entry, section: entry.section || section })
+  }
+  return withBlanksFilled(entries, usualSection, reading)
+}
+
+/** The text of a line that has only one, unless that is as short as a row's label. */
+function nameIn(cells: readonly string[]): string | undefined {
+  const [only = '', ...others] = cells.filter(Boolean)
+  return others.length === 0 && /\p{L}{3}/u.test(only) && !rowNamedBy(only) ? only : undefined
+}
+
+/** In a list that repeats its headings under each section's name, the first name stands above the first headings. */
+function firstSectionOf(sheet: Sheet, columns: Columns): string | undefined {
+  const at = headingLineOf(sheet)
+  const heading = sheet.lines[at]?.cells.join()
+  const isRepeated = sheet.lines.some(({ cells }, n) => n > at && cells.join() === heading)
+  const hasNames = sheet.lines.slice(at).some(({ cells }) => nameIn(cells) && !isSumWord(cells.join(' ')))
+  return isRepeated && hasNames && !('section' in columns.at)
+    ? nameIn(sheet.lines[at - 1]?.cells ?? [])
+    : undefined
+}
+
+function entryOf(cells: readonly string[], { at }: Columns, line: number): Entry {
+  const entry: Entry = { line, section: '' }
+  for (const [column, n] of Object.entries(at)) if (cells[n]) entry[column as Column] = cells[n]
+  return entry
+}
+
+/** A sum is called so, or is a quantity alone. A section called `Total Arena` has a row and a seat. */
+function isSum(cells: readonly string[], { row, seat, first, quantity }: Entry): boolean {
+  const filled = cells.filter(Boolean)
+  if (filled.length === 1 && quantity) return true
+  if (row && (seat ?? first) && /^\w{1,3}$/.test(row) && !isSumWord(row)) return cells.some(isOnlySumWord)
+  return filled.some(isSumWord)
+}
+
+const isOnlySumWord = (cell: string) =>
+  cell.length >= 3 && /^((grand |sub)?total|summe|gesamt):?$/i.test(cell)
+
+/** Merged cells, and people who write a name only once, leave the cells below it blank. */
+function withBlanksFilled(entries: Entry[], usualSection: string, reading: Reading): Entry[] {
+  const filled: Entry[] = []
+  const guessed = new Set<Entry>()
+  for (const entry of entries) {
+    const above = filled.at(-1)
+    const section = entry.section || (above?.section ?? usualSection)
+    const lacksRow = !entry.row && !entry.table && (entry.seat ?? entry.first) && section === above?.section
+    const row = lacksRow ? above.row : undefined
+    const one = { ...entry, section, ...(row && { row }) }
+    if (row || (!entry.section && above && section !== usualSection)) guessed.add(one)
+    filled.push(one)
+  }
+  const names = [...guessed].map(({ section, row = '' }) => `${section} ${row}`)
+  if (reading.ask('blanks', names) === 'above') return filled
+  for (const { line, seat, first } of guessed) reading.reject('left-out', seat ?? first ?? '', line)
+  return filled.filter(entry => !guessed.has(entry))
+}

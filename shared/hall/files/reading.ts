@@ -1,0 +1,111 @@
+/** Each question that a file can leave open, with its answers. The first is the usual default. */
+export const answersTo = {
+  sheets: ['all', 'first'],
+  'unread-columns': ['ignore'],
+  blanks: ['above', 'reject'],
+  standing: ['standing', 'reject'],
+  'odd-only': ['every-other', 'all'],
+  'maybe-odd': ['all', 'every-other'],
+  positions: ['nested', 'absolute'],
+  taken: ['free', 'held'],
+  ids: ['ids', 'positions'],
+  front: ['top', 'bottom'],
+  lettering: ['letters', 'without-i-o', 'numbers'],
+  numbering: ['from-left', 'from-right', 'odd-left', 'odd-right'],
+  gaps: ['leave', 'close'],
+  colours: ['zones', 'ignore'],
+  'shared-name': ['apart', 'together'],
+  twice: ['once', 'keep'],
+  'same-label': ['keep', 'letter', 'once'],
+  'sections-overlap': ['apart', 'keep'],
+  'same-spot': ['apart', 'once', 'keep'],
+  'unknown-zone': ['add', 'none'],
+  'no-zone': ['one-zone', 'by-section', 'none'],
+  kinds: ['read', 'ignore'],
+  'lone-companion': ['seat', 'keep'],
+  'new-ids': ['new'],
+  split: ['split', 'keep'],
+} as const
+export type QuestionId = keyof typeof answersTo
+export type AnswerTo<Id extends QuestionId> = (typeof answersTo)[Id][number]
+
+/** The answers that somebody has chosen. An answer that its question does not have counts as none. */
+export type Answers = Partial<Record<QuestionId, string>>
+
+/** One question covers everything in the file that it concerns. */
+export interface Question {
+  id: QuestionId
+  /** The answer that the plan was made with. */
+  answer: string
+  /** How many seats, rows or sections it concerns, and the first of them. */
+  count: number
+  examples: string[]
+}
+
+export type RejectionReason =
+  | 'no-row'
+  | 'no-seat'
+  | 'no-section'
+  | 'no-position'
+  | 'too-long'
+  | 'not-a-number'
+  | 'date'
+  | 'quantity'
+  | 'bad-value'
+  | 'not-a-seat'
+  | 'far-away'
+  | 'sheet'
+  | 'left-out'
+
+/** Something in the file that is not in the plan. `left-out` follows from an answer; the others are faults of the file. */
+export interface Rejection {
+  reason: RejectionReason
+  /** The text that could not be read, or the seat. */
+  value: string
+  line?: number | undefined
+}
+
+/** The names of things that a file leaves unnamed, in the house's language. */
+export interface Names {
+  section: string
+  zone: string
+  /** Followed by a number, for the zone of each colour. */
+  category: string
+  stage: string
+}
+
+const examplesAtMost = 3
+
+/** One pass through a file. It gives out the answers, and notes each question and everything that is rejected. */
+export class Reading {
+  readonly questions: Question[] = []
+  readonly rejected: Rejection[] = []
+
+  constructor(
+    readonly names: Names,
+    private readonly answers: Answers,
+  ) {}
+
+  /**
+   * @param concerned the name of each thing that the question is about; with none, it is not asked
+   * @param usual the default, where the file suggests another than the question's first answer
+   */
+  ask<Id extends QuestionId>(id: Id, concerned: readonly string[], usual?: AnswerTo<Id>): AnswerTo<Id> {
+    const offered: readonly AnswerTo<Id>[] = answersTo[id]
+    const asked = this.questions.find(question => question.id === id)
+    const chosen = asked?.answer ?? this.answers[id]
+    const answer = offered.find(one => one === chosen) ?? usual ?? answersTo[id][0]
+    if (asked) asked.count += concerned.length
+    else if (concerned.length > 0) {
+      const examples = [...new Set(concerned)].slice(0, examplesAtMost).map(shortened)
+      this.questions.push({ id, answer, count: concerned.length, examples })
+    }
+    return answer
+  }
+
+  reject(reason: RejectionReason, value: string, line?: number): void {
+    this.rejected.push({ reason, value: shortened(value), line })
+  }
+}
+
+const shortened = (text: string) => (text.length > 60 ? `${text.slice(0, 59)}…` : text)

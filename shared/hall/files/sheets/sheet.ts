@@ -1,0 +1,48 @@
+import { seatsAtMost } from '../../plan'
+import { UnreadableFile } from '../unreadable'
+
+/** A line of a table that is not blank. `number` counts from 1, as a spreadsheet shows it. */
+export interface Line {
+  number: number
+  cells: string[]
+  /** The colour behind each cell, in a workbook. */
+  fills?: (string | undefined)[]
+}
+
+export interface Sheet {
+  /** Empty for a text file. */
+  name: string
+  lines: Line[]
+}
+
+/** Cells further right are not read. */
+export const columnsAtMost = 2_000
+const cellsAtMost = 50 * seatsAtMost
+const linesAtMost = 2 * seatsAtMost
+
+/** Collects a sheet's lines, and drops the blank ones. `add` throws UnreadableFile once no plan could be that large. */
+export function newSheet(name = '') {
+  const sheet: Sheet = { name, lines: [] }
+  let cellCount = 0
+  return {
+    sheet,
+    add(line: Line): void {
+      const length = line.cells.findLastIndex(cell => cell.trim() !== '') + 1
+      if (length === 0) return
+      cellCount += length
+      if (cellCount > cellsAtMost || sheet.lines.length >= linesAtMost)
+        throw new UnreadableFile('too-many-seats', seatsAtMost)
+      sheet.lines.push({ ...line, cells: line.cells.slice(0, length) })
+    },
+  }
+}
+
+/** A cell's text without the spaces, quotes and marks that programs put around it. */
+export const tidied = (cell = ''): string =>
+  cell
+    .replace(/[\u200b-\u200f\ufeff]/g, '')
+    .replace(/\s+/g, ' ')
+    .trim()
+    .replace(/^=?"(.*)"$|^'(.*?)'?$/, '$1$2')
+    .replace(/^(\d+)[.,]0{1,2}$/, '$1')
+    .normalize()

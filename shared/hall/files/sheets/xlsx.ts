@@ -1,0 +1,92 @@
+import type { XmlElement } from '@rgrove/parse-xml'
+import { childrenOf, elementsIn, tagOf } from '../xml'
+import { columnsAtMost, newSheet, type Sheet } from './sheet'
+
+interface Style {
+  fill: string | undefined
+  isDate: boolean
+}
+
+/** @param part gives the XML file at a path of the archive */
+export function xlsxSheets(part: (path: string) => XmlElement | undefined): Sheet[] {
+  const targets = new Map(
+    childrenOf(part('xl/_rels/workbook.xml.rels')).map(({ attributes }) => [
+      attributes.Id,
+      attributes.Target,
+    ]),
+  )
+  const strings = childrenOf(part('xl/sharedStrings.xml'), 'si').map(stringOf)
+  const styles = stylesOf(part('xl/styles.xml'))
+  return elementsIn(part('xl/workbook.xml'), 'sheet')
+    .filter(({ attributes }) => (attributes.state ?? 'visible') === 'visible')
+    .map(({ attributes }) => {
+      const path = `xl/${targets.get(attributes['r:id'])?.replace(/^\/xl\//, '')}`
+      return sheetOf(attributes.name, part(path), strings, styles)
+    })
+}
+
+function sheetOf(name: string | undefined, root: XmlElement | undefined, strings: string[], styles: Style[]) {
+  const { sheet, add } = newSheet(name)
+  for (const [n, row] of elementsIn(root, 'row').entries()) {
+    const cells: string[] = []
+    const fills: Style['fill'][] = []
+    let column = -1
+    for (const cell of childrenOf(row, 'c')) {
+      column = columnOf(cell.attributes.r) ?? column + 1
+      if (column >= columnsAtMost) break
+      const style = styles[Number(cell.attributes.s ?? 0)]
+      cells[column] = textIn(cell, strings, style)
+      fills[column] = style?.fill
+    }
+    add({ number: Number(row.attributes.r ?? n + 1), cells: Array.from(cells, cell => cell ?? ''), fills })
+  }
+  return sheet
+}
+
+/** `C7` is in column 2. */
+function columnOf(address = ''): number | undefined {
+  const letters = /^[A-Z]+/.exec(address)?.[0]
+  return letters
+    ? [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0) - 1
+    : undefined
+}
+
+/** Leaves out the reading aids of Japanese text. */
+const stringOf = (item: XmlElement) =>
+  childrenOf(item)
+    .filter(child => tagOf(child) !== 'rPh')
+    .map(child => (tagOf(child) === 't' ? child.text : (childrenOf(child, 't')[0]?.text ?? '')))
+    .join('')
+
+const dayMs = 86_400_000
+const dayZero = Date.UTC(1899, 11, 30)
+
+function textIn(cell: XmlElement, strings: string[], style: Style | undefined): string {
+  const [inline] = childrenOf(cell, 'is')
+  if (inline) return stringOf(inline)
+  const value = childrenOf(cell, 'v')[0]?.text ?? ''
+  const { t: type = 'n' } = cell.attributes
+  if (type === 's') return strings[Number(value)] ?? ''
+  if (type !== 'n' || value === '') return value
+  // A spreadsheet turns `1-12` into a date. Its number must not pass for a seat's.
+  if (style?.isDate) return new Date(dayZero + Number(value) * dayMs).toJSON()?.slice(0, 10) ?? value
+  return String(Number(Number(value).toPrecision(15)))
+}
+
+function stylesOf(root: XmlElement | undefined): Style[] {
+  const listed = (tag: string) => childrenOf(childrenOf(root, tag)[0])
+  const fills = listed('fills').map(fill => {
+    const { rgb, theme, indexed, tint = '' } = elementsIn(fill, 'fgColor')[0]?.attributes ?? {}
+    const isWhite = theme === '0' && !tint
+    return rgb ? `#${rgb.slice(-6)}` : isWhite ? undefined : (theme ?? indexed)?.concat(' ', tint)
+  })
+  const codes = new Map(
+    listed('numFmts').map(({ attributes }) => [attributes.numFmtId, attributes.formatCode]),
+  )
+  return listed('cellXfs').map(({ attributes: { fillId, numFmtId } }) => ({
+    fill: fills[Number(fillId)],
+    isDate:
+      (Number(numFmtId) >= 14 && Number(numFmtId) <= 17) ||
+      /[dy]/i.test(codes.get(numFmtId)?.replace(/".*?"|\[.*?\]|\\./g, '') ?? ''),
+  }))
+}

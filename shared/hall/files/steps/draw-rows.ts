@@ -1,0 +1,83 @@
+import { type DraftSeat, groupsOf, rowName, rowsOf, sectionsOf } from '../draft'
+import { boxOf, move, pairsOf, rowPitch } from '../geometry'
+import type { AnswerTo, Reading } from '../reading'
+import { inNaturalOrder } from '../words'
+
+type Row = readonly DraftSeat[]
+
+/** A longer jump in the numbers, such as to 101, is an aisle and no room for the missing seats. */
+const missingAtMost = 12
+
+const numberOf = ({ label }: DraftSeat) => Number(/\d+/.exec(label)?.[0] ?? Number.NaN)
+const isOdd = (seat: DraftSeat) => numberOf(seat) % 2 === 1
+
+/** Gives the seats of a list straight rows. @returns the sections, each sorted and drawn with its front row at y = 0 */
+export function drawRows(seats: readonly DraftSeat[], reading: Reading): DraftSeat[][] {
+  const listed = rowsOf(seats)
+  const names = listed.flatMap(row => (row.length > 1 ? rowName(row[0]) : []))
+  const areSidesApart = listed.filter(hasSidesApart).length > listed.length / 2
+  const numbering = reading.ask('numbering', names, areSidesApart ? 'odd-left' : 'from-left')
+  const sections = sectionsOf(seats).map(section =>
+    inNaturalOrder(rowsOf(section), ([seat]) => seat.row).map(row => runsOf(row, numbering)),
+  )
+  const gapped = sections
+    .flat()
+    .filter(runs => runs.some(run => pairsOf(run).some(pair => missing(run, ...pair))))
+  const gappedNames = gapped.flatMap(runs => runs.flat().slice(0, 1).map(rowName))
+  const leavesGaps = reading.ask('gaps', gappedNames) === 'leave'
+  return sections.map(rows => {
+    for (const [n, runs] of rows.entries()) drawRow(runs, n * rowPitch, leavesGaps)
+    const drawn = rows.map(runs => runs.flat())
+    if (leavesGaps && !numbering.startsWith('odd')) alignByNumber(drawn, numbering === 'from-right' ? -1 : 1)
+    return drawn.flat()
+  })
+}
+
+/** The list gives a row's odd numbers and its even numbers one after the other. */
+function hasSidesApart(row: Row): boolean {
+  return row.length > 3 && pairsOf(row).filter(([a, b]) => isOdd(a) !== isOdd(b)).length === 1
+}
+
+/** A row from left to right: one run of seats, or its two sides. */
+function runsOf(row: Row, numbering: AnswerTo<'numbering'>): Row[] {
+  const rising = inNaturalOrder(row, seat => seat.label)
+  if (numbering === 'from-left') return [rising]
+  if (numbering === 'from-right') return [rising.reverse()]
+  const isLeft = (seat: DraftSeat) => isOdd(seat) === (numbering === 'odd-left')
+  return [rising.filter(isLeft).reverse(), rising.filter(seat => !isLeft(seat))]
+}
+
+const steps = new WeakMap<Row, number>()
+
+/** How many seats the numbers skip between two seats. A run of only odd or only even numbers counts in twos. */
+function missing(run: Row, a: DraftSeat, b: DraftSeat): number {
+  const step = steps.get(run) ?? (groupsOf(run, isOdd).length === 1 ? 2 : 1)
+  steps.set(run, step)
+  return Math.max(0, Math.abs(numberOf(b) - numberOf(a)) / step - 1) || 0
+}
+
+/** Centres the row on x = 0. */
+function drawRow(runs: readonly Row[], y: number, leavesGaps: boolean): void {
+  let x = 0
+  for (const run of runs)
+    for (const [n, seat] of run.entries()) {
+      const before = run[n - 1]
+      const gap = before && leavesGaps ? missing(run, before, seat) : 0
+      x += 1 + (gap > missingAtMost ? 1 : gap)
+      Object.assign(seat, { x, y })
+    }
+  move(runs.flat(), -(x + 1) / 2, 0)
+}
+
+/** Where rows begin at different numbers, equal numbers stand behind each other: that shows a wedge as a wedge. */
+function alignByNumber(rows: readonly Row[], direction: 1 | -1): void {
+  const starts = rows.flatMap(row => row.slice(0, 1).map(seat => direction * numberOf(seat) - seat.x))
+  const lowest = new Set(
+    rows.map(row => row.reduce((least, seat) => Math.min(least, numberOf(seat)), Infinity)),
+  )
+  const countsInOnes = rows.every(row => row.length < 2 || groupsOf(row, isOdd).length > 1)
+  const { left, right } = boxOf(rows.flat())
+  const spread = Math.max(...starts) - Math.min(...starts)
+  if (lowest.size > 1 && countsInOnes && spread <= (right - left) / 2)
+    for (const [n, row] of rows.entries()) move(row, starts[n] ?? 0, 0)
+}

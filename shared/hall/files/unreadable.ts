@@ -1,0 +1,33 @@
+/** The largest file that is read. A pretix plan of 60,000 seats has about 25 MB. */
+export const bytesAtMost = 40_000_000
+
+/** Why a whole file is refused. */
+export type Unreadable =
+  | 'empty'
+  | 'too-large'
+  | 'unpacks-too-large'
+  | 'picture'
+  | 'pdf'
+  | 'old-workbook'
+  | 'broken'
+  | 'open-quote'
+  | 'no-plan'
+  | 'no-circles'
+  | 'too-many-seats'
+  | 'too-many-zones'
+
+export class UnreadableFile extends Error {
+  override readonly name = 'UnreadableFile'
+  /** @param figure the limit that the file exceeds, or the line at which it breaks */
+  constructor(
+    readonly reason: Unreadable,
+    readonly figure = 0,
+  ) {
+    super(reason)
+  }
+}
+
+/** Call it before reading a file's content. @throws UnreadableFile */
+export function checkSize(bytes: number): void {
+  if (bytes > bytesAtMost) throw new UnreadableFile('too-large', bytesAtMost)
+}

@@ -93,10 +93,15 @@ function takeLabelColumn(lines: readonly DrawnLine[]): void {
   }
 }
 
-/** Among numbers, letters at an end of a line are its row, wherever the line begins. */
+/** Among numbers, letters are the row if they stand at an end of its line, or in an aisle that has other letters in each line. */
 function takeLetters(lines: readonly DrawnLine[]): void {
-  for (const line of lines.filter(hasNumbers)) {
-    line.row ??= [line.seats[0], line.seats.at(-1)].find(cell => cell && /^[a-z]+$/i.test(cell.text))?.text
+  const isLetters = (cell: Cell | undefined) => cell && /^[a-z]+$/i.test(cell.text)
+  const numberedLines = lines.filter(hasNumbers)
+  const letters = numberedLines.map(({ seats }) => seats.find(isLetters))
+  const areInAisle =
+    lines.length > 1 && letters.every((cell, n) => cell && cell.text !== letters[n - 1]?.text)
+  for (const [n, line] of numberedLines.entries()) {
+    line.row ??= (areInAisle ? letters[n] : [line.seats[0], line.seats.at(-1)].find(isLetters))?.text
     line.seats = line.seats.filter(({ text }) => text !== line.row || numbered.test(text))
   }
 }

@@ -24,7 +24,8 @@ function cellsOf(line: string): string[] | undefined {
   const seats = [...marks].filter(character => !isGap(character))
   // A word has more kinds of letters than a row has kinds of seats.
   const isRow =
-    new Set(seats).size <= Math.max(1, Math.min(4, seats.length / 2)) || /^(.{1,2}_+)+.{0,2}$/.test(marks)
+    new Set(seats).size <= Math.max(1, Math.min(4, seats.length / 2)) ||
+    (marks.includes('_') && !/[^_]{3}/.test(marks))
   if (seats.length === 0 || !isRow || isStageWord(marks)) return undefined
   const row = label ? `row ${label.replace(/^(row|reihe) /i, '')}` : ''
   return [row, ...[...marks].map(character => (isGap(character) ? '' : character))]

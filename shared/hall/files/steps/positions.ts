@@ -88,7 +88,10 @@ const touch = (a: Box, b: Box) =>
 /** Where two seats stand on one spot, moves the later one to the nearest free spot on its line. */
 export function partSeats(draft: Draft, reading: Reading): void {
   const covering = collisionsOf(draft.seats).map(({ seat }) => seat)
-  const answer = reading.ask('same-spot', covering.map(seatName))
+  const staysOverlapping = reading.questions.some(
+    ({ id, answer }) => id === 'sections-overlap' && answer === 'keep',
+  )
+  const answer = reading.ask('same-spot', covering.map(seatName), staysOverlapping ? 'keep' : 'apart')
   if (answer === 'once') leaveOut(draft, covering, reading)
   if (answer !== 'apart' || covering.length === 0) return
   const moved = new Set(covering)

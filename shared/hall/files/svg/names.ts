@@ -1,9 +1,10 @@
+import { groupsOf } from '../draft'
 import { rowNamedBy } from '../words'
 import type { Shape } from './shapes'
 
 /** The names that drawing programs give, and those that say nothing about the place. */
 const isMadeUp = (name: string) =>
-  /^(g|group|gruppe|layer|ebene|svg\w*|path|circle|ellipse|oval|rect|rectangle|use|vector|frame|page|artboard|xmlid|clip\w*|kreis|seats?|sitze?|pl(a|ä|ae)tze?|rows?|reihen?|seat ?map|seating|saalplan|)([\s_-]*(copy|kopie|\d+))*$/i.test(
+  /^(g|group|gruppe|layer|ebene|svg\w*|path|circle|ellipse|oval|rect|rectangle|use|vector|frame|page|artboard|xmlid|clip\w*|kreis|seats?|sitze?|pl(a|ä|ae)tze?|rows?|reihen?|seat ?map|seating|saalplan)([\s\d_-]|copy|kopie)*$|^$/i.test(
     name,
   )
 
@@ -30,6 +31,18 @@ export function sectionNamer(seats: readonly Shape[]): (seat: Shape) => string |
 const seatPattern =
   /^(?:(?:seat|platz|sitz) )?(?:(.+?),? )??(?:(?:row|reihe) ?|r(?=\d+ ?[spc]\d))?([a-z]{1,2}|\d{1,3}(?!\d)),? ?(?:(?:seat|platz|sitz|[spc]) ?)?(\d{1,4}[a-z]?)$/i
 
+/** The row that a group around the seat is named after. */
+export const rowOfGroup = ({ groups }: Pick<Shape, 'groups'>): string | undefined =>
+  groups.map(rowNamedBy).findLast(Boolean)?.toUpperCase()
+
+/** A group `B` or `12` can be a section or a row. Renames such groups to `row B` if the seats of each are one row. */
+export function withRowGroups(seats: readonly Shape[], isOneRow: (seats: Shape[]) => boolean): Shape[] {
+  const asRow = ({ groups }: Shape) => `row ${groups.at(-1) ?? ''}`
+  const groups = groupsOf(seats, seat => seat.groups.join('\n'))
+  const areRows = groups.every(group => rowNamedBy(asRow(group[0])) && isOneRow(group))
+  return seats.map(seat => (areRows ? { ...seat, groups: seat.groups.with(-1, asRow(seat)) } : seat))
+}
+
 export interface Address {
   section: string | undefined
   row: string
@@ -45,7 +58,7 @@ export function addressOf({ name, groups, data }: Shape): Address | undefined {
     (!isMadeUp(ownName) && !rowNamedBy(ownName) && seatPattern.exec(inWords(ownName))) || []
   if (row && number)
     return { section: section && capitalised(section), row: row.toUpperCase(), label: number }
-  const ofGroup = groups.map(rowNamedBy).findLast(Boolean)
+  const ofGroup = rowOfGroup({ groups })
   const alone = /^(?:(?:seat|platz|sitz) ?)?(\d{1,4})$/i.exec(inWords(name))?.[1]
-  return ofGroup && alone ? { section: undefined, row: ofGroup.toUpperCase(), label: alone } : undefined
+  return ofGroup && alone ? { section: undefined, row: ofGroup, label: alone } : undefined
 }

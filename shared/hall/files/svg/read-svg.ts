@@ -1,4 +1,4 @@
-import { distance, type Point } from '../../../domain/seating-blocks'
+import type { Point } from '../../../domain/seating-blocks'
 import {
   checkSeatCount,
   type Draft,
@@ -14,23 +14,28 @@ import type { Reading } from '../reading'
 import { UnreadableFile } from '../unreadable'
 import { isStageWord } from '../words'
 import { findRows, pitchOf } from './find-rows'
-import { addressOf, sectionNamer } from './names'
-import type { Shape } from './shapes'
+import { addressOf, rowOfGroup, sectionNamer, withRowGroups } from './names'
+import { type Shape, sizeOf } from './shapes'
+import { numberTables, type Table, tablesOf } from './tables'
 
 /** Reads a drawing with one circle for each seat. Much larger circles with seats around them are tables. */
 export function readSvg(shapes: readonly Shape[], reading: Reading): Draft {
-  const { drawn, size, larger } = seatShapes(shapes)
-  checkSeatCount(drawn.length)
+  const { circles, size, larger } = seatShapes(shapes)
+  checkSeatCount(circles.length)
+  const drawn = withRowGroups(circles, group => findRows(group, pitchOf(group, size), down).length === 1)
   const sectionOf = sectionNamer(drawn)
   const seats = new Map<DraftSeat, Shape>(
     withoutCopies(drawn, size, reading).map(shape => {
       const { x, y, data } = shape
       const section = sectionOf(shape) ?? reading.names.section
-      return [{ section, row: '', label: '', x, y, zone: data.category ?? data.zone }, shape]
+      return [
+        { section, row: rowOfGroup(shape) ?? '', label: '', x, y, zone: data.category ?? data.zone },
+        shape,
+      ]
     }),
   )
   const draft = { ...emptyDraft('own'), seats: [...seats.keys()] }
-  const stage = stageOf(shapes, drawn)
+  const stage = stageOf(shapes, circles)
   if (stage) draft.fixtures.push({ kind: 'stage', label: reading.names.stage, points: stage.map(copied) })
   const tables = tablesOf(larger, draft.seats, size)
   if (takeAddresses(seats, reading)) draft.seats = draft.seats.filter(seat => seat.label)
@@ -42,8 +47,8 @@ export function readSvg(shapes: readonly Shape[], reading: Reading): Draft {
   return zones ? { ...draft, zones } : draft
 }
 
+const down = { x: 0, y: 1 }
 const copied = ({ x, y }: Point) => ({ x, y })
-const sizeOf = ({ width, height }: Shape) => Math.max(width, height)
 
 /** The seats are the circles of the commonest size. A drawing without circles may use squares or paths. */
 function seatShapes(shapes: readonly Shape[]) {
@@ -57,7 +62,11 @@ function seatShapes(shapes: readonly Shape[]) {
   if (!usual) throw new UnreadableFile('no-circles')
   const size = sizeOf(usual)
   const drawn = candidates.filter(one => sizeOf(one) > 0.6 * size && sizeOf(one) < 1.6 * size)
-  return { drawn, size, larger: circles.filter(one => sizeOf(one) >= 1.6 * size && sizeOf(one) < 8 * size) }
+  return {
+    circles: drawn,
+    size,
+    larger: circles.filter(one => sizeOf(one) >= 1.6 * size && sizeOf(one) < 8 * size),
+  }
 }
 
 /** Drawing programs make it easy to paste a circle on top of itself, and some export its fill and its line apart. */
@@ -88,26 +97,6 @@ function stageOf(shapes: readonly Shape[], seats: readonly Shape[]): Point[] | u
   const seatSet = new Set(seats)
   const stages = shapes.filter(shape => !seatSet.has(shape) && isStage(shape) && !hasSeats(shape))
   return (stages.sort((a, b) => b.width * b.height - a.width * a.height)[0] ?? captions[0])?.points
-}
-
-interface Table {
-  table: Shape
-  around: DraftSeat[]
-}
-
-function tablesOf(larger: readonly Shape[], seats: readonly DraftSeat[], size: number): Table[] {
-  const nearby = new Nearby(6 * size, larger)
-  const tableOf = (seat: DraftSeat) =>
-    nearby
-      .around(seat)
-      .filter(table => Math.abs(distance(seat, table) - sizeOf(table) / 2 - 0.75 * size) < 0.75 * size)
-      .sort((a, b) => distance(seat, a) - distance(seat, b))[0]
-  return groupsOf(seats, tableOf).flatMap(around => {
-    const table = tableOf(around[0])
-    if (!table || around.length < 2) return []
-    for (const seat of around) seat.isAtTable = true
-    return { table, around }
-  })
 }
 
 /** Labels the seats after their ids. @returns false if the drawing has no such ids, or they are not wanted */
@@ -142,29 +131,26 @@ function byPosition(
     const [x, y] = [middleOf(some).x - stage.x, middleOf(some).y - stage.y]
     return Math.abs(x) > 2 * Math.abs(y) ? { x: Math.sign(x), y: 0 } : { x: 0, y: Math.sign(y) || 1 }
   }
-  const rows = sectionsOf(seats.filter(seat => !seat.isAtTable)).map(section =>
-    findRows(section, pitchOf(section, size), backOf(section)),
+  const isLabelled = (section: readonly DraftSeat[]) => section.every(seat => seat.row)
+  const rows = sectionsOf(seats.filter(seat => !seat.isAtTable)).map(section => {
+    const [pitch, back] = [pitchOf(section, size), backOf(section)]
+    const find = (some: readonly DraftSeat[]) => findRows(some, pitch, back)
+    return isLabelled(section)
+      ? rowsOf(section).map(row =>
+          find(row)
+            .sort(([a], [b]) => (a?.x ?? 0) - (b?.x ?? 0))
+            .flat(),
+        )
+      : find(section)
+  })
+  letterRows(
+    rows.filter(section => !isLabelled(section.flat())),
+    reading,
   )
-  letterRows(rows, reading)
   numberSeats(rows.flat(), pitchOf(seats, size), reading)
   const atTables = numberTables(tables, backOf(seats), size)
   const fromStage = ([seat]: readonly DraftSeat[]) => (stage && seat ? Math.abs(seat.y - stage.y) : 0)
   return sectionsOf([...rows.flat(2), ...atTables])
     .sort((a, b) => fromStage(a) - fromStage(b))
     .flat()
-}
-
-/** Tables are counted from the front and from the left; their seats clockwise from the top. */
-function numberTables(tables: readonly Table[], back: Point, size: number): DraftSeat[] {
-  const depthOf = ({ table }: Table) => table.x * back.x + table.y * back.y
-  const inOrder = tables.toSorted((a, b) =>
-    Math.abs(depthOf(a) - depthOf(b)) > size ? depthOf(a) - depthOf(b) : a.table.x - b.table.x,
-  )
-  return inOrder.flatMap(({ table, around }, n) => {
-    const angleOf = ({ x, y }: Point) =>
-      (Math.atan2(x - table.x, table.y - y) + 2 * Math.PI + 0.01) % (2 * Math.PI)
-    return around
-      .toSorted((a, b) => angleOf(a) - angleOf(b))
-      .map((seat, at) => Object.assign(seat, { row: `${n + 1}`, label: `${at + 1}` }))
-  })
 }

@@ -30,6 +30,8 @@ export interface Shape extends Point {
   data: Readonly<Record<string, string>>
 }
 
+export const sizeOf = ({ width, height }: Shape): number => Math.max(width, height)
+
 type Inherited = Pick<Shape, 'fill' | 'groups' | 'data'> & { matrix: Matrix; depth: number }
 
 const containers = new Set(['svg', 'g', 'a', 'switch', 'symbol'])

@@ -1,0 +1,179 @@
+import { strToU8 } from 'fflate'
+import { describe, expect, it } from 'vitest'
+import { catalogues } from '../../../languages/all'
+import { askedIn, problemsIn, rowsIn, tried, zonesIn } from '../../../testing/plan-files'
+import { seatCountOf, seatsIn } from '../../plan'
+import { boxOf } from '../geometry'
+import { csvText } from '../own/write-csv'
+
+const list = (...lines: string[]) => lines.join('\n')
+const from1 = (length: number) => Array.from({ length }, (_, n) => n + 1)
+
+describe('a list with a line for each seat', () => {
+  const plain = list('Section,Row,Seat,Category', 'Süd,A,1,€ 20', 'Süd,A,2,€ 20', 'Süd,B,1,€ 20')
+  const utf16 = (text: string, order: (low: number, high: number) => number[]) =>
+    Uint8Array.from([...text].flatMap(letter => order(letter.charCodeAt(0) & 255, letter.charCodeAt(0) >> 8)))
+
+  it.each<[string, string | Uint8Array]>([
+    ['with commas', plain],
+    ['with semicolons and CRLF', plain.replaceAll(',', ';').replaceAll('\n', '\r\n')],
+    ['with tabs and CR alone', plain.replaceAll(',', '\t').replaceAll('\n', '\r')],
+    ['with a byte order mark and its separator declared', `\uFEFFsep=~\n${plain.replaceAll(',', '~')}`],
+    ['with quotes and spaces', plain.replace(/[^,\n]+/g, ' "$&"')],
+    ['in UTF-16', utf16(`\uFEFF${plain}`, (low, high) => [low, high])],
+    ['in UTF-16 of the other order, without a mark', utf16(plain, (low, high) => [high, low])],
+    ['in Windows-1252', strToU8(plain.replaceAll('€', '\x80'), true)],
+    [
+      'under a title, with blank lines and sums',
+      `Our hall; 2026\n\n${plain.replace('\nSüd,B', '\n,,,\nSubtotal,,2\nSüd,B')}\nTotal,,3,`,
+    ],
+    ['with its headings repeated', plain.replace('\nSüd,B', '\nSection,Row,Seat,Category\nSüd,B')],
+    [
+      'in German, in another order',
+      list('PLATZ-NR.;preiszone;Reihe;Block', '1,0;€ 20;A;Süd', '2;€ 20;A;Süd', '1;€ 20;B;Süd'),
+    ],
+    ['with the section written once', plain.replace(/(?<=20\n)Süd/g, '')],
+    ['with the section above its seats', list('Row,Seat,Zone', 'Süd', 'A,1,€ 20', 'A,2,€ 20', 'B,1,€ 20')],
+  ])('is read %s', (_, file) => {
+    const trial = tried(file)
+    expect(rowsIn(trial)).toEqual(['Süd A: 1 2', 'Süd B: 1'])
+    expect(zonesIn(trial)).toEqual(['€ 20', '€ 20', '€ 20'])
+    expect([...trial.rejected, ...problemsIn(trial)]).toEqual([])
+  })
+
+  it.each([
+    ['1 10 11 2', '1 2 10 11'],
+    ['A AA B Z', 'A B Z AA'],
+    ['I IX V X', 'I V IX X'],
+  ])('sorts the rows %s as people count', (given, sorted) => {
+    const { plan } = tried(list('Row,Seat', ...given.split(' ').map(row => `${row},1`)))
+    const inPlan = [...seatsIn(plan)].sort((a, b) => a.seat.y - b.seat.y)
+    expect(inPlan.map(({ row }) => row.label).join(' ')).toBe(sorted)
+  })
+
+  it('asks once about the gaps and the numbering of all rows', () => {
+    const file = list('Row,Seat,Zone', ...['A', 'B'].flatMap(row => [1, 2, 3, 6].map(n => `${row},${n},Z`)))
+    expect(askedIn(tried(file))).toEqual(['numbering=from-left×2', 'gaps=leave×2'])
+    expect(rowsIn(tried(file))[1]).toBe('Hall B: 1 2 3 | 6')
+    expect(rowsIn(tried(file, { gaps: 'close', numbering: 'odd-left' }))[1]).toBe('Hall B: 3 1 2 6')
+  })
+
+  it('takes a seat that is listed twice once, and names its line', () => {
+    const file = list('Row,Seat,Zone', 'A,1,Z', 'A,2,Z', 'a,1,Z')
+    expect(tried(file)).toMatchObject({ seats: 2, rejected: [{ line: 4, reason: 'left-out' }] })
+    expect(problemsIn(tried(file, { twice: 'keep' }))).toEqual(['doubled-label'])
+  })
+
+  it('keeps sectors of one name apart if their categories count the seats anew', () => {
+    const file = list(
+      'Category,Sector,Row,Number',
+      'Rank 1,F,1,1',
+      'Rank 1,F,1,2',
+      'Rank 2,F,1,1',
+      'Rank 2,F,1,2',
+    )
+    expect(rowsIn(tried(file))).toEqual(['Rank 1 F 1: 1 2', 'Rank 2 F 1: 1 2'])
+    expect(rowsIn(tried(file.replaceAll('2,F,1', '2,F,9')))).toEqual(['F 1: 1 2', 'F 9: 1 2'])
+  })
+
+  it('rejects each line that it cannot read, and keeps the others', () => {
+    const faulty = [',1', 'B,', 'C,01-Feb', 'D,a very long label', 'E,5-1x']
+    const { seats, rejected } = tried(list('Row,Seat', ...faulty, 'F,1'))
+    expect(seats).toBe(1)
+    expect(rejected.map(({ line, reason }) => `${line} ${reason}`)).toEqual([
+      '2 no-row',
+      '3 no-seat',
+      '4 date',
+      '5 too-long',
+      '6 not-a-number',
+    ])
+  })
+
+  it('scales positions to seat widths, and parts two seats on one spot', () => {
+    const file = list(
+      'Reihe;Platz;x;y',
+      'A;1;0,5;2',
+      'A;2;1,0;2',
+      'A;3;1,5;2',
+      'A;4;1,5;2',
+      'A;5;4;2',
+      'A;6;4,5;2',
+    )
+    expect(rowsIn(tried(file))).toEqual(['Hall A: 1 2 3 4 | 5 6'])
+    expect(askedIn(tried(file))).toContain('same-spot=apart×1')
+    expect(problemsIn(tried(file, { 'same-spot': 'keep' }))).toEqual(['same-spot'])
+  })
+
+  it('gives seats without a zone the one that is answered', () => {
+    const file = list('Section,Row,Seat', 'Stalls,A,1', 'Circle,A,1')
+    expect(zonesIn(tried(file))).toEqual(['Standard', 'Standard'])
+    expect(zonesIn(tried(file, { 'no-zone': 'by-section' }))).toEqual(['Stalls', 'Circle'])
+    expect(problemsIn(tried(file, { 'no-zone': 'none' }))).toEqual(['no-zone'])
+  })
+
+  it('keeps the ids of the plan that it replaces', () => {
+    const before = tried(plain).plan
+    const { plan } = tried(`${plain}\nSüd,B,2,€ 20`, {}, before)
+    const idsOf = (of: typeof plan) =>
+      [...seatsIn(of)].map(({ section, seat }) => [section.areaId, seat.seatId, seat.zone])
+    expect(idsOf(plan).slice(0, 3)).toEqual(idsOf(before))
+  })
+})
+
+describe('a list with a line for each row or block', () => {
+  it('numbers rows of which it has only the length', () => {
+    const file = list('Row,Seats', 'A-B,4', 'C,2-4', ',11')
+    expect(rowsIn(tried(file))).toEqual(['Hall A: 1 2 3 4', 'Hall B: 1 2 3 4', 'Hall C: 2 3 4'])
+  })
+
+  it('reads half the quantity as odd or even numbers only, with one question', () => {
+    const file = list('Row,First seat,Last seat,Qty,Zone', 'A,1,5,3,Z', 'A,2,6,3,Z', 'B,1,9,4,Z')
+    const trial = tried(file)
+    expect(rowsIn(trial)).toEqual(['Hall A: 5 3 1 2 4 6'])
+    expect(askedIn(trial)).toEqual(['odd-only=every-other×2', 'numbering=odd-left×1'])
+    expect(trial.rejected).toMatchObject([{ line: 4, reason: 'quantity' }])
+  })
+
+  it('asks what lies between two odd ends without a quantity', () => {
+    const file = list('Reihe;von;bis', 'A;1;5')
+    expect(rowsIn(tried(file))).toEqual(['Hall A: 1 2 3 4 5'])
+    expect(rowsIn(tried(file, { 'maybe-odd': 'every-other' }))).toEqual(['Hall A: 1 3 5'])
+  })
+
+  it.each(Object.entries(catalogues))(
+    'reads the template in %s without a fault',
+    (_, { planFilesText, format }) => {
+      const trial = tried(csvText(planFilesText.templateLines, format.decimalMark))
+      expect(trial).toMatchObject({ seats: 148, rejected: [], plan: { standing: [{ capacity: 40 }] } })
+      expect(problemsIn(trial)).toEqual([])
+      expect([...seatsIn(trial.plan)].filter(({ seat }) => seat.companionOf)).toHaveLength(1)
+    },
+  )
+
+  it.each([
+    ['one seat', 'A,1', [1]],
+    ['a row of 400', 'A,400', [400]],
+    ['a section that is too large, in two parts', '1-60,100', [3_000, 3_000]],
+  ])('makes a plan of %s', (_, line, sizes) => {
+    const trial = tried(list('Row,Quantity', line))
+    expect(trial.plan.sections.map(seatCountOf)).toEqual(sizes)
+    expect(problemsIn(trial)).toEqual([])
+  })
+
+  it('arranges 65 sectors before a stage, none upon another, about as deep as wide', () => {
+    const lines = from1(65).map(n => `Rank ${Math.ceil(n / 20)},S${n},1-${3 + (n % 7)},${4 + (n % 11) * 2}`)
+    const trial = tried(list('Category,Sector,Row,Seats', ...lines))
+    const { left, top, right, bottom } = boxOf([...seatsIn(trial.plan)].map(({ seat }) => seat))
+    expect(problemsIn(trial)).toEqual([])
+    expect((right - left) / (bottom - top)).toBeGreaterThan(1)
+    expect((right - left) / (bottom - top)).toBeLessThan(3)
+    expect(trial.plan.fixtures[0]?.points.every(([, y]) => y < top)).toBe(true)
+  })
+
+  it('sets the left of a tier to the left of its right', () => {
+    const { plan } = tried(list('Block,Reihe,Plätze', 'Rang rechts,1,4', 'Rang links,1,4'))
+    const [right, left] = plan.sections.map(({ rows }) => rows[0]?.seats[0])
+    expect(left?.y).toBe(right?.y)
+    expect(left?.x).toBeLessThan(right?.x ?? -Infinity)
+  })
+})

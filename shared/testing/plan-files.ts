@@ -1,0 +1,41 @@
+import { strToU8 } from 'fflate'
+import { openPlanFile } from '../hall/files/open'
+import type { Answers } from '../hall/files/reading'
+import { type Trial, trialOf } from '../hall/files/trial'
+import { type HallPlan, hallPlan, seatsIn } from '../hall/plan'
+import { problemsOf } from '../hall/problems'
+import { planFilesText } from '../languages/en/halls/files'
+
+/** Reads a file, and checks that its plan could be stored. */
+export function tried(file: string | Uint8Array, answers: Answers = {}, before?: HallPlan): Trial {
+  const bytes = typeof file === 'string' ? strToU8(file) : file
+  const trial = trialOf(openPlanFile(bytes), {
+    names: planFilesText.names,
+    answers,
+    ...(before && { before }),
+  })
+  hallPlan.parse(trial.plan)
+  return trial
+}
+
+/** Each row as `Stalls A: 1 2 | 3`, where `|` stands between seats that are not neighbours. */
+export const rowsIn = ({ plan }: Trial): string[] =>
+  plan.sections.flatMap(({ name, rows }) =>
+    rows.map(({ label, seats }) => {
+      const labels = seats.map((seat, n) => {
+        const { x, y } = seats[n - 1] ?? seat
+        return Math.hypot(seat.x - x, seat.y - y) > 1.5 ? `| ${seat.label}` : seat.label
+      })
+      return `${name} ${label}: ${labels.join(' ')}`
+    }),
+  )
+
+/** Each question as `id=answer×count`. */
+export const askedIn = ({ questions }: Trial): string[] =>
+  questions.map(({ id, answer, count }) => `${id}=${answer}×${count}`)
+
+export const problemsIn = ({ plan }: Trial): string[] => problemsOf(plan).map(({ kind }) => kind)
+
+/** The name of each seat's zone. */
+export const zonesIn = ({ plan }: Trial) =>
+  [...seatsIn(plan)].map(({ seat }) => plan.zones.find(({ zoneId }) => zoneId === seat.zone)?.name)

@@ -74,7 +74,7 @@ it('publishes a new hall, and its next version with the same ids', async () => {
   expect(first).toMatchObject({ status: 0, last: { written: 14, version: 1, state: 'published', ok: true } })
   const second = await imported(await saved('more.csv', `${rows}Circle,B,1,4,Back`), '--hall', 'studio')
   expect(second.last).toMatchObject({ hallId: first.last.hallId, written: 18, version: 2 })
-  await run('export', 'plan', 'Studio/Standard/1', join(folder, '1.csv'))
+  await run('export', 'plan', 'Studio/Usual layout/1', join(folder, '1.csv'))
   await run('export', 'plan', first.last.hallId, join(folder, '2.csv'))
   const stallsIn = async (name: string) =>
     (await readFile(join(folder, name), 'utf8')).match(/^seat,Stalls.*/gm)

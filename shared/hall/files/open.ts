@@ -71,8 +71,9 @@ function openJson(text: string): PlanFile {
   let json: unknown
   try {
     json = JSON.parse(text)
-  } catch {
-    throw new UnreadableFile('broken')
+  } catch (error) {
+    const position = /position (\d+)/.exec(String(error))?.[1]
+    throw new UnreadableFile('broken', position ? text.slice(0, Number(position)).split('\n').length : 0)
   }
   // pretix's API gives the plan as the field `layout`.
   const { data } = pretixPlan.safeParse((json as { layout?: unknown }).layout ?? json)

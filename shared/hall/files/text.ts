@@ -9,7 +9,7 @@ declare const TextDecoder: new (
 /** Decodes UTF-8, UTF-16 with or without a byte order mark, and Windows-1252. @throws UnreadableFile if it is no text */
 export function textOf(bytes: Uint8Array): string {
   const text = decoded(bytes)
-  if (text.slice(0, 4_000).includes('\0')) throw new UnreadableFile('no-plan')
+  if (text.slice(0, 4_000).split('\0').length > 2) throw new UnreadableFile('no-plan')
   // Old DOS programs end a file with Ctrl+Z.
   return text.replace(/^\uFEFF+/, '').replace('\x1a', '')
 }

@@ -23,7 +23,7 @@ export async function targetOf(house: House, flags: PlanFlags & { hall: string }
     throw new CommandFailure(`${hall?.name} has the layouts ${namesOf(layouts)}. Name one with --layout.`, 2)
   const layout = flags.layout ? named(layouts, one => one.layoutId, flags.layout) : layouts[0]
   if (hall && !flags.takeOver) checkUndisturbed(hall, layout)
-  const layoutName = layout?.name ?? flags.layout ?? house.words.planFilesText.usualLayout
+  const layoutName = layout?.name ?? flags.layout ?? house.words.hallsText.firstLayout
   const hallId = hall?.hallId ?? newIdFor(flags.hall)
   // A new layout takes its ids from another one, so that a performance can move between them.
   const source = [layout, ...layouts].find(one => one?.versions[0])

@@ -15,6 +15,8 @@ export interface DrawnLine {
   seats: Cell[]
   /** Names of sections, the stage, doors. */
   words: Cell[]
+  /** The column of the row's label or of its first seat. */
+  begins?: number
 }
 
 /** `12`, `12a`, `A12` or `A-12`: the row and the seat. */
@@ -43,10 +45,11 @@ function sorted({ number, cells, fills }: Line): DrawnLine {
     if (row) line.row = row
     else if (numbered.test(cell.text) || isMark(cell.text)) line.seats.push(cell)
     else if (!isGap(cell.text)) line.words.push(cell)
+    if (row || line.seats.length > 0) line.begins ??= column
   }
   // A legend, such as `x`, `free seat`, or a title with a year.
   const isLegend = !line.row && line.seats.length <= line.words.length
-  return isLegend ? { ...line, seats: [] } : line
+  return isLegend ? { number, seats: [], words: line.words } : line
 }
 
 /** A list without headings has few columns, and repeats the beginning of the line above. */

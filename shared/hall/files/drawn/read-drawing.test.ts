@@ -48,9 +48,9 @@ describe('a hall that is drawn in cells', () => {
     expect(trial.plan.fixtures).toMatchObject([{ kind: 'stage' }])
   })
 
-  it('rejects a mark among numbers', () => {
-    expect(tried(drawn('A,1,2,X,4', 'B,1,2,3,4')).rejected).toEqual([
-      { line: 1, reason: 'not-a-seat', value: 'X' },
+  it.each(['X', '#REF!'])('rejects %s among numbers', value => {
+    expect(tried(drawn(`A,${value},2,3,4`, 'B,1,2,3,4')).rejected).toEqual([
+      { line: 1, reason: 'not-a-seat', value },
     ])
   })
 

@@ -58,6 +58,7 @@ function* seatsOf(
   let headings: Cell[] = []
   for (const line of lines) {
     headings = headingsOf(line) ?? headings
+    for (const { text } of straysOf(line)) reading.reject('not-a-seat', text, line.number)
     for (const block of blocksOf(line.seats, step))
       for (const cell of block) {
         const [, letters, digits, label = ''] = numbered.exec(cell.text) ?? []
@@ -77,13 +78,17 @@ const isNoSection =
   /plan\b|\b(aisle|gang|door|exit|entrance|eingang|ausgang|tür|rows?|reihen?|seats?|platz|plätze)\b|[=:]/i
 
 /** The names of the sections that begin at this line. The stage ends the title above it. */
-function headingsOf({ seats, words }: DrawnLine): Cell[] | undefined {
-  const names = words.filter(
-    ({ text, column }) => !isNoSection.test(text) && column < (seats[0]?.column ?? Infinity),
-  )
+function headingsOf({ seats, words, begins = Infinity }: DrawnLine): Cell[] | undefined {
+  const names = words.filter(({ text, column }) => !isNoSection.test(text) && column < begins)
   if (seats.length === 0 && words.some(({ text }) => isStageWord(text))) return []
   return names.length > 0 ? names : undefined
 }
+
+/** Words that stand among a row's seats, and are not an aisle or a door. */
+const straysOf = ({ seats, words, begins = Infinity }: DrawnLine) =>
+  words.filter(
+    ({ text, column }) => column > begins && column < (seats.at(-1)?.column ?? 0) && !isNoSection.test(text),
+  )
 
 function blocksOf(seats: readonly Cell[], step: number): Cell[][] {
   let block = 0

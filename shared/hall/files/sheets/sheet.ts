@@ -40,9 +40,11 @@ export function newSheet(name = '') {
 /** A cell's text without the spaces, quotes and marks that programs put around it. */
 export const tidied = (cell = ''): string =>
   cell
-    .replace(/[\u200b-\u200f\ufeff]/g, '')
+    .replace(/[\u200b\u200e\u200f\ufeff\0]/g, '')
+    .replace(/[！-～]/g, wide => wide.normalize('NFKC'))
     .replace(/\s+/g, ' ')
     .trim()
     .replace(/^=?"(.*)"$|^'(.*?)'?$/, '$1$2')
     .replace(/^(\d+)[.,]0{1,2}$/, '$1')
+    .replace(/^\d(\.\d+)?E\+0\d$/, number => String(Number(number)))
     .normalize()

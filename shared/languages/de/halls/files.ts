@@ -196,7 +196,6 @@ const unreadable: Text['unreadable'] = {
 
 export const planFilesText: Text = {
   names: { section: 'Saal', zone: 'Standard', category: 'Kategorie', stage: 'Bühne' },
-  usualLayout: 'Standard',
   questions,
   rejections,
   unreadable,

@@ -187,7 +187,6 @@ const unreadable: Record<Unreadable, (figure: number) => Sentence> = {
 export const planFilesText = {
   /** For what a file leaves unnamed. */
   names: { section: 'Hall', zone: 'Standard', category: 'Category', stage: 'Stage' },
-  usualLayout: 'Standard',
   questions,
   rejections,
   unreadable,

@@ -25,6 +25,9 @@ export function extent(values: readonly number[]): {
   return { low, high, middle: (low + high) / 2, length: high - low }
 }
 
+/** No other seat fits between two that are nearer than this, in seat widths. */
+const touchingBelow = 1.4
+
 /**
  * A row's seats in the order in which they stand, whatever their numbers and the row's shape. The row grows from one
  * seat, always by the seat that is nearest to one of its two ends.
@@ -33,6 +36,8 @@ export function inOrder(seats: readonly Seat[]): Seat[] {
   const runsSideways = extent(seats.map(seat => seat.x)).length >= extent(seats.map(seat => seat.y)).length
   const along = (a: Seat, b: Seat) => (runsSideways ? a.x - b.x : a.y - b.y) || a.slot - b.slot
   const rest = seats.toSorted(along)
+  // Most rows are straight enough for this order to be right already.
+  if (stepsOf(rest).every(step => step < touchingBelow)) return rest
   const row = rest.splice(0, 1)
   for (
     let [first] = row, last = first;

@@ -15,7 +15,7 @@ import { isLiftable, readClaims } from '../places/claim-reads'
 import { readBack, takenPlaces } from '../places/conflicts'
 import type { Seller } from '../seller'
 import { houseClockMs } from '../time/house-clock'
-import { blocksIntoBasketStep } from './block-transactions'
+import { blocksIntoBasketStep, comparedAtOnce } from './block-transactions'
 
 /** Taking blocked places into a basket of this terminal, so that nobody else can have them in between. */
 export interface UnblockIntoBasket {
@@ -98,6 +98,11 @@ async function tryOnce(
   }
   const { modRevision: basketRevision, leaseId } = basket
   const rivals = lines.flatMap(line => rivalsOf(replica.state, line))
+  if (lines.length + rivals.length > comparedAtOnce)
+    throw new Refusal('LIMIT_EXCEEDED', {
+      name: 'one step',
+      limit: Math.max(1, comparedAtOnce - rivals.length),
+    })
   const step = { basket: next, basketRevision, added: lines, blocks, rivals, ticketTypes, leaseId }
   const result = await book.administerInTurn({
     ...blocksIntoBasketStep(step),

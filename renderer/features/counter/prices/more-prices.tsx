@@ -16,6 +16,13 @@ import { priceInWords } from './price-words'
 export const toggleMorePrices = () =>
   useDesk.setState(({ isMorePrices }) => ({ isMorePrices: !isMorePrices }))
 
+/** The key that takes the price type at this index. During a search, digits are part of the name. */
+function keyCap(index: number, isSearching: boolean): string | undefined {
+  if (index < priceKeyCount) return `F${index + 1}`
+  const digit = index - priceKeyCount + 1
+  return isSearching || digit > 9 ? undefined : String(digit)
+}
+
 /**
  * The price types beyond F8. The cashier types the beginning of a name, or uses the arrow keys, and presses Enter. The
  * first nine have a digit, which is the same in every event.
@@ -23,8 +30,11 @@ export const toggleMorePrices = () =>
 export function MorePrices({ choice }: { choice: Choice<HouseFacts> }) {
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
-  const found = keysBeyond(choice.keys).filter(({ name }) => answersTo(text, named(name)))
-  const digitOf = (key: PriceKey) => choice.keys.indexOf(key) - priceKeyCount + 1
+  const found =
+    text === ''
+      ? keysBeyond(choice.keys)
+      : choice.keys.filter(key => key.isSold && answersTo(text, named(key.name)))
+  const capOf = (key: PriceKey) => keyCap(choice.keys.indexOf(key), text !== '')
   const take = (key: PriceKey | undefined) => {
     if (!key) return
     useDesk.setState({ isMorePrices: false })
@@ -43,7 +53,7 @@ export function MorePrices({ choice }: { choice: Choice<HouseFacts> }) {
   const field = useRef<HTMLInputElement>(null)
   useLayoutEffect(() => field.current?.focus(), [])
   const takeByDigit = (event: KeyboardEvent) => {
-    const key = text === '' ? found.find(own => String(digitOf(own)) === event.key) : undefined
+    const key = /^\d$/.test(event.key) ? found.find(own => capOf(own) === event.key) : undefined
     if (key) event.preventDefault()
     take(key)
   }
@@ -72,9 +82,7 @@ export function MorePrices({ choice }: { choice: Choice<HouseFacts> }) {
                 !price && 'text-ink-off',
               )}
             >
-              <span className="w-5 shrink-0">
-                {text === '' && digitOf(key) <= 9 && <Kbd>{digitOf(key)}</Kbd>}
-              </span>
+              <span className="w-6 shrink-0">{capOf(key) && <Kbd>{capOf(key)}</Kbd>}</span>
               <span className="min-w-0 grow truncate">{priceInWords(price ?? key)}</span>
               <span className="tabular-nums">
                 {price

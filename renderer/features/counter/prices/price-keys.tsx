@@ -1,3 +1,5 @@
+import { Users } from 'lucide-react'
+import type { Price } from '#shared/domain/event'
 import type { HouseFacts } from '../../../stores/house'
 import { useBill, useCurrentBasket, useTill } from '../../../till/page-till'
 import { countByPriceType } from '../../../till/rules/bill'
@@ -11,7 +13,7 @@ import { type Gathering, useDesk } from '../desk'
 import { behindKeys } from '../keys/in-turn'
 import { useSelling } from '../use-selling'
 import { MorePrices, toggleMorePrices } from './more-prices'
-import { termsInWords } from './price-words'
+import { priceInWords, termsInWords } from './price-words'
 
 /** F1 to F8 with their prices. Keys in use show their ticket count. */
 export function PriceKeys({ house }: { house: HouseFacts }) {
@@ -32,7 +34,6 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
       {isMorePrices && <MorePrices choice={choice} />}
       {keys.slice(0, keys.findLastIndex(key => key.isSold) + 1).map(({ priceType, name }, index) => {
         const price = choice.chosen?.type.prices.find(own => own.priceType === priceType)
-        const terms = price && termsInWords(price)
         const count = counts.get(priceType) ?? 0
         const isMarked = isOpen && canSell && count > 0
         return (
@@ -52,9 +53,12 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
               index === 4 && 'ml-1.5',
             )}
           >
-            <span className="truncate font-semibold text-meta">
-              {named(name)}
-              {terms && <span className="font-normal text-ink-soft"> {terms}</span>}
+            <span
+              title={priceInWords(price ?? { name })}
+              className="flex items-center justify-between gap-1 text-meta"
+            >
+              <span className="truncate font-semibold">{named(name)}</span>
+              {price && <Terms price={price} />}
             </span>
             <span className="flex flex-wrap items-end justify-between gap-x-1 text-meta">
               <KeyCap name={`F${index + 1}`} isMarked={isMarked} />
@@ -80,7 +84,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
           aria-expanded={isMorePrices}
           disabled={!canSell || !isOpen}
           onClick={toggleMorePrices}
-          className="flex h-12.5 min-w-14 flex-col justify-between rounded-control border border-line-strong bg-surface px-1.5 py-1.5 text-left text-meta transition-colors enabled:hover:bg-hover disabled:text-ink-off"
+          className="flex min-h-12.5 min-w-14 shrink-0 flex-col items-start justify-between rounded-control border border-line-strong bg-surface px-1.5 py-1.5 text-left text-meta transition-colors enabled:hover:bg-hover disabled:text-ink-off"
         >
           <span className="truncate font-semibold">{counterText.morePrices(more.length)}</span>
           <Kbd>M</Kbd>
@@ -95,6 +99,22 @@ function useTypedCount(): string | undefined {
   const typed = useDesk(state => state.typed)
   const { ticketCount } = useBill()
   return ticketCount === 0 && /^\d+$/.test(typed) ? typed : undefined
+}
+
+/** A price's terms in the little room that a key has: the size of its party, or `10+`. */
+function Terms({ price }: { price: Price }) {
+  const words = termsInWords(price)
+  if (!words) return null
+  return (
+    <span
+      role="img"
+      aria-label={words}
+      className="flex shrink-0 items-center gap-px text-ink-soft tabular-nums"
+    >
+      {price.party && <Users size={11} aria-hidden />}
+      {price.party ?? `${price.fromCount}+`}
+    </span>
+  )
 }
 
 function KeyCap({ name, isMarked }: { name: string; isMarked: boolean }) {

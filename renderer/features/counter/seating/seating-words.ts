@@ -4,10 +4,10 @@ import type { Seating } from '#shared/domain/why-best'
 import { numbersInWords } from '../../../till/rules/bill'
 import { counterText, named } from '../../../ui/text'
 
-/** A seat's area, door and ticket name, preceded by its kind if it is not an ordinary seat. */
+/** A seat's door, its kind unless it is an ordinary seat, its area and its ticket name. */
 export function whereInWords({ seatKind, areaName, door, ticketName }: TicketLine): string {
   const kind = seatKind && counterText.seatKind[seatKind]
-  return [kind, named(areaName), door && counterText.door(door), named(ticketName)]
+  return [door && counterText.door(door), kind, named(areaName), named(ticketName)]
     .filter(Boolean)
     .join(' · ')
 }

@@ -1,0 +1,48 @@
+import { text } from 'node:stream/consumers'
+import { expect, test } from '../fixtures'
+import { SignInPage } from '../pages/sign-in-page'
+
+test('a manager pastes a hall, answers its question, exports it, and imports that again', async ({ till }) => {
+  const page = await till.openWindow()
+  const hall = `Barn ${test.info().retry}`
+  const choose = async (name: string, content: string) => {
+    const chooser = page.waitForEvent('filechooser')
+    await expect(page.getByRole('button', { name: 'Choose a file' })).toBeFocused()
+    await page.keyboard.press('Control+o')
+    await (await chooser).setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) })
+  }
+  await new SignInPage(page).signInAs('manager')
+  await page.getByRole('link', { name: 'Manage' }).click()
+  await page.getByRole('link', { name: 'Halls' }).click()
+  const name = page.getByRole('textbox', { name: 'Name of the hall' })
+  const newHall = page.getByRole('button', { name: 'New hall' })
+  // Another spec of this worker may have made a hall.
+  await expect(name.or(newHall).first()).toBeVisible()
+  if (!(await name.isVisible())) await newHall.click()
+  await name.fill(hall)
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: 'Import' }).click()
+
+  await choose('plan.csv', '%PDF-1.7')
+  await expect(page.getByRole('alert')).toContainText('This is a PDF')
+
+  await page.evaluate(() => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', 'Row\tFirst\tLast\nA\t1\t9\nB\t1\t9\nC\tone\t9')
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  })
+  await expect(page.getByText('18 seats in 1 section')).toBeVisible()
+  await expect(page.getByText('Line 4: “one” is not a whole number.')).toBeVisible()
+  await page.getByLabel('Which numbers lie between?').selectOption('Every other number')
+  await expect(page.getByText('10 places. Nothing is wrong.')).toBeVisible()
+  await page.keyboard.press('Control+Enter')
+
+  await page.getByRole('button', { name: 'Export' }).click()
+  const download = page.waitForEvent('download')
+  await page.getByRole('menuitem', { name: 'CSV' }).click()
+  expect((await download).suggestedFilename()).toMatch(/^plan-barn-.*\.csv$/)
+  await page.getByRole('button', { name: 'Import' }).click()
+  await choose('barn.csv', await text(await (await download).createReadStream()))
+  await expect(page.getByText('Of the present plan, 10 seats stay and 0 go; 0 are new.')).toBeVisible()
+  await page.context().close()
+})

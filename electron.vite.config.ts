@@ -14,6 +14,8 @@ const page = pageConfig()
 
 export default defineConfig({
   main: {
+    // fflate's build for Node declares `require`, which collides with the one that electron-vite adds to a chunk.
+    resolve: { alias: [{ find: /^fflate$/, replacement: 'fflate/browser' }] },
     build: {
       // electron-vite aims at Electron's own Node; the browser host and the tests run on Node 20 too.
       target: 'node20.19',

@@ -69,7 +69,7 @@ test('the counter sells a house’s own hall: parties, groups, restricted views,
   await test.step('a wheelchair place ends the seats that it replaces', async () => {
     await counter.clickSeat('W')
     await expect(counter.seat('8')).toHaveAccessibleName(/taken out for a wheelchair place/)
-    expect(await counter.placesLeft()).toBe(51)
+    await expect.poll(() => counter.placesLeft()).toBe(51)
     await counter.clickSeat('8')
     await expect(notice).toContainText('Row 1, seat 8 stands on the same spot')
     await counter.empty()
@@ -103,5 +103,18 @@ test('the counter sells a house’s own hall: parties, groups, restricted views,
     await expect(page.getByText('1 of 17 sold')).toBeVisible()
     await press('F1')
     await expect(basket.getByText(/^Row [12], seat/)).toBeVisible()
+    await counter.empty()
+  })
+
+  await test.step('an Enter that came before the restricted view was shown sells nothing', async () => {
+    await sellOwnHall(office, gridPlan({ rows: 1, seats: 5, change: () => marks['s1-1-1'] }))
+    await expect(page.getByText('1 of 5 sold')).toBeVisible()
+    // Both keys in one task, so that the Enter is certain to come before the answer.
+    await page.evaluate(() => {
+      for (const key of ['F1', 'Enter'])
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
+    })
+    await expect(notice).toContainText(/Behind a pillar.*Keys pressed since then did nothing/)
+    await counter.expectTotal('€20.00')
   })
 })

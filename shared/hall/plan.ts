@@ -11,6 +11,10 @@ export const sectionSeatsAtMost = 5_000
 export const areasAtMost = 400
 /** The most price zones of one plan. */
 export const zonesAtMost = 200
+/** The most fixtures of one plan. */
+export const fixturesAtMost = 2_000
+/** The most characters of the picture under a plan. */
+export const pictureLength = 2_000_000
 /** The longest label of a row or a seat. */
 export const labelLength = 12
 
@@ -65,7 +69,7 @@ export type StandingArea = z.infer<typeof standingArea>
 const picture = z.looseObject({
   dataUrl: z
     .string()
-    .max(2_000_000)
+    .max(pictureLength)
     .regex(/^data:image\/(png|jpeg|webp);base64,/),
   x: coordinate,
   y: coordinate,
@@ -77,7 +81,7 @@ export const hallPlan = z.looseObject({
   zones: z.array(zone).max(zonesAtMost),
   sections: z.array(planSection),
   standing: z.array(standingArea),
-  fixtures: z.array(fixture).max(2_000),
+  fixtures: z.array(fixture).max(fixturesAtMost),
   picture: picture.optional(),
 })
 export type HallPlan = z.infer<typeof hallPlan>

@@ -20,7 +20,6 @@ export const {
   counterText,
   cutShortText,
   documentsText,
-  editorText,
   eventsText,
   exchangeText,
   failureText,

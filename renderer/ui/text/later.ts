@@ -8,6 +8,7 @@ export const {
   backupsText,
   clusterText,
   codesText,
+  editorText,
   healthText,
   keptOutText,
   maintenanceText,

@@ -3,7 +3,8 @@ import { type ReactNode, useDeferredValue, useMemo } from 'react'
 import { type HallPlan, placesOf } from '#shared/hall/plan'
 import { type PlanProblem, problemsOf, stopsPublishing } from '#shared/hall/problems'
 import { classes } from '../../../../ui/classes'
-import { editorText, planText } from '../../../../ui/text'
+import { planText } from '../../../../ui/text'
+import { editorText } from '../../../../ui/text/later'
 import { nameOf } from './map/seat-words'
 
 export interface PlanCheck {

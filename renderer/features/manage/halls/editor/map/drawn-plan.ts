@@ -9,7 +9,10 @@ export interface DrawnPlan {
   hall: HallPlan
   plan: Plan
   grid: GridIndex
-  seatAt(index: number): FoundSeat | undefined
+  seatAt(index: number | undefined): FoundSeat | undefined
+  seatWith(seatId: string): FoundSeat | undefined
+  /** A 1 at the index of each of `seats`. */
+  flagsOf(seats: readonly FoundSeat[]): Uint8Array
   indexOf(seatId: string): number | undefined
 }
 
@@ -41,15 +44,25 @@ function drawnSectionOf(of: PlanSection): DrawnSection {
 export function drawnPlanOf(hall: HallPlan): DrawnPlan {
   const sections = hall.sections.map(drawnSectionOf)
   const plan = planOf(sections, stagesAmong(hall.fixtures), hall)
+  const areaWith = (seatId: string) => sections.findIndex(({ slots }) => slots.has(seatId))
+  const indexIn = (area: number, seatId: string) =>
+    plan.areas[area]?.indexOfSlot[sections[area]?.slots.get(seatId) ?? -1]
+  const indexOf = (seatId: string) => indexIn(areaWith(seatId), seatId)
+  const seatAt = (index = plan.count) =>
+    index < plan.count ? sections[rowOf(plan, index).area]?.seats[plan.slot[index] ?? 0] : undefined
+  function flagsOf(seats: readonly FoundSeat[]) {
+    const areas = new Map(hall.sections.map((section, area) => [section, area]))
+    const flags = new Uint8Array(plan.count)
+    for (const { section, seat } of seats) flags[indexIn(areas.get(section) ?? -1, seat.seatId) ?? -1] = 1
+    return flags
+  }
   return {
     hall,
     plan,
     grid: gridIndexOf(plan),
-    seatAt: index =>
-      index < plan.count ? sections[rowOf(plan, index).area]?.seats[plan.slot[index] ?? 0] : undefined,
-    indexOf(seatId) {
-      const area = sections.findIndex(({ slots }) => slots.has(seatId))
-      return plan.areas[area]?.indexOfSlot[sections[area]?.slots.get(seatId) ?? -1]
-    },
+    seatAt,
+    seatWith: seatId => seatAt(indexOf(seatId)),
+    indexOf,
+    flagsOf,
   }
 }

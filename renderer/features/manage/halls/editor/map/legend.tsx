@@ -1,13 +1,14 @@
 import { type ReactNode, useMemo } from 'react'
-import { type HallPlan, seatsIn } from '#shared/hall/plan'
-import { count, editorText, planText } from '../../../../../ui/text'
+import { type HallPlan, type PlanSeat, seatsIn } from '#shared/hall/plan'
+import { count, planText } from '../../../../../ui/text'
+import { editorText } from '../../../../../ui/text/later'
 import { colourOf } from './zone-colours'
 
 const seat = <rect x="1.5" y="1.5" width="11" height="11" rx="3" />
 const round = <circle cx="7" cy="7" r="6" />
 
 /** The marks that the map draws on seats. */
-export const seatIcons = {
+const seatIcons = {
   seat,
   wheelchair: (
     <>
@@ -35,7 +36,7 @@ export const seatIcons = {
   ),
   removable: <g strokeDasharray="2 2">{seat}</g>,
 }
-export type SeatIconName = keyof typeof seatIcons
+type SeatIconName = keyof typeof seatIcons
 
 export function SeatIcon({ name, colour }: { name: SeatIconName; colour?: string }) {
   return (
@@ -74,6 +75,13 @@ export const markNames = {
   removable: editorText.marks.removable,
 }
 export const marks = Object.keys(markNames) as (keyof typeof markNames)[]
+
+export const hasMark = (seat: PlanSeat, mark: (typeof marks)[number]): boolean =>
+  mark === 'held'
+    ? seat.heldFor !== undefined
+    : mark === 'removable'
+      ? seat.isRemovable === true
+      : seat.kind === mark
 
 /** The zones and the marks that a plan uses, each with its number of seats. */
 export function Legend({ plan }: { plan: HallPlan }) {

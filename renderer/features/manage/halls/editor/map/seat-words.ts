@@ -1,12 +1,14 @@
 import type { FoundSeat, HallPlan } from '#shared/hall/plan'
 import type { SeatWords } from '../../../../../seat-map/seat-words'
-import { editorText, planText } from '../../../../../ui/text'
+import { planText } from '../../../../../ui/text'
+import { editorText } from '../../../../../ui/text/later'
 
 export const nameOf = ({ section, row, seat }: FoundSeat): string =>
   planText.seatAt(section.name, row.label, seat.label)
 
 /** Everything that the plan says about a seat. */
-export function wordsOf({ zones }: HallPlan, found: FoundSeat): SeatWords {
+export function wordsOf({ zones }: HallPlan, found: FoundSeat | undefined): SeatWords {
+  if (!found) return { title: '', state: '' }
   const { seat } = found
   const door = seat.door ?? found.section.door
   const notes = [

@@ -1,0 +1,21 @@
+import { useEffect, useState } from 'react'
+import type { Box } from '#shared/hall/edits/geometry'
+import type { HallPlan } from '#shared/hall/plan'
+
+/** Where the picture lies on the plan. Its height is known once the browser has read it. */
+export function usePictureBox(picture: HallPlan['picture']): Box | undefined {
+  const [proportion, setProportion] = useState<number>()
+  const dataUrl = picture?.dataUrl
+  useEffect(() => {
+    if (!dataUrl) return
+    const image = new Image()
+    image.onload = () => setProportion(image.height / image.width)
+    image.src = dataUrl
+    return () => {
+      image.onload = null
+    }
+  }, [dataUrl])
+  if (!picture || proportion === undefined) return undefined
+  const { x, y, width } = picture
+  return { left: x, top: y, right: x + width, bottom: y + width * proportion }
+}

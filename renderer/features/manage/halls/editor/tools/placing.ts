@@ -1,0 +1,47 @@
+import { boxAround, middleOf, origin, type Point, plus, usualStep } from '#shared/hall/edits/geometry'
+import { emptyPlan } from '#shared/hall/plan'
+import type { Editor } from '../use-editor'
+import { type Placing, sketchOf, type Tool } from './tools'
+
+/** The room between the plan and a new thing that is put beside it, in seat widths. */
+const gap = 3.5
+
+/** Takes up a tool. It points at a free spot, so that Enter alone gives a good result. */
+export function takeTool(editor: Editor, tool: Tool): void {
+  editor.setPlacing({ tool, at: freeSpot(editor, tool), isByKey: true })
+  editor.say(undefined)
+}
+
+function freeSpot({ drawn, seats, options }: Editor, tool: Tool): Point {
+  const { bounds } = drawn.plan
+  const middle = middleOf(bounds)
+  const selected = seats.at(-1)?.seat
+  const own = sketchOf(emptyPlan, { tool, at: origin }, options)
+  const box = boxAround([...own.outline, ...own.rows.flat()])
+  if (tool === 'aisle') return selected ? plus(selected, { x: usualStep.seat / 3, y: 0 }) : middle
+  if (tool === 'seat' && selected) return plus(selected, { x: usualStep.seat, y: 0 })
+  if (tool === 'door') return { x: bounds.left - gap, y: selected?.y ?? middle.y }
+  if (tool === 'stage') return { x: middle.x, y: bounds.top - gap / 2 - box.bottom }
+  return { x: middle.x, y: bounds.bottom + gap - box.top }
+}
+
+/** Changes the tool's options. A tool that the keyboard has put at a free spot moves to the spot that is free now. */
+export function setToolOptions(editor: Editor, changed: Partial<Editor['options']>): void {
+  const { placing } = editor
+  editor.setOptions(changed)
+  if (!placing?.isByKey) return
+  const before = freeSpot(editor, placing.tool)
+  const now = freeSpot({ ...editor, options: { ...editor.options, ...changed } }, placing.tool)
+  editor.setPlacing({ ...placing, at: plus(placing.at, plus(now, before, -1)) })
+}
+
+/** Tools that are used many times in a row stay in the pointer's hand. */
+const repeated: readonly Tool[] = ['seat', 'table']
+
+/** Draws what the tool shows, and selects it. */
+export function place(editor: Editor, placing: Placing): void {
+  const { plan, selection } = sketchOf(editor.plan, placing, editor.options).draw()
+  editor.edit(plan, selection)
+  if (repeated.includes(placing.tool) && !placing.isByKey)
+    editor.setPlacing({ tool: placing.tool, at: placing.at })
+}

@@ -35,7 +35,8 @@ export class ManagePage {
     const hall = this.page.getByRole('combobox', { name: 'Hall', exact: true })
     if (await hall.isVisible()) await hall.selectOption('')
     await this.page.getByLabel('Type', { exact: true }).fill('Club')
-    await this.page.getByLabel('Where', { exact: true }).fill('Loft')
+    // A room of its own, so that it overlaps with no other event.
+    await this.page.getByLabel('Where', { exact: true }).fill(`Room of ${event.name}`)
     await this.page.getByLabel('Starts', { exact: true }).fill(event.start)
     await this.page.getByLabel('Places in area 1').fill('120')
     await this.price('Adult').fill(event.adult)

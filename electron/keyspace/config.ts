@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { restoredCluster, verifiedBackup } from '#shared/domain/backups'
 import { fee, tax } from '#shared/domain/charges'
-import { instant } from '#shared/domain/event'
+import { instant, priceKind } from '#shared/domain/event'
 import { houseLanguages } from '#shared/domain/house-languages'
 import { id } from '#shared/domain/ids'
 import { currency } from '#shared/domain/money'
@@ -27,9 +27,10 @@ export const config = {
     'ticket-types',
     z.looseObject({ types: z.array(z.looseObject({ type: id, name: z.string() })) }),
   ),
+  /** In the order of the counter's keys. It has every price type that an event uses which is not over. */
   priceTypes: setting(
     'price-types',
-    z.looseObject({ types: z.array(z.looseObject({ priceType: id, name: z.string() })) }),
+    z.looseObject({ types: z.array(priceKind.extend({ name: z.string() })) }),
   ),
   /** The highest `v` that may be written. Absent, meaning 1, until an admin raises the level. */
   level: setting('level', z.looseObject({ level: z.number().int().min(1) })),

@@ -3,6 +3,7 @@ import { Refusal } from '#shared/errors/refusals'
 import { found } from '../services/edit-record'
 import { eventChoices } from '../services/events/choices'
 import { listEvents } from '../services/events/listing'
+import { houseLists } from '../services/events/lists/entries'
 import { sales, tables } from '../warehouse/schema/tables'
 import type { Passed } from './pass-on'
 import { statesOf } from './states'
@@ -16,7 +17,8 @@ export const events: Passed<'events'> = ({ events, replica, clock }) => ({
     found(replica.house(eventId), 'event', eventId).follow(resume, signal),
   search: replica.search,
   list: input => listEvents(replica.state, input, clock.now()),
-  choices: () => eventChoices(replica.state),
+  choices: () => eventChoices(replica.state, clock.now()),
+  lists: () => houseLists(replica.state, clock.now()),
 })
 
 export const halls: Passed<'halls'> = ({ halls }) => ({

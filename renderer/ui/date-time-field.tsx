@@ -5,11 +5,17 @@ import { commonText } from './text'
 import { TypedDay } from './typed-day'
 import { readTyped } from './typed-moment'
 
+interface DateTimeFieldProps extends TextFieldProps {
+  timeZone: string
+  /** A time that is typed into the empty field is on the day of this value. */
+  near?: string
+}
+
 /**
  * A date and time on the venue's clock (`2026-11-20T19:30`); `instantAt` reads the value. Unreadable text is passed on
  * as typed, and `momentProblem` reports it.
  */
-export function DateTimeField({ timeZone, ...field }: TextFieldProps & { timeZone: string }) {
+export function DateTimeField({ timeZone, near = '', ...field }: DateTimeFieldProps) {
   const { value, hint } = field
   const instant = instantAt(value, timeZone)
   return (
@@ -21,7 +27,7 @@ export function DateTimeField({ timeZone, ...field }: TextFieldProps & { timeZon
           ? value
           : `${weekday(instant, timeZone)} ${dayAndYear(instant, timeZone)}, ${timeOfDay(instant, timeZone)}`
       }
-      read={typed => readTyped(typed, localAt(Date.now(), timeZone), instant === undefined ? '' : value)}
+      read={typed => readTyped(typed, localAt(Date.now(), timeZone), instant === undefined ? near : value)}
       day={instant === undefined ? '' : value.slice(0, 10)}
       hint={hint ?? commonText.clockOf(zoneName(timeZone))}
     />

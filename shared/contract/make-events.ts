@@ -1,74 +1,16 @@
 import { z } from 'zod'
-import {
-  area,
-  event,
-  eventStatus,
-  instant,
-  planVersionId,
-  price,
-  priceKind,
-  pricesAtMost,
-  ticketType,
-  ticketTypesAtMost,
-} from '../domain/event'
+import { area, event, eventStatus, planVersionId, price, priceKind, ticketType } from '../domain/event'
 import { eventDetails } from '../domain/event-details'
 import { id } from '../domain/ids'
-import { amountMinor, priceMinor } from '../domain/money'
+import { amountMinor } from '../domain/money'
 import { zone } from '../domain/venue'
 import { refusing } from '../errors/refusals'
-import { areasAtMost, zonesAtMost } from '../hall/plan'
+import { houseListsContract } from './house-lists'
+import { newArea, newEvent, newPrice, newStandingArea, newTicketType, ticketTypeWords } from './new-event'
 import { reads, writes } from './procedure'
+import { productionsContract } from './productions'
 
-/** A standing area has its own id and name. */
-export const newStandingArea = z.strictObject({
-  kind: z.literal('general-admission'),
-  areaId: id,
-  name: z.string().trim().min(1).max(80),
-  capacity: z.number().int().min(0).max(1_000_000),
-})
-
-/** A seated area is a section of the venue that belongs to no hall's plan. It has the section's id. */
-const newArea = z.discriminatedUnion('kind', [
-  newStandingArea,
-  z.strictObject({ kind: z.literal('seated'), sectionId: id }),
-])
-export type NewArea = z.infer<typeof newArea>
-
-const newPrice = z.strictObject({
-  priceType: id,
-  name: z.string().trim().min(1).max(40),
-  priceMinor,
-  party: price.shape.party,
-  fromCount: price.shape.fromCount,
-})
-export type NewPrice = z.infer<typeof newPrice>
-
-export const newTicketType = z.strictObject({
-  type: id,
-  name: z.string().trim().min(1).max(80),
-  note: z.string().trim().max(160),
-  validOn: z.array(instant).max(62).optional(),
-  sells: z.discriminatedUnion('by', [
-    z.strictObject({ by: z.literal('area'), areaId: id }),
-    z.strictObject({ by: z.literal('zones'), zones: z.array(id).min(1).max(zonesAtMost) }),
-  ]),
-  prices: z
-    .array(newPrice)
-    .min(1)
-    .max(pricesAtMost)
-    .refine(prices => new Set(prices.map(({ priceType }) => priceType)).size === prices.length, {
-      message: 'the same price twice',
-    }),
-  perOrder: z.number().int().min(1).max(10_000).nullable(),
-})
-export type NewTicketType = z.infer<typeof newTicketType>
-
-const ticketTypeWords = z.strictObject({
-  name: z.string().trim().min(1).max(80),
-  note: z.string().trim().max(160),
-  validOn: z.array(instant).max(62).optional(),
-})
-export type TicketTypeWords = z.infer<typeof ticketTypeWords>
+export * from './new-event'
 
 /** An event in a manager's list, which includes drafts and past events. */
 const managedEvent = z.looseObject({
@@ -100,6 +42,20 @@ const planChoice = planVersionId.extend({
 })
 export type PlanChoice = z.infer<typeof planChoice>
 
+/** When and where an event takes place, and to which production it belongs. */
+const scheduled = event
+  .pick({
+    eventId: true,
+    name: true,
+    start: true,
+    end: true,
+    location: true,
+    status: true,
+    productionId: true,
+  })
+  .extend({ hallId: id.optional() })
+export type Scheduled = z.infer<typeof scheduled>
+
 /** The choices for a new event of this house. */
 const eventChoices = z.looseObject({
   /** Absent until the house has a name and a time zone; no event can be created before that. */
@@ -107,7 +63,11 @@ const eventChoices = z.looseObject({
   currency: z.string(),
   types: z.array(z.string()),
   locations: z.array(z.string()),
+  ticketTypes: z.array(z.string()).default([]),
+  /** In the order of the counter's keys. */
   priceTypes: z.array(priceKind),
+  /** The events that are neither over nor cancelled, drafts included, the next first. */
+  schedule: z.array(scheduled).default([]),
   /** Whether the house's level allows a ninth price, a price for a party, and one from a number of tickets. */
   hasAllPrices: z.boolean().default(false),
   /** The published version of each layout, and the retired versions that events are still on. */
@@ -129,6 +89,9 @@ const cannotMake = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
 
 /** Creating an event and changing its parts. Creating something a second time returns the existing record. */
 export const makeEventsContract = {
+  ...productionsContract,
+  ...houseListsContract,
+
   /** Events that the live list does not show: drafts, or those that are over, the latest first. */
   list: reads('manager')
     .input(
@@ -143,22 +106,7 @@ export const makeEventsContract = {
 
   /** Creates a whole event in one step. The page generates the ids. */
   create: writes('manager')
-    .input(
-      z.strictObject({
-        operationId: id,
-        eventId: id,
-        slug: z.string().max(160),
-        status: z.enum(['draft', 'on-sale']),
-        details: eventDetails,
-        /** A published version. The event gets all its sections and standing areas, and blocks its held-back seats. */
-        plan: z.strictObject(planVersionId.shape).optional(),
-        /** With a plan: further standing areas, and those of the plan that get another name or size. */
-        areas: z.array(newArea).max(areasAtMost),
-        ticketTypes: z.array(newTicketType).max(ticketTypesAtMost),
-        /** An event whose blocks the new one gets too. */
-        blocksOf: id.optional(),
-      }),
-    )
+    .input(newEvent.extend({ operationId: id, eventId: id }))
     .output(event)
     .errors({ ...cannotMake, ...refusing('IN_THE_PAST', 'LIMIT_EXCEEDED') }),
   /**

@@ -86,3 +86,9 @@ export function slugOf(name: string): string {
     .slice(0, 60)
     .replace(/-+$/, '')
 }
+
+/** `ticket`, or `ticket-2`, `ticket-3`… where that is taken. */
+export function freeId(wanted: string, taken: readonly string[]): string {
+  if (!taken.includes(wanted)) return wanted
+  for (let n = 2; ; n++) if (!taken.includes(`${wanted}-${n}`)) return `${wanted}-${n}`
+}

@@ -1,32 +1,33 @@
-import type { EventChoices, PlanChoice } from '#shared/contract/make-events'
+import type { EventChoices, PlanChoice, Scheduled } from '#shared/contract/make-events'
 import type { Event } from '#shared/domain/event'
+import type { ListName } from '#shared/domain/house-lists'
 import type { Seat, Section } from '#shared/domain/venue'
 import type { PlanVersion } from '#shared/hall/halls'
 import { seatCountOf } from '#shared/hall/plan'
 import { keyspace, levels, planKey } from '../../keyspace'
 import { houseLevel, type ReplicaState, settingOf, venueOf } from '../../replica'
-import { firstNames } from '../first-names'
+import { knownEvents, openEvents } from './known-events'
+import { entriesOf } from './lists/entries'
 
-/** What an event of this house can be made of: its halls and sections, and the words its other events use. */
-export function eventChoices(state: ReplicaState): EventChoices {
+/** What an event of this house can be made of: its halls, sections and lists; and what is on already. */
+export function eventChoices(state: ReplicaState, nowMs: number): EventChoices {
   const venue = venueOf(state)
-  const names = (list: 'eventTypes' | 'locations') => settingOf(state, list)?.names ?? []
-  const events = [...state.houses.values()].flatMap(house => house.event?.value ?? [])
+  const names = (list: ListName) => entriesOf(state, list, nowMs).map(({ name }) => name)
+  const events = knownEvents(state).map(({ event }) => event)
   const loose = [...state.sections.values()]
     .map(({ value }) => value)
     .filter(({ venueId, areaId }) => venueId === venue?.venueId && areaId === undefined)
-  const priceTypes = settingOf(state, 'priceTypes')?.types
   return {
     ...(venue && { venueId: venue.venueId }),
     currency: settingOf(state, 'venue')?.currency ?? events[0]?.currency ?? 'EUR',
-    types: sorted([...names('eventTypes'), ...events.map(({ type }) => type)]),
-    locations: sorted([...names('locations'), ...events.map(({ location }) => location)]),
-    priceTypes:
-      priceTypes?.map(({ priceType, name }) => ({ priceType, name })) ??
-      (['adult', 'child', 'concession'] as const).map(priceType => ({
-        priceType,
-        name: firstNames(state)[priceType],
-      })),
+    types: names('eventTypes'),
+    locations: names('locations'),
+    ticketTypes: names('ticketTypes'),
+    priceTypes: entriesOf(state, 'priceTypes', nowMs).map(({ priceType = '', ...kind }) => ({
+      priceType,
+      ...kind,
+    })),
+    schedule: scheduleOf(state, nowMs),
     hasAllPrices: houseLevel(state) >= levels.ownHalls,
     plans: venue ? planChoices(state, venue.venueId, events) : [],
     sections: loose.map(section => ({
@@ -38,6 +39,14 @@ export function eventChoices(state: ReplicaState): EventChoices {
       seats: seatCountOf(section),
     })),
   }
+}
+
+function scheduleOf(state: ReplicaState, nowMs: number): Scheduled[] {
+  return openEvents(state, nowMs)
+    .map(({ event: { eventId, name, start, end, location, status, plan, productionId } }) => {
+      return { eventId, name, start, end, location, status, hallId: plan?.hallId, productionId }
+    })
+    .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
 }
 
 /** By the hall's name, and within a hall in the order of its layouts. */
@@ -83,5 +92,3 @@ function seatsByZone(seats: readonly Seat[]): Map<string, number> {
   for (const { zone } of seats) counts.set(zone, (counts.get(zone) ?? 0) + 1)
   return counts
 }
-
-const sorted = (names: readonly string[]) => [...new Set(names)].sort((a, b) => a.localeCompare(b))

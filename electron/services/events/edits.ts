@@ -49,7 +49,7 @@ export function editType(
   options: EditOptions,
   by: Actor,
   { eventId, type }: { eventId: string; type: string },
-  change: (value: TicketType) => Change<TicketType>,
+  change: (value: TicketType) => Change<TicketType> | Promise<Change<TicketType>>,
 ): Promise<TicketType> {
   const edit = { kind: keyspace.ticketType, key: keyspace.ticketType.key(eventId, type), by, what: eventId }
   return editRecord(options, edit, value => change(found(value, 'ticket type', type)))

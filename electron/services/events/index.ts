@@ -8,10 +8,13 @@ import type { TerminalParts } from '../uses'
 import { type Cancellations, createCancellations, type RefundEvent } from './cancellation'
 import { setCapacity } from './capacity'
 import { editEvent, editType, isToSet } from './edits'
+import { editList } from './lists/editing'
 import { createEvent, editDetails, removeEvent } from './making'
 import { createEventParts } from './parts'
+import { createPriceEdits } from './prices'
+import { createProductions } from './productions'
 
-type ReadFromReplica = 'feed' | 'house' | 'search' | 'list' | 'choices'
+type ReadFromReplica = 'feed' | 'house' | 'search' | 'list' | 'choices' | 'lists'
 
 /** Creates and edits events while selling goes on. No hold can miss an edit. */
 export interface Events extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
@@ -31,6 +34,9 @@ export function createEvents(options: EventsOptions): Events {
   return {
     cancellations,
     ...createEventParts(options),
+    ...createPriceEdits(options),
+    ...createProductions(options),
+    editList: (by, step) => editList(options, by, step),
     create: (by, event) => createEvent(options, by, event),
     edit: (by, step) => editDetails(options, by, step),
     remove: (by, { eventId }) => removeEvent(options, by, eventId),
@@ -41,24 +47,6 @@ export function createEvents(options: EventsOptions): Events {
         action: 'sale-state-set',
         detail: { state },
       })),
-
-    setPrice: (by, step) =>
-      editType(options, by, step, value => {
-        const price = value.prices.find(({ priceType }) => priceType === step.priceType)
-        if (!price) throw new Refusal('NOT_FOUND', { what: 'price', id: step.priceType })
-        const what = `${value.name}, ${price.name}`
-        if (!isToSet(what, { now: price.priceMinor, seen: step.seenMinor, wanted: step.priceMinor }))
-          return { value }
-        const prices = value.prices.map(other =>
-          other === price ? { ...price, priceMinor: step.priceMinor } : other,
-        )
-        const { priceType, priceMinor } = step
-        return {
-          value: { ...value, prices },
-          action: 'price-set',
-          detail: { priceType, fromMinor: price.priceMinor, toMinor: priceMinor },
-        }
-      }),
 
     setLimit: (by, { perOrder, seenPerOrder, ...step }) =>
       editType(options, by, step, value => {

@@ -146,7 +146,7 @@ describe('making an event', () => {
 
   it('says what an event of this house can be made of', async () => {
     await using till = await start()
-    expect(eventChoices(till.replica.state)).toMatchObject({
+    expect(eventChoices(till.replica.state, Date.now())).toMatchObject({
       venueId: 'house',
       currency: 'EUR',
       types: ['Concert'],

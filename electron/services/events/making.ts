@@ -1,7 +1,7 @@
 import type { NewTicketType } from '#shared/contract/make-events'
 import type { Input } from '#shared/contract/service'
 import type { Event, TicketType } from '#shared/domain/event'
-import { detailsOf, type EventDetails, withDetails } from '#shared/domain/event-details'
+import { detailsOf, withDetails } from '#shared/domain/event-details'
 import { Refusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../../cluster/model'
 import { present, put, removePrefix } from '../../cluster/txn'
@@ -15,7 +15,9 @@ import type { Uses } from '../uses'
 import { requireOnlyBlocks } from './claimed'
 import { editEvent, eventEdit } from './edits'
 import { firstBlocks } from './first-blocks'
+import { listedPrices } from './lists/listed-prices'
 import { newAreas, requireSells } from './new-areas'
+import { detailsChange } from './words'
 
 export type NewEvent = Input<'events', 'create'>
 
@@ -26,21 +28,33 @@ export type MakingOptions = Uses<'connection' | 'replica' | 'clock' | 'book'>
  * @throws Refusal `IN_THE_PAST`, `NOT_FOUND` (no venue, a section or an area that is not there), `LIMIT_EXCEEDED`,
  *   `EDITED_MEANWHILE` (also when the plan's version is no longer published)
  */
-export async function createEvent(options: MakingOptions, by: Actor, step: NewEvent): Promise<Event> {
-  const { eventId, slug, status, details, operationId, plan } = step
+export async function createEvent(
+  options: MakingOptions,
+  by: Actor,
+  step: Omit<NewEvent, 'operationId'> & { operationId?: string; productionId?: string },
+): Promise<Event> {
+  const { eventId, slug, status, details, operationId, plan, productionId } = step
   const { replica, clock } = options
   const { venueId } = found(venueOf(replica.state), 'venue', 'house')
-  const event = withDetails({ eventId, slug, venueId, status, ...(plan && { plan }) }, details)
+  const event = withDetails(
+    { eventId, slug, venueId, status, ...(plan && { plan }), ...(productionId && { productionId }) },
+    details,
+  )
   return editRecord(options, { ...eventEdit(by, eventId), operationId }, async taken => {
     requireFuture(details.start, clock)
     const { areas, compare } = await newAreas(options, event, step.areas)
     const types = step.ticketTypes.map((type, rank) => ticketTypeOf(eventId, type, rank))
     requireSells(types, areas)
     if (taken) throw new Refusal('EDITED_MEANWHILE', { what: details.name })
+    const listed = await listedPrices(
+      options,
+      step.ticketTypes.flatMap(type => type.prices),
+    )
     return {
       value: event,
-      compare: [present(keyspace.venue.key(venueId)), ...compare],
+      compare: [present(keyspace.venue.key(venueId)), ...compare, ...listed.compare],
       also: [
+        ...listed.also,
         ...areas.map(({ area }) => put(keyspace.area.key(eventId, area.areaId), keyspace.area.encode(area))),
         ...types.map(type =>
           put(keyspace.ticketType.key(eventId, type.type), keyspace.ticketType.encode(type)),
@@ -70,15 +84,9 @@ export function editDetails(
     if (event.status === 'cancelled')
       throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
     if (next.start !== now.start) requireFuture(next.start, clock)
-    const isOtherCurrency = next.currency !== now.currency
-    const fields = Object.keys(next) as (keyof EventDetails)[]
-    const changed = fields.filter(field => next[field] !== now[field])
-    return {
-      value: withDetails(event, next),
-      action: 'event-edited',
-      detail: Object.fromEntries(changed.map(field => [field, { from: now[field], to: next[field] }])),
-      compare: isOtherCurrency ? [await requireOnlyBlocks(connection, event)] : [],
-    }
+    const change = detailsChange(event, next)
+    if (next.currency === now.currency) return change
+    return { ...change, compare: [await requireOnlyBlocks(connection, event)] }
   })
 }
 

@@ -54,7 +54,7 @@ describe('an event on a hall’s plan', () => {
     await using till = await house.start()
     await publishPlan(till.halls, theatre())
     await publishPlan(till.halls, theatre('s2-2-5'))
-    const { plans, sections } = eventChoices(till.replica.state)
+    const { plans, sections } = eventChoices(till.replica.state, Date.now())
     expect(plans).toMatchObject([
       { version: 2, isPublished: true, heldBack: 2, zones: [{ zoneId: 'a', name: 'Front', seats: 19 }] },
     ])

@@ -1,5 +1,5 @@
 import type { Service } from '#shared/contract/service'
-import { type Event, pricesAtMost, type TicketType, ticketTypesAtMost } from '#shared/domain/event'
+import { type Event, type TicketType, ticketTypesAtMost } from '#shared/domain/event'
 import { Refusal } from '#shared/errors/refusals'
 import type { KeyValue } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
@@ -9,6 +9,7 @@ import { withChangedFields } from '../changed-fields'
 import { editRecord, found } from '../edit-record'
 import { claimedOf, nothingClaimed, requireNothingClaimed } from './claimed'
 import { editType, eventEdit, isToSet, readTypes, rewritten } from './edits'
+import { listedPrices } from './lists/listed-prices'
 import { type MakingOptions, ticketTypeOf } from './making'
 import { areaOf, type MadeArea, requireSells } from './new-areas'
 
@@ -17,7 +18,6 @@ export const createEventParts = (options: MakingOptions) => ({
   ...areaEdits(options),
   ...ticketTypeEdits(options),
   ...ticketTypeRemoval(options),
-  ...priceEdits(options),
 })
 
 function areaEdits(options: MakingOptions): Service<'events', `${'add' | 'rename' | 'remove'}Area`> {
@@ -88,8 +88,9 @@ function ticketTypeEdits(
               limit: ticketTypesAtMost,
             })
           requireSells([value], await areasOf(options, event))
-          const compare = [unchanged(kv.key, kv.modRevision), ...types.unchanged]
-          return { value, compare, action: 'ticket-type-added', detail: wanted }
+          const { also, ...listed } = await listedPrices(options, wanted.prices)
+          const compare = [unchanged(kv.key, kv.modRevision), ...types.unchanged, ...listed.compare]
+          return { value, compare, also, action: 'ticket-type-added', detail: wanted }
         },
       )
     },
@@ -178,35 +179,6 @@ function ticketTypeRemoval(options: MakingOptions): Service<'events', 'removeTic
       })
       if (!succeeded) throw new Refusal('EDITED_MEANWHILE', { what: name })
     },
-  }
-}
-
-function priceEdits(options: MakingOptions): Service<'events', 'addPrice' | 'removePrice'> {
-  return {
-    addPrice: (by, { price, ...step }) =>
-      editType(options, by, step, value => {
-        const before = value.prices.find(({ priceType }) => priceType === price.priceType)
-        if (before?.priceMinor === price.priceMinor && before.name === price.name) return { value }
-        if (before) throw new Refusal('EDITED_MEANWHILE', { what: value.name })
-        if (value.prices.length >= pricesAtMost)
-          throw new Refusal('LIMIT_EXCEEDED', { name: `prices of ${value.name}`, limit: pricesAtMost })
-        return {
-          value: { ...value, prices: [...value.prices, price] },
-          action: 'price-added',
-          detail: { ...price },
-        }
-      }),
-
-    removePrice: (by, { priceType, seenMinor, ...step }) =>
-      editType(options, by, step, value => {
-        const price = value.prices.find(one => one.priceType === priceType)
-        const what = `${value.name}, ${price?.name ?? priceType}`
-        if (!isToSet(what, { now: price?.priceMinor, seen: seenMinor, wanted: undefined }) || !price)
-          return { value }
-        const prices = value.prices.filter(one => one !== price)
-        if (prices.length === 0) throw new Refusal('NOT_FOUND', { what: 'other price', id: value.name })
-        return { value: { ...value, prices }, action: 'price-removed', detail: { ...price } }
-      }),
   }
 }
 

@@ -5,6 +5,7 @@ import { setupText } from '../../ui/text/later'
 import { GiftsPage } from './codes/gifts-page'
 import { VouchersPage } from './codes/vouchers-page'
 import { EventRoutes } from './events/event-routes'
+import { ListsPage } from './events/lists/lists-page'
 import { HallRoutes } from './halls/hall-routes'
 import { PinPage } from './pin/pin-page'
 import { SettingsPage } from './settings/settings-page'
@@ -19,6 +20,7 @@ export function ManageScreen() {
       pages={[
         { path: '/manage/events/*?', name: pages.events, Component: EventRoutes },
         { path: '/manage/halls/*?', name: pages.halls, Component: HallRoutes },
+        { path: '/manage/lists', name: pages.lists, Component: ListsPage },
         { path: '/manage/vouchers', name: pages.vouchers, Component: VouchersPage },
         { path: '/manage/gifts', name: pages.gifts, Component: GiftsPage },
         { path: '/manage/settings', name: pages.settings, Component: SettingsPage },

@@ -7,15 +7,19 @@ export function SaveBar({
   label,
   says,
   state,
+  above,
   children,
 }: {
   label: string
   says: ReactNode
   state: ActionState
+  /** Questions about the saving. */
+  above?: ReactNode
   children: ReactNode
 }) {
   return (
     <section aria-label={label} className="shrink-0 border-line border-t bg-surface px-4 py-2.5">
+      {above && <div className="grid grid-cols-1 gap-2 pb-2.5 empty:hidden">{above}</div>}
       {state.status === 'failed' && (
         <div className="pb-2.5">
           <FailureCallout state={state} />

@@ -2,13 +2,16 @@ import { ChevronRight } from 'lucide-react'
 import { Fragment, type ReactNode } from 'react'
 import type { EventChoices } from '#shared/contract/make-events'
 import type { EventField } from '#shared/domain/event-details'
+import { instantAt } from '#shared/domain/local-time'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
+import { CheckBox } from '../../../ui/check-box'
 import { CurrencySelect } from '../../../ui/currency-select'
 import { DateTimeField } from '../../../ui/date-time-field'
 import { TextField } from '../../../ui/field'
 import { SuggestField } from '../../../ui/suggest-field'
 import { eventsText } from '../../../ui/text'
+import { productionText } from '../../../ui/text/later'
 import { TextArea } from '../../../ui/text-area'
 import type { EventDraft } from './draft'
 import type { Problems } from './problems'
@@ -19,6 +22,11 @@ const inSight: readonly EventField[] = ['name', 'type', 'location', 'start', 'do
 
 type Details = EventDraft['details']
 
+export interface SeveralDates {
+  isSeveral: boolean
+  onSeveral(isSeveral: boolean): void
+}
+
 export interface DetailsFieldsProps {
   details: Details
   choices: EventChoices
@@ -27,12 +35,13 @@ export interface DetailsFieldsProps {
   currencyFixed: boolean
   /** Shown beside the name. */
   hall?: ReactNode
+  dates: SeveralDates | undefined
   onDetails(details: Details): void
 }
 
 /** The event's details and times. Rarely changed fields are in a collapsed section. */
 export function DetailsFields(props: DetailsFieldsProps) {
-  const { details, choices, problems, currencyFixed, hall, onDetails } = props
+  const { details, choices, problems, currencyFixed, hall, dates, onDetails } = props
   const timeZone = useTimeZone()
   const field = (name: keyof Details) => ({
     name,
@@ -41,6 +50,15 @@ export function DetailsFields(props: DetailsFieldsProps) {
     error: problems[name],
     onValue: (value: string) => onDetails({ ...details, [name]: value }),
   })
+  const ofFirst = dates?.isSeveral ? productionText.firstDoors : undefined
+  const near = instantAt(details.start, timeZone) === undefined ? '' : details.start
+  const time = (name: keyof Details, hint: string) => (
+    <DateTimeField
+      {...field(name)}
+      {...{ timeZone, near }}
+      hint={details[name] === '' ? hint : (ofFirst ?? hint)}
+    />
+  )
   const controls: Record<EventField, ReactNode> = {
     name: (
       <>
@@ -52,8 +70,14 @@ export function DetailsFields(props: DetailsFieldsProps) {
     ),
     type: <SuggestField {...field('type')} offers={choices.types} hint={text.typeHint} />,
     location: <SuggestField {...field('location')} offers={choices.locations} hint={text.locationHint} />,
-    start: <DateTimeField {...field('start')} timeZone={timeZone} />,
-    doors: <DateTimeField {...field('doors')} timeZone={timeZone} hint={text.doorsHint} />,
+    start: (
+      <DateTimeField
+        {...field('start')}
+        timeZone={timeZone}
+        {...(dates?.isSeveral && { disabled: true, hint: productionText.firstStart })}
+      />
+    ),
+    doors: time('doors', ofFirst ?? text.doorsHint),
     presenter: <TextField {...field('presenter')} autoComplete="off" dir="auto" />,
     currency: (
       <div className="grid content-start gap-1">
@@ -66,9 +90,9 @@ export function DetailsFields(props: DetailsFieldsProps) {
         {currencyFixed && <p className="text-ink-faint text-meta">{text.currencyFixed}</p>}
       </div>
     ),
-    salesFrom: <DateTimeField {...field('salesFrom')} timeZone={timeZone} hint={text.salesFromHint} />,
-    salesUntil: <DateTimeField {...field('salesUntil')} timeZone={timeZone} hint={text.salesUntilHint} />,
-    end: <DateTimeField {...field('end')} timeZone={timeZone} hint={text.endHint} />,
+    salesFrom: time('salesFrom', text.salesFromHint),
+    salesUntil: time('salesUntil', text.salesUntilHint),
+    end: time('end', text.endHint),
     description: (
       <div className="col-span-2">
         <TextArea {...field('description')} />
@@ -79,7 +103,14 @@ export function DetailsFields(props: DetailsFieldsProps) {
   const control = (name: EventField) => <Fragment key={name}>{controls[name]}</Fragment>
   return (
     <Card title={text.title}>
-      <div className="grid grid-cols-2 gap-x-3 gap-y-3 p-4">{inSight.map(control)}</div>
+      <div className="grid grid-cols-2 gap-x-3 gap-y-3 p-4">
+        {inSight.map(control)}
+        {dates && (
+          <div className="-my-2 col-span-2 justify-self-start">
+            <CheckBox label={productionText.several} checked={dates.isSeveral} onChecked={dates.onSeveral} />
+          </div>
+        )}
+      </div>
       <details
         className="group border-line border-t"
         // The section opens if one of its fields has a problem.

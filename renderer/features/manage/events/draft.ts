@@ -1,7 +1,7 @@
 import type { House } from '#shared/contract/events'
 import type { EventChoices } from '#shared/contract/make-events'
 import { type PlanVersionId, type PriceKind, placeCount } from '#shared/domain/event'
-import { detailsOf, type EventField } from '#shared/domain/event-details'
+import { detailsOf, type EventField, freeId } from '#shared/domain/event-details'
 import { instantAt, isSkipped } from '#shared/domain/local-time'
 import { amountText, commonText } from '../../../ui/text'
 import { byField, fieldKinds } from './field-kinds'
@@ -70,15 +70,16 @@ export function emptyDraft(choices: EventChoices): EventDraft {
 /** The draft of an existing event. */
 export function draftOf({ event, areas, ticketTypes }: House, timeZone: string): EventDraft {
   const details = detailsOf(event)
+  const { plan } = event
   const columns = new Map<string, PriceKind>()
   for (const { prices } of ticketTypes)
     for (const { priceType, name, party, fromCount } of prices)
       if (!columns.has(priceType)) columns.set(priceType, { priceType, name, party, fromCount })
   return {
     details: byField(field => fieldKinds[field].typed(details[field], timeZone)),
-    plan: event.plan,
+    plan: plan && { hallId: plan.hallId, layoutId: plan.layoutId, version: plan.version },
     areas: areas
-      .filter(({ area }) => !event.plan || area.kind !== 'seated')
+      .filter(({ area }) => !plan || area.kind !== 'seated')
       .map(({ area }) => ({
         areaId: area.areaId,
         kind: area.kind,
@@ -100,22 +101,21 @@ export function draftOf({ event, areas, ticketTypes }: House, timeZone: string):
   }
 }
 
-/** A copy of the draft for another event, without its dates. */
-export function copyOf(draft: EventDraft): EventDraft {
-  const { details } = draft
+/** A copy of the draft for another event, without its dates. Its price types get the names that they have today. */
+export function copyOf(draft: EventDraft, { priceTypes }: EventChoices): EventDraft {
+  const nameOf = ({ priceType, name }: PriceKind) =>
+    priceTypes.find(one => one.priceType === priceType)?.name ?? name
   return {
     ...draft,
+    columns: draft.columns.map(column => ({ ...column, name: nameOf(column) })),
     tickets: draft.tickets.map(ticket => ({ ...ticket, validOn: undefined })),
-    details: { ...details, start: '', end: '', doors: '', salesFrom: '', salesUntil: '' },
+    details: { ...draft.details, start: '', end: '', doors: '', salesFrom: '', salesUntil: '' },
   }
 }
 
 /** A new ticket type with an unused id. */
-export function blankTicket(taken: readonly { type: string }[]): TicketDraft {
-  const type = freeId(
-    'ticket',
-    taken.map(ticket => ticket.type),
-  )
+export function blankTicket(taken: readonly string[]): TicketDraft {
+  const type = freeId('ticket', taken)
   return { type, name: '', note: '', sells: undefined, prices: {}, limit: '' }
 }
 
@@ -126,12 +126,6 @@ export function blankArea(taken: readonly AreaDraft[]): AreaDraft {
     taken.map(area => area.areaId),
   )
   return { areaId, kind: 'general-admission', name: '', capacity: '' }
-}
-
-/** `ticket`, or `ticket-2`, `ticket-3`… where that is taken. */
-export function freeId(wanted: string, taken: readonly string[]): string {
-  if (!taken.includes(wanted)) return wanted
-  for (let n = 2; ; n++) if (!taken.includes(`${wanted}-${n}`)) return `${wanted}-${n}`
 }
 
 /** Whether two parts of a draft are equal. Comparing JSON works: they are plain data, always built in one order. */

@@ -15,6 +15,8 @@ const choices = {
   locations: [],
   sections: [],
   plans: [],
+  ticketTypes: [],
+  schedule: [],
   hasAllPrices: false,
   priceTypes: [
     { priceType: 'adult', name: 'Adult' },
@@ -79,7 +81,9 @@ async function callsOf(work: (events: TerminalClient['events']) => Promise<unkno
   const made: [string, unknown][] = []
   const events = new Proxy(
     {},
-    { get: (_, name: string) => (input: unknown) => Promise.resolve(made.push([name, input])) },
+    {
+      get: (_, name: string) => (input: unknown) => Promise.resolve(made.push([name, input]) && house.event),
+    },
   ) as TerminalClient['events']
   await work(events)
   return made
@@ -118,7 +122,7 @@ describe('the form of an event', () => {
     expect(Object.keys(problems)).toEqual([
       ...['name', 'type', 'location', 'start', 'area.0.capacity', 'ticket.0.price.adult'],
     ])
-    expect(copyOf(seen).details).toMatchObject({ name: 'Club', start: '' })
+    expect(copyOf(seen, choices).details).toMatchObject({ name: 'Club', start: '' })
   })
 
   it.each<[string, (draft: EventDraft) => void]>([

@@ -4,12 +4,12 @@ import { useTimeZone } from '../../../stores/terminal'
 import { eventsText } from '../../../ui/text'
 import { useChecked } from '../../../ui/use-form'
 import { AreaFields } from './area-fields'
-import { DetailsFields } from './details-fields'
+import { DetailsFields, type SeveralDates } from './details-fields'
 import type { EventDraft } from './draft'
 import { HallField } from './hall-field'
 import { planIn } from './on-plan'
 import { PassDays } from './pass-days'
-import { draftProblems, type Standing } from './problems'
+import { draftProblems, type Problems, type Standing } from './problems'
 import { TicketFields } from './ticket-fields'
 
 export interface EventFormProps {
@@ -22,6 +22,8 @@ export interface EventFormProps {
   locked?: boolean
   /** Shown beside the details. */
   aside?: ReactNode
+  /** A new event can have several dates. The form's times are then those of the first. */
+  dates?: SeveralDates & { problems: Problems; card(problems: Problems): ReactNode }
   /** Shown under the name of the hall's plan. */
   aboutPlan?: ReactNode
   /** The form's buttons, always visible below it. */
@@ -33,18 +35,20 @@ export interface EventFormProps {
 
 /** An event as one form: what it is, its places, its tickets. */
 export function EventForm(props: EventFormProps) {
-  const { draft, choices, standing, made, locked = false, aside, bar, onDraft, onSend } = props
+  const { draft, choices, standing, made, dates, locked = false, aside, bar, onDraft, onSend } = props
   const timeZone = useTimeZone()
   const isNew = standing.start === undefined
-  const { problems, submit } = useChecked(
-    () => ({
-      ...draftProblems(draft, { nowMs: Date.now(), timeZone, standing }),
-      ...(isNew &&
-        draft.plan &&
-        !planIn(choices, draft.plan)?.isPublished && { plan: eventsText.problems.plan }),
-    }),
-    onSend,
-  )
+  const findProblems = (): Problems => {
+    const { start, ...others } = draftProblems(draft, { nowMs: Date.now(), timeZone, standing })
+    const isRetired = isNew && draft.plan && !planIn(choices, draft.plan)?.isPublished
+    return {
+      ...others,
+      ...(start && !dates?.isSeveral && { start }),
+      ...(isRetired && { plan: eventsText.problems.plan }),
+      ...dates?.problems,
+    }
+  }
+  const { problems, submit } = useChecked(findProblems, onSend)
   const hasHalls = draft.plan !== undefined || choices.plans.some(plan => plan.isPublished)
 
   return (
@@ -52,19 +56,23 @@ export function EventForm(props: EventFormProps) {
       <div className="grid min-h-0 grow content-start gap-3 overflow-y-auto px-4 pb-4">
         <div
           className={
-            aside ? 'grid grid-cols-[minmax(0,1fr)_--spacing(70)] items-start gap-3' : 'grid max-w-190 gap-3'
+            aside
+              ? 'grid grid-cols-[minmax(0,1fr)_--spacing(70)] items-start gap-3'
+              : 'grid max-w-190 grid-cols-1 gap-3'
           }
         >
-          <fieldset disabled={locked} className="grid min-w-0 gap-3">
+          <fieldset disabled={locked} className="grid min-w-0 grid-cols-1 gap-3">
             <DetailsFields
               {...{ choices, problems }}
               details={draft.details}
+              dates={dates}
               currencyFixed={standing.hasBuyers === true}
               hall={
                 isNew && hasHalls && <HallField {...{ draft, choices, onDraft }} problem={problems.plan} />
               }
               onDetails={details => onDraft({ ...draft, details })}
             />
+            {dates?.card(problems)}
             <AreaFields
               {...{ choices, problems }}
               areas={draft.areas}
@@ -74,7 +82,7 @@ export function EventForm(props: EventFormProps) {
               onAreas={areas => onDraft({ ...draft, areas })}
             />
             <TicketFields {...{ draft, choices, problems, made, onDraft }} />
-            <PassDays {...{ draft, problems, onDraft }} />
+            {!dates?.isSeveral && <PassDays {...{ draft, problems, onDraft }} />}
           </fieldset>
           {aside}
         </div>

@@ -4,35 +4,36 @@ import type { EventChoices } from '#shared/contract/make-events'
 import { countSlots, slotState } from '#shared/domain/occupancy'
 import { showHouse, useHouse } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
-import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { eventsText } from '../../../ui/text'
-import { useAction } from '../../../ui/use-action'
+import { productionText } from '../../../ui/text/later'
 import { SaveBar } from '../save-bar'
-import { draftOf, type EventDraft, saysTheSame } from './draft'
+import { draftOf, saysTheSame } from './draft'
 import { EventForm } from './event-form'
 import { HoldersCard } from './holders-card'
 import { MoveLink } from './move-link'
 import { BackLink } from './new-event-page'
+import { OverlapQuestion } from './production/overlap-question'
+import { ProductionCard } from './production/production-card'
+import { sharedChanges, stillToCome } from './production/reach'
+import { ReachFields } from './production/reach-fields'
 import { SaleCard } from './sale-card'
-import { stepsBetween } from './steps'
 import { hasBuyers, totalsOf } from './totals'
 import { useChoices } from './use-choices'
+import { useSaving } from './use-saving'
 
 const text = eventsText
-/** The feed delivers a change in milliseconds. This limit ends the wait if somebody else edits the event meanwhile. */
-const shownWithinMs = 1_000
 
 /** One event, live: its form and its sales. */
 export function EventPage({ eventId }: { eventId: string }) {
   const house = useHouse()
   useEffect(() => showHouse(eventId), [eventId])
   const shown = house.status === 'shown' && house.eventId === eventId ? house.house : undefined
-  const { choices, state } = useChoices(JSON.stringify(shown?.event.plan))
+  const { choices, state, again } = useChoices(JSON.stringify(shown?.event.plan))
   const timeZone = useTimeZone()
   const when = shown && dayAndTime(shown.event.start, Date.now(), timeZone)
   return (
@@ -44,31 +45,25 @@ export function EventPage({ eventId }: { eventId: string }) {
     >
       <FailureCallout state={state} />
       {house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
-      {shown && choices && <LiveEvent key={eventId} house={shown} choices={choices} />}
+      {shown && choices && <LiveEvent key={eventId} house={shown} choices={choices} reload={again} />}
     </Page>
   )
 }
 
-function LiveEvent({ house, choices }: { house: House; choices: EventChoices }) {
+function LiveEvent({ house, choices, reload }: { house: House; choices: EventChoices; reload(): void }) {
   const timeZone = useTimeZone()
-  const { eventId } = house.event
+  const { event } = house
   const now = draftOf(house, timeZone)
-  /** The event when editing began, and the edited draft. Without edits, the form follows the live event. */
-  const [edited, setEdited] = useState<{ seen: EventDraft; wanted: EventDraft }>()
+  const others = stillToCome(event, choices.schedule, Date.now()).filter(one => one.eventId !== event.eventId)
+  const { action, edited, edit, reach, setReach, overlaps, saved } = useSaving(event, others, reload)
   // The ticket holders stay listed after a new start time is saved: they still have to be told.
   const [firstStart] = useState(now.details.start)
-  const [saved, setSaved] = useState(false)
+  // Without edits, the form follows the live event.
   const draft = edited?.wanted ?? now
   const isDirty = edited !== undefined && !saysTheSame(edited.seen, edited.wanted)
-  const isCancelled = house.event.status === 'cancelled'
-  const isMeanwhile = isDirty && !saysTheSame(edited.seen, now)
-
-  const action = useAction(async (seen: EventDraft, wanted: EventDraft) => {
-    for (const step of stepsBetween(eventId, seen, wanted, timeZone)) await step(terminal.events)
-    await untilShown(eventId, wanted, timeZone)
-    setEdited(undefined)
-    setSaved(true)
-  })
+  const isCancelled = event.status === 'cancelled'
+  // After a failure, the event may differ because a part of the changes is saved.
+  const isMeanwhile = isDirty && action.state.status === 'idle' && !saysTheSame(edited.seen, now)
 
   return (
     <EventForm
@@ -78,31 +73,47 @@ function LiveEvent({ house, choices }: { house: House; choices: EventChoices }) 
         claimed: claimedOf(house),
         hasBuyers: hasBuyers(totalsOf(house)),
       }}
-      aboutPlan={!isCancelled && <MoveLink event={house.event} choices={choices} />}
+      aboutPlan={!isCancelled && <MoveLink {...{ event, choices }} />}
       made={new Set(house.ticketTypes.map(({ type }) => type))}
-      onDraft={wanted => {
-        setSaved(false)
-        setEdited({ seen: edited?.seen ?? now, wanted })
-      }}
-      onSend={() => void (edited && action.run(edited.seen, edited.wanted))}
+      onDraft={wanted => edit({ seen: edited?.seen ?? now, wanted })}
+      onSend={() => void action.run(false)}
       locked={isCancelled}
       aside={
-        draft.details.start === firstStart ? (
+        <div className="grid grid-cols-1 gap-3">
+          {draft.details.start !== firstStart && <HoldersCard eventId={event.eventId} />}
           <SaleCard house={house} />
-        ) : (
-          <div className="grid gap-3">
-            <HoldersCard eventId={eventId} />
-            <SaleCard house={house} />
-          </div>
-        )
+          {others.length > 0 && <ProductionCard {...{ event, others }} onChanged={reload} />}
+        </div>
       }
       bar={
         <SaveBar
           label={text.bar.label}
           state={action.state}
-          says={barSays({ isCancelled, isMeanwhile, isDirty, saved })}
+          says={
+            action.busy ? productionText.bar.saving : barSays({ isCancelled, isMeanwhile, isDirty, saved })
+          }
+          above={
+            isDirty && (
+              <>
+                {others.length > 0 && (
+                  <ReachFields
+                    {...{ event, others, reach }}
+                    changes={sharedChanges(edited.seen, edited.wanted)}
+                    onReach={setReach}
+                  />
+                )}
+                {overlaps.length > 0 && (
+                  <OverlapQuestion overlaps={overlaps} onBack={() => edit(edited)}>
+                    <Button size="small" onClick={() => void action.run(true)}>
+                      {productionText.overlap.save}
+                    </Button>
+                  </OverlapQuestion>
+                )}
+              </>
+            )
+          }
         >
-          <Button disabled={!isDirty || action.busy} onClick={() => setEdited(undefined)}>
+          <Button disabled={!isDirty || action.busy} onClick={() => edit(undefined)}>
             {text.bar.discard}
           </Button>
           <Button type="submit" kind="primary" disabled={!isDirty} busy={action.busy}>
@@ -119,30 +130,14 @@ function barSays(form: {
   isCancelled: boolean
   isMeanwhile: boolean
   isDirty: boolean
-  saved: boolean
+  saved: { skipped: number } | undefined
 }): string {
   const { bar } = text
   if (form.isCancelled) return bar.cancelled
   if (form.isMeanwhile) return `${bar.meanwhile} ${bar.theirs}`
   if (form.isDirty) return bar.dirty
+  if (form.saved?.skipped) return productionText.bar.skipped(form.saved.skipped)
   return form.saved ? bar.saved : bar.clean
-}
-
-/** Waits until the live event has the saved values; otherwise the form would briefly show the old ones. */
-function untilShown(eventId: string, wanted: EventDraft, timeZone: string): Promise<void> {
-  const isShown = (state: ReturnType<typeof useHouse.getState>) =>
-    state.status === 'shown' &&
-    stepsBetween(eventId, draftOf(state.house, timeZone), wanted, timeZone).length === 0
-  return new Promise(resolve => {
-    const end = () => {
-      stop()
-      clearTimeout(limit)
-      resolve()
-    }
-    const stop = useHouse.subscribe(state => isShown(state) && end())
-    const limit = setTimeout(end, shownWithinMs)
-    if (isShown(useHouse.getState())) end()
-  })
 }
 
 /** The number of claimed places in each area, not counting withdrawn slots. */

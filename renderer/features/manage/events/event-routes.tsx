@@ -12,6 +12,9 @@ export function EventRoutes() {
       </Route>
       <Route path="/manage/events/new/:hallId/:layoutId">{layout => <NewEventPage layout={layout} />}</Route>
       <Route path="/manage/events/copy/:eventId">{({ eventId }) => <NewEventPage copied={eventId} />}</Route>
+      <Route path="/manage/events/dates/:eventId">
+        {({ eventId }) => <NewEventPage copied={eventId} isSeries />}
+      </Route>
       <Route path="/manage/events/:eventId">{({ eventId }) => <EventPage eventId={eventId} />}</Route>
       <Route path="/manage/events" component={EventsPage} />
     </Switch>

@@ -1,22 +1,17 @@
 import { Plus, Search } from 'lucide-react'
 import { useState } from 'react'
-import { Link, useLocation } from 'wouter'
-import type { ManagedEvent } from '#shared/contract/make-events'
+import { useLocation } from 'wouter'
 import { answersTo } from '#shared/domain/folded'
 import { useEvents } from '../../../stores/events'
-import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { Chip, Tag } from '../../../ui/chip'
-import { dayName, shortDay, timeOfDay } from '../../../ui/dates'
+import { Chip } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
-import { Meter } from '../../../ui/meter'
 import { Page } from '../../../ui/page'
-import { Table } from '../../../ui/table'
 import { eventsText } from '../../../ui/text'
-import { useNow } from '../../../ui/use-now'
-import { statusTones } from './sale-card'
+import { EventTable } from './event-table'
+import { useChoices } from './use-choices'
 import { useEventList, type Which } from './use-event-list'
 
 const text = eventsText
@@ -29,6 +24,7 @@ export function EventsPage() {
   const [, navigate] = useLocation()
   const coming = useEvents(state => state.ids.length)
   const { events, state, more, showMore } = useEventList(which)
+  const { choices, state: reading } = useChoices(String(coming))
   const sought = wanted.trim()
   const rows = events?.filter(({ name, location, type }) => answersTo(sought, `${name} ${location} ${type}`))
   return (
@@ -73,9 +69,10 @@ export function EventsPage() {
         </div>
       </div>
       <Card className="min-h-0 overflow-hidden">
-        {rows && (
+        {rows && (choices || reading.status === 'failed') && (
           <EventTable
-            rows={rows}
+            events={rows}
+            schedule={choices?.schedule ?? []}
             empty={sought === '' ? text.none[which] : text.none.found(wanted.trim())}
             isOver={which === 'over'}
           />
@@ -94,79 +91,5 @@ export function EventsPage() {
         )}
       </Card>
     </Page>
-  )
-}
-
-function EventTable({ rows, empty, isOver }: { rows: ManagedEvent[]; empty: string; isOver: boolean }) {
-  const zone = useTimeZone()
-  const now = useNow(60_000)
-  return (
-    <Table<ManagedEvent>
-      caption={text.title}
-      rows={rows}
-      rowKey={({ eventId }) => eventId}
-      empty={empty}
-      columns={[
-        {
-          id: 'start',
-          title: text.columns.start,
-          className: 'figures whitespace-nowrap',
-          cell: ({ start }) => (
-            <span className="flex gap-2">
-              <span className="w-24">{isOver ? shortDay(start, zone) : dayName(start, now, zone)}</span>
-              <span className="text-ink-soft">{timeOfDay(start, zone)}</span>
-            </span>
-          ),
-        },
-        {
-          id: 'name',
-          title: text.columns.name,
-          className: 'w-2/5 max-w-0',
-          cell: ({ eventId, name }) => (
-            <Link
-              href={`/manage/events/${eventId}`}
-              dir="auto"
-              title={name}
-              className="block truncate rounded-key text-label hover:text-accent hover:underline"
-            >
-              {name}
-            </Link>
-          ),
-        },
-        {
-          id: 'type',
-          title: text.columns.type,
-          className: 'text-ink-soft whitespace-nowrap',
-          cell: ({ type }) => <span className="block max-w-32 truncate">{type}</span>,
-        },
-        {
-          id: 'location',
-          title: text.columns.location,
-          className: 'text-ink-soft whitespace-nowrap',
-          cell: ({ location }) => <span className="block max-w-40 truncate">{location}</span>,
-        },
-        {
-          id: 'sold',
-          title: text.columns.sold,
-          align: 'end',
-          cell: ({ sold, capacity }) => (
-            <span className="flex items-center justify-end gap-2.5 whitespace-nowrap">
-              <Meter share={capacity === 0 ? 0 : sold / capacity} className="w-16" />
-              <span className="min-w-24">{text.sold(sold, capacity)}</span>
-            </span>
-          ),
-        },
-        {
-          id: 'state',
-          title: text.columns.state,
-          cell: ({ status, sold, capacity }) =>
-            status === 'on-sale' && sold >= capacity ? (
-              <Tag tone="neutral">{text.soldOut}</Tag>
-            ) : (
-              <Tag tone={statusTones[status]}>{text.status[status]}</Tag>
-            ),
-        },
-      ]}
-    />
   )
 }

@@ -1,12 +1,12 @@
 import type { EventChoices, PlanChoice } from '#shared/contract/make-events'
 import type { PlanVersionId } from '#shared/domain/event'
+import { freeId } from '#shared/domain/event-details'
 import { eventsText } from '../../../ui/text'
 import {
   type AreaDraft,
   blankTicket,
   type EventDraft,
   emptyDraft,
-  freeId,
   type SellsDraft,
   type TicketDraft,
 } from './draft'

@@ -1,11 +1,10 @@
 import { type PriceKind, price } from '#shared/domain/event'
-import { slugOf } from '#shared/domain/event-details'
-import { isSameName } from '#shared/domain/house-lists'
+import { freeId, slugOf } from '#shared/domain/event-details'
+import { isSameName, keyOfEntry, type ListEntry } from '#shared/domain/house-lists'
 import { newIdFor } from '#shared/hall/ids'
 import { typedCount } from '../../../ui/number-field'
 import { eventsText } from '../../../ui/text'
 import { textProblem } from '../../../ui/text-problem'
-import { freeId } from './draft'
 import type { Problems } from './problems'
 
 const text = eventsText.priceTypes
@@ -19,13 +18,13 @@ export interface KindDraft {
   count: string
 }
 
-export const kindDraftOf = ({ name = '', party, fromCount }: Partial<PriceKind> = {}): KindDraft => ({
+export const kindDraftOf = ({ name, party, fromCount }: ListEntry = { name: '' }): KindDraft => ({
   name,
   rule: party ? 'party' : fromCount ? 'fromCount' : 'each',
   count: String(party ?? fromCount ?? ''),
 })
 
-export function kindProblems({ name, rule, count }: KindDraft, others: readonly PriceKind[]): Problems {
+export function kindProblems({ name, rule, count }: KindDraft, others: readonly ListEntry[]): Problems {
   const isTaken = others.some(other => isSameName(other.name, name))
   const ofName = textProblem(price.shape.name, name.trim(), eventsText.problems)
   const number = rule === 'each' ? undefined : price.shape[rule].unwrap()
@@ -37,8 +36,8 @@ export function kindProblems({ name, rule, count }: KindDraft, others: readonly 
 }
 
 /** A new price type, from a draft without problems. Two managers who type the same name get the same id. */
-export function kindFrom({ name, rule, count }: KindDraft, others: readonly PriceKind[]): PriceKind {
-  const taken = others.map(other => other.priceType)
+export function kindFrom({ name, rule, count }: KindDraft, others: readonly ListEntry[]): PriceKind {
+  const taken = others.map(keyOfEntry)
   const priceType = freeId(slugOf(name) || newIdFor(name), taken)
   return { priceType, name: name.trim(), ...(rule !== 'each' && { [rule]: typedCount(count) }) }
 }
@@ -48,5 +47,5 @@ export const keyAt = (position: number): string | undefined =>
   position < keys ? `F${position + 1}` : undefined
 
 /** What a price of this type is for, unless it is for any one ticket. */
-export const ruleOf = ({ party, fromCount }: Partial<PriceKind>): string | undefined =>
+export const ruleOf = ({ party, fromCount }: ListEntry): string | undefined =>
   party ? text.party(party) : fromCount ? text.fromCount(fromCount) : undefined

@@ -1,4 +1,4 @@
-import { Ban, Copy, Lock, LockOpen, Trash2 } from 'lucide-react'
+import { Ban, CalendarPlus, Copy, Lock, LockOpen, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import type { House } from '#shared/contract/events'
@@ -9,6 +9,7 @@ import { Tag, type Tone } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Meter } from '../../../ui/meter'
 import { count, eventsText, meaningOf } from '../../../ui/text'
+import { productionText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { CancelForm } from './cancel-form'
 import { hasBuyers, totalsOf } from './totals'
@@ -40,11 +41,7 @@ export function SaleCard({ house }: { house: House }) {
   const isOpen = status === 'on-sale'
   const { cancellation } = event
   return (
-    <Card
-      title={text.title}
-      aside={<Tag tone={statusTones[status]}>{eventsText.status[status]}</Tag>}
-      className="sticky top-0"
-    >
+    <Card title={text.title} aside={<Tag tone={statusTones[status]}>{eventsText.status[status]}</Tag>}>
       <div className="grid gap-3 p-4">
         <div className="grid gap-1.5">
           <Meter share={totals.capacity === 0 ? 0 : totals.sold / totals.capacity} />
@@ -84,6 +81,12 @@ export function SaleCard({ house }: { house: House }) {
               onClick={() => navigate(`/manage/events/copy/${eventId}`)}
             >
               {text.copy}
+            </Button>
+            <Button
+              icon={<CalendarPlus size={16} aria-hidden />}
+              onClick={() => navigate(`/manage/events/dates/${eventId}`)}
+            >
+              {productionText.addDates}
             </Button>
             {!hasBuyers(totals) && (
               <Button

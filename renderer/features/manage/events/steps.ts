@@ -1,4 +1,5 @@
 import type { TerminalClient } from '#shared/contract/index'
+import type { Input } from '#shared/contract/service'
 import { slugOf } from '#shared/domain/event-details'
 import { typedMinor } from '#shared/domain/money'
 import { typedCount } from '../../../ui/number-field'
@@ -12,24 +13,29 @@ export type Step = (events: Events) => Promise<unknown>
 /**
  * Creates an event. `first` is the draft of the first try. If that try succeeded but its answer was lost, the event
  * already exists, and the changes typed since are applied as edits.
+ * @returns the event's id
  */
 export async function makeEvent(
   events: Events,
-  step: { operationId: string; eventId: string; status: 'draft' | 'on-sale'; blocksOf?: string | undefined },
+  step: Pick<Input<'events', 'create'>, 'status' | 'blocksOf'> &
+    ({ operationId: string; eventId: string } | { productionId: string }),
   { first, sent }: Record<'first' | 'sent', EventDraft>,
   timeZone: string,
-): Promise<void> {
-  const { eventId, status } = step
-  const made = await events.create({
-    ...step,
+): Promise<string> {
+  const whole = {
     slug: slugOf(sent.details.name),
     details: detailsFrom(sent, timeZone),
     plan: sent.plan,
     areas: sent.areas.map(areaFrom),
     ticketTypes: sent.tickets.map(ticket => ticketFrom(ticket, sent)),
-  })
+  }
+  const { eventId, status } = await ('productionId' in step
+    ? events.addPerformance({ ...step, ...whole })
+    : events.create({ ...step, ...whole }))
   for (const change of stepsBetween(eventId, first, sent, timeZone)) await change(events)
-  if (status === 'on-sale' && made.status === 'draft') await events.setEventState({ eventId, state: status })
+  if (step.status === 'on-sale' && status === 'draft')
+    await events.setEventState({ eventId, state: 'on-sale' })
+  return eventId
 }
 
 /**
@@ -130,7 +136,7 @@ function ticketSteps(
 }
 
 /** The items only in `before`, the pairs in both, and the items only in `after`. */
-function parted<T>(
+export function parted<T>(
   before: readonly T[],
   after: readonly T[],
   idOf: (one: T) => string,

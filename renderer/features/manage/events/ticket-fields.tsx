@@ -85,7 +85,9 @@ export function TicketFields(props: TicketFieldsProps) {
           <Button
             size="small"
             icon={<Plus size={14} aria-hidden />}
-            onClick={() => setTickets([...tickets, blankTicket(tickets)])}
+            onClick={() =>
+              setTickets([...tickets, blankTicket([...tickets.map(({ type }) => type), ...props.made])])
+            }
           >
             {text.add}
           </Button>

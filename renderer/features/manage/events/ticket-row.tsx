@@ -5,6 +5,7 @@ import { IconButton } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { NumberField } from '../../../ui/number-field'
+import { SuggestField } from '../../../ui/suggest-field'
 import { eventsText } from '../../../ui/text'
 import type { TicketDraft } from './draft'
 import { SellsChips } from './sells-chips'
@@ -45,7 +46,8 @@ export function TicketRow(props: TicketRowProps) {
           >
             <ChevronRight size={14} aria-hidden className={isOpen ? 'rotate-90' : undefined} />
           </IconButton>
-          <TextField
+          <SuggestField
+            offers={props.choices.ticketTypes}
             label={text.nth(n + 1)}
             labelShown={false}
             name={`ticket.${n}.name`}

@@ -5,6 +5,7 @@ export const manageText: Catalogue['manageText'] = {
   pages: {
     events: 'Veranstaltungen',
     halls: 'Säle',
+    lists: 'Listen',
     vouchers: 'Gutscheine',
     gifts: 'Geschenkkarten',
     settings: 'Einstellungen',

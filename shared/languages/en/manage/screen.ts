@@ -4,6 +4,7 @@ export const manageText = {
   pages: {
     events: 'Events',
     halls: 'Halls',
+    lists: 'Lists',
     vouchers: 'Vouchers',
     gifts: 'Gift cards',
     settings: 'Settings',

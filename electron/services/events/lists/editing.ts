@@ -1,0 +1,95 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Input } from '#shared/contract/service'
+import {
+  changedList,
+  isSameRule,
+  keyOfEntry,
+  type ListChange,
+  type ListEntry,
+  type ListName,
+} from '#shared/domain/house-lists'
+import { Refusal } from '#shared/errors/refusals'
+import type { Compare } from '../../../cluster/model'
+import { keyspace, prefixEnd } from '../../../keyspace'
+import type { Actor } from '../../book'
+import { editRecord } from '../../edit-record'
+import { editType } from '../edits'
+import { caughtUp, type KnownEvent, openEvents } from '../known-events'
+import type { MakingOptions } from '../making'
+import { setEventWords, setTypeWords } from '../words'
+import { entriesOf, listSetting, usesOf, withEntries } from './entries'
+
+/**
+ * Changes a list, and then gives a new name to the events that use the old one. A repetition renames those that a
+ * failure left out.
+ * @throws Refusal `EDITED_MEANWHILE`, also when an event has begun to use an entry that must be unused for this change
+ */
+export async function editList(
+  options: MakingOptions,
+  by: Actor,
+  { list, change }: Input<'events', 'editList'>,
+): Promise<void> {
+  const kind = listSetting(list)
+  const nowMs = options.clock.now()
+  await editRecord(options, { kind, key: kind.key(), by, what: list }, async stored => {
+    const state = await caughtUp(options)
+    const before = entriesOf(state, list, nowMs, stored)
+    const after = changedList(before, change)
+    if (isDeepStrictEqual(before, after)) return { value: stored }
+    const unused = before.find(entry => mustBeUnused(entry, change))
+    if (unused && usesOf(state, list, nowMs).has(keyOfEntry(unused)))
+      throw new Refusal('EDITED_MEANWHILE', { what: unused.name })
+    return {
+      value: withEntries(list, stored, after),
+      compare: unused ? [noTicketTypeWrittenAfter(state.revision)] : [],
+      action: 'list-set',
+      detail: { list, names: after.map(({ name }) => name) },
+    }
+  })
+  if (change.kind === 'edit' && change.seen.name !== change.wanted.name)
+    for (const known of openEvents(await caughtUp(options), nowMs))
+      await rename(options, by, known, { list, seen: change.seen, name: change.wanted.name })
+  await caughtUp(options)
+}
+
+/** A price that was typed for one ticket must not become the sum for four. */
+const mustBeUnused = (entry: ListEntry, change: ListChange) =>
+  change.kind === 'remove'
+    ? change.key === keyOfEntry(entry)
+    : change.kind === 'edit' &&
+      keyOfEntry(change.seen) === keyOfEntry(entry) &&
+      !isSameRule(entry, change.wanted)
+
+function noTicketTypeWrittenAfter(revision: number): Compare {
+  const key = keyspace.ticketType.prefix()
+  return { key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: revision + 1 }
+}
+
+async function rename(
+  options: MakingOptions,
+  by: Actor,
+  { event, types }: KnownEvent,
+  { list, seen, name }: { list: ListName; seen: ListEntry; name: string },
+): Promise<void> {
+  const { eventId } = event
+  if (list === 'eventTypes' && event.type === seen.name)
+    await setEventWords(options, by, eventId, { type: name })
+  if (list === 'locations' && event.location === seen.name)
+    await setEventWords(options, by, eventId, { location: name })
+  for (const one of types) {
+    // Two tickets of one event must not get the same name.
+    if (list === 'ticketTypes' && one.name === seen.name && types.every(other => other.name !== name))
+      await setTypeWords(options, by, one, { name })
+    if (
+      list === 'priceTypes' &&
+      one.prices.some(price => price.priceType === seen.priceType && price.name !== name)
+    )
+      await editType(options, by, one, value => {
+        const prices = value.prices.map(price =>
+          price.priceType === seen.priceType ? { ...price, name } : price,
+        )
+        const names = prices.map(price => price.name)
+        return { value: { ...value, prices }, action: 'list-set', detail: { list, names } }
+      })
+  }
+}

@@ -1,0 +1,91 @@
+import type { UsedEntry } from '#shared/contract/house-lists'
+import { keyOfEntry, type ListEntry, type ListName } from '#shared/domain/house-lists'
+import { newIdFor } from '#shared/hall/ids'
+import type { KeyValue } from '../../../cluster/model'
+import { keyspace } from '../../../keyspace'
+import { type ReplicaState, settingOf } from '../../../replica'
+import { firstNames } from '../../first-names'
+import { type KnownEvent, knownEvents, openEvents } from '../known-events'
+
+/** The stored value of any list: event types and locations are names, the others are types with an id. */
+interface StoredList {
+  names?: string[]
+  types?: ListEntry[]
+}
+
+/** A list's setting. Its schema checks each value that is read or written. */
+export const listSetting = (list: ListName) =>
+  keyspace.config[list] as { key(): string; edit(kv: KeyValue): StoredList; encode(value: unknown): string }
+
+/** `stored` with these entries. */
+export function withEntries(
+  list: ListName,
+  stored: StoredList | undefined,
+  entries: ListEntry[],
+): StoredList {
+  if (list === 'priceTypes') return { ...stored, types: entries }
+  if (list === 'ticketTypes')
+    return { ...stored, types: entries.map(one => ({ type: newIdFor(one.name), ...one })) }
+  return { ...stored, names: entries.map(({ name }) => name) }
+}
+
+const usedBy: Record<ListName, (known: KnownEvent) => ListEntry[]> = {
+  priceTypes: ({ types }) => types.flatMap(({ prices }) => prices.map(({ priceMinor: _, ...kind }) => kind)),
+  ticketTypes: ({ types }) => types.map(({ name }) => ({ name })),
+  eventTypes: ({ event }) => [{ name: event.type }],
+  locations: ({ event }) => [{ name: event.location }],
+}
+
+/** The first entry of each key. */
+export function distinct(entries: readonly ListEntry[]): ListEntry[] {
+  const byKey = new Map<string, ListEntry>()
+  for (const entry of entries) if (!byKey.has(keyOfEntry(entry))) byKey.set(keyOfEntry(entry), entry)
+  return [...byKey.values()]
+}
+
+/**
+ * A list's stored entries, followed by the others that events use which are not over. A list that was never stored has
+ * what any event has used. A house without price types has the usual three.
+ */
+export function entriesOf(
+  state: ReplicaState,
+  list: ListName,
+  nowMs: number,
+  stored: StoredList | undefined = settingOf(state, list),
+): ListEntry[] {
+  const listed = stored?.types ?? stored?.names?.map(name => ({ name })) ?? []
+  const usual = list === 'priceTypes' && listed.length === 0 ? usualPriceTypes(state) : []
+  const used = (stored ? openEvents(state, nowMs) : knownEvents(state)).flatMap(usedBy[list])
+  return distinct([...listed, ...usual, ...distinct(used).sort((a, b) => a.name.localeCompare(b.name))])
+}
+
+const usualPriceTypes = (state: ReplicaState): ListEntry[] =>
+  (['adult', 'child', 'concession'] as const).map(priceType => ({
+    priceType,
+    name: firstNames(state)[priceType],
+  }))
+
+/** How many events that are not over use each entry of a list, by its key. */
+export function usesOf(state: ReplicaState, list: ListName, nowMs: number): Map<string, number> {
+  const uses = new Map<string, number>()
+  for (const known of openEvents(state, nowMs))
+    for (const key of new Set(usedBy[list](known).map(keyOfEntry))) uses.set(key, (uses.get(key) ?? 0) + 1)
+  return uses
+}
+
+/** All lists of the house. */
+export function houseLists(state: ReplicaState, nowMs: number): Record<ListName, UsedEntry[]> {
+  const of = (list: ListName) => {
+    const uses = usesOf(state, list, nowMs)
+    return entriesOf(state, list, nowMs).map(entry => ({
+      ...entry,
+      events: uses.get(keyOfEntry(entry)) ?? 0,
+    }))
+  }
+  return {
+    priceTypes: of('priceTypes'),
+    ticketTypes: of('ticketTypes'),
+    eventTypes: of('eventTypes'),
+    locations: of('locations'),
+  }
+}

@@ -1,0 +1,24 @@
+import type { NewPrice } from '#shared/contract/make-events'
+import type { Compare, Op } from '../../../cluster/model'
+import { put, unchanged } from '../../../cluster/txn'
+import type { Uses } from '../../uses'
+import { distinct, entriesOf, listSetting, withEntries } from './entries'
+
+/**
+ * What a transaction that writes these prices must compare and write besides, so that the house's list has their price
+ * types. The counter takes its keys from that list.
+ */
+export async function listedPrices(
+  { connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>,
+  prices: readonly NewPrice[],
+): Promise<{ compare: Compare[]; also: Op[] }> {
+  const setting = listSetting('priceTypes')
+  const kv = await connection.get(setting.key())
+  const stored = kv && setting.edit(kv)
+  const compare = [unchanged(setting.key(), kv?.modRevision ?? 0)]
+  if (prices.every(({ priceType }) => stored?.types?.some(one => one.priceType === priceType)))
+    return { compare, also: [] }
+  const kinds = prices.map(({ priceMinor: _, ...kind }) => kind)
+  const entries = distinct([...entriesOf(replica.state, 'priceTypes', clock.now(), stored), ...kinds])
+  return { compare, also: [put(setting.key(), setting.encode(withEntries('priceTypes', stored, entries)))] }
+}

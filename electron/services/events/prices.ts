@@ -1,0 +1,81 @@
+import type { NewPrice } from '#shared/contract/make-events'
+import type { PriceChange } from '#shared/contract/productions'
+import type { Service } from '#shared/contract/service'
+import { type Price, pricesAtMost, type TicketType } from '#shared/domain/event'
+import { Refusal } from '#shared/errors/refusals'
+import type { Actor } from '../book'
+import { type Change, found } from '../edit-record'
+import { editType, isToSet } from './edits'
+import { listedPrices } from './lists/listed-prices'
+import type { MakingOptions } from './making'
+
+/** Edits the prices of a ticket type. Tickets that are held, reserved or sold keep theirs. */
+export function createPriceEdits(
+  options: MakingOptions,
+): Service<'events', `${'add' | 'set' | 'remove'}Price`> {
+  return {
+    addPrice: (by, { price, ...step }) =>
+      editType(options, by, step, value => {
+        const before = priceOf(value, price.priceType)
+        if (before?.priceMinor === price.priceMinor && before.name === price.name) return { value }
+        if (before) throw new Refusal('EDITED_MEANWHILE', { what: value.name })
+        return added(options, value, price)
+      }),
+
+    setPrice: (by, { priceType, seenMinor: seen, priceMinor: wanted, ...step }) =>
+      editType(options, by, step, value => {
+        const price = found(priceOf(value, priceType), 'price', priceType)
+        const what = `${value.name}, ${price.name}`
+        return isToSet(what, { now: price.priceMinor, seen, wanted })
+          ? repriced(value, price, wanted)
+          : { value }
+      }),
+
+    removePrice: (by, { priceType, seenMinor: seen, ...step }) =>
+      editType(options, by, step, value => {
+        const price = priceOf(value, priceType)
+        const what = `${value.name}, ${price?.name}`
+        return price && isToSet(what, { now: price.priceMinor, seen, wanted: undefined })
+          ? removed(value, price)
+          : { value }
+      }),
+  }
+}
+
+/** Adds, sets or removes a price, whatever it was. */
+export const changePrice = (options: MakingOptions, by: Actor, eventId: string, change: PriceChange) =>
+  editType(options, by, { eventId, type: change.type }, value => {
+    const [before, wanted] = [priceOf(value, change.priceType), change.price]
+    if (!wanted) return before ? removed(value, before) : { value }
+    if (!before) return added(options, value, wanted)
+    return before.priceMinor === wanted.priceMinor ? { value } : repriced(value, before, wanted.priceMinor)
+  })
+
+const priceOf = ({ prices }: TicketType, priceType: string) => prices.find(one => one.priceType === priceType)
+
+async function added(
+  options: MakingOptions,
+  value: TicketType,
+  price: NewPrice,
+): Promise<Change<TicketType>> {
+  if (value.prices.length >= pricesAtMost)
+    throw new Refusal('LIMIT_EXCEEDED', { name: `prices of ${value.name}`, limit: pricesAtMost })
+  return {
+    value: { ...value, prices: [...value.prices, price] },
+    ...(await listedPrices(options, [price])),
+    action: 'price-added',
+    detail: { ...price },
+  }
+}
+
+const repriced = (value: TicketType, price: Price, priceMinor: number): Change<TicketType> => ({
+  value: { ...value, prices: value.prices.map(one => (one === price ? { ...price, priceMinor } : one)) },
+  action: 'price-set',
+  detail: { priceType: price.priceType, fromMinor: price.priceMinor, toMinor: priceMinor },
+})
+
+function removed(value: TicketType, price: Price): Change<TicketType> {
+  const prices = value.prices.filter(one => one !== price)
+  if (prices.length === 0) throw new Refusal('NOT_FOUND', { what: 'other price', id: value.name })
+  return { value: { ...value, prices }, action: 'price-removed', detail: { ...price } }
+}

@@ -1,0 +1,130 @@
+import { describe, expect, it } from 'vitest'
+import type { PlanVersionId } from '#shared/domain/event'
+import { detailsOf } from '#shared/domain/event-details'
+import { newId } from '#shared/domain/ids'
+import { gridPlan } from '#shared/testing/grid-plan'
+import { keyspace } from '../../keyspace'
+import { publishPlan } from '../../testing/halls'
+import { houseForEachTest } from '../../testing/house-for-each-test'
+import { adultPrice, inDays, newPerformance, seatOf } from '../../testing/performances'
+import { cash, newSale, type TestTerminal } from '../../testing/terminal'
+import { systemClock } from '../clock'
+
+const house = houseForEachTest()
+const by = { username: 'marta' }
+const productionId = 'hamlet'
+
+const inHall = (till: TestTerminal) => publishPlan(till.halls, gridPlan({ rows: 1, seats: 5 }))
+
+/** Adds a performance on each of these days, one after the other, as the form does. */
+async function addDates(till: TestTerminal, plan: PlanVersionId, days: number[], currency = 'EUR') {
+  const eventIds: string[] = []
+  for (const day of days) {
+    const { operationId: _, eventId: __, ...step } = newPerformance('', { plan }, inDays(day))
+    const details = { ...step.details, currency }
+    eventIds.push((await till.events.addPerformance(by, { ...step, details, productionId })).eventId)
+  }
+  return eventIds
+}
+
+const performances = async () =>
+  (await house.all('event:'))
+    .map(keyspace.event.read)
+    .filter(event => event.productionId === productionId)
+    .sort((a, b) => a.start.localeCompare(b.start))
+
+const pricesOf = async (eventId: string) =>
+  (await house.all(keyspace.ticketType.prefix(eventId))).flatMap(kv =>
+    keyspace.ticketType.read(kv).prices.map(price => price.priceMinor),
+  )
+
+describe('a production', () => {
+  it('gets each date once, after a crash half way and from two tills at the same time', async () => {
+    const crashing = await house.start()
+    const plan = await inHall(crashing)
+    await addDates(crashing, plan, [1, 2])
+    crashing.crash()
+    const tills = [await house.start('T02'), await house.start('T03')]
+    const [ofOne, ofOther] = await Promise.all(tills.map(till => addDates(till, plan, [1, 2, 3, 4, 5])))
+    expect(ofOther).toEqual(ofOne)
+    expect((await performances()).map(({ start }) => start)).toEqual([1, 2, 3, 4, 5].map(inDays))
+    const actions = (await house.all('audit:')).map(kv => keyspace.audit.read(kv).action)
+    expect(actions.filter(action => action === 'event-created')).toHaveLength(5)
+  })
+
+  it('knows the date of an event that has joined it, and gets a date again that was moved away', async () => {
+    await using till = await house.start()
+    const plan = await inHall(till)
+    await till.events.create(by, newPerformance('first-night', { plan }, inDays(1)))
+    await till.events.joinProduction(by, { productionId, eventIds: ['first-night'] })
+    const [first, eventId = ''] = await addDates(till, plan, [1, 2])
+    expect(first).toBe('first-night')
+    const seen = newPerformance('', {}, inDays(2)).details
+    await till.events.edit(by, { eventId, seen, wanted: { ...seen, start: inDays(3) } })
+    await addDates(till, plan, [2, 3])
+    expect((await performances()).map(({ start }) => start)).toEqual([1, 2, 3].map(inDays))
+  })
+
+  it('gives a new text to the performances that have not begun, and leaves their other texts', async () => {
+    await using till = await house.start()
+    const [, , eventId = ''] = await addDates(till, await inHall(till), [0.01, 2, 3])
+    const seen = newPerformance('', {}, inDays(3)).details
+    await till.events.edit(by, { eventId, seen, wanted: { ...seen, description: 'With a talk' } })
+    await using later = await house.start('T02', {
+      clock: { ...systemClock, now: () => Date.parse(inDays(0.02)) },
+    })
+    const tickets = [{ type: 'front', note: 'Rows A to C' }]
+    await later.events.editProduction(by, { productionId, words: { name: 'Prince of Denmark' }, tickets })
+    expect((await performances()).map(detailsOf)).toMatchObject([
+      { name: 'Hamlet' },
+      { name: 'Prince of Denmark', description: '' },
+      { name: 'Prince of Denmark', description: 'With a talk' },
+    ])
+    const types = (await house.all(keyspace.ticketType.prefix(eventId))).map(keyspace.ticketType.read)
+    expect(types).toMatchObject([{ name: 'Front', note: 'Rows A to C' }])
+  })
+
+  it('gives a new price to the chosen performances, and what is sold or reserved keeps its price', async () => {
+    await using till = await house.start()
+    const { selling, seller } = till
+    const plan = await inHall(till)
+    const [eventId = '', unchosen = ''] = await addDates(till, plan, [2, 3])
+    const [inFrancs = ''] = await addDates(till, plan, [4], 'CHF')
+    const sell = (slot: number, expectedMinor: number) =>
+      selling.sellAtOnce(seller, {
+        orderId: newId(),
+        wanted: seatOf(eventId, slot),
+        expectedMinor,
+        payments: cash(expectedMinor),
+      })
+    await sell(0, 20_00)
+    const reserved = newSale()
+    await selling.hold(seller, { ...reserved, wanted: seatOf(eventId, 1) })
+    await selling.reserve(seller, { ...reserved, until: inDays(1) })
+
+    const child = { priceType: 'child', name: 'Child', priceMinor: 9_00 }
+    const prices = [{ ...adultPrice, priceMinor: 30_00 }, child].map(price => ({
+      type: 'front',
+      priceType: price.priceType,
+      price,
+    }))
+    const step = { productionId, eventIds: [eventId, inFrancs], currency: 'EUR', prices }
+    expect(await till.events.priceProduction(by, step)).toEqual({ skipped: [inFrancs] })
+    expect(await Promise.all([eventId, unchosen, inFrancs].map(pricesOf))).toEqual([
+      [30_00, 9_00],
+      [20_00],
+      [20_00],
+    ])
+
+    await till.caughtUp()
+    await selling.collect(seller, {
+      operationId: newId(),
+      orderId: reserved.orderId,
+      payments: cash(20_00),
+    })
+    await sell(2, 30_00)
+    expect((await house.all('order:')).map(keyspace.order.read)).toMatchObject(
+      [20_00, 20_00, 30_00].map(totalMinor => ({ status: 'sold', totalMinor })),
+    )
+  })
+})

@@ -1,0 +1,91 @@
+import type { productionsContract } from '#shared/contract/productions'
+import type { Input, Service } from '#shared/contract/service'
+import type { Event } from '#shared/domain/event'
+import { freeId } from '#shared/domain/event-details'
+import { Refusal } from '#shared/errors/refusals'
+import { keyspace } from '../../keyspace'
+import type { ReplicaState } from '../../replica'
+import type { Actor } from '../book'
+import { editTries } from '../edit-record'
+import { editEvent } from './edits'
+import { caughtUp, openEvents } from './known-events'
+import { createEvent, type MakingOptions } from './making'
+import { changePrice } from './prices'
+import { setEventWords, setTypeWords } from './words'
+
+export function createProductions(
+  options: MakingOptions,
+): Service<'events', keyof typeof productionsContract> {
+  const { clock } = options
+  return {
+    addPerformance: (by, step) => addPerformance(options, by, step),
+
+    async joinProduction(by, { productionId, eventIds }) {
+      for (const eventId of eventIds)
+        await editEvent(options, by, eventId, value =>
+          value.productionId
+            ? { value }
+            : {
+                value: { ...value, productionId },
+                action: 'event-edited',
+                detail: { productionId: { from: null, to: productionId } },
+              },
+        )
+    },
+
+    async editProduction(by, { productionId, words, tickets }) {
+      for (const { event, types } of performancesOf(await caughtUp(options), productionId, clock.now())) {
+        if (Date.parse(event.start) <= clock.now()) continue
+        await setEventWords(options, by, event.eventId, words)
+        for (const type of types) {
+          const wanted = tickets.find(ticket => ticket.type === type.type)
+          if (wanted) await setTypeWords(options, by, type, wanted)
+        }
+      }
+    },
+
+    async priceProduction(by, { productionId, eventIds, currency, prices }) {
+      const skipped = new Set(eventIds)
+      for (const { event, types } of performancesOf(await caughtUp(options), productionId, clock.now())) {
+        const { eventId } = event
+        const hasTypes = prices.every(({ type }) => types.some(one => one.type === type))
+        if (event.currency !== currency || !hasTypes || !skipped.delete(eventId)) continue
+        for (const change of prices) await changePrice(options, by, eventId, change)
+      }
+      return { skipped: [...skipped] }
+    },
+  }
+}
+
+/** The performances that are neither over nor cancelled. */
+const performancesOf = (state: ReplicaState, productionId: string, nowMs: number) =>
+  openEvents(state, nowMs).filter(({ event }) => event.productionId === productionId)
+
+/**
+ * The performance's id comes from its production and its start. So two tills that add one date, or a try and its
+ * repetition, write the same key, and only one of them succeeds.
+ */
+async function addPerformance(
+  options: MakingOptions,
+  by: Actor,
+  step: Input<'events', 'addPerformance'>,
+): Promise<Event> {
+  const { connection, clock } = options
+  const startMs = Date.parse(step.details.start)
+  const stamp = new Date(startMs).toISOString().replace(/\D/g, '').slice(0, 12)
+  for (let tries = 1; ; tries++) {
+    const state = await caughtUp(options)
+    const performances = performancesOf(state, step.productionId, clock.now())
+    const existing = performances.find(({ event }) => Date.parse(event.start) === startMs)
+    if (existing) return existing.event
+    // A performance that was cancelled, or moved to another date, still has the id.
+    const taken = [...state.houses].flatMap(([eventId, { event }]) => (event ? eventId : []))
+    const eventId = freeId(`${step.productionId}-${stamp}`, taken)
+    try {
+      return await createEvent(options, by, { ...step, eventId })
+    } catch (error) {
+      const isLost = error instanceof Refusal && (await connection.get(keyspace.event.key(eventId)))
+      if (!isLost || tries === editTries) throw error
+    }
+  }
+}

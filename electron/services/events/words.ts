@@ -1,0 +1,50 @@
+import type { Event, TicketType } from '#shared/domain/event'
+import { detailsOf, type EventDetails, eventFields, withDetails } from '#shared/domain/event-details'
+import type { Actor } from '../book'
+import type { Change, EditOptions } from '../edit-record'
+import { editEvent, editType } from './edits'
+
+/** The change that gives an event these details, with a record of each field that differs. */
+export function detailsChange(event: Event, next: EventDetails): Change<Event> {
+  const now = detailsOf(event)
+  const changed = eventFields.filter(field => next[field] !== now[field])
+  if (changed.length === 0) return { value: event }
+  return {
+    value: withDetails(event, next),
+    action: 'event-edited',
+    detail: Object.fromEntries(changed.map(field => [field, { from: now[field], to: next[field] }])),
+  }
+}
+
+/** Texts to set. Those that are undefined stay as they are. */
+type Words<Field extends string> = { [Name in Field]?: string | undefined }
+
+/** Sets texts of an event, whatever they were. */
+export const setEventWords = (
+  options: EditOptions,
+  by: Actor,
+  eventId: string,
+  words: Words<'name' | 'presenter' | 'type' | 'location' | 'description'>,
+) =>
+  editEvent(options, by, eventId, event => {
+    const given = Object.entries(words).filter(([, text]) => text !== undefined)
+    return detailsChange(event, { ...detailsOf(event), ...Object.fromEntries(given) })
+  })
+
+/** Sets the name or the note of a ticket type, whatever they were. */
+export const setTypeWords = (
+  options: EditOptions,
+  by: Actor,
+  of: Pick<TicketType, 'eventId' | 'type'>,
+  words: Words<'name' | 'note'>,
+) =>
+  editType(options, by, of, value => {
+    const from = { name: value.name, note: value.note ?? '' }
+    const { name = from.name, note = from.note } = words
+    if (name === from.name && note === from.note) return { value }
+    return {
+      value: { ...value, name, note: note || undefined },
+      action: 'ticket-type-edited',
+      detail: { from, to: { name, note } },
+    }
+  })

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest'
+import type { EventChoices, PlanChoice } from '#shared/contract/make-events'
+import { firstDraft, onPlan, onPublished } from './on-plan'
+
+const zone = (name: string) => ({ zoneId: name.toLowerCase(), name, seats: 10 })
+const pit = { areaId: 'pit', name: 'Pit', capacity: 80 }
+const first: PlanChoice = {
+  hallId: 'main',
+  layoutId: 'usual',
+  version: 1,
+  hallName: 'Main stage',
+  layoutName: 'Usual',
+  isPublished: true,
+  heldBack: 0,
+  sections: [],
+  standing: [pit],
+  zones: ['Front', 'Back', 'Side'].map(zone),
+}
+const studio: PlanChoice = { ...first, hallId: 'studio', hallName: 'Studio', zones: [] }
+const choicesWith = (...plans: PlanChoice[]): EventChoices => ({
+  currency: 'EUR',
+  types: [],
+  locations: [],
+  ticketTypes: [],
+  sections: [],
+  schedule: [],
+  hasAllPrices: false,
+  priceTypes: [{ priceType: 'adult', name: 'Adult' }],
+  plans,
+})
+
+describe('the form of an event in a hall', () => {
+  it('begins in the only hall, with its location and a ticket for each zone and standing area', () => {
+    expect(firstDraft(choicesWith(first))).toMatchObject({
+      details: { location: 'Main stage' },
+      areas: [{ name: 'Pit', capacity: '80' }],
+      tickets: ['Front', 'Back', 'Side', 'Pit'].map(name => ({ name })),
+    })
+    expect(firstDraft(choicesWith(first, studio)).plan).toBeUndefined()
+    expect(firstDraft(choicesWith(first, studio), studio).details.location).toBe('Studio')
+  })
+
+  it('follows a newer version, and keeps its prices and the zones that it leaves unsold', () => {
+    const draft = firstDraft(choicesWith(first))
+    const tickets = draft.tickets.flatMap(one =>
+      one.name === 'Side' ? [] : { ...one, prices: { adult: '20' } },
+    )
+    const second = {
+      ...first,
+      version: 2,
+      standing: [{ ...pit, capacity: 60 }],
+      zones: ['Front', 'Side', 'Box'].map(zone),
+    }
+    const moved = onPublished({ ...draft, tickets }, choicesWith({ ...first, isPublished: false }, second))
+    expect(moved).toMatchObject({ plan: { version: 2 }, areas: [{ capacity: '60' }] })
+    expect(moved.tickets.map(({ name, prices }) => [name, prices.adult])).toEqual([
+      ['Front', '20'],
+      ['Pit', '20'],
+      ['Box', undefined],
+    ])
+  })
+
+  it('takes nothing of the hall along when the hall is taken away', () => {
+    const choices = choicesWith(first)
+    const draft = onPlan(firstDraft(choices), undefined, choices)
+    expect([draft.plan, draft.details.location, draft.tickets.length]).toEqual([undefined, '', 1])
+  })
+})

@@ -1,0 +1,41 @@
+import type { ManagedEvent, Scheduled } from '#shared/contract/make-events'
+
+/** A row of the events list: an event, a production with the sums of its `performances`, or one of those. */
+export type EventRow = ManagedEvent & {
+  production?: { productionId: string; performances: ManagedEvent[]; isOpen: boolean }
+  isPerformance?: boolean
+}
+
+/** Puts the performances of each production into one row, where its next one is. Those of an `open` one follow it. */
+export function grouped(
+  events: readonly ManagedEvent[],
+  schedule: readonly Scheduled[],
+  open: readonly string[],
+): EventRow[] {
+  const productions = new Map(schedule.map(({ eventId, productionId }) => [eventId, productionId]))
+  const groups = groupedBy(events, event => productions.get(event.eventId) ?? event)
+  return [...groups].flatMap(([productionId, performances]): EventRow[] => {
+    const [next, second] = performances
+    if (typeof productionId !== 'string' || !next || !second) return performances
+    const sum = (of: 'sold' | 'capacity') => performances.reduce((total, one) => total + one[of], 0)
+    const status = performances.some(one => one.status === 'on-sale') ? 'on-sale' : next.status
+    const isOpen = open.includes(productionId)
+    return [
+      {
+        ...next,
+        status,
+        sold: sum('sold'),
+        capacity: sum('capacity'),
+        production: { productionId, performances, isOpen },
+      },
+      ...(isOpen ? performances.map(one => ({ ...one, isPerformance: true })) : []),
+    ]
+  })
+}
+
+/** The items by their key, in the order in which the keys first come. */
+export function groupedBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>()
+  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item])
+  return groups
+}

@@ -1,0 +1,47 @@
+import type { Scheduled } from '#shared/contract/make-events'
+import type { Event } from '#shared/domain/event'
+import { isSameName } from '#shared/domain/house-lists'
+import { instantAt } from '#shared/domain/local-time'
+import { type Booking, isSameHall } from '#shared/domain/schedule'
+import type { EventDraft } from '../draft'
+
+/** A booking with the name of its event, and its start on the venue's clock where it comes from a draft. */
+export type Named = Booking & { name: string; local?: string }
+
+/** When and where a draft takes place; nothing while it has no start. */
+export function bookingOf({ details, plan }: EventDraft, timeZone: string): Named[] {
+  const [start, end] = [details.start, details.end].map(local => {
+    const at = instantAt(local, timeZone)
+    return at === undefined ? undefined : new Date(at).toISOString()
+  })
+  const { name, location } = details
+  return start ? [{ name, location, hallId: plan?.hallId, start, end, local: details.start }] : []
+}
+
+/** The production that new dates join. It has no id yet if none of its events was made by a pattern. */
+export interface Kin {
+  productionId: string | undefined
+  performances: Scheduled[]
+  /** Its events that do not name it yet. */
+  loners: string[]
+}
+
+/**
+ * The events that a draft is a further performance of: its original's production, else those of its name in its hall.
+ * So a pattern that is typed again after a crash continues the production that it began.
+ */
+export function kinOf({ details, plan }: EventDraft, schedule: readonly Scheduled[], original?: Event): Kin {
+  const where = { location: details.location, hallId: plan?.hallId }
+  const alike = schedule.filter(one => isSameName(one.name, details.name) && isSameHall(one, where))
+  const source = original && isSameName(original.name, details.name) ? [original] : []
+  const related = [...source, ...alike]
+  const productionId = related.find(one => one.productionId)?.productionId
+  const loners = [...new Set(related.flatMap(one => (one.productionId ? [] : one.eventId)))]
+  const performances = schedule.filter(one =>
+    one.productionId ? one.productionId === productionId : loners.includes(one.eventId),
+  )
+  return { productionId, performances, loners }
+}
+
+export const hasStart = ({ performances }: Kin, { start }: Booking): boolean =>
+  performances.some(one => Date.parse(one.start) === Date.parse(start))

@@ -1,0 +1,64 @@
+import type { Scheduled } from '#shared/contract/make-events'
+import { type PriceChange, productionWords } from '#shared/contract/productions'
+import type { Event } from '#shared/domain/event'
+import type { EventDraft } from '../draft'
+import { ticketFrom } from '../reading'
+import { parted } from '../steps'
+
+/** Which other performances get the changes of a form. */
+export interface Reach {
+  /** All of them get its texts. */
+  words: boolean
+  prices: 'none' | 'later' | 'all' | 'chosen'
+  chosen: string[]
+}
+
+export const usualReach: Reach = { words: true, prices: 'none', chosen: [] }
+
+/** The performances of an event's production that have not begun, the next first. */
+export const stillToCome = (event: Event, schedule: readonly Scheduled[], nowMs: number): Scheduled[] =>
+  schedule.filter(
+    one => one.productionId && one.productionId === event.productionId && Date.parse(one.start) > nowMs,
+  )
+
+/** The ids of those of `others` that get the new prices of `event`. */
+export function pricedBy({ prices, chosen }: Reach, event: Event, others: readonly Scheduled[]): string[] {
+  const isReached = ({ eventId, start }: Scheduled) =>
+    prices === 'all' ||
+    (prices === 'later' && Date.parse(start) > Date.parse(event.start)) ||
+    (prices === 'chosen' && chosen.includes(eventId))
+  return others.filter(isReached).map(({ eventId }) => eventId)
+}
+
+/** The changes of a form that other performances can get too. */
+export function sharedChanges(seen: EventDraft, wanted: EventDraft) {
+  const [, kept] = parted(seen.tickets, wanted.tickets, ({ type }) => type)
+  const words = changedTexts(productionWords.keyof().options, seen.details, wanted.details)
+  const tickets = kept.flatMap(([before, after]) => {
+    const texts = changedTexts(['name', 'note'], before, after)
+    return Object.keys(texts).length > 0 ? [{ type: after.type, ...texts }] : []
+  })
+  const prices = kept.flatMap(([before, after]): PriceChange[] => {
+    const { type } = after
+    const [was, is] = [ticketFrom(before, seen).prices, ticketFrom(after, wanted).prices]
+    const [gone, both, added] = parted(was, is, ({ priceType }) => priceType)
+    const changed = both.flatMap(([old, price]) => (old.priceMinor === price.priceMinor ? [] : price))
+    // A ticket type's last price cannot be removed, so removals come last.
+    return [
+      ...[...added, ...changed].map(price => ({ type, priceType: price.priceType, price })),
+      ...gone.map(({ priceType }) => ({ type, priceType })),
+    ]
+  })
+  return { words, tickets, prices, hasTexts: Object.keys(words).length + tickets.length > 0 }
+}
+
+function changedTexts<Field extends string>(
+  fields: readonly Field[],
+  seen: Record<Field, string>,
+  wanted: Record<Field, string>,
+): Partial<Record<Field, string>> {
+  const changed: Partial<Record<Field, string>> = {}
+  for (const field of fields)
+    if (seen[field].trim() !== wanted[field].trim()) changed[field] = wanted[field].trim()
+  return changed
+}

@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest'
+import type { Scheduled } from '#shared/contract/make-events'
+import { readPattern } from '#shared/domain/read-pattern'
+import { overlapsOf } from '#shared/domain/schedule'
+import type { EventDraft } from '../draft'
+import { byField } from '../field-kinds'
+import { detailsFrom } from '../reading'
+import { bookingOf, kinOf } from './placing'
+import { datesIn, type Series, startingAt } from './series'
+import { writePattern } from './write-pattern'
+
+const timeZone = 'Europe/Berlin'
+const nowMs = Date.parse('2026-12-01T19:00:00Z')
+const usual = 'Tuesday to Friday 19:30, Saturday 14:30 and 19:30, Sunday 15:00, not on the 24th'
+const of = (part: Partial<Series>) =>
+  datesIn({ pattern: usual, first: '2026-12-08', until: '40', dropped: [], ...part }, nowMs, timeZone)
+
+const hamlet = (details: Partial<EventDraft['details']>): EventDraft => ({
+  details: {
+    ...byField(() => ''),
+    name: 'Hamlet',
+    type: 'Play',
+    location: 'Main stage',
+    currency: 'EUR',
+    ...details,
+  },
+  areas: [],
+  columns: [],
+  tickets: [],
+})
+
+describe('a series of dates', () => {
+  it('ends after its number of dates, or with its last day', () => {
+    const { dates } = of({})
+    expect([dates.length, dates[0], dates.at(-1)]).toEqual([40, '2026-12-08T19:30', '2027-01-16T19:30'])
+    expect(of({ until: '2027-01-16' }).dates).toEqual(dates)
+  })
+
+  it('has no time that has passed, and none that the clocks skip', () => {
+    expect(of({ first: '2026-11-01', until: '1' }).dates).toEqual(['2026-12-02T19:30'])
+    const nights = of({ pattern: 'Sun 2:30', first: '2027-03-21', until: '2' })
+    expect(nights.dates).toEqual(['2027-03-21T02:30', '2027-04-04T02:30'])
+  })
+
+  it.each<[Partial<Series>, string]>([
+    [{ pattern: ' ' }, 'pattern'],
+    [{ pattern: 'Sat' }, 'pattern'],
+    [{ pattern: 'Mon 19:30', until: '2026-12-09' }, 'pattern'],
+    [{ first: 'soon' }, 'first'],
+    [{ until: '' }, 'until'],
+    [{ until: '0' }, 'until'],
+    [{ until: '2026-12-07' }, 'until'],
+    [{ until: '401' }, 'until'],
+  ])('has no dates with %j, and says so at the field %s', (part, field) => {
+    expect(of(part)).toEqual({ dates: [], problems: { [field]: expect.any(String) } })
+  })
+
+  it('keeps start, doors and sales at their time of day across a change of clocks', () => {
+    const first = hamlet({
+      start: '2027-03-20T19:30',
+      doors: '2027-03-20T19:00',
+      salesFrom: '2027-03-06T10:00',
+    })
+    expect(detailsFrom(startingAt(first, '2027-04-03T19:30'), timeZone)).toMatchObject({
+      start: '2027-04-03T17:30:00.000Z',
+      doors: '2027-04-03T17:00:00.000Z',
+      salesFrom: '2027-03-20T09:00:00.000Z',
+      salesUntil: null,
+    })
+  })
+
+  it.each([
+    usual,
+    'Sun to Tue 20, 31 Dec 2026 17:00 and 21:00, not 24 to 26 Dec, not on the 1st 20:00, not the 12th',
+  ])('is written so that it reads the same again: %s', typed => {
+    const pattern = readPattern(typed)
+    expect('problem' in pattern ? undefined : readPattern(writePattern(pattern))).toEqual(pattern)
+  })
+})
+
+describe('a new date', () => {
+  const at = (start: string, more = {}) =>
+    bookingOf(hamlet({ start: `2027-01-09T${start}`, ...more }), timeZone)
+
+  it('overlaps with one in its hall that starts less than three hours away, or that has not ended', () => {
+    const count = (...given: Parameters<typeof overlapsOf>) => overlapsOf(...given).length
+    expect(['16:30', '16:31', '22:29', '22:30'].map(time => count(at(time), at('19:30')))).toEqual([
+      0, 1, 1, 0,
+    ])
+    expect(count(at('19:30'), at('10:00', { end: '2027-01-09T20:00' }))).toBe(1)
+    expect(count(at('19:30'), at('18:00', { end: '2027-01-09T19:00' }))).toBe(0)
+    expect(count(at('19:30'), at('19:30', { location: 'Studio' }))).toBe(0)
+    expect(count([...at('19:30'), ...at('20:00')], [])).toBe(1)
+  })
+
+  it('joins the production of its name in its hall', () => {
+    const one = (eventId: string, more: Partial<Scheduled>): Scheduled => ({
+      eventId,
+      name: 'Hamlet',
+      location: 'Main stage',
+      start: '2027-01-09T18:30:00Z',
+      status: 'on-sale',
+      ...more,
+    })
+    const schedule = [
+      one('on-tour', { location: 'Studio', productionId: 'tour' }),
+      one('other', { name: 'Macbeth', productionId: 'macbeth' }),
+      one('begun', { productionId: 'hamlet' }),
+      one('preview', {}),
+    ]
+    expect(kinOf(hamlet({ name: 'hamlet ' }), schedule)).toMatchObject({
+      productionId: 'hamlet',
+      loners: ['preview'],
+      performances: [{ eventId: 'begun' }, { eventId: 'preview' }],
+    })
+  })
+})

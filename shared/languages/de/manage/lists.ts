@@ -1,0 +1,29 @@
+import type { Catalogue } from '../..'
+import { counted } from '../format'
+
+export const listsText: Catalogue['listsText'] = {
+  title: 'Listen',
+  intro: 'Die Auswahl für Veranstaltungen. Ein neuer Name gilt für alle, die nicht vorbei sind.',
+  names: {
+    priceTypes: 'Preisarten',
+    ticketTypes: 'Ticketarten',
+    eventTypes: 'Veranstaltungsarten',
+    locations: 'Orte',
+  },
+  about: {
+    priceTypes:
+      'Die ersten acht haben in jeder Veranstaltung die Tasten F1 bis F8. Die übrigen wählt die Kasse aus einer Liste.',
+    ticketTypes: 'Namen für das, was eine Veranstaltung verkauft, etwa Parkett oder Stehplatz.',
+    eventTypes: 'Etwa Konzert oder Theater. Kasse und Berichte finden Veranstaltungen nach ihrer Art.',
+    locations: 'Wo Veranstaltungen stattfinden. Eine Veranstaltung in einem Ihrer Säle erhält dessen Namen.',
+  },
+  empty: 'Diese Liste ist leer.',
+  name: 'Name',
+  save: 'Speichern',
+  used: events => `in ${counted(events, 'Veranstaltung', 'Veranstaltungen')}`,
+  edit: name => `${name} ändern`,
+  up: name => `${name} nach oben`,
+  down: name => `${name} nach unten`,
+  remove: name => `${name} entfernen`,
+  kept: name => `${name} lässt sich nicht entfernen, solange Veranstaltungen es nutzen`,
+}

@@ -1,0 +1,89 @@
+import type { Catalogue } from '../..'
+import { count, counted, isOne } from '../format'
+
+const performances = (n: number) => counted(n, 'Vorstellung', 'Vorstellungen')
+
+export const productionText: Catalogue['productionText'] = {
+  several: 'Mehrere Termine, nach einem Muster',
+  firstStart: 'Der erste der Termine unten',
+  firstDoors: 'Für den ersten Termin; die anderen halten den Abstand',
+  addDates: 'Termine hinzufügen',
+  addTitle: name => `Weitere Termine für ${name}`,
+  performances,
+  until: (n, last) => `${performances(n)} bis ${last}`,
+  dates: {
+    title: 'Termine',
+    count: n => counted(n, 'neue Vorstellung', 'neue Vorstellungen'),
+    pattern: 'Tage und Uhrzeiten',
+    example: 'Etwa: Dienstag bis Freitag 19:30, Samstag 14:30 und 19:30, Sonntag 15:00, nicht am 24.',
+    first: 'Erster Tag',
+    until: 'Letzter Tag oder Zahl der Termine',
+    untilHint: 'Etwa 28.2. oder 40',
+    further: 'Tage einer weiteren Uhrzeit',
+    time: 'Uhrzeit',
+    grid: 'Die Termine',
+    gridHint: 'Klicken Sie auf einen Termin, um ihn auszulassen, oder nutzen Sie Pfeiltasten und Leertaste.',
+    exists: 'Die Produktion hat diesen Termin schon.',
+    overlaps: name => `Überschneidet sich mit ${name}`,
+    overlapping: n =>
+      `${counted(n, 'Termin überschneidet', 'Termine überschneiden')} sich mit einer anderen Vorstellung in diesem Saal.`,
+    joins: n =>
+      `Die Produktion hat schon ${performances(n)}. Die neuen Termine kommen dazu; keiner wird doppelt angelegt.`,
+  },
+  words: {
+    to: 'bis',
+    and: 'und',
+    not: 'nicht am',
+    day: ({ day, month, year }) => `${day}.${month ? `${month}.` : ''}${year ?? ''}`,
+  },
+  problems: {
+    noPattern: 'Geben Sie Tage und Uhrzeiten ein, oder klicken Sie unten auf die Wochentage.',
+    unknown: word =>
+      `„${word}“ ist hier unverständlich. Schreiben Sie Tage, dann Uhrzeiten: Di bis Fr 19:30.`,
+    'no-time': days => `Schreiben Sie eine Uhrzeit hinter „${days}“.`,
+    until: 'Ein Tag, der nicht vor dem ersten liegt, oder eine Zahl.',
+    tooMany: most => `Höchstens ${count(most)} Termine auf einmal. Weitere können Sie später hinzufügen.`,
+    noDates: 'Das ergibt zwischen erstem und letztem Tag keinen kommenden Termin.',
+    noneNew: 'Es ist kein neuer Termin gewählt.',
+  },
+  bar: {
+    making: (made, all) => `${count(made)} von ${performances(all)} angelegt…`,
+    stopped: (made, all) =>
+      `${count(made)} von ${performances(all)} angelegt. Ein neuer Versuch legt den Rest an.`,
+    saving: 'Wird gespeichert…',
+    skipped: n =>
+      `Gespeichert, aber ${counted(n, 'Vorstellung behält', 'Vorstellungen behalten')} die alten Preise: andere Tickets, andere Währung oder vorbei.`,
+  },
+  overlap: {
+    title: n =>
+      isOne(n) ? 'Der Saal ist zu dieser Zeit belegt' : `Der Saal ist an ${count(n)} dieser Termine belegt`,
+    line: (own, name, where, when) => `${own}: ${name} ist ab ${when} in ${where}`,
+    rule: hours => `Eine Veranstaltung ohne Ende belegt ihren Saal für ${count(hours)} Stunden.`,
+    back: 'Zurück',
+    drop: n => (isOne(n) ? 'Diesen Termin auslassen' : 'Diese Termine auslassen'),
+    create: 'Trotzdem anlegen',
+    save: 'Trotzdem speichern',
+  },
+  reach: {
+    words: n =>
+      `Den neuen Text auch für ${counted(n, 'weitere kommende Vorstellung', 'weitere kommende Vorstellungen')} übernehmen`,
+    prices: 'Neue Preise für',
+    scopes: {
+      none: 'Diese Vorstellung',
+      later: 'Diese und spätere',
+      all: 'Alle kommenden',
+      chosen: 'Ausgewählte…',
+    },
+    priced: n => `${performances(n)}. Was verkauft oder reserviert ist, behält seinen Preis.`,
+  },
+  card: {
+    title: 'Produktion',
+    coming: n => counted(n, 'kommende Vorstellung', 'kommende Vorstellungen'),
+    open: n => `${counted(n, 'Entwurf', 'Entwürfe')} in den Verkauf`,
+    remove: 'Vorstellungen entfernen…',
+    removeWhat:
+      'Das entfernt jede kommende Vorstellung, in der kein Platz verkauft, reserviert oder gehalten ist.',
+    confirm: 'Entfernen',
+    keep: 'Behalten',
+  },
+}

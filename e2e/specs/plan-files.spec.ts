@@ -2,7 +2,10 @@ import { text } from 'node:stream/consumers'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('a manager pastes a hall, answers its question, exports it, and imports that again', async ({ till }) => {
+test('a manager pastes a hall, answers its question, exports it, and imports that again', async ({
+  till,
+}) => {
+  test.skip(test.info().project.metadata.host !== 'browser', 'the desktop asks where to save a file')
   const page = await till.openWindow()
   const hall = `Barn ${test.info().retry}`
   const choose = async (name: string, content: string) => {

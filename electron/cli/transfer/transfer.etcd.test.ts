@@ -57,7 +57,7 @@ it('tries a file without a cluster, and writes nothing', async () => {
           id: 'twice',
           text: '1 seat is in the file twice.',
           count: 1,
-          examples: ['Circle A-4'],
+          examples: ['Circle, row A, seat 4'],
           answer: 'once',
           answers: ['once', 'keep'],
         },

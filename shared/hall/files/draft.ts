@@ -59,12 +59,9 @@ export function groupsOf<T>(things: Iterable<T>, keyOf: (thing: T) => unknown): 
   return [...groups.values()]
 }
 
-type InRow = Pick<DraftSeat, 'section' | 'row'>
+export type InRow = Pick<DraftSeat, 'section' | 'row'>
 
 export const sectionsOf = <T extends InRow>(seats: readonly T[]) =>
   groupsOf(seats, seat => seat.section.toLowerCase())
 export const rowsOf = <T extends InRow>(seats: readonly T[]) =>
   groupsOf(seats, seat => `${seat.section}\n${seat.row}`.toLowerCase())
-
-export const rowName = ({ section, row }: InRow): string => `${section} ${row}`
-export const seatName = (seat: DraftSeat): string => `${rowName(seat)}-${seat.label}`

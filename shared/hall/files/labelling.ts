@@ -1,6 +1,6 @@
 import { distance } from '../../domain/seating-blocks'
 import { type Numbering, rowLabels, seatLabels } from '../numbering'
-import { type DraftSeat, rowName } from './draft'
+import type { DraftSeat } from './draft'
 import { pairsOf } from './geometry'
 import type { AnswerTo, Reading } from './reading'
 import { colourIn } from './words'
@@ -29,7 +29,7 @@ const numberings: Record<AnswerTo<'numbering'>, Numbering> = {
 
 /** Labels the seats of each row, which are given from left to right, `pitch` apart. */
 export function numberSeats(rows: readonly Row[], pitch: number, reading: Reading): void {
-  const names = rows.flatMap(([seat]) => (seat ? rowName(seat) : []))
+  const names = rows.flatMap(([seat]) => (seat ? reading.rowName(seat) : []))
   const numbering = numberings[reading.ask('numbering', names)]
   for (const row of rows) {
     const aisles = pairsOf(row).flatMap(([a, b], n) => (distance(a, b) > 1.5 * pitch ? n + 1 : []))

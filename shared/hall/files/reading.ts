@@ -1,3 +1,5 @@
+import type { DraftSeat, InRow } from './draft'
+
 /** Each question that a file can leave open, with its answers. The first is the usual default. */
 export const answersTo = {
   sheets: ['all', 'first'],
@@ -72,6 +74,9 @@ export interface Names {
   /** Followed by a number, for the zone of each colour. */
   category: string
   stage: string
+  /** How a question names a row or a seat. */
+  rowAt(section: string, row: string): string
+  seatAt(section: string, row: string, seat: string): string
 }
 
 const examplesAtMost = 3
@@ -102,6 +107,9 @@ export class Reading {
     }
     return answer
   }
+
+  readonly rowName = ({ section, row }: InRow): string => this.names.rowAt(section, row)
+  readonly seatName = ({ section, row, label }: DraftSeat): string => this.names.seatAt(section, row, label)
 
   reject(reason: RejectionReason, value: string, line?: number): void {
     this.rejected.push({ reason, value: shortened(value), line })

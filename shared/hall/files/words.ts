@@ -1,5 +1,6 @@
 import { folded } from '../../domain/folded'
 import type { PlanSeat } from '../plan'
+import { groupsOf } from './draft'
 
 /* The English and German words by which the readers recognise things. They are matched against `folded` text. */
 
@@ -55,3 +56,7 @@ export function inNaturalOrder<T>(things: readonly T[], labelOf: (thing: T) => s
     .sort((a, b) => a.rank - b.rank || collator.compare(a.label, b.label))
     .map(({ thing }) => thing)
 }
+
+/** Keeps the order of the file, except that `Rank 2` comes before `Rank 3`. */
+export const inCountingOrder = <T>(things: readonly T[], nameOf: (thing: T) => string): T[] =>
+  groupsOf(things, thing => nameOf(thing).replace(/\d+/g, '')).flatMap(same => inNaturalOrder(same, nameOf))

@@ -1,5 +1,5 @@
 import { rowLabels } from '../../numbering'
-import { checkSeatCount, rowName, rowsOf } from '../draft'
+import { checkSeatCount, rowsOf } from '../draft'
 import type { Reading, RejectionReason } from '../reading'
 import { rowNamedBy } from '../words'
 import type { Entry } from './entries'
@@ -71,7 +71,8 @@ const isEveryOther = (seats: Seats) => couldSkip(seats) && seats.quantity === (s
 
 /** Gives each block its labels. `1` to `19` can be nineteen seats, or the ten odd ones. */
 export function withLabels(blocks: readonly Block[], reading: Reading): (Block & { labels: string[] })[] {
-  const names = (some: readonly Block[]) => some.map(one => `${rowName(one)}: ${one.first}–${one.last}`)
+  const names = (some: readonly Block[]) =>
+    some.map(one => `${reading.rowName(one)}: ${one.first}–${one.last}`)
   const uncounted = blocks.filter(block => !block.labels && block.quantity === undefined)
   const unsure = uncounted.filter(couldSkip)
   const interleave = rowsOf(unsure).some(([a, b]) => b && (a.first + b.first) % 2 === 1 && overlap(a, b))

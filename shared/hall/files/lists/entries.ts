@@ -86,7 +86,7 @@ function withBlanksFilled(entries: Entry[], usualSection: string, reading: Readi
     if (row || (!entry.section && above && section !== usualSection)) guessed.add(one)
     filled.push(one)
   }
-  const names = [...guessed].map(({ section, row = '' }) => `${section} ${row}`)
+  const names = [...guessed].map(({ section, row }) => (row ? reading.rowName({ section, row }) : section))
   if (reading.ask('blanks', names) === 'above') return filled
   for (const { line, seat, first } of guessed) reading.reject('left-out', seat ?? first ?? '', line)
   return filled.filter(entry => !guessed.has(entry))

@@ -74,6 +74,7 @@ describe('a list with a line for each seat', () => {
     )
     expect(rowsIn(tried(file))).toEqual(['Rank 1 F 1: 1 2', 'Rank 2 F 1: 1 2'])
     expect(rowsIn(tried(file.replaceAll('2,F,1', '2,F,9')))).toEqual(['F 1: 1 2', 'F 9: 1 2'])
+    expect(askedIn(tried(file.replaceAll('2,F,1', '2,F,9')))).toContain('shared-name=together×1')
   })
 
   it('rejects each line that it cannot read, and keeps the others', () => {

@@ -1,10 +1,11 @@
-import { type Draft, type DraftSeat, emptyDraft, groupsOf, sectionsOf } from '../draft'
+import { type Draft, emptyDraft } from '../draft'
 import type { Reading } from '../reading'
 import type { Sheet } from '../sheets/sheet'
 import { numberIn } from '../words'
 import { blocksOf, withLabels } from './blocks'
 import { type Entry, entriesOf } from './entries'
 import { marksOf } from './marks'
+import { partSharedNames } from './shared-names'
 
 /** Reads lists with one line for each seat, each row or each block of a row. A list may mix the three. */
 export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
@@ -39,7 +40,7 @@ export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
       })
   }
   draft.standing = standingOf(entries.filter(isStanding), reading)
-  partSections(draft.seats, reading)
+  partSharedNames(draft.seats, reading)
   return draft
 }
 
@@ -62,27 +63,4 @@ function standingOf(entries: readonly Entry[], reading: Reading): Draft['standin
     return entries.map(entry => ({ name: entry.section, capacity: capacityOf(entry), points: [] }))
   for (const { section, line } of entries) reading.reject('left-out', section, line)
   return []
-}
-
-/** Houses use one name, such as `Left`, on several levels or in several categories, and count the rows anew in each. */
-function partSections(seats: readonly DraftSeat[], reading: Reading): void {
-  const shared = sectionsOf(seats).flatMap(section => {
-    const by = (['level', 'zone'] as const).find(field => repeatsAcross(section, field))
-    return by ? [{ section, by }] : []
-  })
-  const names = shared.map(({ section }) => section[0].section)
-  if (reading.ask('shared-name', names) === 'together') return
-  for (const { section, by } of shared)
-    for (const seat of section) if (seat[by]) seat.section = `${seat[by]} ${seat.section}`
-}
-
-/** One seat that is listed in two zones is a mistake; half of a zone's seats are another section. */
-function repeatsAcross(section: readonly DraftSeat[], field: 'level' | 'zone'): boolean {
-  const parts = groupsOf(section, seat => seat[field])
-  if (parts.length < 2) return false
-  if (field === 'level') return parts.every(([seat]) => seat.level)
-  const repeated = groupsOf(section, seat => `${seat.row}\n${seat.label}`).filter(same =>
-    same.some(seat => seat.zone !== same[0].zone),
-  )
-  return repeated.length >= Math.max(2, Math.min(...parts.map(part => part.length)) / 2)
 }

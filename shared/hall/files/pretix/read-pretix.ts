@@ -2,7 +2,7 @@ import { applyToPoints, compose, rotateDEG, translate } from 'transformation-mat
 import { id } from '../../../domain/ids'
 import type { Point } from '../../../domain/seating-blocks'
 import { fixture, seatKind } from '../../../domain/venue'
-import { checkSeatCount, type Draft, type DraftSeat, emptyDraft, seatName } from '../draft'
+import { checkSeatCount, type Draft, type DraftSeat, emptyDraft } from '../draft'
 import { ellipse, isInside, rectangle } from '../geometry'
 import type { Reading } from '../reading'
 import { colourIn, isStageWord } from '../words'
@@ -33,7 +33,7 @@ export function readPretix(file: PretixPlan, reading: Reading): Draft {
   const draft = emptyDraft(isOurs ? 'seats' : 'own')
   draft.seats = found.map(({ seat, offset }) => (isNested ? Object.assign(seat, sum(seat, offset)) : seat))
   const taken = found.flatMap(({ seat, isTaken }) => (isTaken ? seat : []))
-  if (reading.ask('taken', taken.map(seatName)) === 'held')
+  if (reading.ask('taken', taken.map(reading.seatName)) === 'held')
     for (const seat of taken) seat.marks = { ...seat.marks, heldFor: 'house' }
   for (const zone of zones)
     for (const area of zone.areas) addArea(draft, area, isNested ? zone.position : zero)
@@ -82,7 +82,7 @@ function seatsOf(row: PretixRow, zone: PretixZone & { name: string }, reading: R
       ...(kind && { marks: { kind: seatKind.exclude(['other']).parse(kind) } }),
     }
     if (seat.row && seat.label) return { seat, offset, isTaken: one.taken === true }
-    reading.reject(seat.row ? 'no-seat' : 'no-row', seat.guid ?? seatName(seat))
+    reading.reject(seat.row ? 'no-seat' : 'no-row', seat.guid ?? reading.seatName(seat))
     return []
   })
 }

@@ -3,6 +3,7 @@ import type { Point } from '../../../domain/seating-blocks'
 import { type Draft, type DraftSeat, groupsOf } from '../draft'
 import { boxOf, move, rectangle } from '../geometry'
 import type { Reading } from '../reading'
+import { inCountingOrder } from '../words'
 import { drawRows } from './draw-rows'
 
 /** A section or a standing area that is still to be placed. */
@@ -75,7 +76,10 @@ function tiersOf(pieces: readonly Piece[]): Piece[][] {
   const stemOf = ({ name }: Piece) =>
     sides.reduce((rest, side) => rest.replace(side, ''), folded(name)).trim()
   const byStem = groupsOf(pieces, stemOf)
-  const byZone = groupsOf(pieces, ({ seat }) => seat?.zone)
+  const byZone = inCountingOrder(
+    groupsOf(pieces, ({ seat }) => seat?.zone),
+    ([{ seat }]) => seat?.zone ?? '',
+  )
   if (pieces.some(({ seat }) => seat?.level)) return groupsOf(pieces, ({ seat }) => seat?.level)
   if (byStem.length <= 4) return byStem
   return byZone.length <= pieces.length / 4 ? byZone : [[...pieces]]

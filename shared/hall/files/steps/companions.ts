@@ -1,5 +1,5 @@
 import { distance } from '../../../domain/seating-blocks'
-import { type DraftSeat, seatName, sectionsOf } from '../draft'
+import { type DraftSeat, sectionsOf } from '../draft'
 import { Nearby } from '../geometry'
 import type { Reading } from '../reading'
 
@@ -10,7 +10,7 @@ const reach = 8
 export function pairCompanions(seats: readonly DraftSeat[], reading: Reading): Map<DraftSeat, DraftSeat> {
   const pairs = new Map(sectionsOf(seats).flatMap(pairsIn))
   const lone = seats.filter(seat => seat.marks?.kind === 'companion' && !pairs.has(seat))
-  if (reading.ask('lone-companion', lone.map(seatName)) === 'seat')
+  if (reading.ask('lone-companion', lone.map(reading.seatName)) === 'seat')
     for (const seat of lone) seat.marks = { ...seat.marks, kind: 'seat' }
   return pairs
 }

@@ -1,4 +1,4 @@
-import { type DraftSeat, groupsOf, rowName, rowsOf, sectionsOf } from '../draft'
+import { type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
 import { boxOf, move, pairsOf, rowPitch } from '../geometry'
 import type { AnswerTo, Reading } from '../reading'
 import { inNaturalOrder } from '../words'
@@ -14,7 +14,7 @@ const isOdd = (seat: DraftSeat) => numberOf(seat) % 2 === 1
 /** Gives the seats of a list straight rows. @returns the sections, each sorted and drawn with its front row at y = 0 */
 export function drawRows(seats: readonly DraftSeat[], reading: Reading): DraftSeat[][] {
   const listed = rowsOf(seats)
-  const names = listed.flatMap(row => (row.length > 1 ? rowName(row[0]) : []))
+  const names = listed.flatMap(row => (row.length > 1 ? reading.rowName(row[0]) : []))
   const areSidesApart = listed.filter(hasSidesApart).length > listed.length / 2
   const numbering = reading.ask('numbering', names, areSidesApart ? 'odd-left' : 'from-left')
   const sections = sectionsOf(seats).map(section =>
@@ -23,7 +23,7 @@ export function drawRows(seats: readonly DraftSeat[], reading: Reading): DraftSe
   const gapped = sections
     .flat()
     .filter(runs => runs.some(run => pairsOf(run).some(pair => missing(run, ...pair))))
-  const gappedNames = gapped.flatMap(runs => runs.flat().slice(0, 1).map(rowName))
+  const gappedNames = gapped.flatMap(runs => runs.flat().slice(0, 1).map(reading.rowName))
   const leavesGaps = reading.ask('gaps', gappedNames) === 'leave'
   return sections.map(rows => {
     for (const [n, runs] of rows.entries()) drawRow(runs, n * rowPitch, leavesGaps)

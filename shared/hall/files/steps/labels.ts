@@ -1,6 +1,6 @@
 import { distance } from '../../../domain/seating-blocks'
 import { labelLength } from '../../plan'
-import { type Draft, type DraftSeat, groupsOf, seatName } from '../draft'
+import { type Draft, type DraftSeat, groupsOf } from '../draft'
 import type { Reading } from '../reading'
 
 /** Rejects seats whose names would not fit on a ticket. Cutting them could make two seats one. */
@@ -21,7 +21,7 @@ export function rejectLongNames(draft: Draft, reading: Reading): void {
 
 export function leaveOut(draft: Draft, seats: readonly DraftSeat[], reading: Reading): void {
   const unwanted = new Set(seats)
-  for (const seat of seats) reading.reject('left-out', seatName(seat), seat.line)
+  for (const seat of seats) reading.reject('left-out', reading.seatName(seat), seat.line)
   draft.seats = draft.seats.filter(seat => !unwanted.has(seat))
 }
 
@@ -31,10 +31,10 @@ export function settleDoubles(draft: Draft, reading: Reading): void {
     `${seat.section}\n${seat.row}\n${seat.label}`.toLowerCase(),
   ).flatMap(([first, ...later]) => later.map((seat, n) => ({ seat, n, isSame: distance(first, seat) === 0 })))
   const twice = doubles.flatMap(({ seat, isSame }) => (isSame ? seat : []))
-  if (reading.ask('twice', twice.map(seatName)) === 'once') leaveOut(draft, twice, reading)
+  if (reading.ask('twice', twice.map(reading.seatName)) === 'once') leaveOut(draft, twice, reading)
   const others = doubles.filter(({ isSame }) => !isSame)
   const seats = others.map(({ seat }) => seat)
-  const answer = reading.ask('same-label', seats.map(seatName))
+  const answer = reading.ask('same-label', seats.map(reading.seatName))
   if (answer === 'once') leaveOut(draft, seats, reading)
   if (answer === 'letter')
     for (const { seat, n } of others)

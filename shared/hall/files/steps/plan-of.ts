@@ -1,7 +1,7 @@
 import type { Point } from '../../../domain/seating-blocks'
 import { newIdFor, newSeatIds } from '../../ids'
 import { type HallPlan, type PlanSeat, rounded, sectionSeatsAtMost } from '../../plan'
-import { type Draft, type DraftSeat, groupsOf, rowsOf, seatName, sectionsOf } from '../draft'
+import { type Draft, type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
 import { seatIdFor } from '../guids'
 import type { Reading } from '../reading'
 import { arrange, placeStanding } from './arrange'
@@ -97,7 +97,7 @@ function seatIdsOf(seats: readonly DraftSeat[], reading: Reading): Map<DraftSeat
   for (const same of groupsOf(seats, seat => seat.guid))
     for (const seat of same) {
       const kept = same.length === 1 && seat.guid ? seatIdFor(seat.guid) : undefined
-      if (seat.guid && !kept) renamed.push(seatName(seat))
+      if (seat.guid && !kept) renamed.push(reading.seatName(seat))
       ids.set(seat, kept ?? newSeatId())
     }
   reading.ask('new-ids', renamed)

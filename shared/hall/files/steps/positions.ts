@@ -1,6 +1,6 @@
 import { distance, type Point } from '../../../domain/seating-blocks'
 import { coordinate } from '../../../domain/venue'
-import { type Draft, type DraftSeat, groupsOf, rowsOf, seatName, sectionsOf } from '../draft'
+import { type Draft, type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
 import { type Box, boxOf, medianOf, move, Nearby, pairsOf } from '../geometry'
 import type { Reading } from '../reading'
 import { leaveOut } from './labels'
@@ -49,7 +49,7 @@ export function rejectFarAway(draft: Draft, reading: Reading): void {
     if (!isKept) reading.reject('far-away', name, line)
     return isKept
   }
-  draft.seats = draft.seats.filter(seat => fits(seat) || kept(false, seatName(seat), seat.line))
+  draft.seats = draft.seats.filter(seat => fits(seat) || kept(false, reading.seatName(seat), seat.line))
   draft.fixtures = draft.fixtures.filter(({ points, label }) => kept(points.every(fits), label))
   draft.standing = draft.standing.filter(({ points, name }) => kept(points.every(fits), name))
 }
@@ -91,7 +91,7 @@ export function partSeats(draft: Draft, reading: Reading): void {
   const staysOverlapping = reading.questions.some(
     ({ id, answer }) => id === 'sections-overlap' && answer === 'keep',
   )
-  const answer = reading.ask('same-spot', covering.map(seatName), staysOverlapping ? 'keep' : 'apart')
+  const answer = reading.ask('same-spot', covering.map(reading.seatName), staysOverlapping ? 'keep' : 'apart')
   if (answer === 'once') leaveOut(draft, covering, reading)
   if (answer !== 'apart' || covering.length === 0) return
   const moved = new Set(covering)

@@ -1,10 +1,10 @@
 import type { Zone } from '../../../domain/venue'
 import { newIdFor } from '../../ids'
 import { zonesAtMost } from '../../plan'
-import { type Draft, groupsOf, rowName, seatName } from '../draft'
+import { type Draft, groupsOf } from '../draft'
 import type { Reading } from '../reading'
 import { UnreadableFile } from '../unreadable'
-import { kindNamedBy } from '../words'
+import { inCountingOrder, kindNamedBy } from '../words'
 
 export const zoneKey = (name = ''): string => name.trim().toLowerCase()
 
@@ -16,11 +16,12 @@ export function settleZones({ seats, zones: declared }: Draft, reading: Reading)
   const unknownNames = unknown.map(seat => seat.zone ?? '')
   if (reading.ask('unknown-zone', unknownNames) === 'none') for (const seat of unknown) seat.zone = undefined
   readKinds(seats, reading)
-  const answer = reading.ask('no-zone', bare.map(bare.length > 3 ? rowName : seatName))
+  const answer = reading.ask('no-zone', bare.map(bare.length > 3 ? reading.rowName : reading.seatName))
   if (answer !== 'none')
     for (const seat of bare)
       seat.zone = answer === 'one-zone' ? reading.names.zone : seat.section.slice(0, 60)
-  const named = [...(declared ?? []), ...seats.map(({ zone = '' }) => ({ name: zone, colour: undefined }))]
+  const used = inCountingOrder([...new Set(seats.map(({ zone = '' }) => zone))], name => name)
+  const named = [...(declared ?? []), ...used.map(name => ({ name, colour: undefined }))]
   const zones = groupsOf(named, ({ name }) => zoneKey(name)).flatMap(([{ name, colour }]) =>
     zoneKey(name) && name.length <= 60
       ? { zoneId: newIdFor(name), name: name.trim(), ...(colour && { colour }) }

@@ -1,6 +1,6 @@
 import { distance, type Point } from '../../../domain/seating-blocks'
 import { type DraftSeat, groupsOf } from '../draft'
-import { Nearby } from '../geometry'
+import { Nearby, pairsOf } from '../geometry'
 import { type Shape, sizeOf } from './shapes'
 
 export interface Table {
@@ -24,7 +24,7 @@ export function tablesOf(larger: readonly Shape[], seats: readonly DraftSeat[], 
   })
 }
 
-/** Tables are counted from the front and from the left; their seats clockwise from the top. */
+/** Tables are counted from the front and from the left; their seats clockwise, from the top or from a gap. */
 export function numberTables(tables: readonly Table[], back: Point, size: number): DraftSeat[] {
   const depthOf = ({ table }: Table) => table.x * back.x + table.y * back.y
   const inOrder = tables.toSorted((a, b) =>
@@ -33,8 +33,10 @@ export function numberTables(tables: readonly Table[], back: Point, size: number
   return inOrder.flatMap(({ table, around }, n) => {
     const angleOf = ({ x, y }: Point) =>
       (Math.atan2(x - table.x, table.y - y) + 2 * Math.PI + 0.01) % (2 * Math.PI)
-    return around
-      .toSorted((a, b) => angleOf(a) - angleOf(b))
-      .map((seat, at) => Object.assign(seat, { row: `${n + 1}`, label: `${at + 1}` }))
+    const clockwise = around.toSorted((a, b) => angleOf(a) - angleOf(b))
+    const opening = pairsOf(clockwise).findIndex(([a, b]) => distance(a, b) > 3 * size) + 1
+    return [...clockwise.slice(opening), ...clockwise.slice(0, opening)].map((seat, at) =>
+      Object.assign(seat, { row: `${n + 1}`, label: `${at + 1}` }),
+    )
   })
 }

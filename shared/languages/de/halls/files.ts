@@ -1,5 +1,6 @@
 import type { Catalogue } from '../..'
 import { bytes, count, counted, isOne, seats } from '../format'
+import { planText } from './plan'
 
 type Text = Catalogue['planFilesText']
 
@@ -195,7 +196,14 @@ const unreadable: Text['unreadable'] = {
 }
 
 export const planFilesText: Text = {
-  names: { section: 'Saal', zone: 'Standard', category: 'Kategorie', stage: 'Bühne' },
+  names: {
+    section: 'Saal',
+    zone: 'Standard',
+    category: 'Kategorie',
+    stage: planText.stage,
+    rowAt: (section, row) => `${section}, Reihe ${row}`,
+    seatAt: planText.seatAt,
+  },
   questions,
   rejections,
   unreadable,
@@ -241,13 +249,13 @@ export const planFilesText: Text = {
   compared: (kept, added, gone) =>
     `Vom jetzigen Plan ${isOne(kept) ? 'bleibt' : 'bleiben'} ${seats(kept)}, ${count(gone)} ${isOne(gone) ? 'entfällt' : 'entfallen'}; ${count(added)} ${are(added)} neu.`,
   noQuestions: 'Die Datei lässt keine Fragen offen.',
-  examples: (examples, isAll) => examples.join(', ') + (isAll ? '' : ' …'),
+  examples: (examples, isAll) => examples.join(' · ') + (isAll ? '' : ' …'),
   rejected: n => `${count(n)} nicht übernommen`,
   inLine: (line, what) => (line ? `Zeile ${line}: ${what}` : what),
   more: n => `und ${count(n)} weitere`,
   take: 'Plan übernehmen',
   cancel: 'Abbrechen',
-  export: 'Exportieren',
+  export: 'Export',
   asCsv: { name: 'CSV', how: 'Alles; kommt unverändert zurück' },
   asPretix: { name: 'JSON für pretix', how: 'Ohne Türen, Ebenen, Sperren und ersetzende Rollstuhlplätze' },
 }

@@ -3,6 +3,7 @@ import type { AnswerTo, QuestionId, RejectionReason } from '../../../hall/files/
 import type { Unreadable } from '../../../hall/files/unreadable'
 import { bytes, count, counted, isOne, seats } from '../format'
 import type { Sentence } from '../refusals'
+import { planText } from './plan'
 
 /** `ask` takes the number of things that the question concerns. */
 type Questions = { [Id in QuestionId]: { ask(n: number): string; answers: Record<AnswerTo<Id>, string> } }
@@ -186,7 +187,14 @@ const unreadable: Record<Unreadable, (figure: number) => Sentence> = {
 /** Importing and exporting a hall's plan. */
 export const planFilesText = {
   /** For what a file leaves unnamed. */
-  names: { section: 'Hall', zone: 'Standard', category: 'Category', stage: 'Stage' },
+  names: {
+    section: 'Hall',
+    zone: 'Standard',
+    category: 'Category',
+    stage: planText.stage,
+    rowAt: (section: string, row: string) => `${section}, row ${row}`,
+    seatAt: planText.seatAt,
+  },
   questions,
   rejections,
   unreadable,
@@ -226,7 +234,7 @@ export const planFilesText = {
   compared: (kept: number, added: number, gone: number) =>
     `Of the present plan, ${seats(kept)} ${isOne(kept) ? 'stays' : 'stay'} and ${count(gone)} ${isOne(gone) ? 'goes' : 'go'}; ${count(added)} ${are(added)} new.`,
   noQuestions: 'The file leaves no questions open.',
-  examples: (examples: readonly string[], isAll: boolean) => examples.join(', ') + (isAll ? '' : '…'),
+  examples: (examples: readonly string[], isAll: boolean) => examples.join(' · ') + (isAll ? '' : '…'),
   rejected: (n: number) => `${count(n)} not taken`,
   inLine: (line: number | undefined, what: string) => (line ? `Line ${line}: ${what}` : what),
   more: (n: number) => `and ${count(n)} more`,

@@ -1,0 +1,38 @@
+import { type DraftSeat, groupsOf, sectionsOf } from '../draft'
+import { pairsOf } from '../geometry'
+import type { Reading } from '../reading'
+
+type Section = readonly DraftSeat[]
+
+/** Houses use one name, such as `Left`, on several levels or in several categories. These can be different sections. */
+export function partSharedNames(seats: Section, reading: Reading): void {
+  const shared = sectionsOf(seats).flatMap(section => {
+    const by = hasLevels(section) ? ('level' as const) : ('zone' as const)
+    const isSure = by === 'level' || countsAnew(section)
+    return isSure || skipsRows(section) ? { section, by, isSure } : []
+  })
+  const names = shared.map(({ section }) => section[0].section)
+  const usual = shared.some(({ isSure }) => isSure) ? 'apart' : 'together'
+  if (reading.ask('shared-name', names, usual) === 'together') return
+  for (const { section, by } of shared)
+    for (const seat of section) if (seat[by]) seat.section = `${seat[by]} ${seat.section}`
+}
+
+const hasLevels = (section: Section) =>
+  section.every(seat => seat.level) && section.some(seat => seat.level !== section[0]?.level)
+
+/** One seat that is listed in two zones is a mistake; half of a zone's seats are another section. */
+function countsAnew(section: Section): boolean {
+  const smallest = groupsOf(section, seat => seat.zone).reduce(
+    (least, part) => Math.min(least, part.length),
+    Infinity,
+  )
+  const repeated = groupsOf(section, seat => `${seat.row}\n${seat.label}`).filter(same =>
+    same.some(seat => seat.zone !== same[0].zone),
+  )
+  return repeated.length >= Math.max(2, smallest / 2)
+}
+
+/** The numbers of the rows jump where the zone changes, as from 19 to 31. */
+const skipsRows = (section: Section) =>
+  pairsOf(section).some(([a, b]) => a.zone !== b.zone && Number(b.row) - Number(a.row) > 2)

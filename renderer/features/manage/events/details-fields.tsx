@@ -63,7 +63,12 @@ export function DetailsFields(props: DetailsFieldsProps) {
     name: (
       <>
         <div className={hall ? undefined : 'col-span-2'}>
-          <TextField {...field('name')} autoComplete="off" dir="auto" />
+          <TextField
+            {...field('name')}
+            autoComplete="off"
+            dir="auto"
+            autoFocus={dates && details.name === ''}
+          />
         </div>
         {hall}
       </>

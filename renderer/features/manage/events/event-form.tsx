@@ -24,6 +24,8 @@ export interface EventFormProps {
   aside?: ReactNode
   /** A new event can have several dates. The form's times are then those of the first. */
   dates?: SeveralDates & { problems: Problems; card(problems: Problems): ReactNode }
+  /** Shown above the details. */
+  notice?: ReactNode
   /** Shown under the name of the hall's plan. */
   aboutPlan?: ReactNode
   /** The form's buttons, always visible below it. */
@@ -50,6 +52,17 @@ export function EventForm(props: EventFormProps) {
   }
   const { problems, submit } = useChecked(findProblems, onSend)
   const hasHalls = draft.plan !== undefined || choices.plans.some(plan => plan.isPublished)
+  // A plan gives the places, so the prices come first then.
+  const places = (
+    <AreaFields
+      {...{ choices, problems }}
+      areas={draft.areas}
+      plan={draft.plan}
+      aboutPlan={props.aboutPlan}
+      claimed={standing.claimed}
+      onAreas={areas => onDraft({ ...draft, areas })}
+    />
+  )
 
   return (
     <form onSubmit={submit} noValidate autoComplete="off" className="-m-4 mt-0 flex min-h-0 grow flex-col">
@@ -62,6 +75,7 @@ export function EventForm(props: EventFormProps) {
           }
         >
           <fieldset disabled={locked} className="grid min-w-0 grid-cols-1 gap-3">
+            {props.notice}
             <DetailsFields
               {...{ choices, problems }}
               details={draft.details}
@@ -73,15 +87,9 @@ export function EventForm(props: EventFormProps) {
               onDetails={details => onDraft({ ...draft, details })}
             />
             {dates?.card(problems)}
-            <AreaFields
-              {...{ choices, problems }}
-              areas={draft.areas}
-              plan={draft.plan}
-              aboutPlan={props.aboutPlan}
-              claimed={standing.claimed}
-              onAreas={areas => onDraft({ ...draft, areas })}
-            />
+            {!draft.plan && places}
             <TicketFields {...{ draft, choices, problems, made, onDraft }} />
+            {draft.plan && places}
             {!dates?.isSeveral && <PassDays {...{ draft, problems, onDraft }} />}
           </fieldset>
           {aside}

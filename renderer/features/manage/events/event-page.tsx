@@ -15,8 +15,9 @@ import { SaveBar } from '../save-bar'
 import { draftOf, saysTheSame } from './draft'
 import { EventForm } from './event-form'
 import { HoldersCard } from './holders-card'
-import { MoveLink } from './move-link'
+import { MoveLink, NewerPlanCallout } from './move-link'
 import { BackLink } from './new-event-page'
+import { planIn } from './on-plan'
 import { OverlapQuestion } from './production/overlap-question'
 import { ProductionCard } from './production/production-card'
 import { sharedChanges, stillToCome } from './production/reach'
@@ -36,11 +37,13 @@ export function EventPage({ eventId }: { eventId: string }) {
   const { choices, state, again } = useChoices(JSON.stringify(shown?.event.plan))
   const timeZone = useTimeZone()
   const when = shown && dayAndTime(shown.event.start, Date.now(), timeZone)
+  const plan = choices && planIn(choices, shown?.event.plan)
+  const where = plan ? text.plan.name(plan.hallName, plan.layoutName, plan.version) : shown?.event.location
   return (
     <Page
       title={shown?.event.name ?? text.title}
       // The name is not enough: the same play runs on many evenings.
-      intro={shown ? `${when} · ${shown.event.location}` : ''}
+      intro={shown ? `${when} · ${where}` : ''}
       before={<BackLink />}
     >
       <FailureCallout state={state} />
@@ -73,6 +76,7 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
         claimed: claimedOf(house),
         hasBuyers: hasBuyers(totalsOf(house)),
       }}
+      notice={!isCancelled && <NewerPlanCallout {...{ event, choices }} />}
       aboutPlan={!isCancelled && <MoveLink {...{ event, choices }} />}
       made={new Set(house.ticketTypes.map(({ type }) => type))}
       onDraft={wanted => edit({ seen: edited?.seen ?? now, wanted })}

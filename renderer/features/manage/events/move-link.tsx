@@ -7,21 +7,39 @@ import { planIn, publishedIn } from './on-plan'
 
 const text = eventsText.plan
 
-/** Leads to the page that moves a performance to another plan, and says when its layout has a newer version. */
-export function MoveLink({ event: { eventId, plan }, choices }: { event: Event; choices: EventChoices }) {
-  if (!plan) return null
-  const link = (words: string) => (
-    <Link href={`/manage/halls/move/event/${eventId}`} className="justify-self-start text-accent underline">
-      {words}
-    </Link>
-  )
+interface MoveProps {
+  event: Event
+  choices: EventChoices
+}
+
+const linkOf = ({ eventId }: Event, words: string) => (
+  <Link href={`/manage/halls/move/event/${eventId}`} className="justify-self-start text-accent underline">
+    {words}
+  </Link>
+)
+
+/** The published version of the event's layout, if the event is on an older one. */
+function newerPlan({ event: { plan }, choices }: MoveProps) {
   const published = publishedIn(choices, plan)
-  if (published && published.version > plan.version)
-    return (
-      <Callout tone="warn" title={text.newer(published.version)}>
-        {link(text.moveToNewer)}
+  return plan && published && published.version > plan.version ? published : undefined
+}
+
+/** Says when the layout of a performance has a newer version, and leads to the page that moves it there. */
+export function NewerPlanCallout(props: MoveProps) {
+  const newer = newerPlan(props)
+  return (
+    newer && (
+      <Callout tone="warn" title={text.newer(newer.version)}>
+        {linkOf(props.event, text.moveToNewer)}
       </Callout>
     )
-  const own = planIn(choices, plan)
-  return choices.plans.some(other => other.isPublished && other !== own) ? link(text.move) : null
+  )
+}
+
+/** Leads to the page that moves a performance, if the house has another plan and `NewerPlanCallout` shows none. */
+export function MoveLink(props: MoveProps) {
+  const { event, choices } = props
+  const own = planIn(choices, event.plan)
+  const hasOther = choices.plans.some(other => other.isPublished && other !== own)
+  return event.plan && hasOther && !newerPlan(props) && linkOf(event, text.move)
 }

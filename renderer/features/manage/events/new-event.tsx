@@ -90,17 +90,13 @@ export function NewEvent({ choices, first, original, isSeries, onFailed }: NewEv
         problems: dates.problems,
         card: problems => series && <DatesCard {...dates} {...{ series, problems, today, onSeries }} />,
       }}
+      notice={
+        isReplaced && <Callout tone="warn" title={text.plan.replaced(firstPlan.version, plan.version)} />
+      }
       aboutPlan={
-        <>
-          {isReplaced && <Callout tone="warn" title={text.plan.replaced(firstPlan.version, plan.version)} />}
-          {blocked > 0 && (
-            <CheckBox
-              label={text.plan.keepBlocks(blocked)}
-              checked={keepsBlocks}
-              onChecked={setKeepsBlocks}
-            />
-          )}
-        </>
+        blocked > 0 && (
+          <CheckBox label={text.plan.keepBlocks(blocked)} checked={keepsBlocks} onChecked={setKeepsBlocks} />
+        )
       }
       bar={
         <SaveBar

@@ -3,12 +3,12 @@ import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { EventChoices } from '#shared/contract/make-events'
 import { needsNewerTills, type PriceKind } from '#shared/domain/event'
-import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Select } from '../../../ui/select'
 import { eventsText } from '../../../ui/text'
 import { blankTicket, type EventDraft, type TicketDraft } from './draft'
+import { LevelCallout } from './level-callout'
 import { NewPriceKind } from './new-price-kind'
 import { unsoldIn, withTicketsFor } from './on-plan'
 import { focusPrice, PriceGrid } from './price-grid'
@@ -70,11 +70,7 @@ export function TicketFields(props: TicketFieldsProps) {
         {isNaming && <NewPriceKind known={[...columns, ...others]} onDone={addColumn} />}
         <PriceGrid {...props} />
         <p className="text-ink-faint text-meta">{text.intro}</p>
-        {mustRaise && (
-          <Callout tone="warn" title={eventsText.priceTypes.notRaised}>
-            {eventsText.priceTypes.notRaisedWhy}
-          </Callout>
-        )}
+        {mustRaise && <LevelCallout />}
         {unsold.length > 0 && <p className="text-warn">{text.unsold(unsold.map(({ name }) => name))}</p>}
         <div className="flex flex-wrap gap-2">
           {unsold.length > 0 && (

@@ -103,6 +103,7 @@ export const eventsText: Catalogue['eventsText'] = {
     cancel: 'Abbrechen',
     party: people => `für ${count(people)} zusammen`,
     fromCount: least => `je Ticket, ab ${count(least)}`,
+    raise: 'Jetzt anheben',
     notRaised: 'Ein Admin muss zuerst die Stufe des Hauses anheben',
     notRaisedWhy:
       'Ältere Kassen würden eine Summe für mehrere, einen Preis ab einer Zahl von Tickets oder einen neunten Preis falsch verkaufen. Sind alle Kassen aktualisiert, hebt ein Admin die Stufe unter Cluster → Kassen an. Lassen Sie diese Preise bis dahin leer: Sie können sie später ergänzen.',

@@ -102,6 +102,7 @@ export const eventsText = {
     cancel: 'Cancel',
     party: (people: number) => `for ${count(people)} together`,
     fromCount: (least: number) => `each, from ${count(least)}`,
+    raise: 'Raise it now',
     notRaised: 'An admin must raise the house’s level first',
     notRaisedWhy:
       'Older tills would sell a party’s price, a price from a number of tickets or a ninth price wrongly. When all tills are updated, an admin raises the level under Cluster → Tills. Until then, leave these prices empty: you can add them later.',

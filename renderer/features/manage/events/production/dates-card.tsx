@@ -1,3 +1,4 @@
+import type { KeyboardEvent } from 'react'
 import { readPattern } from '#shared/domain/read-pattern'
 import { Card } from '../../../../ui/card'
 import { dayAndYear, weekday } from '../../../../ui/dates'
@@ -56,7 +57,7 @@ export function DatesCard({ series, dates, problems, today, earlier, onSeries }:
         </p>
       }
     >
-      <div className="grid grid-cols-1 gap-3 p-4">
+      <fieldset onKeyDown={keepEnter} className="grid min-w-0 grid-cols-1 gap-3 p-4">
         <TextField
           label={text.pattern}
           name="pattern"
@@ -88,7 +89,17 @@ export function DatesCard({ series, dates, problems, today, earlier, onSeries }:
         )}
         {overlapping > 0 && <p className="text-warn">{text.overlapping(overlapping)}</p>}
         {earlier > 0 && <p className="text-ink-soft">{text.joins(earlier)}</p>}
-      </div>
+      </fieldset>
     </Card>
   )
+}
+
+/** Enter after a pattern must not create forty dates that nobody has looked at. It goes on to the next field. */
+function keepEnter(event: KeyboardEvent<HTMLElement>): void {
+  if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return
+  event.preventDefault()
+  const fields = [...event.currentTarget.querySelectorAll<HTMLInputElement>('input[name]')]
+  const next = fields.includes(event.target) ? fields[fields.indexOf(event.target) + 1] : undefined
+  next?.focus()
+  next?.select()
 }

@@ -47,6 +47,8 @@ export interface TestTerminalOptions {
   dataDir?: string
   holdTtlMs?: number
   clock?: Clock
+  /** How many orders a move to another plan takes in one transaction. */
+  ordersAtOnce?: number
 }
 
 /** A terminal without screens: replica, ledger and selling as the application wires them, recovered and ready. */
@@ -89,7 +91,12 @@ export async function startTerminal(
     refundEvent: selling.refundEvent,
   })
   const parts = { connection, replica, terminalId: id, clock, book, log: quietLog }
-  const moves = createMoves({ ...parts, buyers: createCustomers(parts), planCapacity })
+  const moves = createMoves({
+    ...parts,
+    buyers: createCustomers(parts),
+    planCapacity,
+    ordersAtOnce: options.ordersAtOnce,
+  })
   let crashed = false
   return {
     id,

@@ -4,6 +4,10 @@ export const counterPath = (eventId: string) => `/counter/${encodeURIComponent(e
 /** The address of an order's page. Scans, the command palette and the counter lead there by it. */
 export const orderPath = (orderId: string) => `/orders/${encodeURIComponent(orderId)}`
 
+/** The address of an order that was found for `text`. Given a ticket's code, the page says what that paper is worth. */
+export const foundOrderPath = (row: { orderId: string; matched: string }, text: string) =>
+  orderPath(row.orderId) + (row.matched === 'code' ? `/${encodeURIComponent(text.trim())}` : '')
+
 /** The address of the list of orders that are found for `text`. */
 export const ordersFoundPath = (text: string) => `/orders/find/${encodeURIComponent(text)}`
 

@@ -3,9 +3,10 @@ import { planVersionId } from '../domain/event'
 import { id } from '../domain/ids'
 import { namedPlace } from '../domain/order'
 import { orderState } from '../domain/order-states'
-import { stage } from '../domain/venue'
+import { fixture, stage } from '../domain/venue'
 import { refusing } from '../errors/refusals'
 import { obstacle } from '../hall/move/obstacles'
+import { standingArea } from '../hall/plan'
 import { reads, writes } from './procedure'
 
 const toPlan = z.strictObject({ plan: z.strictObject(planVersionId.shape) })
@@ -71,6 +72,8 @@ const drawing = z.looseObject({
   /** The old sections, each with only the seats that vanish. */
   vanishing: z.array(drawnSection),
   stages: z.array(stage),
+  fixtures: z.array(fixture),
+  standing: z.array(standingArea),
 })
 export type MoveDrawing = z.infer<typeof drawing>
 

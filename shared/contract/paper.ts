@@ -148,6 +148,18 @@ export const paperContract = {
     )
     .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
     .errors(refusing('NOT_FOUND', 'NOT_ITS_TICKETS', 'ORDER_IS', 'TICKET_KEY_REVOKED')),
+  /** The tickets of several orders in one document, three on an A4 page. */
+  sheets: reads('cashier')
+    .input(
+      z.strictObject({
+        orders: z
+          .array(z.strictObject({ orderId: id, places }))
+          .min(1)
+          .max(2_000),
+      }),
+    )
+    .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
+    .errors(refusing('NOT_FOUND', 'NOT_ITS_TICKETS', 'ORDER_IS', 'TICKET_KEY_REVOKED')),
 
   testPage: reads('cashier')
     .input(z.strictObject({}))

@@ -17,5 +17,6 @@ export function drawingOf({ before, after, target, room }: Survey): MoveDrawing 
       .filter(row => row.seats.length > 0)
     return rows.length > 0 ? [{ areaId, sectionJson: JSON.stringify({ ...section, name, rows }) }] : []
   })
-  return { sections, vanishing, stages: stagesAmong(target.plan.fixtures) }
+  const { fixtures, standing } = target.plan
+  return { sections, vanishing, stages: stagesAmong(fixtures), fixtures, standing }
 }

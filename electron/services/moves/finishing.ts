@@ -1,50 +1,53 @@
-import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/errors/refusals'
 import { type Slot, slotKey } from '#shared/hall/move/seating'
 import { ClusterFailure } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, moveOf, type StoredMove, seatLeftFor } from '../../keyspace'
 import { editTries } from '../edit-record'
 import type { TerminalParts } from '../uses'
-import { fitTogether, type OrderMove, orderMoves } from './order-steps'
+import { fitTogether, type Limits, type OrderMove, orderMoves } from './order-steps'
 import { type Claimed, ownerOf, type Performance, readOwners, readPerformance } from './reading'
 
 /** Completes the moves that had too many orders for one transaction. */
 export interface Finishing {
-  /** Moves the parties that are left, and closes the event's move. @throws Refusal `EDITED_MEANWHILE`, `UPDATE_NEEDED` */
+  /** Moves the parties that are left, and closes the event's move. What it cannot do now, a later `look` does. */
   finish(eventId: string): Promise<void>
   /** Goes on with every open move that is this terminal's, or whose terminal is gone. */
   look(): Promise<void>
   close(): void
 }
 
+type FinishingOptions = TerminalParts & Limits
+
 /** How often a terminal looks for open moves; drawn anew each time. */
 const lookEveryMs = { least: 2_000, most: 5_000 }
 
-export function createFinishing(options: TerminalParts): Finishing {
+export function createFinishing(options: FinishingOptions): Finishing {
   const { replica, terminalId, clock, log } = options
   let closed = false
   let stop = () => {}
 
-  async function finish(eventId: string): Promise<void> {
-    for (let inVain = 0; !closed; ) {
+  async function untilDone(eventId: string): Promise<void> {
+    for (let inVain = 0; !closed && inVain < editTries; ) {
       const performance = await readPerformance(options, eventId)
       const move = moveOf(performance.event)
       if (!move || move.done) return
-      const hasGoneOn = await goOn(options, performance, move)
-      inVain = hasGoneOn ? 0 : inVain + 1
-      if (inVain >= editTries) throw new Refusal('EDITED_MEANWHILE', { what: performance.event.name })
+      inVain = (await goOn(options, performance, move)) ? 0 : inVain + 1
     }
   }
+
+  const finish = (eventId: string) =>
+    untilDone(eventId).catch((error: unknown) => {
+      if (!(error instanceof ClusterFailure) && !isRefusal(error)) throw error
+      log.info({ 'event.action': 'move-stopped', err: error }, 'stopped moving guests; will continue')
+    })
 
   async function look(): Promise<void> {
     for (const [eventId, { event }] of replica.state.houses) {
       const move = event && moveOf(event.value)
       if (!move || move.done) continue
-      if (move.terminalId !== terminalId && replica.state.presences.has(move.terminalId)) continue
-      await finish(eventId).catch((error: unknown) => {
-        if (!(error instanceof ClusterFailure) && !isRefusal(error)) throw error
-        log.info({ 'event.action': 'move-stopped', err: error }, 'stopped moving guests; will continue')
-      })
+      if (move.terminalId === terminalId || !replica.state.presences.has(move.terminalId))
+        await finish(eventId)
     }
   }
 
@@ -74,7 +77,7 @@ export function createFinishing(options: TerminalParts): Finishing {
  * any terminal can go on, and a ticket that was refunded or swapped meanwhile is taken as it is now.
  * @returns whether anything was written
  */
-async function goOn(options: TerminalParts, performance: Performance, move: StoredMove): Promise<boolean> {
+async function goOn(options: FinishingOptions, performance: Performance, move: StoredMove): Promise<boolean> {
   const { kv, event, claims } = performance
   const kept = [...claims.values()].filter(({ claim }) => seatLeftFor(claim))
   const newSeats = new Map(kept.flatMap(block => guestFor(performance, block)))
@@ -85,12 +88,16 @@ async function goOn(options: TerminalParts, performance: Performance, move: Stor
   const by = { username: move.by }
   const moves = orderMoves(options, by, { eventId: event.eventId, to: performance, newSeats }, orders)
   if (moves.length > 0) return moveOrders(options, performance, moves)
-  const { operationId } = move
   const closed = { ...keyspace.event.edit(kv), move: { ...move, done: true, relabelling: [] } }
   const { succeeded } = await options.book.administer({
     compare: [unchanged(kv.key, kv.modRevision)],
     success: [put(kv.key, keyspace.event.encode(closed)), ...kept.map(block => remove(block.kv.key))],
-    entry: { actor: options.terminalId, action: 'event-all-moved', subject: kv.key, detail: { operationId } },
+    entry: {
+      actor: options.terminalId,
+      action: 'event-all-moved',
+      subject: kv.key,
+      detail: { moveId: move.operationId },
+    },
   })
   return succeeded
 }
@@ -104,12 +111,12 @@ function guestFor({ claims }: Performance, block: Claimed): [string, Slot][] {
 
 /** Stops at the first transaction that somebody else was faster than. */
 async function moveOrders(
-  { book }: TerminalParts,
+  { book, ordersAtOnce }: FinishingOptions,
   { kv }: Performance,
   moves: OrderMove[],
 ): Promise<boolean> {
   let eventRevision = kv.modRevision
-  for (const [first, ...others] of inBatches(moves)) {
+  for (const [first, ...others] of inBatches({ ordersAtOnce }, moves)) {
     const batch = [first, ...others]
     const { succeeded, revision } = await book.administer({
       compare: [unchanged(kv.key, eventRevision), ...batch.map(({ compare }) => compare)],
@@ -124,11 +131,11 @@ async function moveOrders(
   return eventRevision !== kv.modRevision
 }
 
-function inBatches(moves: readonly OrderMove[]): [OrderMove, ...OrderMove[]][] {
+function inBatches(limits: Limits, moves: readonly OrderMove[]): [OrderMove, ...OrderMove[]][] {
   const batches: [OrderMove, ...OrderMove[]][] = []
   for (const move of moves) {
     const last = batches.at(-1)
-    if (last && fitTogether([...last, move])) last.push(move)
+    if (last && fitTogether(limits, [...last, move])) last.push(move)
     else batches.push([move])
   }
   return batches

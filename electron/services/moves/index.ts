@@ -11,6 +11,7 @@ import { effectsOf, obstaclesTo } from './effects'
 import { createFinishing, type Finishing } from './finishing'
 import { type Buyers, movedGuests } from './guests'
 import { moveStep } from './move-step'
+import type { Limits } from './order-steps'
 import { readOwners, readPerformance, readTarget, type Target } from './reading'
 import { chosenSeats, previewOf } from './seating-guests'
 import type { PlanCapacity } from './standing'
@@ -19,7 +20,7 @@ import { surveyOf } from './survey'
 /** Moves performances to another plan, with everybody who has a ticket. */
 export interface Moves extends Service<'moves'>, Pick<Finishing, 'look' | 'close'> {}
 
-interface MovesOptions extends TerminalParts {
+interface MovesOptions extends TerminalParts, Limits {
   buyers: Buyers
   planCapacity: PlanCapacity
 }
@@ -87,10 +88,7 @@ export function createMoves(options: MovesOptions): Moves {
         const newSeats = chosenSeats(surveyed, orders, choices)
         if (!newSeats) throw new Refusal('NOT_MOVED', obstacleOf('changed'))
         const step = moveStep(options, by, { operationId, survey: surveyed, orders, newSeats })
-        const { succeeded, revision } = await book.administer(step)
-        if (!succeeded) continue
-        await replica.reached(revision)
-        return finish(eventId)
+        if ((await book.administer(step)).succeeded) return finish(eventId)
       }
       throw new Refusal('EDITED_MEANWHILE', { what: eventId })
     },

@@ -8,7 +8,7 @@ import { claimKey, keyspace, moveOf, prefixEnd, type StoredMove } from '../../ke
 import type { Actor, AdministrativeStep } from '../book'
 import { heldBack } from '../seated-area'
 import type { Uses } from '../uses'
-import { fitTogether, orderMoves, weightOf } from './order-steps'
+import { fitTogether, type Limits, orderMoves, weightOf } from './order-steps'
 import { ownerOf, type ReadOrder } from './reading'
 import type { Survey } from './survey'
 import { noNewClaims } from './untouched'
@@ -25,7 +25,7 @@ export interface NewSeat {
  * @throws Refusal `NOT_MOVED` if it is too large even so; `UPDATE_NEEDED`
  */
 export function moveStep(
-  options: Uses<'terminalId' | 'clock'>,
+  options: Uses<'terminalId' | 'clock'> & Limits,
   by: Actor,
   move: { operationId: string; survey: Survey; orders: readonly ReadOrder[]; newSeats: readonly NewSeat[] },
 ): AdministrativeStep {
@@ -68,7 +68,7 @@ export function moveStep(
     }
   }
 
-  if (fitTogether(moves, weightOf(house))) {
+  if (fitTogether(options, moves, weightOf(house))) {
     const compares = moves.map(({ compare }) => compare)
     return {
       ...stepWith(true, house, compares),
@@ -77,7 +77,7 @@ export function moveStep(
     }
   }
   const success = [...house, ...newSeats.map(seat => keep(by, eventId, seat))]
-  if (!fitTogether([], weightOf(success)) || !moves.every(one => fitTogether([one])))
+  if (!fitTogether(options, [], weightOf(success)) || !moves.every(one => fitTogether(options, [one])))
     throw new Refusal('NOT_MOVED', obstacleOf('too-many', newSeats.length + relabelled.length))
   return stepWith(false, success, [])
 }

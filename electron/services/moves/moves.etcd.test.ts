@@ -444,4 +444,11 @@ describe('a sale that the cluster has lost', () => {
     await move()
     expect(await slotsOf(lostId)).toEqual([10])
   })
+
+  it('is not brought back onto a seat that has vanished since', async () => {
+    const { move, report, bringBack } = await lose()
+    await move()
+    await report()
+    expect(await refusedWith('NOT_BROUGHT_BACK', bringBack())).toMatchObject({ why: 'event' })
+  })
 })

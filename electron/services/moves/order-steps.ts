@@ -36,13 +36,22 @@ export function weightOf(ops: readonly Op[]): Weight {
 }
 
 /** etcd takes 1.5 MiB and 128 compares. The more compares a transaction has, the fewer writes it can nest. */
-const atMost = { bytes: 1_300_000, orders: 80, opsBesideOrders: 2_400, opsAlone: 4_050 }
+const atMost = { bytes: 1_300_000, opsBesideOrders: 2_400, opsAlone: 4_050 }
+
+export interface Limits {
+  /** How many orders move in one transaction (80). The campaign lowers it, so that its moves take several. */
+  ordersAtOnce?: number | undefined
+}
 
 /** Whether one transaction carries these moves and `beside` them some other writes. */
-export function fitTogether(moves: readonly OrderMove[], beside: Weight = { ops: 0, bytes: 0 }): boolean {
+export function fitTogether(
+  { ordersAtOnce = 80 }: Limits,
+  moves: readonly OrderMove[],
+  beside: Weight = { ops: 0, bytes: 0 },
+): boolean {
   const sum = (of: keyof Weight) => moves.reduce((total, { weight }) => total + weight[of], beside[of])
   const ops = moves.length > 1 ? atMost.opsBesideOrders : atMost.opsAlone
-  return moves.length <= atMost.orders && sum('ops') <= ops && sum('bytes') <= atMost.bytes
+  return moves.length <= ordersAtOnce && sum('ops') <= ops && sum('bytes') <= atMost.bytes
 }
 
 /**

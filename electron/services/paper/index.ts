@@ -25,7 +25,7 @@ import { linesAt, stepPaper } from './step-paper'
 
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
 export interface Paper
-  extends Pick<Documents, 'pdf'>,
+  extends Pick<Documents, 'pdf' | 'sheets'>,
     Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PaperDesk, PaperDesk>
@@ -147,6 +147,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   return {
     desk,
     pdf: documents.pdf,
+    sheets: documents.sheets,
     after({ order, operationId, isUnattended, swapped }) {
       if (isUnattended) return
       if (operationId === undefined) return sold(order)

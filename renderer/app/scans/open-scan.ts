@@ -1,5 +1,5 @@
 import { terminal } from '../../transport'
-import { orderPath, ordersFoundPath } from '../../ui/paths'
+import { foundOrderPath, ordersFoundPath } from '../../ui/paths'
 import { appText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 
@@ -16,7 +16,7 @@ export async function openScan(code: string): Promise<Opened> {
     const { rows, next } = await terminal.orders.find({ of: { by: 'text', text: code } })
     const [row, another] = rows
     if (!row) return { says: appText.scans.opensNothing(told) }
-    return { path: another || next ? ordersFoundPath(code) : orderPath(row.orderId) }
+    return { path: another || next ? ordersFoundPath(code) : foundOrderPath(row, code) }
   } catch (failure) {
     return { says: appText.scans.failed(told, failureSentence(failure).what) }
   }

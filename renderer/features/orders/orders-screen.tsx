@@ -10,8 +10,8 @@ export function OrdersScreen() {
   return (
     <Switch>
       <Route path="/orders/find/:text">{({ text }) => <FindPage asked={decoded(text)} />}</Route>
-      <Route path="/orders/:orderId">
-        {({ orderId }) => <OrderPage key={orderId} orderId={decoded(orderId)} />}
+      <Route path="/orders/:orderId/:code?">
+        {({ orderId, code }) => <OrderPage key={orderId} orderId={decoded(orderId)} code={code} />}
       </Route>
       <Route>
         <FindPage />

@@ -33,7 +33,6 @@ export const {
   mapText,
   methodWords,
   missingText,
-  moveText,
   ordersText,
   ownPasswordText,
   paletteText,

@@ -13,6 +13,7 @@ export const {
   keptOutText,
   listsText,
   maintenanceText,
+  moveText,
   planFilesText,
   productionText,
   proofText,

@@ -1,5 +1,4 @@
 import { blocksOf, distance, type Point } from '../../domain/seating-blocks'
-import type { Seat, Section } from '../../domain/venue'
 import type { HouseSeat, Seating } from './seating'
 
 /** Seats side by side, and a circle around them that lets a search skip them. */
@@ -25,24 +24,14 @@ export const leastDistance = ({ middle, radius }: Stretch, point: Point): number
 /** The stretches of a house. Where a wheelchair place can replace seats, there is one for either arrangement. */
 export function stretchesIn(seating: Seating): Stretch[] {
   return seating.areas.flatMap(({ areaId, section }) => {
-    const replaced = new Set(section.rows.flatMap(row => row.seats.flatMap(seat => seat.insteadOf ?? [])))
-    const withSeats = sideBySide(section, seat => !seat.insteadOf)
-    const withWheelchairs =
-      replaced.size === 0
-        ? []
-        : sideBySide(section, seat => !replaced.has(seat.slot)).filter(all => all.some(one => one.insteadOf))
-    return [...withSeats, ...withWheelchairs].map(stretch => {
-      const seats = stretch.flatMap(({ slot }) => seating.at({ areaId, slot }) ?? [])
+    const spares = section.rows.flatMap(row => row.seats.filter(seat => seat.insteadOf))
+    const withSpares = blocksOf(section, undefined, spares).filter(block =>
+      block.seats.some(one => one.insteadOf),
+    )
+    return [...blocksOf(section), ...withSpares].map(block => {
+      const seats = block.seats.flatMap(({ slot }) => seating.at({ areaId, slot }) ?? [])
       const middle = middleOf(seats)
       return { seats, middle, radius: Math.max(...seats.map(({ seat }) => distance(seat, middle))) }
     })
   })
-}
-
-function sideBySide(section: Section, isThere: (seat: Seat) => boolean): (readonly Seat[])[] {
-  const rows = section.rows.map(row => ({
-    ...row,
-    seats: row.seats.filter(isThere),
-  }))
-  return blocksOf({ ...section, rows }).map(block => block.seats)
 }

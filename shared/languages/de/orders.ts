@@ -1,6 +1,6 @@
 import type { Catalogue } from '..'
 import { methodWords } from './common'
-import { count, counted, formatMoney, tickets } from './format'
+import { count, counted, formatMoney, isOne, tickets } from './format'
 
 const inMethod = {
   cash: 'in bar',
@@ -73,6 +73,18 @@ export const ordersText: Catalogue['ordersText'] = {
     'let-go': 'Freigegeben',
     cancelled: 'Abgesagt',
   },
+  door: door => `Tür ${door}`,
+  onPaper: place => `Auf dem Ticket des Gastes steht ${place}`,
+  paper: {
+    moved: place => `Das gescannte Ticket gilt. Der Platz ist jetzt ${place}.`,
+    movedFrom: place => `Darauf steht ${place}, aber die Vorstellung ist auf einen neuen Plan umgezogen.`,
+    replaced: 'Das gescannte Ticket wurde ersetzt und gilt nicht mehr.',
+    replacedBy: place => `Für ${place} wurde ein neues gedruckt.`,
+    givenUp: 'Das gescannte Ticket gilt nicht mehr: Es wurde zurückgegeben oder getauscht.',
+    outdated: n => `${tickets(n)} ${isOne(n) ? 'zeigt' : 'zeigen'} noch den alten Platz.`,
+    outdatedNext:
+      'Die Vorstellung ist auf einen neuen Plan umgezogen. Ein altes Ticket gilt, bis es nachgedruckt wird.',
+  },
   money: 'Beträge',
   ticketsSum: tickets,
   total: 'Summe',
@@ -137,6 +149,7 @@ export const ordersText: Catalogue['ordersText'] = {
       minor === 0
         ? 'zum selben Preis'
         : `${formatMoney(Math.abs(minor), currency)} ${minor > 0 ? 'mehr' : 'weniger'}`,
+    moved: (from, to) => `${from} → ${to}`,
     with: number => `mit ${number}`,
     word: { device: 'laut Kartenterminal', supervisor: 'von einer Aufsicht bestätigt' },
     approved: name => `mit Zustimmung von ${name}`,

@@ -81,6 +81,18 @@ export const ordersText = {
     'let-go': 'Released',
     cancelled: 'Event cancelled',
   },
+  door: (door: string) => `door ${door}`,
+  onPaper: (place: string) => `The guest’s ticket says ${place}`,
+  paper: {
+    moved: (place: string) => `The scanned ticket is valid. The seat is now ${place}.`,
+    movedFrom: (place: string) => `It says ${place}, but the performance has moved to a new plan.`,
+    replaced: 'The scanned ticket was replaced, and is no longer valid.',
+    replacedBy: (place: string) => `A new one was printed for ${place}.`,
+    givenUp: 'The scanned ticket is no longer valid: it was given back, exchanged or swapped.',
+    outdated: (n: number) => `${tickets(n)} still ${isOne(n) ? 'shows the old seat' : 'show the old seats'}.`,
+    outdatedNext:
+      'The performance has moved to a new plan. An old ticket stays valid until it is printed again.',
+  },
   money: 'Money',
   ticketsSum: (n: number) => tickets(n),
   total: 'Total',
@@ -152,6 +164,7 @@ export const ordersText = {
         : minor > 0
           ? `${formatMoney(minor, currency)} more`
           : `${formatMoney(-minor, currency)} less`,
+    moved: (from: string, to: string) => `${from} → ${to}`,
     with: (number: string) => `with ${number}`,
     word: { device: 'as the card terminal showed', supervisor: 'confirmed by a supervisor' } as Record<
       string,

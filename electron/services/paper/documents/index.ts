@@ -1,4 +1,5 @@
 import type { DocumentKind } from '#shared/contract/paper'
+import type { Service } from '#shared/contract/service'
 import { languageFor } from '#shared/domain/house-languages'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines, paidPricesMinor } from '#shared/domain/order-rules'
@@ -17,7 +18,7 @@ import { paperHouse } from './house'
 import { type TicketPaper, testTicketPaper, ticketPaper } from './ticket'
 
 /** An order's papers, as this terminal makes them. */
-export interface Documents {
+export interface Documents extends Service<'paper', 'sheets'> {
   /** The tickets of an order that are asked for. @throws Refusal `NOT_ITS_TICKETS`, `ORDER_IS` unless it is sold */
   ticketsOf(order: Order, places?: readonly Place[]): TicketLine[]
   /** Renders one piece of a job for the roll. Empty if the ticket has since been given back or reissued. */
@@ -79,6 +80,16 @@ export function documentsOf(options: {
       return widthMm ? rollTicket(paper, widthMm) : ticketsPdf([paper])
     },
     testPage: widthMm => rollTest(paperHouse(replica.state), widthMm),
+    async sheets({ orders }) {
+      const papers: TicketPaper[] = []
+      for (const { orderId, places } of orders) {
+        const order = withEventsNow(replica.state, await readOrder(orderId))
+        const paid = paidPricesMinor(order)
+        papers.push(...ticketsOf(order, places).map(line => ticketOf(order, line, paid)))
+      }
+      const bytes = await ticketsPdf(papers, true)
+      return { fileName: `tickets-${papers[0]?.orderNumber}-etc.pdf`, base64: bytes.toString('base64') }
+    },
     async pdf({ orderId, what, places }) {
       const order = withEventsNow(replica.state, await readOrder(orderId))
       if (what === 'tickets' || what === 'sheets') {

@@ -1,5 +1,6 @@
 import { FileText } from 'lucide-react'
 import type { DocumentKind } from '#shared/contract/paper'
+import { seatOnPaper } from '#shared/domain/moved-tickets'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { hasValidTickets } from '#shared/domain/order-states'
 import { terminal } from '../../../transport'
@@ -16,7 +17,10 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
   const open = useAction(async (what: DocumentKind, places?: Place[]) =>
     showDocument(await terminal.paper.pdf({ orderId, what, ...(places && { places }) })),
   )
-  const places = chosen.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+  // A moved guest's new ticket comes from printing it again, which ends the old one.
+  const places = chosen
+    .filter(line => !seatOnPaper(order, line))
+    .map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   const hasReceipt = payments.some(payment => payment.receipt) || (status === 'reserved' && !invoice)
   const offers: { what: DocumentKind; name: string; places?: Place[] }[] = [
     ...(hasValidTickets(order) && places.length > 0

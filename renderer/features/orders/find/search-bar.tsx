@@ -4,7 +4,7 @@ import { useLocation } from 'wouter'
 import { IconButton } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
 import { keysWaitFor } from '../../../ui/next-screen'
-import { orderPath } from '../../../ui/paths'
+import { foundOrderPath } from '../../../ui/paths'
 import { ordersText } from '../../../ui/text'
 import { refresh, search, settled, useFinding } from './finding'
 
@@ -32,9 +32,9 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
   /** Opens the order if exactly one matches; otherwise the list shows the result. */
   async function open() {
     if (text.trim() === '') return refresh()
-    const { rows, next } = await settled()
+    const { rows, next, shownFor = '' } = await settled()
     const [row, another] = rows
-    navigate(row && !another && !next ? orderPath(row.orderId) : '/orders')
+    navigate(row && !another && !next ? foundOrderPath(row, shownFor) : '/orders')
   }
 
   return (

@@ -17,14 +17,15 @@ import { ticketKey } from '../rules/ticket-key'
 import { StatusTag } from '../status-tag'
 import { ChangedElsewhere } from './changed-elsewhere'
 import { MoneyCard } from './money-card'
+import { PaperCallout } from './paper-callout'
 import { TicketsCard } from './tickets-card'
 import { Timeline } from './timeline'
 import { useOrder } from './use-order'
 
 const minuteMs = 60_000
 
-/** One order: what was bought, the money, what happened, and what can be done now. */
-export function OrderPage({ orderId }: { orderId: string }) {
+/** One order: what was bought, the money, what happened, and what can be done now. `code` is a scanned ticket's. */
+export function OrderPage({ orderId, code }: { orderId: string; code: string | undefined }) {
   const state = useOrder(orderId)
   return (
     <div className="flex h-full min-h-0 flex-col">
@@ -39,7 +40,7 @@ export function OrderPage({ orderId }: { orderId: string }) {
         <SearchBar />
       </header>
       {state.is === 'loading' && <KeysWait />}
-      {state.is === 'shown' && <Shown view={state.view} />}
+      {state.is === 'shown' && <Shown view={state.view} code={code} />}
       {state.is === 'not-found' && (
         <Empty icon={<FileQuestion size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.notThere}>
           {ordersText.notThereHint}
@@ -49,7 +50,7 @@ export function OrderPage({ orderId }: { orderId: string }) {
   )
 }
 
-function Shown({ view }: { view: OrderView }) {
+function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
   const { order } = view
   const kept = keptLines(order)
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
@@ -61,6 +62,7 @@ function Shown({ view }: { view: OrderView }) {
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto p-4">
         <OrderHead view={view} />
         <ChangedElsewhere view={view} />
+        <PaperCallout order={order} code={code} />
         <TicketsCard order={order} chosen={new Set(chosen.map(ticketKey))} onChosen={setTicked} />
         <MoneyCard order={order} />
         <DocumentsCard order={order} chosen={chosen.length > 0 ? chosen : kept} />

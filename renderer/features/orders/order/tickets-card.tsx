@@ -1,4 +1,5 @@
-import type { Order, TicketLine } from '#shared/domain/order'
+import { seatOnPaper } from '#shared/domain/moved-tickets'
+import type { NamedPlace, Order, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
 import { hasValidTickets } from '#shared/domain/order-states'
 import { useTimeZone } from '../../../stores/terminal'
@@ -9,6 +10,7 @@ import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { named, ordersText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
+import { placeWords } from '../rules/place-words'
 import { ticketKey } from '../rules/ticket-key'
 
 const minuteMs = 60_000
@@ -71,6 +73,7 @@ export function TicketsCard({
                 key={`${ticketKey(line)} ${n}`}
                 line={line}
                 gone={gone}
+                onPaper={gone ? undefined : seatOnPaper(order, line)}
                 currency={order.currency}
                 hasBoxes={hasBoxes}
                 {...(hasBoxes &&
@@ -90,6 +93,7 @@ export function TicketsCard({
 function TicketRow({
   line,
   gone,
+  onPaper,
   currency,
   hasBoxes,
   chosen,
@@ -97,6 +101,8 @@ function TicketRow({
 }: {
   line: TicketLine
   gone: Shown['gone']
+  /** The seat on the guest's ticket, if a move has changed it. */
+  onPaper: NamedPlace | undefined
   currency: string
   hasBoxes: boolean
   chosen?: boolean
@@ -104,6 +110,11 @@ function TicketRow({
 }) {
   const { areaName, placeLabel, ticketName, priceName, priceMinor } = line
   const title = placeLabel === areaName ? ticketName : placeLabel
+  const about = [
+    named(areaName),
+    line.door && ordersText.door(line.door),
+    onPaper ? ordersText.onPaper(placeWords(onPaper)) : title !== ticketName && named(ticketName),
+  ]
   const Row = onToggle ? 'label' : 'div'
   return (
     <li className="border-line border-t">
@@ -120,7 +131,7 @@ function TicketRow({
         <span className={classes('min-w-0', gone && 'text-ink-faint line-through')}>
           <span className="block truncate text-label leading-4.25">{named(title)}</span>
           <span className="block truncate text-ink-faint text-meta leading-3.75">
-            {title === ticketName ? named(areaName) : `${named(areaName)} · ${named(ticketName)}`}
+            {about.filter(Boolean).join(' · ')}
           </span>
         </span>
         {gone ? <Tag>{ordersText.gone[gone]}</Tag> : <span />}

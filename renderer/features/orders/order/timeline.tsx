@@ -5,9 +5,12 @@ import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'
 import { ordersText, translated } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
+import { placeWords } from '../rules/place-words'
 import { type Happening, timelineOf } from '../rules/timeline'
 
 const minuteMs = 60_000
+/** Of a group, the tickets' card has the other seats. */
+const movesNamed = 8
 const { detail } = ordersText
 
 /** Everything that happened to the order, the last thing first: what, when, by whom and where. */
@@ -61,7 +64,7 @@ function toneOf({ what }: Happening): Tone {
 }
 
 function detailsOf(happening: Happening, currency: string, when: (instant: string) => string): string[] {
-  const { payments, refunds, tickets, said, what, approver } = happening
+  const { payments, refunds, tickets, said, what, approver, moved = [] } = happening
   const record = { action: what, detail: said }
   const { from, to } = detailOf(record, 'payment-corrected') ?? {}
   const { fromMinor, toMinor } = detailOf(record, 'tendered-corrected') ?? {}
@@ -74,6 +77,7 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
     ('reason' in any && any.reason) || word?.reason || refunds.find(refund => refund.reason)?.reason
   return [
     tickets !== undefined && detail.tickets(tickets),
+    ...new Set(moved.slice(0, movesNamed).map(one => detail.moved(placeWords(one.from), placeWords(one.to)))),
     ...payments.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
     ...refunds.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
     from && to && detail.corrected(ordersText.methods[from], ordersText.methods[to]),

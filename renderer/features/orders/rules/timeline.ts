@@ -1,6 +1,6 @@
 import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
 import type { OrderView } from '#shared/contract/find-orders'
-import type { Order, OrderStep, Payment, Refund } from '#shared/domain/order'
+import type { MovedSeat, Order, OrderStep, Payment, Refund } from '#shared/domain/order'
 
 /** How an order began. */
 export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'payment-begun'
@@ -17,6 +17,8 @@ export interface Happening {
   payments: Payment[]
   refunds: Refund[]
   tickets: number | undefined
+  /** For a move to another plan: each ticket's old and new seat. */
+  moved?: MovedSeat[] | undefined
   /** Who approved the step: the name if known, else the username. */
   approver?: string | undefined
   /** The detail of the step's audit record. */
@@ -89,6 +91,7 @@ function happeningOf(
     ...(detail.approvedBy && { approver: name(detail.approvedBy) }),
     payments: order.payments.filter(isOf(operationId)),
     tickets: tickets || undefined,
+    moved: order.moves?.find(move => move.operationId === operationId)?.seats,
   }
 }
 

@@ -1,4 +1,27 @@
-/** `/manage/halls/move/to/:hallId/:layoutId` lists performances; `/manage/halls/move/event/:eventId` moves one. */
+import { Redirect, Route, Switch } from 'wouter'
+import { hallsPath } from '../paths'
+import { PerformancePage } from './performance-page'
+import { RunPage } from './run-page'
+
+/** The performances that could move to a layout, and the move of one performance. */
 export function MoveRoutes() {
-  return null
+  return (
+    <Switch>
+      <Route path="/manage/halls/move/to/:hallId/:layoutId">
+        {({ hallId, layoutId }) => <RunPage key={`${hallId} ${layoutId}`} {...{ hallId, layoutId }} />}
+      </Route>
+      <Route path="/manage/halls/move/event/:eventId/:hallId/:layoutId">
+        {({ eventId, ...asked }) => <PerformancePage key={eventId} eventId={eventId} asked={asked} />}
+      </Route>
+      <Route path="/manage/halls/move/event/:eventId">
+        {({ eventId }) => <PerformancePage key={eventId} eventId={eventId} />}
+      </Route>
+      <Route path="/manage/halls/move/guests/:eventId">
+        {({ eventId }) => <PerformancePage key={eventId} eventId={eventId} stays />}
+      </Route>
+      <Route>
+        <Redirect to={hallsPath} replace />
+      </Route>
+    </Switch>
+  )
 }

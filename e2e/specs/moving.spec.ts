@@ -1,0 +1,87 @@
+import { packTicket, signatureBytes, textOf } from '#shared/domain/ticket-code'
+import type { PlanSeat } from '#shared/hall/plan'
+import { gridPlan } from '#shared/testing/grid-plan'
+import { defaultNamespace } from '../../electron/keyspace/index'
+import { publishPlan } from '../../electron/testing/halls'
+import { putOnSale, saleOf } from '../../electron/testing/moving'
+import { startTerminal } from '../../electron/testing/terminal'
+import { connectTo } from '../drivers/cluster'
+import { countKeys } from '../drivers/counted-keys'
+import { scan } from '../drivers/scanner'
+import { expect, test } from '../fixtures'
+import { SignInPage } from '../pages/sign-in-page'
+
+const hall = { rows: 6, seats: 20 }
+const withoutTwoRows = ({ seatId }: PlanSeat) => (/^s1-[12]-/.test(seatId) ? null : undefined)
+
+test('a manager moves a run to a plan with a pit: forty guests get new seats, and their old tickets stay valid', async ({
+  startTill,
+}) => {
+  const till = await startTill({ demo: true, nodes: 1 })
+  const page = await till.openWindow()
+  await new SignInPage(page).signInAs('manager')
+  const connection = () => connectTo(till.endpoints)
+  await using other = await startTerminal({ connection }, { id: 'T09', namespace: defaultNamespace })
+  const usual = await publishPlan(other.halls, gridPlan(hall))
+  for (const eventId of ['first', 'second', 'third']) await putOnSale(other, eventId, usual)
+  await other.caughtUp()
+  const sell = (...slots: number[]) => other.selling.sellAtOnce(other.seller, saleOf('first', slots))
+  const { order } = await sell(0, 1)
+  for (let slot = 2; slot < 40; slot += 2) await sell(slot, slot + 1)
+  await publishPlan(other.halls, gridPlan({ ...hall, change: withoutTwoRows }))
+  const hands = countKeys(page)
+  const issuedAt = new Date().toISOString()
+  const atHome = {
+    eventId: 'first',
+    areaId: 's1',
+    slot: 0,
+    orderId: order.orderId,
+    issue: 1,
+    issuedAt,
+    terminalId: 'T09',
+  }
+  const code = textOf(Uint8Array.from([...packTicket(atHome), ...new Uint8Array(signatureBytes)]))
+
+  await test.step('the performances in which nobody loses a seat move with one key', async () => {
+    await hands.click(page.getByRole('link', { name: 'Manage', exact: true }))
+    await hands.click(page.getByRole('link', { name: 'Halls', exact: true }))
+    await hands.click(page.getByText('Move performances…'))
+    await expect(page.getByRole('button', { name: 'Move 2 performances' })).toBeVisible()
+    await hands.press('Enter')
+    await expect(page.getByText('2 performances moved.')).toBeVisible()
+  })
+
+  await test.step('one party gets its second proposal, and a seat that is sold meanwhile is not given twice', async () => {
+    await hands.click(page.getByRole('link', { name: 'Seat them…' }))
+    const proposals = page.getByRole('radiogroup').first().getByRole('radio')
+    await expect(proposals.first()).toHaveAccessibleName(/^Row 3, seats 1, 2/)
+    await hands.press('2')
+    await expect(proposals.nth(1)).toBeChecked()
+    await sell(43)
+    await hands.press('Enter')
+    await expect(page.getByRole('alert')).toContainText('Nothing was moved')
+    await expect(page.getByRole('radio', { name: /^Row 3, seats 3, 4/ })).toHaveCount(0)
+    await hands.press('Enter')
+    await expect(page.getByText('40 tickets still show the old seats')).toBeVisible()
+    expect(hands.pressed).toBe(8)
+  })
+
+  await test.step('the ticket at home shows the new seat, until the list is found again and printed', async () => {
+    await scan(page, code)
+    await expect(
+      page.getByText('The scanned ticket is valid. The seat is now Section 1, Row 5, seat 1.'),
+    ).toBeVisible()
+    await page.evaluate(() => {
+      window.open = () => null
+      location.hash = '/manage/halls/move/to/main/usual'
+    })
+    await page.getByRole('link', { name: '40 tickets to print' }).click()
+    await expect(page.getByRole('row', { name: order.number })).toContainText('Row 1, seats 1, 2')
+    const download = page.waitForEvent('download')
+    await hands.press('p', 'Enter')
+    expect((await download).suggestedFilename()).toMatch(/^tickets-.*\.pdf$/)
+    await expect(page.getByText('Nobody needs a new ticket.')).toBeVisible()
+    await scan(page, code)
+    await expect(page.getByRole('alert')).toContainText('The scanned ticket was replaced')
+  })
+})

@@ -1,0 +1,38 @@
+import { scannedPaper, seatOnPaper } from '#shared/domain/moved-tickets'
+import type { Order } from '#shared/domain/order'
+import { keptLines } from '#shared/domain/order-rules'
+import { scannedTicket } from '#shared/domain/ticket-code'
+import { Callout } from '../../../ui/banner'
+import { ordersText } from '../../../ui/text'
+import { placeWords } from '../rules/place-words'
+
+const text = ordersText.paper
+
+/**
+ * Says what a scanned ticket is worth, unless it is simply valid. Without a scan, it says that the guest's tickets show
+ * seats from before a move.
+ */
+export function PaperCallout({ order, code }: { order: Order; code: string | undefined }) {
+  const ticket = code === undefined ? undefined : scannedTicket(code)
+  const paper = ticket && scannedPaper(order, ticket)
+  if (paper?.is === 'given-up') return <Callout tone="danger" title={text.givenUp} />
+  if (paper?.is === 'replaced')
+    return (
+      <Callout tone="danger" title={text.replaced}>
+        {text.replacedBy(placeWords(paper.line))}
+      </Callout>
+    )
+  if (paper?.was)
+    return (
+      <Callout tone="ok" title={text.moved(placeWords(paper.line))}>
+        {text.movedFrom(placeWords(paper.was))}
+      </Callout>
+    )
+  const outdated = keptLines(order).filter(line => seatOnPaper(order, line)).length
+  if (outdated === 0) return null
+  return (
+    <Callout tone="warn" title={text.outdated(outdated)}>
+      {text.outdatedNext}
+    </Callout>
+  )
+}

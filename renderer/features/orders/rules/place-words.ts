@@ -1,0 +1,8 @@
+import type { NamedPlace } from '#shared/domain/order'
+import { named, ordersText } from '../../../ui/text'
+
+/** A place as its ticket names it: `Stalls, Row F, seat 12, door 2`. */
+export function placeWords({ areaName, placeLabel, door }: NamedPlace): string {
+  const parts = [named(areaName), placeLabel !== areaName && named(placeLabel), door && ordersText.door(door)]
+  return parts.filter(Boolean).join(', ')
+}

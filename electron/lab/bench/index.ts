@@ -34,6 +34,14 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'a search among 100,000 customers, letter by letter, beside a plain scan of their names',
     load: async () => (await import('./search')).benchSearch,
   },
+  move: {
+    summary: 'moving a performance with 500 sold seats to another plan, beside the same transactions',
+    load: async () => (await import('./halls')).benchMove,
+  },
+  publish: {
+    summary: 'publishing a plan of 50,000 seats, beside the same transactions',
+    load: async () => (await import('./halls')).benchPublish,
+  },
   import: {
     summary: 'populate, beside one put after another',
     load: async () => (await import('./import')).benchImport,

@@ -1,8 +1,10 @@
 import type { Voucher } from '#shared/domain/discount'
 import type { TicketType } from '#shared/domain/event'
+import type { Section } from '#shared/domain/venue'
+import { seatCountOf } from '#shared/hall/plan'
 import type { Connection, Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
+import { keyspace, planKey } from '../../keyspace'
 
 const weekMs = 7 * 86_400_000
 const seatsPerRow = 40
@@ -14,6 +16,9 @@ export const house = {
   eventId: 'gala',
   hall: { areaId: 'hall', ticketTypes: ['hall', 'club'] },
   floor: { areaId: 'floor', ticketType: 'floor' },
+  /** The gala moves between these layouts. With the pit, its first `pitSeats` vanish, and the next two get a door. */
+  layouts: ['usual', 'pit'],
+  pitSeats: 6,
   /** Another night, so that a basket may have tickets of two events. */
   second: { eventId: 'matinee', floor: { areaId: 'floor', ticketType: 'floor' } },
   /** A small event that gets cancelled. */
@@ -78,10 +83,7 @@ export async function openHouse(connection: Connection, orders: number): Promise
           capacity: capacity + standing,
         }),
       ),
-      put(
-        keyspace.section.key(venueId, sectionId),
-        keyspace.section.encode({ venueId, sectionId, version: 1, name: 'Hall', rows }),
-      ),
+      ...layouts({ venueId, sectionId, version: 1, name: 'Hall', rows }),
       event(eventId, 'A Gala'),
       event(second.eventId, 'A Matinee'),
       event(calledOff.eventId, 'A Reading'),
@@ -105,6 +107,41 @@ export async function openHouse(connection: Connection, orders: number): Promise
       ticketType(eventId, clubType, { by: 'zones', zones: ['A'] }, pricesMinor[2]),
       ...floors,
     ],
+  })
+}
+
+export const planOf = (layoutId: string) => ({ hallId: 'main', layoutId, version: 1 })
+
+/** The section of each layout, and its published plan. The gala begins without a plan, as older events do. */
+function layouts(usual: Section): Op[] {
+  const { pitSeats, hall } = house
+  const rows = usual.rows.map(row => ({
+    ...row,
+    seats: row.seats
+      .filter(({ slot }) => slot >= pitSeats)
+      .map(seat => (seat.slot < pitSeats + 2 ? { ...seat, door: '2' } : seat)),
+  }))
+  const sections = { usual, pit: { ...usual, sectionId: 'hall.pit', areaId: hall.areaId, rows } }
+  return house.layouts.flatMap(layoutId => {
+    const section = sections[layoutId]
+    const seats = seatCountOf(section)
+    const plan = keyspace.plan.encode({
+      ...planOf(layoutId),
+      state: 'published',
+      savedAt: new Date().toISOString(),
+      savedBy: 'manager',
+      textId: layoutId,
+      pieces: 1,
+      places: seats,
+      sections: [{ areaId: hall.areaId, sectionId: section.sectionId, name: section.name, seats }],
+      standing: [],
+      zones: [{ zoneId: 'A', name: 'A' }],
+      fixtures: [],
+    })
+    return [
+      put(keyspace.section.key(venueId, section.sectionId), keyspace.section.encode(section)),
+      put(planKey(planOf(layoutId)), plan),
+    ]
   })
 }
 

@@ -5,6 +5,7 @@ import { noEffects, noteEffects } from './effects'
 import { Ends } from './ends'
 import { Places, priceViolations } from './orders'
 import { judgeOutcomes, orderViolations } from './outcomes'
+import { planViolations } from './plans'
 import { slotViolations } from './slots'
 import { trailOf } from './trail'
 import { applied, isKind, type Violation, type World } from './world'
@@ -39,6 +40,7 @@ export function check(history: History): Verdict {
       ...slotViolations(step, before, after),
       ...places.violations(step, before, after),
       ...priceViolations(step, before, after),
+      ...planViolations(step, before, after),
       ...codeViolations(step, before, after),
       ...ends.violations(step, after),
       ...cancelled.violations(step, after),

@@ -1,6 +1,15 @@
 import type { Step } from '../history'
 import { operationsOf } from './effects'
-import { claimOf, isKind, type Line, linesOf, type PlaceRef, type Violation, type World } from './world'
+import {
+  claimOf,
+  isKind,
+  isMovedIn,
+  type Line,
+  linesOf,
+  type PlaceRef,
+  type Violation,
+  type World,
+} from './world'
 
 /** The statuses in which an order has places. */
 const withPlaces = new Set(['sold', 'reserved', 'paying'])
@@ -102,6 +111,8 @@ export function priceViolations({ revision, changes }: Step, before: World, afte
   const owners = changes.filter(({ key }) => isKind('order', key) || isKind('basket', key))
   return owners.flatMap(({ key }) => {
     const value = after.get(key)?.value
+    // A moved guest keeps the price that they paid.
+    if (isMovedIn(before.get(key)?.value, value)) return []
     const wrong = (line: Line) => {
       const type = before.get(`ticket:${line.eventId}:${line.ticketType}`)?.value as TypeValue | undefined
       const price = type?.prices?.find(({ priceType }) => priceType === line.priceType)?.priceMinor

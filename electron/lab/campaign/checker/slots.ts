@@ -8,20 +8,24 @@ import { claimOf, isKind, linesOf, type Stored, type Violation, type World } fro
 
 /** The states that may follow each state of a slot. */
 const steps: Record<string, readonly string[]> = {
-  free: ['hold', 'reservation', 'sale', 'block'],
+  free: ['hold', 'reservation', 'sale', 'block', 'kept'],
   hold: ['free', 'hold', 'reservation', 'sale', 'block'],
   reservation: ['free', 'reservation', 'sale'],
   sale: ['free', 'sale', 'reservation'],
   block: ['free', 'block', 'hold'],
+  // A block that a move to another plan keeps for a guest.
+  kept: ['free', 'reservation', 'sale'],
 }
 
-const stateOf = (claim: Stored | undefined) => (claim ? String(claim.value.state) : 'free')
+const stateOf = (claim: Stored | undefined) =>
+  claim?.value.keptInsteadOf ? 'kept' : String(claim?.value.state ?? 'free')
 
-/** The key of the claim's basket or order. A block owns itself. */
+/** The key of the claim's basket or order. A block owns itself, unless its event keeps it for a guest. */
 function ownerOf(key: string, claim: Stored | undefined): string | undefined {
   if (!claim) return undefined
   const { state, terminalId, basketId, orderId } = claim.value
   if (state === 'hold') return `basket:${terminalId}:${basketId}`
+  if (claim.value.keptInsteadOf) return `event:${key.split(':')[1]}`
   return state === 'block' ? key : `order:${orderId}`
 }
 
@@ -47,7 +51,7 @@ export function slotViolations(step: Step, before: World, after: World): Violati
       if (next !== undefined && next !== key) {
         const holder = after.get(next)
         if (!holder || !written.has(next)) say('owner-not-written', 'other', `${key} became ${to} of ${next}`)
-        else if (!linesOf(holder.value).some(line => claimOf(line) === key))
+        else if (to !== 'kept' && !linesOf(holder.value).some(line => claimOf(line) === key))
           say('owner-does-not-list', 'other', `${key} became ${to} of ${next}`)
       }
       if (had !== undefined || has !== undefined)

@@ -58,6 +58,12 @@ export function linesOf(value: Record<string, unknown>): Line[] {
   })
 }
 
+/** Whether a write took an order through a move to another plan. */
+export function isMovedIn(was: Record<string, unknown> | undefined, is: Record<string, unknown> | undefined) {
+  const movesOf = (order: typeof was) => (Array.isArray(order?.moves) ? order.moves.length : 0)
+  return movesOf(is) > movesOf(was)
+}
+
 /** The key of a place's claim. A campaign's ids need no encoding. */
 export const claimOf = ({ eventId, areaId, slot }: PlaceRef) =>
   `claim:${eventId}:${areaId}:${String(slot).padStart(6, '0')}`

@@ -57,6 +57,15 @@ export const editedHouse: Hunting = {
   leastMs: 15_000,
 }
 
+/** The seats of the pit are sold, refunded and moved all the time, by tills whose reads are stale. */
+export const movingPlans: Hunting = {
+  faults: ['answers delayed'],
+  operations: ['sell at once', 'move to the other plan', 'refund a seat of the pit'],
+  thinkMs: 300,
+  orders: 0,
+  leastMs: 20_000,
+}
+
 /** Reservations and blocks expire all the time. (One terminal's clock is wrong in every campaign.) */
 export const wrongClock: Hunting = {
   faults: [],

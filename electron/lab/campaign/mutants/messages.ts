@@ -1,6 +1,6 @@
 import type { Compare, Connection, Op, Txn } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
-import { crossedTills, editedHouse, quietTills } from './hunting'
+import { crossedTills, editedHouse, movingPlans, quietTills } from './hunting'
 import type { Mutant } from './mutant'
 
 /* Mutants that change what transactions compare or write. */
@@ -177,6 +177,13 @@ export const messageMutants: Record<string, Mutant> = {
     ...compares(
       'a step on an order does not compare its revision',
       compare => !isAbout('order', compare) || isAbsence(compare),
+    ),
+  },
+  'move-by-range': {
+    hunting: movingPlans,
+    ...compares(
+      'a move to another plan compares the range of its claims, and not its orders',
+      (compare, txn) => !(isAbout('order', compare) && puts('event', txn.success)),
     ),
   },
   'collect-by-status': {

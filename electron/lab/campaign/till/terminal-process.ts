@@ -79,7 +79,7 @@ async function startUntilReady(input: StartInput, random: Random): Promise<TestT
       })
       const started = await startTerminal(
         { connection: () => connection },
-        { id, namespace, dataDir, holdTtlMs, clock },
+        { id, namespace, dataDir, holdTtlMs, clock, ordersAtOnce: 3 },
       )
       life.recovering = false
       return started
@@ -162,6 +162,7 @@ const tasks = {
     await Promise.all(work)
     terminal?.expiry.close()
     terminal?.events.close()
+    terminal?.moves.close()
     await presence?.close()
   },
 

@@ -65,6 +65,10 @@ export async function tillNow({ selling }: TestTerminal) {
 /** Fresh ids, as a page draws them. */
 export const newIds = () => ({ basketId: newId(), orderId: newId() })
 
+/** Whether this terminal shows the gala on the layout with the pit. */
+export const hasPit = ({ replica }: TestTerminal) =>
+  replica.state.houses.get(house.eventId)?.event?.value.plan?.layoutId === 'pit'
+
 /** How many of the best free seats everybody wants. */
 const wantedByAll = 12
 
@@ -74,7 +78,11 @@ export function bestSeats({ terminal, random }: Window, most: number): Wanted[] 
   const area = terminal.replica.state.houses.get(eventId)?.areas.get(hall.areaId)
   const capacity = area?.area?.value.capacity ?? 0
   const best: number[] = []
-  for (let slot = 0; area && slot < capacity && best.length < wantedByAll; slot++)
+  for (
+    let slot = hasPit(terminal) ? house.pitSeats : 0;
+    area && slot < capacity && best.length < wantedByAll;
+    slot++
+  )
     if (stateOf(area.claims, slot) === slotState.free) best.push(slot)
   const ticketType = random.pick(hall.ticketTypes)
   return random

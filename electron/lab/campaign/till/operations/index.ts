@@ -6,6 +6,7 @@ import { houseOperations } from './house'
 import { moveOperations } from './moves'
 import type { Operation } from './operation'
 import { orderOperations } from './orders'
+import { planOperations } from './plans'
 import { saleOperations } from './sales'
 
 /** Everything that is done at the windows of a campaign. */
@@ -18,4 +19,5 @@ export const operations: readonly Operation[] = [
   ...customerOperations,
   ...blockOperations,
   ...houseOperations,
+  ...planOperations,
 ]

@@ -1,0 +1,43 @@
+import { newId } from '#shared/domain/ids'
+import { claimKey, keyspace } from '../../../../keyspace'
+import { asProposed } from '../../../../testing/moving'
+import { house, planOf } from '../../house'
+import { hasPit, manager } from '../window'
+import type { Operation } from './operation'
+import { change } from './steps'
+
+const { eventId, hall } = house
+
+/** Moves the gala back and forth between its layouts, and refunds the seats that this concerns. */
+export const planOperations: readonly Operation[] = [
+  {
+    name: 'move to the other plan',
+    weight: 1.5,
+    async run({ terminal, recorder }) {
+      const asked = { eventId, plan: planOf(hasPit(terminal) ? 'usual' : 'pit') }
+      const preview = await recorder.attempt('propose new seats', { does: 'nothing-checked' }, () =>
+        terminal.moves.preview({ ...asked, choices: [] }),
+      )
+      if (preview.outcome !== 'ok') return
+      const operationId = newId()
+      await recorder.attempt('move to the other plan', { does: 'administer', operationId }, () =>
+        terminal.moves.move(manager, { ...asked, operationId, choices: asProposed(preview.value) }),
+      )
+    },
+  },
+  {
+    name: 'refund a seat of the pit',
+    weight: 0.7,
+    can: ({ terminal }) => !hasPit(terminal),
+    async run(window) {
+      const { connection, selling, seller } = window.terminal
+      const place = { eventId, areaId: hall.areaId, slot: window.random.below(house.pitSeats) }
+      const kv = await connection.get(claimKey(place)).catch(() => undefined)
+      const claim = kv && keyspace.claim.read(kv)
+      if (claim?.state !== 'sale') return
+      await change(window, 'refund a seat of the pit', claim.orderId, step =>
+        selling.refund(seller, { ...step, places: [place], amountMinor: 0, to: { method: 'cash' } }),
+      )
+    },
+  },
+]

@@ -54,6 +54,8 @@ const party = z.looseObject({
   partyId: z.string(),
   owner,
   seats: z.array(namedPlace),
+  /** How many of the guests need a wheelchair place. */
+  wheelchairs: z.number(),
   proposals: z.array(proposal),
   chosen: z.number(),
 })

@@ -4,7 +4,7 @@ import { keptLines } from '#shared/domain/order-rules'
 import { obstacleOf } from '#shared/hall/move/obstacles'
 import { type Party, partiesOf } from '#shared/hall/move/parties'
 import { type Choices, confirmed, proposalsFor } from '#shared/hall/move/proposals'
-import { type HouseSeat, slotKey, slotOf, ticketWords } from '#shared/hall/move/seating'
+import { type HouseSeat, isWheelchair, slotKey, slotOf, ticketWords } from '#shared/hall/move/seating'
 import { effectsOf } from './effects'
 import { type Buyers, ownersOf } from './guests'
 import type { NewSeat } from './move-step'
@@ -29,6 +29,7 @@ export async function previewOf(
       partyId: party.partyId,
       owner,
       seats: party.seats.map(named),
+      wheelchairs: party.seats.filter(isWheelchair).length,
       proposals: proposals.map(({ seats, isEqual, isTogether }) => ({
         seats: seats.map(named),
         isEqual,

@@ -104,6 +104,19 @@ describe('a party whose seats vanish', () => {
     expect(judged({}, but(21))).toMatchObject({ chosen: undefined, proposals: [] })
   })
 
+  it('does not take the last row from a smaller party if it must sit apart anyway', () => {
+    const taken = [23, 24, 25, 26, 32, 34, 36, 41, 43, 45]
+    const [, pair] = chosen({
+      after: pit,
+      orders: [
+        [11, 12, 13],
+        [15, 16],
+      ],
+      taken,
+    })
+    expect(pair).toEqual([21, 22])
+  })
+
   it('is split before another party is left without seats', () => {
     const taken = [13, 14, 15, ...row(2), ...row(3), 43, 44, 45, 46]
     expect(chosen({ after: { 11: null, 16: null }, orders: [[11, 12], [16]], taken })).toEqual([

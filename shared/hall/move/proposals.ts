@@ -36,9 +36,9 @@ export function proposalsFor(parties: readonly Party[], room: Room, choices: Cho
   const seatAll = (nobodyLeaves: boolean) => {
     const usher = createUsher(room, stretches, nobodyLeaves)
     for (const party of parties) usher.confirm(party, choices.get(party.partyId))
-    // Nobody gets a seat of another zone before all who can have an equal one have it.
-    for (const equalOnly of [true, false])
-      for (const party of inSeatingOrder(parties)) usher.seat(party, equalOnly)
+    // A party that must sit apart, or in another zone, takes no seats that would suit another party fully.
+    for (const worstRank of [0, 1, 3])
+      for (const party of inSeatingOrder(parties)) usher.seat(party, worstRank)
     return usher
   }
   const generous = seatAll(false)
@@ -99,10 +99,11 @@ function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: bo
       if (distinct.size === party.seats.length && !overlap) give(party, proposalOf(party, seats))
     },
 
-    seat(party: Party, equalOnly: boolean): void {
+    seat(party: Party, worstRank: number): void {
       if (chosen.has(party)) return
+      const equalOnly = worstRank < 2
       const proposal = best({ party, stretches: nearestFirst(party), isFree: isFreeFor(party), equalOnly })
-      if (proposal) give(party, proposal)
+      if (proposal && rankOf(proposal) <= worstRank) give(party, proposal)
     },
 
     /** The party's choice and the best others, no two with a new seat in common. */

@@ -79,7 +79,7 @@ async function startUntilReady(input: StartInput, random: Random): Promise<TestT
       })
       const started = await startTerminal(
         { connection: () => connection },
-        { id, namespace, dataDir, holdTtlMs, clock, ordersAtOnce: 3 },
+        { id, namespace, dataDir, holdTtlMs, clock, ordersAtOnce: 2 },
       )
       life.recovering = false
       return started

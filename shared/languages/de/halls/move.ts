@@ -33,12 +33,13 @@ export const moveText: Catalogue['moveText'] = {
         : from === 0
           ? `${name} ist neu und hat ${seats(to)}.`
           : `${name} bekommt ${seats(to)} statt ${count(from)}.`,
-    unsold: names => `Keine Ticketart verkauft ${listOf(names)}.`,
+    unsold: names => `Keine Ticketart verkauft die Plätze in ${listOf(names.map(name => `„${name}“`))}.`,
     unsoldNext: 'Legen Sie nach dem Umzug auf der Seite der Vorstellung eine an.',
   },
   parties: (n, people) => `Neue Plätze für ${parties(n)}, ${guests(people)}`,
   sitsOn: where => `Bisher: ${where}`,
-  noSeats: 'Es sind keine passenden Plätze mehr frei.',
+  noSeats: withWheelchair =>
+    withWheelchair ? 'Für diese Gruppe ist kein Rollstuhlplatz mehr frei.' : 'Es sind zu wenige Plätze frei.',
   notEqual: 'Andere Zone oder Art',
   apart: 'Getrennt',
   worse: n =>

@@ -33,13 +33,15 @@ export const moveText = {
         : from === 0
           ? `${name} is new, with ${counted(to, 'place')}.`
           : `${name} gets ${counted(to, 'place')} instead of ${count(from)}.`,
-    unsold: (names: readonly string[]) => `No ticket type sells ${listOf(names)}.`,
+    unsold: (names: readonly string[]) =>
+      `No ticket type sells the places of ${listOf(names.map(name => `“${name}”`))}.`,
     unsoldNext: 'Add one on the performance’s page after the move.',
   },
   parties: (n: number, people: number) =>
     `New seats for ${counted(n, 'party', 'parties')}, ${guests(people)}`,
   sitsOn: (where: string) => `Now: ${where}`,
-  noSeats: 'No suitable seats are left.',
+  noSeats: (withWheelchair: boolean): string =>
+    withWheelchair ? 'No wheelchair place with room for this party is left.' : 'Too few seats are left.',
   notEqual: 'Other zone or kind',
   apart: 'Apart',
   worse: (n: number) =>

@@ -29,12 +29,25 @@ export function GuestTable(props: { guests: readonly MovedGuests[]; onPrint(gues
       className: 'select-text whitespace-nowrap',
       cell: ({ owner }) => owner.phone,
     },
-    { id: 'from', title: titles.from, cell: ({ tickets }) => seatsText(tickets.map(({ from }) => from)) },
+    {
+      id: 'from',
+      title: titles.from,
+      className: 'whitespace-pre-line',
+      cell: ({ tickets }) =>
+        seatsText(
+          tickets.map(({ from }) => from),
+          { inLines: true },
+        ),
+    },
     {
       id: 'to',
       title: titles.to,
-      className: 'font-[550]',
-      cell: ({ tickets }) => seatsText(tickets.map(({ to }) => to)),
+      className: 'whitespace-pre-line font-[550]',
+      cell: ({ tickets }) =>
+        seatsText(
+          tickets.map(({ to }) => to),
+          { inLines: true },
+        ),
     },
     {
       id: 'order',

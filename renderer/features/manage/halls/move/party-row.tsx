@@ -5,7 +5,7 @@ import { Tag } from '../../../../ui/chip'
 import { classes } from '../../../../ui/classes'
 import { Kbd } from '../../../../ui/kbd'
 import { orderPath } from '../../../../ui/paths'
-import { stateWords } from '../../../../ui/text'
+import { planText, stateWords } from '../../../../ui/text'
 import { moveText as text } from '../../../../ui/text/later'
 import { seatsText } from './words'
 
@@ -19,7 +19,7 @@ interface PartyRowProps {
 
 /** One party: whose it is, where it sits, and its proposals. */
 export function PartyRow({ party, isCurrent, onCurrent, onChoose }: PartyRowProps) {
-  const { partyId, owner, seats, proposals, chosen } = party
+  const { partyId, owner, seats, wheelchairs, proposals, chosen } = party
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (isCurrent) ref.current?.scrollIntoView({ block: 'nearest' })
@@ -41,6 +41,7 @@ export function PartyRow({ party, isCurrent, onCurrent, onChoose }: PartyRowProp
         <span dir="auto" className="truncate text-label">
           {owner.name ?? text.noName}
         </span>
+        {wheelchairs > 0 && <Tag tone="accent">{planText.kinds.wheelchair}</Tag>}
         {owner.status !== 'sold' && <Tag>{stateWords[owner.status]}</Tag>}
         <Link
           href={orderPath(owner.orderId)}
@@ -51,7 +52,7 @@ export function PartyRow({ party, isCurrent, onCurrent, onChoose }: PartyRowProp
         </Link>
       </p>
       <p className="pb-0.5 text-ink-soft text-meta">{text.sitsOn(seatsText(seats))}</p>
-      {proposals.length === 0 && <p className="text-danger">{text.noSeats}</p>}
+      {proposals.length === 0 && <p className="text-danger">{text.noSeats(wheelchairs > 0)}</p>}
       {proposals.map(({ seats: offered, isEqual, isTogether }, n) => (
         <label key={seatsText(offered)} className="flex min-h-6 items-center gap-2">
           <input
@@ -63,7 +64,7 @@ export function PartyRow({ party, isCurrent, onCurrent, onChoose }: PartyRowProp
             className="size-4 shrink-0 accent-accent-fill"
           />
           <span className={classes('min-w-0 grow', n === chosen ? 'font-[550]' : 'text-ink-soft')}>
-            {seatsText(offered, seats[0]?.areaName)}
+            {seatsText(offered, { within: seats[0]?.areaName })}
           </span>
           {!isEqual && <Tag tone="warn">{text.notEqual}</Tag>}
           {!isTogether && <Tag tone="warn">{text.apart}</Tag>}

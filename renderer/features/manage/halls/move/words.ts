@@ -10,7 +10,11 @@ import { moveText } from '../../../../ui/text/later'
 const namedAtMost = 6
 
 /** Places in few words: `Stalls, Row F, seats 9, 10 · Row G, seat 1`. The area is left out if it is `within`. */
-export function seatsText(places: readonly NamedPlace[], within?: string): string {
+export function seatsText(
+  places: readonly NamedPlace[],
+  { within, inLines = false }: { within?: string | undefined; inLines?: boolean } = {},
+): string {
+  const [afterArea, between] = inLines ? ['\n', '\n'] : [', ', ' · ']
   const areas = new Map<string, Map<string, string[]>>()
   for (const { areaName, placeLabel } of places) {
     const rows = areas.get(areaName) ?? new Map<string, string[]>()
@@ -21,10 +25,10 @@ export function seatsText(places: readonly NamedPlace[], within?: string): strin
   const texts = [...areas].map(([areaName, rows]) => {
     const inRows = [...rows].map(([row, labels]) => placeText.inRow(row, labelsText(labels), labels.length))
     const isImplied = areaName === within && areas.size === 1 && rows.size > 0
-    return [isImplied ? '' : named(areaName), inRows.join(' · ')].filter(Boolean).join(', ')
+    return [isImplied ? '' : named(areaName), inRows.join(between)].filter(Boolean).join(afterArea)
   })
   const doors = [...new Set(places.flatMap(({ door }) => door ?? []))]
-  return [...texts, ...doors.map(moveText.door)].join(' · ')
+  return [...texts, ...doors.map(moveText.door)].join(between)
 }
 
 function labelsText(labels: readonly string[]): string {

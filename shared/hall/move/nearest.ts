@@ -56,12 +56,14 @@ export function proposalOf(party: Party, seats: readonly HouseSeat[]): Proposal 
 export function nearestRow({ party, stretches, isFree, equalOnly }: Search): Proposal | undefined {
   const size = party.seats.length
   const from = middleOf(party.seats)
+  const own = new Set(party.staying)
   let best: Proposal | undefined
   for (const stretch of stretches) {
     if (best && leastDistance(stretch, from) >= best.cost) break
+    if (stretch.seats.length < size) continue
     let usable = 0
     for (const [n, seat] of stretch.seats.entries()) {
-      usable = party.staying.includes(seat) || isFree(seat) ? usable + 1 : 0
+      usable = own.has(seat) || isFree(seat) ? usable + 1 : 0
       if (usable < size) continue
       const row = stretch.seats.slice(n + 1 - size, n + 1)
       if (best && distance(middleOf(row), from) >= best.cost) continue
@@ -95,22 +97,23 @@ export function nearestSeats(search: Search): Proposal | undefined {
   const { party, isFree, equalOnly } = search
   const seats = party.seats.map(old => party.staying.find(seat => isSame(seat, old)))
   const given = [...party.staying]
+  const isGiven = new Set(given)
   const isOpen = (seat: HouseSeat) =>
-    isFree(seat) && !given.includes(seat) && !seat.sameSpot.some(spot => given.some(one => isSame(one, spot)))
+    !isGiven.has(seat) && isFree(seat) && !seat.sameSpot.some(spot => given.some(one => isSame(one, spot)))
+  // A stretch without an open seat is not searched again: a large group would pass it for every guest.
+  const open = new Set(search.stretches)
   const wheelchairsFirst = [...party.seats.entries()].sort(
     ([, a], [, b]) => Number(isWheelchair(b)) - Number(isWheelchair(a)),
   )
   for (const [n, old] of wheelchairsFirst) {
     if (seats[n]) continue
     const near = middleOf(given.length > 0 ? given : party.seats)
-    const seat = nearestTo(
-      near,
-      search,
-      one => suits(old, one, equalOnly) && isOpen(one) && mayJoin(one, given),
-    )
+    const fits = (one: HouseSeat) => suits(old, one, equalOnly) && mayJoin(one, given)
+    const seat = nearestTo(near, open, isOpen, fits)
     if (!seat) return undefined
     seats[n] = seat
     given.push(seat)
+    isGiven.add(seat)
   }
   return proposalOf(
     party,
@@ -118,13 +121,16 @@ export function nearestSeats(search: Search): Proposal | undefined {
   )
 }
 
-function nearestTo(point: Point, { stretches }: Search, fits: (seat: HouseSeat) => boolean) {
+type Test = (seat: HouseSeat) => boolean
+
+function nearestTo(point: Point, stretches: Set<Stretch>, isOpen: Test, fits: Test) {
   let best: { seat: HouseSeat; away: number } | undefined
   for (const stretch of stretches) {
     if (best && leastDistance(stretch, point) >= best.away) continue
+    if (!stretch.seats.some(isOpen) && stretches.delete(stretch)) continue
     for (const seat of stretch.seats) {
       const away = distance(seat.seat, point)
-      if ((!best || away < best.away) && fits(seat)) best = { seat, away }
+      if ((!best || away < best.away) && fits(seat) && isOpen(seat)) best = { seat, away }
     }
   }
   return best?.seat

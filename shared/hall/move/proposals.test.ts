@@ -120,8 +120,8 @@ describe('a party whose seats vanish', () => {
   it('is split before another party is left without seats', () => {
     const taken = [13, 14, 15, ...row(2), ...row(3), 43, 44, 45, 46]
     expect(chosen({ after: { 11: null, 16: null }, orders: [[11, 12], [16]], taken })).toEqual([
-      [42, 12],
-      [41],
+      [41, 12],
+      [42],
     ])
   })
 

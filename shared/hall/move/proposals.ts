@@ -1,5 +1,5 @@
 import { nearestRow, nearestSeats, type Proposal, proposalOf, type Search } from './nearest'
-import { inSeatingOrder, type Party } from './parties'
+import { inSeatingOrder, type Party, stretchesOf } from './parties'
 import { type HouseSeat, isWheelchair, type Seating, type Slot, slotKey } from './seating'
 import { leastDistance, middleOf, type Stretch, stretchesIn } from './stretches'
 
@@ -59,6 +59,7 @@ export function confirmed(parties: readonly Party[], room: Room, choices: Choice
 function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: boolean) {
   const chosen = new Map<Party, Proposal>()
   const givenTo = new Map<HouseSeat, Party>()
+  const sorted = new Map<Party, readonly Stretch[]>()
   const spotOf = (seat: HouseSeat) => [seat, ...seat.sameSpot.flatMap(one => room.seating.at(one) ?? [])]
 
   const isFreeFor = (party: Party) => (seat: HouseSeat) =>
@@ -69,18 +70,22 @@ function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: bo
     for (const seat of proposal.seats.flatMap(spotOf)) givenTo.set(seat, party)
   }
 
-  function nearestFirst({ seats }: Party): Stretch[] {
-    const from = middleOf(seats)
+  function nearestFirst(party: Party): readonly Stretch[] {
+    const known = sorted.get(party)
+    if (known) return known
+    const from = middleOf(party.seats)
     const measured = stretches.map(stretch => ({ stretch, away: leastDistance(stretch, from) }))
-    return measured.sort((a, b) => a.away - b.away).map(({ stretch }) => stretch)
+    const own = measured.sort((a, b) => a.away - b.away).map(({ stretch }) => stretch)
+    sorted.set(party, own)
+    return own
   }
 
   function best(search: Search): Proposal | undefined {
-    const loose = nearestSeats(search)
-    const mustStay = nobodyLeaves && search.party.staying.length > 0
-    return [mustStay ? undefined : nearestRow(search), loose]
-      .filter(one => one !== undefined)
-      .sort(byMerit)[0]
+    const { party, equalOnly } = search
+    const row = nobodyLeaves && party.staying.length > 0 ? undefined : nearestRow(search)
+    // Only a party that sat in several rows can do better than in one.
+    if (row && equalOnly && stretchesOf(party.seats) === 1) return row
+    return [row, nearestSeats(search)].filter(one => one !== undefined).sort(byMerit)[0]
   }
 
   return {

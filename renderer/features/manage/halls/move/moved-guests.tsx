@@ -106,7 +106,7 @@ export function MovedGuests({ eventId, planName, isMoving, guests, onChanged }: 
         )}
       </div>
       {guests.length > 0 && (
-        <Card className="min-h-0 overflow-hidden print:block print:overflow-visible print:border-0 print:shadow-none print:*:overflow-visible">
+        <Card className="min-h-0 overflow-hidden print:block print:overflow-visible print:border-0 print:shadow-none print:*:overflow-visible print:[&_:is(td,th)]:px-1.5">
           <GuestTable guests={guests} onPrint={one => setAsked([one])} />
         </Card>
       )}

@@ -31,6 +31,19 @@ describe('labelsOf', () => {
     expect(rows.map(own => Math.round(own.x))).toEqual([-1, 4, 10])
   })
 
+  it('keeps a name off the first row where the house is shown small', () => {
+    const plan = planOf([area({ sectionId: 'x', rows: [9, 9], at: [0, 0] })], [])
+    const name = labelsOf(plan, gridIndexOf(plan), 5).find(own => own.kind === 'section')
+    const [halfOfText, halfOfSeat] = [6, 2.5]
+    expect(-(name?.y ?? 0) * 5).toBeGreaterThan(halfOfText + halfOfSeat)
+  })
+
+  it('names a section’s level, and a table in its middle', () => {
+    const { areaId, section } = area({ sectionId: 'Box', rows: [2], at: [0, 0] })
+    const rows = section.rows.map(row => ({ ...row, isTable: true, seats: row.seats.map(seat => ({ ...seat, x: seat.x * 3 })) }))
+    expect(labels([{ areaId, section: { ...section, areaId, level: 'Circle', rows } }])).toMatchObject([{ text: 'A', x: 1.5, y: 0 }, { text: 'Box · Circle' }])
+  })
+
   it('writes a section’s name above its first row, and leaves it out where nothing is free', () => {
     const name = (own: PlanLabel) => own.kind === 'section'
     const free = labels([area({ sectionId: 'x', rows: [9, 9], at: [0, 0] })])

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import type { Seat } from '#shared/domain/venue'
 import { hallSection, hallStage } from '../testing/hall'
-import { angleOf, areaOf, labelOf, type Plan, planOf, rowOf, seatAt } from './plan'
+import { angleOf, areaOf, labelOf, marksOf, type Plan, planOf, rowOf, seatAt } from './plan'
+import { sectionOf } from './section'
 
 const left = hallSection({ sectionId: 'left', rows: [2, 3], at: [0, 0] })
 const right = hallSection({ sectionId: 'right', rows: [2], at: [10, 0], zone: 'B' })
@@ -69,5 +71,48 @@ describe('planOf', () => {
       bounds: { left: 0, top: 0, right: 0, bottom: 0 },
       pitch: 1,
     })
+  })
+})
+
+describe('a section from a hall’s plan', () => {
+  const planned = (rows: Partial<Seat>[][], isTable?: boolean) => {
+    let slot = 0
+    const seatOf = (seat: Partial<Seat>, n: number): Seat => ({ slot: slot++, label: String(n + 1), x: 0, y: 0, zone: 'a', kind: 'seat', ...seat })
+    const section = { ...left, areaId: 'p', rows: rows.map(seats => ({ label: 'A', ...(isTable && { isTable }), seats: seats.map(seatOf) })) }
+    return { section, plan: planOf([{ areaId: 'p', section }], []) }
+  }
+  const at = (...points: number[][]) => points.map(([x = 0, y = 0]) => ({ x, y }))
+
+  it('keeps a U-shaped row in its order, from its left end', () => {
+    const { plan } = planned([at([2, 0], [2, 1], [2, 2], [1, 2], [0, 2], [0, 1], [0, 0])])
+    expect(labelsOf(plan).join('')).toBe('7654321')
+  })
+
+  it('turns the seats at the corners of a long table with their side', () => {
+    const { plan } = planned([at([0, 0], [1, 0], [1, 2.3], [0, 2.3])], true)
+    expect([0, 1, 2, 3].map(index => Math.sin(angleOf(plan, index)))).toEqual(Array(4).fill(expect.closeTo(0)))
+  })
+
+  it('draws a wheelchair place before the seat that it stands on, and gives back all marks and its true position', () => {
+    const place = { kind: 'wheelchair', insteadOf: [0], door: '2' } satisfies Partial<Seat>
+    const { plan, section } = planned([[{ grade: 1 }, place, { x: 1, viewNote: 'Pillar', heldFor: 'press' }, { x: 2 }]])
+    expect([plan.pitch, plan.y[0], plan.y[1]]).toEqual([1, 0, expect.closeTo(-0.55)])
+    expect([marksOf(plan, 1), marksOf(plan, 3)]).toEqual([{ insteadOf: [0], door: '2' }, {}])
+    expect(plan.areas.map(area => sectionOf(plan, area))).toEqual([section])
+  })
+
+  it('draws seats neither tiny nor huge, however two of them stand', () => {
+    expect([0.1, 9].map(x => planned([at([0], [x])]).plan.pitch)).toEqual([0.7, 1])
+  })
+
+  it('tells the rows and marks of 60,000 seats apart', () => {
+    const { plan } = planned(Array.from({ length: 60_000 }, (_, y) => [{ y: y / 10, door: String(y) }]))
+    expect([rowOf(plan, 59_999).first, marksOf(plan, 59_999).door]).toEqual([59_999, '59999'])
+  })
+
+  it('bounds standing areas and fixtures, and draws a stage once', () => {
+    const fixtures = [{ fixtureId: 'stage', kind: 'stage' as const, label: '', points: hallStage.points }]
+    const standing = [{ areaId: 's', name: 'Bar', capacity: 9, points: [[30, 40]] as [number, number][] }]
+    expect(planOf(areas, [hallStage], { fixtures, standing })).toMatchObject({ fixtures: [], bounds: { right: 30, bottom: 40 } })
   })
 })

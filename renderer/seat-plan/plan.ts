@@ -172,7 +172,7 @@ function addRow(
   const first = before ? before.first + before.count : 0
   for (const [place, seat] of seats.entries()) {
     const index = first + place
-    const turn = turnAt(seats, place)
+    const turn = turnAt(seats, place, isTable)
     addSeat(plan, area, seat, index, badgeOf(seat, seats, turn))
     plan.turn[index] = Math.round(turn * turnsPerRadian)
     plan.mark[index] = marks.indexOf(seat)

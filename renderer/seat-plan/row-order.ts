@@ -1,3 +1,4 @@
+import { distance } from '#shared/domain/seating-blocks'
 import type { Seat, Section } from '#shared/domain/venue'
 import { runsBackwards } from '#shared/hall/edits/geometry'
 
@@ -43,9 +44,20 @@ function directionOf(seats: readonly Seat[]): number {
   return axis < 1e-6 - Math.PI / 2 ? axis + Math.PI : axis
 }
 
-/** A seat is turned like the line from its left neighbour to its right one: a curved row needs no angles of its own. */
-export function turnAt(seats: readonly Seat[], place: number): number {
-  const left = seats[Math.max(0, place - 1)]
-  const right = seats[Math.min(seats.length - 1, place + 1)]
-  return left && right && left !== right ? Math.atan2(right.y - left.y, right.x - left.x) : 0
+/** A neighbour that is this many times further away than the other one stands beyond an aisle or a corner. */
+const beyondFrom = 1.6
+
+/**
+ * A seat is turned like the line from its left neighbour to its right one: a curved row needs no angles of its own.
+ * Around a table, the last seat is the first one's neighbour.
+ */
+export function turnAt(seats: readonly Seat[], place: number, isTable = false): number {
+  const seat = seats[place]
+  if (!seat) return 0
+  const before = seats[place - 1] ?? (isTable ? seats.at(-1) : undefined) ?? seat
+  const after = seats[place + 1] ?? (isTable ? seats[0] : undefined) ?? seat
+  const [back, ahead] = [distance(before, seat), distance(seat, after)]
+  const left = ahead > 0 && back > ahead * beyondFrom ? seat : before
+  const right = back > 0 && ahead > back * beyondFrom ? seat : after
+  return Math.atan2(right.y - left.y, right.x - left.x)
 }

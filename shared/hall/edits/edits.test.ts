@@ -16,7 +16,7 @@ import {
   withPlaceInstead,
   withRestrictedView,
 } from './marks'
-import { blockAt, inLineWithRow, tableAt, withSeatBeside, withSeating } from './new-seats'
+import { blockAt, inLineWithRow, inLineWithRows, tableAt, withSeatBeside, withSeating } from './new-seats'
 import { lineThrough, withAisle, withStandingArea } from './new-shapes'
 import { curved, shapeOf, withRowStep, withSeatStep } from './row-shapes'
 import {
@@ -200,8 +200,8 @@ describe('wheelchair places', () => {
   })
 
   it('replaces only up to four seats that stand side by side and are not replaced yet', () => {
-    const once = withPlaceInstead(plan, at('1 1'), () => 'W').plan
-    for (const typed of ['1 1', '2 1-5', '2 1, 2 3', '2-3 1'])
+    const once = withPlaceInstead(withAisleAfter(plan, '1 6'), at('1 1'), () => 'W').plan
+    for (const typed of ['1 1', '2 1-5', '2 1, 2 3', '2-3 1', '2 6-7'])
       expect(withPlaceInstead(once, at(typed), () => 'X').plan).toBe(once)
   })
 })
@@ -236,6 +236,11 @@ describe('drawing', () => {
     const found = inLineWithRow(odd, { x: 0.2, y: 1.4 })
     const done = found ? withSeatBeside(odd, found.beside, found.at).plan : odd
     expect(done.sections[0]?.rows[0]?.seats[0]).toMatchObject({ label: '17', y: 1.25, zone: 'a' })
+  })
+
+  it('shifts new rows onto the axis of the stage, and a whole row behind the last one', () => {
+    const { rows } = inLineWithRows(plan, blockAt({ x: 4.9, y: 5.4 }, { rows: 1, seats: 1, curve: 0 }))
+    expect(rows).toEqual([[{ x: expect.closeTo(4.5), y: expect.closeTo(5.05) }]])
   })
 
   it('opens every row that an aisle crosses, once', () => {

@@ -4,6 +4,7 @@ import { newIdFor, newSeatIds } from '../ids'
 import type { FoundSeat, HallPlan, PlanSeat } from '../plan'
 import { inserted, patched, withRows, withSeats } from './change'
 import { boxAround, middleOf, placedAt } from './geometry'
+import { aisleFrom } from './labels'
 import { type Edited, type Selection, seatsWhere, selectedSeats, selectionOf } from './selection'
 
 type Marks = Partial<Pick<PlanSeat, 'label' | 'zone' | 'door' | 'grade' | 'heldFor' | 'isRemovable'>>
@@ -66,6 +67,7 @@ export function canBeReplaced(seats: readonly FoundSeat[]): boolean {
     ({ row, seat }, n) =>
       row === first.row &&
       row.seats[row.seats.indexOf(first.seat) + n] === seat &&
+      distance(seats[n - 1]?.seat ?? seat, seat) < aisleFrom &&
       seat.kind !== 'wheelchair' &&
       seat.kind !== 'companion' &&
       !taken.has(seat.seatId),
@@ -100,7 +102,7 @@ export function withPlaceInstead(
   )
   const at = first.row.seats.indexOf(first.seat)
   const beside = [first.row.seats[at + seats.length], first.row.seats[at - 1]].find(
-    seat => seat?.kind === 'seat',
+    seat => seat?.kind === 'seat' && seats.some(own => distance(own, seat) < aisleFrom),
   )
   return {
     plan: withRows(plan, row => (row === first.row ? { ...row, seats: inserted(row.seats, place) } : row)),

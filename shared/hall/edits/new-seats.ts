@@ -12,6 +12,10 @@ import {
 import { newArea, withRowsIn } from './areas'
 import {
   behind,
+  boxAround,
+  middleOf,
+  middleOfShape,
+  origin,
   cornerAt,
   cornersOf,
   dot,
@@ -138,6 +142,21 @@ export function inLineWithRow(plan: HallPlan, point: Point): { beside: FoundSeat
   const ahead = dot(offset, along)
   const steps = Math.max(1, Math.round(Math.abs(ahead) / usualStep.seat))
   return { beside, at: plus(seat, along, (ahead < 0 ? -steps : steps) * usualStep.seat) }
+}
+
+/** Shifts new rows by less than a seat, onto the stage's axis or into line with a row nearby. */
+export function inLineWithRows(plan: HallPlan, { rows }: Seating): Seating {
+  const [front = []] = rows
+  const own = front[front.length >> 1] ?? origin
+  const near = seatNear(plan, [own], joins.along)?.seat ?? own
+  const stage = plan.fixtures.find(({ kind }) => kind === 'stage')
+  const toAxis = stage ? middleOfShape(stage).x - middleOf(boxAround(front)).x : Infinity
+  const toStep = (offset: number, step: number) => Math.round(offset / step) * step - offset
+  const by = {
+    x: Math.abs(toAxis) < usualStep.seat ? toAxis : toStep(own.x - near.x, usualStep.seat),
+    y: toStep(own.y - near.y, usualStep.row),
+  }
+  return { rows: rows.map(row => row.map(point => plus(point, by))) }
 }
 
 /** Adds one seat to the row of `beside`, in that seat's zone. */

@@ -23,12 +23,12 @@ export function withStandingArea(
   return { plan: { ...plan, standing: [...plan.standing, area] }, selection: selectionOf([], [area.areaId]) }
 }
 
-/** The lowest number that no door of the plan has. */
-export function nextDoorLabel({ fixtures }: HallPlan): string {
+/** The label with the lowest number that no door of the plan has. */
+export function nextDoorLabel({ fixtures }: HallPlan, labelOf: (number: string) => string): string {
   const used = new Set(fixtures.flatMap(({ kind, label }) => (kind === 'door' ? [label] : [])))
   let number = 1
-  while (used.has(String(number))) number++
-  return String(number)
+  while (used.has(labelOf(String(number)))) number++
+  return labelOf(String(number))
 }
 
 export type Line = readonly [from: Point, to: Point]

@@ -20,7 +20,8 @@ export const editorText: Catalogue['editorText'] = {
   findExample: 'A-E oder F 12',
   usual: {
     firstSection: 'Parkett',
-    section: 'Block',
+    section: 'Neuer Block',
+    tables: 'Tische',
     standing: 'Stehplätze',
     zone: 'Standard',
     nthZone: n => `Preiszone ${n}`,

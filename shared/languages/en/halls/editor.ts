@@ -21,7 +21,8 @@ export const editorText = {
   /** The names that new things begin with. */
   usual: {
     firstSection: 'Stalls',
-    section: 'Section',
+    section: 'New section',
+    tables: 'Tables',
     standing: 'Standing',
     zone: 'Standard',
     nthZone: (n: number) => `Zone ${n}`,

@@ -38,7 +38,10 @@ export function zoneDrawing({ hall, plan, seatAt }: DrawnPlan, selected?: Uint8A
     grouping: () => (selected ? index => (selected[index] ? groupOf(index) : -1) : groupOf),
     draw(ctx, scene, group, seats) {
       if (group < onTop) paint(ctx, scene, group, seats)
-      else for (const index of seats) paint(ctx, scene, zoneAt(index), [index])
+      else {
+ disc(ctx, scene, seats, half.ring, { fill: scene.palette.surface })
+ for (const index of seats) paint(ctx, scene, zoneAt(index), [index])
+}
     },
   }
 }
@@ -69,7 +72,7 @@ function drawSeats(
     half.seat,
     look,
   )
-  disc(ctx, scene, where(isRound), half.seat + 0.04, { line: palette.surface, ...look })
+  disc(ctx, scene, where(isRound), half.seat + 0.04, look)
   square(
     ctx,
     scene,

@@ -103,7 +103,8 @@ export function EditorMap({ editor, latest }: { editor: Editor; latest: () => Ed
         {...hover.handlers}
         {...{ onClick, onPointerMove }}
         className={classes(
-          'absolute inset-0 touch-none select-none overflow-hidden outline-none',
+          'absolute inset-0 touch-none select-none overflow-hidden outline-accent-line -outline-offset-2',
+ seats.length > 0 && !placing && '[&>canvas]:opacity-60',
           placing && 'cursor-crosshair',
         )}
       >

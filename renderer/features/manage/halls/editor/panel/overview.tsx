@@ -49,9 +49,7 @@ export function Overview({ editor }: { editor: Editor }) {
                   aside={capacity ? count(capacity) : undefined}
                   onClick={() => show(wholeShape(plan, shape))}
                 >
-                  {shape.kind === 'door'
-                    ? text.marks.door(shape.name)
-                    : shape.name || text.shapes[shape.kind]}
+                  { shape.name || text.shapes[shape.kind]}
                 </Line>
               )
             })}

@@ -4,7 +4,7 @@ import type { Editor } from '../use-editor'
 import { type Placing, sketchOf, type Tool } from './tools'
 
 /** The room between the plan and a new thing that is put beside it, in seat widths. */
-const gap = 3.5
+const gap = 3 * usualStep.row
 
 /** Takes up a tool. It points at a free spot, so that Enter alone gives a good result. */
 export function takeTool(editor: Editor, tool: Tool): void {
@@ -18,7 +18,10 @@ function freeSpot({ drawn, seats, options }: Editor, tool: Tool): Point {
   const selected = seats.at(-1)?.seat
   const own = sketchOf(emptyPlan, { tool, at: origin }, options)
   const box = boxAround([...own.outline, ...own.rows.flat()])
-  if (tool === 'aisle') return selected ? plus(selected, { x: usualStep.seat / 3, y: 0 }) : middle
+  if (tool === 'aisle') {
+    const amid = seats.length > 0 ? middleOf(boxAround(seats.map(({ seat }) => seat))) : middle
+    return plus(amid, { x: 0.1, y: 0 })
+  }
   if (tool === 'seat' && selected) return plus(selected, { x: usualStep.seat, y: 0 })
   if (tool === 'door') return { x: bounds.left - gap, y: selected?.y ?? middle.y }
   if (tool === 'stage') return { x: middle.x, y: bounds.top - gap / 2 - box.bottom }

@@ -14,6 +14,7 @@ import { withNewZone } from '#shared/hall/edits/marks'
 import {
   blockAt,
   inLineWithRow,
+  inLineWithRows,
   type Seating,
   seatNear,
   tableAt,
@@ -103,8 +104,10 @@ export function sketchOf(plan: HallPlan, placing: Placing, options: ToolOptions)
     return { rows: [], outline, draw: () => draw(outline.map(cornerAt)) }
   }
   switch (tool) {
-    case 'rows':
-      return seated(plan, dragged ? rowsIn(dragged, options) : blockAt(at, options), options)
+    case 'rows': {
+      const rows = dragged ? rowsIn(dragged, options) : blockAt(at, options)
+      return seated(plan, placing.isByKey ? rows : inLineWithRows(plan, rows), options)
+    }
     case 'table':
       return seated(plan, tableAt(at, { seats: options.tableSeats, isRound: options.isRound }), options)
     case 'seat':
@@ -118,8 +121,8 @@ export function sketchOf(plan: HallPlan, placing: Placing, options: ToolOptions)
     case 'stage':
       return shape(14, 4, points => withNewFixture(plan, { kind: 'stage', label: planText.stage, points }))
     case 'door':
-      return shape(1.8, 1.2, points =>
-        withNewFixture(plan, { kind: 'door', label: nextDoorLabel(plan), points }),
+      return shape(4, 1.4, points =>
+        withNewFixture(plan, { kind: 'door', label: nextDoorLabel(plan, editorText.marks.door), points }),
       )
   }
 }
@@ -147,18 +150,24 @@ function seated(plan: HallPlan, seating: Seating, options: ToolOptions): Sketch 
       n === 0 || n === rows.length - 1 ? row : row.slice(0, 1).concat(row.slice(-1)),
     )
     const near = seatNear(plan, rim, table ? joinsWithin.table : joinsWithin.rows)
+    const isAlike = Boolean(near?.row.isTable) === Boolean(table)
     const chosen = plan.sections.find(({ areaId }) => areaId === options.section)
-    const section = options.section === newSection ? undefined : (chosen ?? near?.section)
+    const section =
+      options.section === newSection ? undefined : (chosen ?? (isAlike ? near?.section : undefined))
     const zoned = plan.zones.length > 0 ? plan : withNewZone(plan, nothing, editorText.usual.zone)
     return withSeating(zoned, seating, {
-      section:
-        section ?? (plan.sections.length === 0 ? editorText.usual.firstSection : editorText.usual.section),
+      section: section ?? usualName(plan, seating),
       zone: near?.seat.zone ?? zoned.zones[0]?.zoneId,
       numbering: table ? usualOptions.numbering : options.numbering,
       ...letteringOf(options),
     })
   }
   return { rows, outline: table ?? [], draw }
+}
+
+function usualName(plan: HallPlan, { table }: Seating): string {
+  if (table) return editorText.usual.tables
+  return plan.sections.length === 0 ? editorText.usual.firstSection : editorText.usual.section
 }
 
 function singleSeat(plan: HallPlan, at: Point, options: ToolOptions): Sketch {

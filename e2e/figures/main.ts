@@ -1,12 +1,13 @@
 import { loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
+import { measureDrag } from './drag'
 import { inWords } from './figure'
 import { measureMap } from './map'
 import { measureSales } from './sales'
 
 /**
  * `npm run figures`: what the page costs, measured in a real browser on the built page. `map` (or nothing) is the seat
- * map on a recorded feed; `sales` sells at a real till.
+ * map on a recorded feed; `sales` sells at a real till; `drag` drags sections in the editor of a hall.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -14,7 +15,8 @@ const { values, positionals } = parseArgs({
 })
 const say = (line: string) => process.stderr.write(`${line}\n`)
 const [what = 'map'] = positionals
-const figures = what === 'sales' ? await measureSales(Number(values.sales), say) : await measureMap(say)
+const measures = { map: measureMap, drag: measureDrag, sales: () => measureSales(Number(values.sales), say) }
+const figures = await (what === 'drag' || what === 'sales' ? measures[what] : measures.map)(say)
 if (values.json) process.stdout.write(`${JSON.stringify(figures)}\n`)
 else {
   process.stdout.write(`processes that want a processor, last minute: ${loadavg()[0]?.toFixed(1)}\n`)

@@ -40,8 +40,15 @@ describe('labelsOf', () => {
 
   it('names a section’s level, and a table in its middle', () => {
     const { areaId, section } = area({ sectionId: 'Box', rows: [2], at: [0, 0] })
-    const rows = section.rows.map(row => ({ ...row, isTable: true, seats: row.seats.map(seat => ({ ...seat, x: seat.x * 3 })) }))
-    expect(labels([{ areaId, section: { ...section, areaId, level: 'Circle', rows } }])).toMatchObject([{ text: 'A', x: 1.5, y: 0 }, { text: 'Box · Circle' }])
+    const rows = section.rows.map(row => ({
+      ...row,
+      isTable: true,
+      seats: row.seats.map(seat => ({ ...seat, x: seat.x * 3 })),
+    }))
+    expect(labels([{ areaId, section: { ...section, areaId, level: 'Circle', rows } }])).toMatchObject([
+      { text: 'A', x: 1.5, y: 0 },
+      { text: 'Box · Circle' },
+    ])
   })
 
   it('writes a section’s name above its first row, and leaves it out where nothing is free', () => {

@@ -77,8 +77,20 @@ describe('planOf', () => {
 describe('a section from a hall’s plan', () => {
   const planned = (rows: Partial<Seat>[][], isTable?: boolean) => {
     let slot = 0
-    const seatOf = (seat: Partial<Seat>, n: number): Seat => ({ slot: slot++, label: String(n + 1), x: 0, y: 0, zone: 'a', kind: 'seat', ...seat })
-    const section = { ...left, areaId: 'p', rows: rows.map(seats => ({ label: 'A', ...(isTable && { isTable }), seats: seats.map(seatOf) })) }
+    const seatOf = (seat: Partial<Seat>, n: number): Seat => ({
+      slot: slot++,
+      label: String(n + 1),
+      x: 0,
+      y: 0,
+      zone: 'a',
+      kind: 'seat',
+      ...seat,
+    })
+    const section = {
+      ...left,
+      areaId: 'p',
+      rows: rows.map(seats => ({ label: 'A', ...(isTable && { isTable }), seats: seats.map(seatOf) })),
+    }
     return { section, plan: planOf([{ areaId: 'p', section }], []) }
   }
   const at = (...points: number[][]) => points.map(([x = 0, y = 0]) => ({ x, y }))
@@ -90,12 +102,16 @@ describe('a section from a hall’s plan', () => {
 
   it('turns the seats at the corners of a long table with their side', () => {
     const { plan } = planned([at([0, 0], [1, 0], [1, 2.3], [0, 2.3])], true)
-    expect([0, 1, 2, 3].map(index => Math.sin(angleOf(plan, index)))).toEqual(Array(4).fill(expect.closeTo(0)))
+    expect([0, 1, 2, 3].map(index => Math.sin(angleOf(plan, index)))).toEqual(
+      Array(4).fill(expect.closeTo(0)),
+    )
   })
 
   it('draws a wheelchair place before the seat that it stands on, and gives back all marks and its true position', () => {
     const place = { kind: 'wheelchair', insteadOf: [0], door: '2' } satisfies Partial<Seat>
-    const { plan, section } = planned([[{ grade: 1 }, place, { x: 1, viewNote: 'Pillar', heldFor: 'press' }, { x: 2 }]])
+    const { plan, section } = planned([
+      [{ grade: 1 }, place, { x: 1, viewNote: 'Pillar', heldFor: 'press' }, { x: 2 }],
+    ])
     expect([plan.pitch, plan.y[0], plan.y[1]]).toEqual([1, 0, expect.closeTo(-0.55)])
     expect([marksOf(plan, 1), marksOf(plan, 3)]).toEqual([{ insteadOf: [0], door: '2' }, {}])
     expect(plan.areas.map(area => sectionOf(plan, area))).toEqual([section])
@@ -113,6 +129,9 @@ describe('a section from a hall’s plan', () => {
   it('bounds standing areas and fixtures, and draws a stage once', () => {
     const fixtures = [{ fixtureId: 'stage', kind: 'stage' as const, label: '', points: hallStage.points }]
     const standing = [{ areaId: 's', name: 'Bar', capacity: 9, points: [[30, 40]] as [number, number][] }]
-    expect(planOf(areas, [hallStage], { fixtures, standing })).toMatchObject({ fixtures: [], bounds: { right: 30, bottom: 40 } })
+    expect(planOf(areas, [hallStage], { fixtures, standing })).toMatchObject({
+      fixtures: [],
+      bounds: { right: 30, bottom: 40 },
+    })
   })
 })

@@ -39,9 +39,9 @@ export function zoneDrawing({ hall, plan, seatAt }: DrawnPlan, selected?: Uint8A
     draw(ctx, scene, group, seats) {
       if (group < onTop) paint(ctx, scene, group, seats)
       else {
- disc(ctx, scene, seats, half.ring, { fill: scene.palette.surface })
- for (const index of seats) paint(ctx, scene, zoneAt(index), [index])
-}
+        disc(ctx, scene, seats, half.ring, { fill: scene.palette.surface })
+        for (const index of seats) paint(ctx, scene, zoneAt(index), [index])
+      }
     },
   }
 }

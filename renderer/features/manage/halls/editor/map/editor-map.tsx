@@ -104,7 +104,7 @@ export function EditorMap({ editor, latest }: { editor: Editor; latest: () => Ed
         {...{ onClick, onPointerMove }}
         className={classes(
           'absolute inset-0 touch-none select-none overflow-hidden outline-accent-line -outline-offset-2',
- seats.length > 0 && !placing && '[&>canvas]:opacity-60',
+          seats.length > 0 && !placing && '[&>canvas]:opacity-60',
           placing && 'cursor-crosshair',
         )}
       >

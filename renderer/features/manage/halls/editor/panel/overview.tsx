@@ -49,7 +49,7 @@ export function Overview({ editor }: { editor: Editor }) {
                   aside={capacity ? count(capacity) : undefined}
                   onClick={() => show(wholeShape(plan, shape))}
                 >
-                  { shape.name || text.shapes[shape.kind]}
+                  {shape.name || text.shapes[shape.kind]}
                 </Line>
               )
             })}

@@ -1,0 +1,92 @@
+import { expect, type Locator, type Page } from '@playwright/test'
+import { csvOf } from '#shared/hall/files/own/write-csv'
+import type { HallPlan } from '#shared/hall/plan'
+import type { Till } from '../drivers/till'
+import { SignInPage } from './sign-in-page'
+
+export interface Spot {
+  x: number
+  y: number
+}
+
+export class HallEditorPage {
+  readonly map: Locator
+  readonly panel: Locator
+  /** Names what is selected. */
+  readonly heading: Locator
+  readonly problem: Locator
+
+  constructor(readonly page: Page) {
+    this.map = page.getByRole('listbox', { name: 'Plan of the hall' })
+    this.panel = page.getByRole('complementary', { name: 'Selection and tools' })
+    this.heading = this.panel.getByRole('heading', { level: 2 })
+    this.problem = page.getByRole('status', { name: 'What is wrong with the plan' })
+  }
+
+  /** Presses keys that are separated by spaces. */
+  async press(keys: string): Promise<void> {
+    for (const key of keys.split(' ')) await this.page.keyboard.press(key)
+  }
+
+  /** Types into the field that has the focus, and presses Enter. */
+  async enter(text: string): Promise<void> {
+    await this.page.keyboard.insertText(text)
+    await this.press('Enter')
+  }
+
+  /** Selects by label, such as `A-E` or `F 12`. */
+  async find(typed: string): Promise<void> {
+    await this.press('f')
+    await this.enter(typed)
+  }
+
+  /** A seat of the row that the cursor is in. */
+  seat(label: string): Locator {
+    return this.map.getByRole('option', { name: `seat ${label},` })
+  }
+
+  /** Where a seat of the cursor's row is in the window. */
+  async spotOf(label: string): Promise<Spot> {
+    const { x = 0, y = 0, width = 0, height = 0 } = (await this.seat(label).boundingBox()) ?? {}
+    return { x: x + width / 2, y: y + height / 2 }
+  }
+
+  async drag(from: Spot, to: Spot): Promise<void> {
+    const { mouse } = this.page
+    await mouse.move(from.x, from.y)
+    await mouse.down()
+    await mouse.move(to.x, to.y, { steps: 3 })
+    await mouse.up()
+  }
+
+  /** Brings `plan` in as a file. */
+  async import(plan: HallPlan): Promise<void> {
+    await this.press('Alt+i')
+    const file = { name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(csvOf(plan, '.')) }
+    await this.page.locator('input[type=file]:not([accept^=image])').setInputFiles(file)
+    await expect(this.problem).toContainText('Nothing is wrong', { timeout: 60_000 })
+    await this.press('Control+Enter')
+    await expect(this.map).toBeVisible({ timeout: 60_000 })
+  }
+}
+
+/** Opens the editor on the empty plan of a new hall, in a window of a till with the demonstration. */
+export async function openNewHall(till: Till, name: string): Promise<HallEditorPage> {
+  const page = await till.openWindow()
+  // The map then moves at once, so that a seat is where it was just seen.
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await new SignInPage(page).signInAs('manager')
+  await page.getByRole('link', { name: 'Manage' }).click()
+  await page.getByRole('link', { name: 'Halls' }).click()
+  const field = page.getByLabel('Name of the hall')
+  const newHall = page.getByRole('button', { name: 'New hall' })
+  await field.or(newHall).first().waitFor()
+  if (!(await field.isVisible())) await newHall.click()
+  await field.fill(name)
+  for (const takesSeats of await page.getByRole('checkbox').all()) await takesSeats.uncheck()
+  await field.press('Enter')
+  await page.getByLabel('The hall, line by line').press('Escape')
+  const editor = new HallEditorPage(page)
+  await expect(editor.map).toBeFocused()
+  return editor
+}

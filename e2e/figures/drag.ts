@@ -1,6 +1,7 @@
 import { type Browser, expect } from '@playwright/test'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { launchBrowser, startBrowserTill } from '../drivers/browser-host'
+import { atHandSpeed } from '../drivers/hand-speed'
 import { temporaryDataDir } from '../drivers/till'
 import { type HallEditorPage, openNewHall } from '../pages/hall-editor-page'
 import type { Figure } from './figure'
@@ -21,11 +22,15 @@ export async function measureDrag(say: (line: string) => void): Promise<Figure[]
   const till = await startBrowserTill(browser, folder.dataDir, { demo: true, nodes: 1 })
   try {
     const editor = await openNewHall(till, 'Arena')
+    atHandSpeed(editor.page)
     await editor.import(house)
     // A trace marks a frame only where the page asks for one.
-    await editor.page.evaluate(() => void (async () => {
- for (;;) await new Promise(requestAnimationFrame)
-})())
+    await editor.page.evaluate(
+      () =>
+        void (async () => {
+          for (;;) await new Promise(requestAnimationFrame)
+        })(),
+    )
     const all = []
     for (let n = 0; n < drags; n++) {
       say(`drag ${n + 1} of ${drags}`)

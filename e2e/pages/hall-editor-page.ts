@@ -37,6 +37,7 @@ export class HallEditorPage {
   /** Selects by label, such as `A-E` or `F 12`. */
   async find(typed: string): Promise<void> {
     await this.press('f')
+    await expect(this.page.getByLabel('Select by row and seat')).toBeFocused()
     await this.enter(typed)
   }
 

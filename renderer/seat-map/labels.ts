@@ -18,8 +18,10 @@ export interface PlanLabel {
 
 /** From the last seat of a row to its letter, in pitches. */
 const rowGap = 1.2
-/** From this pitch on (CSS pixels), the letters of two rows do not run into each other. */
-const rowLettersFromPitch = 9
+/** The letters of two rows do not run into each other if the rows are this far apart, in CSS pixels. */
+const letterRoom = 9
+/** Rows that stand further apart than this, in pitches, get their letters no earlier. */
+const widestRowStep = 1.3
 
 /**
  * The letters at both ends of every row, and the names of the sections where there is room for them.
@@ -34,6 +36,7 @@ function rowLabels(plan: Plan, grid: GridIndex): PlanLabel[] {
   const labels: PlanLabel[] = []
   const byText = new Map<string, PlanLabel[]>()
   const reach = plan.pitch * rowGap
+  const fromPitch = letterRoom / rowStepOf(plan)
   const isNear = (one: PlanLabel, x: number, y: number) =>
     (one.x - x) ** 2 + (one.y - y) ** 2 < (2 * reach) ** 2
   for (const [of, row] of plan.rows.entries()) {
@@ -45,12 +48,22 @@ function rowLabels(plan: Plan, grid: GridIndex): PlanLabel[] {
     for (const { x, y } of spots) {
       // Two sections share the letter in the aisle between them.
       if (same.some(own => isNear(own, x, y)) || grid.nearest(x, y, plan.pitch * 0.7) !== undefined) continue
-      const label: PlanLabel = { kind: 'row', text: row.label, x, y, of, fromPitch: rowLettersFromPitch }
+      const label: PlanLabel = { kind: 'row', text: row.label, x, y, of, fromPitch }
       same.push(label)
       labels.push(label)
     }
   }
   return labels
+}
+
+/** The smallest step from the start of a row to the start of the next, in pitches. */
+function rowStepOf({ x, y, rows, pitch }: Plan): number {
+  const startOf = ({ first }: PlanRow) => ({ x: x[first] ?? 0, y: y[first] ?? 0 })
+  const steps = rows.slice(1).map((row, n) => distance(startOf(rows[n] ?? row), startOf(row)) / pitch)
+  return Math.max(
+    1,
+    steps.reduce((least, step) => Math.min(least, step), widestRowStep),
+  )
 }
 
 /** The middle of a table, unless the table that is drawn there has a label of its own. */
@@ -67,8 +80,6 @@ function besideRow(plan: Plan, row: PlanRow, end: 'left' | 'right'): { x: number
   const index = end === 'left' ? row.first : row.first + row.count - 1
   const step = plan.pitch * rowGap * (end === 'left' ? -1 : 1)
   const angle = angleOf(plan, index)
-  return {
-    x: (plan.x[index] ?? 0) + Math.cos(angle) * step,
-    y: (plan.y[index] ?? 0) + Math.sin(angle) * step,
-  }
+  const { x, y } = plan.badges.get(index) ?? { x: plan.x[index] ?? 0, y: plan.y[index] ?? 0 }
+  return { x: x + Math.cos(angle) * step, y: y + Math.sin(angle) * step }
 }

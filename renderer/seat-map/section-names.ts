@@ -1,7 +1,7 @@
 import { folded } from '#shared/domain/folded'
 import { boxAround, pointsOf } from '#shared/hall/edits/geometry'
 import type { Box, Plan, PlanArea, PlanRow } from '../seat-plan/plan'
-import { named } from '../ui/text'
+import { named, planText } from '../ui/text'
 import { grown } from './camera'
 import type { GridIndex } from './grid-index'
 import type { PlanLabel } from './labels'
@@ -50,7 +50,7 @@ function namesOf({ name, about }: PlanArea): string[] {
   const level = typeof about.level === 'string' ? about.level : ''
   return folded(name).includes(folded(level))
     ? [named(name)]
-    : [`${named(name)} · ${named(level)}`, named(name)]
+    : [`${named(name)} · ${planText.level(named(level))}`, named(name)]
 }
 
 /** The few row letters, of thousands in a large house, that a name near the ends of `row` could overlap. */
@@ -86,7 +86,7 @@ function spots(plan: Plan, row: PlanRow, name: Omit<PlanLabel, 'x' | 'y'>): Plan
   })
   return gaps.flatMap(gap => {
     const up = top - gap * plan.pitch
-    const middle = at((first + last) / 2, 0, up)
+    const middle = at(row.isTable ? first : (first + last) / 2, 0, up)
     return [middle, at(first, half, up), at(last, -half, up), at(first, -half, up), at(last, half, up)]
   })
 }

@@ -194,6 +194,7 @@ export const editorText: Catalogue['editorText'] = {
     noName: 'Geben Sie einen Namen ein.',
     noLabel: 'Geben Sie eine Bezeichnung ein.',
     nameTaken: 'Dieser Name ist vergeben.',
-    between: (least, most) => `Geben Sie eine Zahl von ${count(least)} bis ${count(most)} ein.`,
+    between: (least, most) => `Von ${count(least)} bis ${count(most)}.`,
+    notTaken: (field, why) => `„${field}“ wurde nicht geändert. ${why}`,
   },
 }

@@ -5,6 +5,7 @@ const have = (n: number) => (isOne(n) ? 'hat' : 'haben')
 
 export const planText: Catalogue['planText'] = {
   stage: 'Bühne',
+  level: name => (/^-?\d+$/.test(name) ? `Ebene ${name}` : name),
   places: seats,
   seatAt: (section, row, seat) => `${section}, Reihe ${row}, Platz ${seat}`,
   kinds: {

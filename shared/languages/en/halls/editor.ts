@@ -182,6 +182,7 @@ export const editorText = {
     noName: 'Type a name.',
     noLabel: 'Type a label.',
     nameTaken: 'This name is taken.',
-    between: (least: number, most: number) => `Type a number from ${count(least)} to ${count(most)}.`,
+    between: (least: number, most: number) => `From ${count(least)} to ${count(most)}.`,
+    notTaken: (field: string, why: string) => `“${field}” was not changed. ${why}`,
   },
 }

@@ -11,6 +11,8 @@ const have = (n: number) => (isOne(n) ? 'has' : 'have')
 /** What is said about a plan wherever it is shown. */
 export const planText = {
   stage: 'Stage',
+  /** A level that is only a number gets its noun. */
+  level: (name: string) => (/^-?\d+$/.test(name) ? `Level ${name}` : name),
   places: (n: number) => counted(n, 'place'),
   seatAt: (section: string, row: string, seat: string) => `${section}, row ${row}, seat ${seat}`,
   kinds: {

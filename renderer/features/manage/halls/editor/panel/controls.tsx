@@ -94,7 +94,7 @@ export function EditField({ editor, value, problemOf, onDone, ...field }: EditFi
       error={error}
       onValue={setTyped}
       onBlur={() => {
-        if (error) editor.say(error)
+        if (error) editor.say(editorText.notices.notTaken(field.label, error))
         else if (typed !== undefined && typed.trim() !== value) onDone(typed.trim())
         setTyped(undefined)
       }}

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { type Selection, seatsWhere, shapesOf, wholeSections, wholeShape } from '#shared/hall/edits/selection'
 import { seatCountOf } from '#shared/hall/plan'
 import { Kbd } from '../../../../../ui/kbd'
-import { count } from '../../../../../ui/text'
+import { count, planText } from '../../../../../ui/text'
 import { editorText as text } from '../../../../../ui/text/later'
 import { hasMark, markNames, marks, SeatIcon, tallyOf } from '../map/legend'
 import type { Editor } from '../use-editor'
@@ -38,7 +38,7 @@ export function Overview({ editor }: { editor: Editor }) {
                 aside={count(seatCountOf(section))}
                 onClick={() => show(wholeSections(plan, [section]))}
               >
-                {[section.name, section.level].filter(Boolean).join(' · ')}
+                {[section.name, planText.level(section.level ?? '')].filter(Boolean).join(' · ')}
               </Line>
             ))}
             {shapes.map(shape => {

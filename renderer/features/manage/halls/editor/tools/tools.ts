@@ -31,7 +31,7 @@ import {
 } from '#shared/hall/edits/new-shapes'
 import { type Edited, nothing } from '#shared/hall/edits/selection'
 import type { Numbering } from '#shared/hall/numbering'
-import type { HallPlan } from '#shared/hall/plan'
+import type { HallPlan, PlanSection } from '#shared/hall/plan'
 import { planText } from '../../../../../ui/text'
 import { editorText } from '../../../../../ui/text/later'
 
@@ -150,10 +150,9 @@ function seated(plan: HallPlan, seating: Seating, options: ToolOptions): Sketch 
       n === 0 || n === rows.length - 1 ? row : row.slice(0, 1).concat(row.slice(-1)),
     )
     const near = seatNear(plan, rim, table ? joinsWithin.table : joinsWithin.rows)
-    const isAlike = Boolean(near?.row.isTable) === Boolean(table)
+    const nearby = table ? withTables(plan, near?.section) : near?.row.isTable ? undefined : near?.section
     const chosen = plan.sections.find(({ areaId }) => areaId === options.section)
-    const section =
-      options.section === newSection ? undefined : (chosen ?? (isAlike ? near?.section : undefined))
+    const section = options.section === newSection ? undefined : (chosen ?? nearby)
     const zoned = plan.zones.length > 0 ? plan : withNewZone(plan, nothing, editorText.usual.zone)
     return withSeating(zoned, seating, {
       section: section ?? usualName(plan, seating),
@@ -164,6 +163,10 @@ function seated(plan: HallPlan, seating: Seating, options: ToolOptions): Sketch 
   }
   return { rows, outline: table ?? [], draw }
 }
+
+/** The section for a new table: `near` if it has tables, else the last one that has. */
+const withTables = ({ sections }: HallPlan, near: PlanSection | undefined) =>
+  [...sections, near].findLast(section => section?.rows.some(row => row.isTable))
 
 function usualName(plan: HallPlan, { table }: Seating): string {
   if (table) return editorText.usual.tables

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
+import { csvOf } from '#shared/hall/files/own/write-csv'
 import { savePlan } from '#shared/hall/save-plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { publishPlan } from '../../testing/halls'
@@ -132,12 +133,25 @@ it('does not replace a manager’s draft unless it is told to', async () => {
   expect((await imported(path, '--take-over')).last).toMatchObject({ version: 2, ok: true })
 })
 
-it('says what is missing in a house that is not set up', async () => {
+it('leaves a draft in a house that is not set up, and says what is missing', async () => {
   const answer = await imported(await saved('a.csv', rows), '--namespace', house.cluster.freshNamespace())
   expect(answer).toMatchObject({
     status: 1,
     said: expect.stringContaining('not set up yet'),
-    last: { ok: false },
+    last: { written: 14, state: 'draft' },
+  })
+})
+
+it('leaves a draft of a plan that older tills would sell wrongly', async () => {
+  const plan = gridPlan({
+    rows: 1,
+    seats: 2,
+    change: ({ label }) => (label === '2' ? { kind: 'wheelchair', insteadOf: ['s1-1-1'] } : {}),
+  })
+  expect(await imported(await saved('a.csv', csvOf(plan, '.')))).toMatchObject({
+    status: 1,
+    said: expect.stringContaining('Update all tills'),
+    last: { written: 2, state: 'draft' },
   })
 })
 

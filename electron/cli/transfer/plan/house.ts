@@ -2,7 +2,7 @@ import type { HallRow } from '#shared/contract/halls'
 import type { PlanVersionId } from '#shared/domain/event'
 import { folded } from '#shared/domain/folded'
 import { languageFor } from '#shared/domain/house-languages'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal, type Refusal } from '#shared/errors/refusals'
 import { unpackPlan } from '#shared/hall/packed'
 import type { HallPlan } from '#shared/hall/plan'
 import { catalogues } from '#shared/languages/all'
@@ -11,6 +11,7 @@ import type { Catalogue } from '#shared/languages/index'
 import { createReplica, settingOf, venueOf } from '../../../replica'
 import { systemClock } from '../../../services/clock'
 import { createHalls, type Halls } from '../../../services/halls'
+import { withinLevel } from '../../../services/house-level'
 import { withCluster } from '../../cluster-access'
 import { CommandFailure, type Invocation } from '../../command'
 import { commandBook, trailId } from '../../trail'
@@ -19,6 +20,8 @@ export interface House {
   halls: Halls
   /** The words of the house's books. */
   words: Catalogue
+  /** Until then a plan can only be a draft. */
+  isSetUp: boolean
   planOf(id: PlanVersionId): Promise<HallPlan>
 }
 
@@ -30,24 +33,35 @@ export function withHouse<T>(invocation: Invocation, work: (house: House) => Pro
     const replica = createReplica({ connection, log, now: systemClock.now })
     try {
       await replica.ready
-      if (!venueOf(replica.state))
-        throw new CommandFailure(
-          'This house is not set up yet. Start the application once, and give the house its name.',
-        )
-      const book = commandBook(connection)
-      const halls = createHalls({ connection, replica, book, clock: systemClock, terminalId: trailId })
+      const guarded = withinLevel(connection, replica)
+      const book = commandBook(guarded)
+      const halls = createHalls({
+        connection: guarded,
+        replica,
+        book,
+        clock: systemClock,
+        terminalId: trailId,
+      })
       const words = catalogues[languageFor('books', settingOf(replica.state, 'venue')?.languages)]
-      return await work({ halls, words, planOf: async id => unpackPlan((await halls.read(id)).pieces) })
+      const isSetUp = venueOf(replica.state) !== undefined
+      return await work({
+        halls,
+        words,
+        isSetUp,
+        planOf: async id => unpackPlan((await halls.read(id)).pieces),
+      })
     } catch (error) {
       if (!isRefusal(error)) throw error
-      const { what, next } = (catalogues.en.refusalText[error.code] as (data: unknown) => Sentence)(
-        error.data,
-      )
-      throw new CommandFailure(`${what} ${next}`, 1, { cause: error })
+      throw new CommandFailure(sentenceOf(error), 1, { cause: error })
     } finally {
       replica.close()
     }
   })
+}
+
+function sentenceOf({ code, data }: Refusal): string {
+  const { what, next } = (catalogues.en.refusalText[code] as (data: unknown) => Sentence)(data)
+  return `${what} ${next}`
 }
 
 export type Layout = HallRow['layouts'][number]

@@ -75,8 +75,18 @@ async function importInto(
   const { names } = house.words.planFilesText
   const trial = trialOf(file, { names, answers: flags.answers, before: target.before })
   const obstacles = obstaclesOf(trial, target.licensedCapacity ?? undefined, flags.allowsRejected)
-  const state = obstacles.length > 0 || flags.isDraft ? 'draft' : 'published'
-  const version = await store(house, target, trial.plan, { state, takeOver: flags.takeOver })
+  if (!house.isSetUp)
+    obstacles.push('The house is not set up yet. Start the application, and give the house its name.')
+  const publishes = obstacles.length === 0 && !flags.isDraft
+  const { version, isAboveLevel } = await store(house, target, trial.plan, {
+    publishes,
+    takeOver: flags.takeOver,
+  })
+  if (isAboveLevel)
+    obstacles.push(
+      'Older tills would sell this plan wrongly. Update all tills, and raise the house’s level under Cluster → Tills.',
+    )
+  const state = publishes && !isAboveLevel ? 'published' : 'draft'
   const { hallId, layoutId, name, layoutName } = target
   const sentence = `Version ${version} of ${name}, ${layoutName} is ${state === 'draft' ? 'a draft. Open it under Manage → Halls' : state}.`
   return reportOf(trial, obstacles, {

@@ -4,6 +4,7 @@ import { newId } from '#shared/domain/ids'
 import { newIdFor } from '#shared/hall/ids'
 import { emptyPlan, type HallPlan } from '#shared/hall/plan'
 import { savePlan } from '#shared/hall/save-plan'
+import { ClusterFailure } from '../../../cluster/model'
 import { CommandFailure } from '../../command'
 import { commandActor } from '../../trail'
 import type { PlanFlags } from './flags'
@@ -49,13 +50,13 @@ function checkUndisturbed({ name, editor }: HallRow, layout: Layout | undefined)
     )
 }
 
-/** Saves `plan` as a page would. @returns its version */
+/** Saves `plan` as a page would. @returns its version, and whether the house's level kept it a draft */
 export async function store(
   { halls }: House,
   { before: _, ...target }: Target,
   plan: HallPlan,
-  { state, takeOver }: { state: 'draft' | 'published'; takeOver: boolean },
-): Promise<number> {
+  { publishes, takeOver }: { publishes: boolean; takeOver: boolean },
+): Promise<{ version: number; isAboveLevel?: boolean }> {
   const by = commandActor()
   const { hallId, layoutId, name, layoutName, licensedCapacity } = target
   const editorId = newId()
@@ -70,8 +71,11 @@ export async function store(
     const to = { hallId, layoutId, editorId }
     const saving = { storePiece: halls.storePiece.bind(halls, by), save: halls.save.bind(halls, by) }
     const { textId, version } = await savePlan(saving, to, plan)
-    if (state === 'published') await halls.publish(by, { ...to, textId })
-    return version
+    if (!publishes) return { version }
+    return await halls.publish(by, { ...to, textId }).catch(error => {
+      if (!(error instanceof ClusterFailure && error.reason === 'house-older')) throw error
+      return { version, isAboveLevel: true }
+    })
   } finally {
     await halls.close(by, { hallId, editorId })
   }

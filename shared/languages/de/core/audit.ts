@@ -98,11 +98,21 @@ export const audit = {
   'there is no area {} in event {}': 'der Bereich {} fehlt in Veranstaltung {}',
   '{} ends before number {}': '{} endet vor Nummer {}',
   '{} has no seat {}': '{} hat keinen Sitz {}',
-  "A claim's ticket type is one of its event, sells its slot, and has its price type or had it once.":
-    'Die Ticketart einer Belegung gehört zur Veranstaltung, gilt für den Platz und hat oder hatte die Preisart.',
+  "A claim's ticket type is one of its event, sells its slot or did before a move, and has its price type or had it once.":
+    'Die Ticketart einer Belegung gehört zur Veranstaltung, gilt für den Platz oder galt vor einem Planwechsel, und hat oder hatte die Preisart.',
   'there is no {}': '{} fehlt',
   '{} does not sell this place': '{} gilt nicht für diesen Platz',
   '{} has no price for {}': '{} hat keinen Preis für {}',
+  "An event's plan is a version that was published, and the sections of such a version are stored.":
+    'Der Plan einer Veranstaltung ist eine freigegebene Fassung, und deren Blöcke sind gespeichert.',
+  'there is no section {}': 'der Block {} fehlt',
+  'A wheelchair place and a seat that it replaces are never both held, reserved or sold.':
+    'Ein Rollstuhlplatz und ein Platz, den er ersetzt, sind nie beide gehalten, reserviert oder verkauft.',
+  'stands where {} is': 'steht an der Stelle von {}',
+  'A seat is kept for a guest only while their performance is being moved to another plan.':
+    'Ein Platz wird nur für einen Gast freigehalten, solange dessen Vorstellung den Plan wechselt.',
+  'is kept for a guest, and no move is going on':
+    'wird für einen Gast freigehalten, doch kein Planwechsel läuft',
   'No area has more claims than its capacity.': 'Kein Bereich hat mehr Belegungen als Plätze.',
   '{} claims, and a capacity of {}': '{} Belegungen bei {} Plätzen',
   'An order with a buyer has one purchase for each event in it, which says what the order says; there is no other.':

@@ -3,9 +3,10 @@ import type { Step, Written } from '../history'
 import { Cancelled } from './cancelled'
 import { codeViolations } from './codes'
 import { Ends } from './ends'
+import { planViolations } from './plans'
 import { applied, type Violation, type World } from './world'
 
-/* Tests the checks of expiry, vouchers and gift cards on small made-up histories. */
+/* Tests the checks of expiry, vouchers, gift cards and moves to another plan on small made-up histories. */
 
 const put = (key: string, value: object): Written => ({
   key,
@@ -146,5 +147,33 @@ describe('a cancelled event', () => {
   it('is not done with before, and nothing comes after', () => {
     expect(judged([claim], [event(true)])).toEqual(['cancelled-and-had'])
     expect(judged([event(true)], [claim])).toEqual(['cancelled-and-had'])
+  })
+})
+
+describe('a move to another plan', () => {
+  const order = (slots: number[], more = {}) =>
+    put('order:o1', {
+      status: 'sold',
+      lines: slots.map(slot => ({ eventId: 'e', areaId: 'a', slot })),
+      ...more,
+    })
+  const sold = (slot: number) => put(`claim:e:a:00000${slot}`, { state: 'sale', orderId: 'o1' })
+  const section = (sectionId: string, ...slots: number[]) =>
+    put(`section:v:${sectionId}`, { rows: [{ seats: slots.map(slot => ({ slot })) }] })
+  const on = (sectionId: string) => put('area:e:a', { kind: 'seated', venueId: 'v', sectionId })
+  const house = [section('old', 0, 1), section('new', 1), on('old'), order([0]), sold(0)]
+  const moved = (done: boolean) => [on('new'), put('event:e', { eventId: 'e', move: { done } })]
+  const judged = (...revisions: Written[][]) => broken(planViolations, house, ...revisions)
+
+  it('may leave a guest on a vanished seat only until it is done', () => {
+    const seated = [order([1], { moves: [{}] }), sold(1), gone('claim:e:a:000000')]
+    expect(judged(moved(false), seated, moved(true))).toEqual([])
+    expect(judged(moved(true))).toEqual(['left-on-vanished-seat'])
+  })
+
+  it('brings no refunded ticket back, and lets nobody buy a vanished seat', () => {
+    const refunded = [order([]), gone('claim:e:a:000000')]
+    expect(judged(refunded, [order([1], { moves: [{}] })])).toEqual(['moved-more-or-fewer'])
+    expect(judged(refunded, moved(true), [sold(0)])).toEqual(['no-such-seat'])
   })
 })

@@ -57,11 +57,11 @@ export const editedHouse: Hunting = {
   leastMs: 15_000,
 }
 
-/** The seats of the pit are sold, refunded and moved all the time, by tills whose reads are stale. */
+/** The seats of the pit are sold, refunded and moved all the time. */
 export const movingPlans: Hunting = {
-  faults: ['answers delayed'],
-  operations: ['sell at once', 'move to the other plan', 'refund a seat of the pit'],
-  thinkMs: 300,
+  faults: [],
+  operations: ['move to the other plan', 'sell or refund a seat of the pit'],
+  thinkMs: 150,
   orders: 0,
   leastMs: 20_000,
 }

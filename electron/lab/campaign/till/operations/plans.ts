@@ -4,15 +4,16 @@ import { asProposed } from '../../../../testing/moving'
 import { house, planOf } from '../../house'
 import { hasPit, manager } from '../window'
 import type { Operation } from './operation'
+import { sellAtOnce } from './sales'
 import { change } from './steps'
 
 const { eventId, hall } = house
 
-/** Moves the gala back and forth between its layouts, and refunds the seats that this concerns. */
+/** Moves the gala back and forth between its layouts, and sells and refunds the seats that this concerns. */
 export const planOperations: readonly Operation[] = [
   {
     name: 'move to the other plan',
-    weight: 1.5,
+    weight: 1,
     async run({ terminal, recorder }) {
       const asked = { eventId, plan: planOf(hasPit(terminal) ? 'usual' : 'pit') }
       const preview = await recorder.attempt('propose new seats', { does: 'nothing-checked' }, () =>
@@ -26,15 +27,17 @@ export const planOperations: readonly Operation[] = [
     },
   },
   {
-    name: 'refund a seat of the pit',
-    weight: 0.7,
+    name: 'sell or refund a seat of the pit',
+    weight: 3,
     can: ({ terminal }) => !hasPit(terminal),
     async run(window) {
       const { connection, selling, seller } = window.terminal
       const place = { eventId, areaId: hall.areaId, slot: window.random.below(house.pitSeats) }
       const kv = await connection.get(claimKey(place)).catch(() => undefined)
       const claim = kv && keyspace.claim.read(kv)
-      if (claim?.state !== 'sale') return
+      const [ticketType] = hall.ticketTypes
+      if (!claim) return sellAtOnce(window, [{ pick: 'slot', ...place, ticketType, priceType: 'adult' }])
+      if (claim.state !== 'sale') return
       await change(window, 'refund a seat of the pit', claim.orderId, step =>
         selling.refund(seller, { ...step, places: [place], amountMinor: 0, to: { method: 'cash' } }),
       )

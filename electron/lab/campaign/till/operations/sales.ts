@@ -115,7 +115,7 @@ export const saleOperations: readonly Operation[] = [
   },
 ]
 
-async function sellAtOnce(window: Window, wanted: Wanted[]): Promise<void> {
+export async function sellAtOnce(window: Window, wanted: Wanted[]): Promise<void> {
   const { terminal, recorder } = window
   const { orderId } = newIds()
   const expectedMinor = priceMinor(window, wanted)

@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import { scannedPaper } from '#shared/domain/moved-tickets'
+import { scannedTicket } from '#shared/domain/ticket-code'
+import { unpackPlan } from '#shared/hall/packed'
+import { publishPlan } from '../../testing/halls'
+import { smallHouse } from '../../testing/house'
+import { asProposed } from '../../testing/moving'
+import { jobIs, seatOn, sellSeats, startPrintingTill, until } from '../../testing/printing-till'
+import { openReportingHouse } from '../../testing/reporting-house'
+import { cash, held, startTerminal, type TestTerminal } from '../../testing/terminal'
+import { workerCluster } from '../../testing/worker-cluster'
+
+const { eventId } = smallHouse
+
+/** Gives the small house a hall without its row A, and moves its event there. */
+async function dropRowA({ halls, moves, seller }: TestTerminal): Promise<void> {
+  const loose = unpackPlan((await halls.readLoose(undefined)).pieces)
+  const sections = loose.sections.map(section => ({ ...section, rows: section.rows.slice(1) }))
+  const asked = { eventId, plan: await publishPlan(halls, { ...loose, sections }) }
+  const choices = asProposed(await moves.preview({ ...asked, choices: [] }))
+  await moves.move(seller, { ...asked, choices, operationId: newId() })
+}
+
+it('prints the new ticket of a moved guest once, and only that ends the printed one', async () => {
+  await using till = await startPrintingTill()
+  const { page, printer, namespace } = till
+  const { orderId } = (await sellSeats(page, 3)).order
+  await until(page, jobIs('printed'))
+  await using office = await startTerminal(await workerCluster(), { id: 'T09', namespace })
+  await dropRowA(office)
+  const scanned = async (sheet: number) => {
+    const ticket = scannedTicket(printer.sheets[sheet]?.code ?? '')
+    return ticket && scannedPaper(await page.orders.get({ orderId }), ticket)
+  }
+  expect(await scanned(0)).toMatchObject({ is: 'valid', line: { placeLabel: 'Row B, seat 4' } })
+
+  const [guests] = (await page.moves.guests({ eventId })).guests
+  const step = {
+    orderId,
+    operationId: guests?.printId ?? '',
+    places: [{ eventId, areaId: 'hall', slot: 13 }],
+  }
+  await page.paper.reprint(step)
+  expect(await page.paper.reprint(step)).not.toHaveProperty('jobId')
+  await expect.poll(() => printer.sheets.map(seatOn), { timeout: 10_000 }).toEqual(['A 4', 'B 4'])
+  expect([await scanned(0), await scanned(1)]).toMatchObject([{ is: 'replaced' }, { is: 'valid' }])
+})
+
+it("shows a moved guest on the new seat in the reports' map", async () => {
+  await using house = await openReportingHouse()
+  const { till } = house
+  const { basket: _, ...sale } = await held(till, 3)
+  await till.selling.commit(till.seller, { ...sale, payments: cash(smallHouse.hall.adultMinor) })
+  await dropRowA(till)
+  await house.caughtUp()
+  const rows = await house.read('seats-packed', { eventId })
+  expect(rows.map(row => Object.values(row).slice(0, 3))).toEqual([['hall', 'sold', '[13]']])
+})

@@ -20,19 +20,23 @@ type Where = Pick<Booking, 'location' | 'hallId'>
 export const isSameHall = (a: Where, b: Where): boolean =>
   a.hallId && b.hallId ? a.hallId === b.hallId : isSameName(a.location, b.location)
 
-const endMs = ({ start, end }: Booking) =>
-  end ? Date.parse(end) : Date.parse(start) + usualHours * 3_600_000
-
-const overlap = (a: Booking, b: Booking) =>
-  Date.parse(a.start) < endMs(b) && Date.parse(b.start) < endMs(a) && isSameHall(a, b)
+function spanOf<T extends Booking>(booking: T) {
+  const fromMs = Date.parse(booking.start)
+  return { booking, fromMs, untilMs: booking.end ? Date.parse(booking.end) : fromMs + usualHours * 3_600_000 }
+}
 
 /** Each of `wanted` that needs its hall while one of `booked`, or an earlier one of `wanted`, does; with that one. */
 export function overlapsOf<T extends Booking>(
   wanted: readonly T[],
   booked: readonly T[],
 ): { own: T; other: T }[] {
-  return wanted.flatMap((own, n) => {
-    const other = [...booked, ...wanted.slice(0, n)].find(one => overlap(own, one))
-    return other ? [{ own, other }] : []
+  const taken = booked.map(spanOf)
+  return wanted.map(spanOf).flatMap(span => {
+    const own = span.booking
+    const other = taken.find(
+      one => one.fromMs < span.untilMs && span.fromMs < one.untilMs && isSameHall(own, one.booking),
+    )
+    taken.push(span)
+    return other ? [{ own, other: other.booking }] : []
   })
 }

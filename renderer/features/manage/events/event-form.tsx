@@ -66,7 +66,7 @@ export function EventForm(props: EventFormProps) {
 
   return (
     <form onSubmit={submit} noValidate autoComplete="off" className="-m-4 mt-0 flex min-h-0 grow flex-col">
-      <div className="grid min-h-0 grow content-start gap-3 overflow-y-auto px-4 pb-4">
+      <div ref={keepFocusInView} className="grid min-h-0 grow content-start gap-3 overflow-y-auto px-4 pb-4">
         <div
           className={
             aside
@@ -98,4 +98,13 @@ export function EventForm(props: EventFormProps) {
       {bar}
     </form>
   )
+}
+
+/** The bar grows when it has a question, and must not hide the field that is being typed in. */
+function keepFocusInView(fields: HTMLDivElement) {
+  const observer = new ResizeObserver(() =>
+    fields.querySelector(':focus')?.scrollIntoView({ block: 'nearest' }),
+  )
+  observer.observe(fields)
+  return () => observer.disconnect()
 }

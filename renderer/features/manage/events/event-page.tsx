@@ -83,7 +83,7 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
       onSend={() => void action.run(false)}
       locked={isCancelled}
       aside={
-        <div className="grid grid-cols-1 gap-3">
+        <div className="sticky top-0 grid grid-cols-1 gap-3">
           {draft.details.start !== firstStart && <HoldersCard eventId={event.eventId} />}
           <SaleCard house={house} />
           {others.length > 0 && <ProductionCard {...{ event, others }} onChanged={reload} />}

@@ -72,7 +72,7 @@ export function EventTable({ events, schedule, empty, isOver }: EventTableProps)
           align: 'end',
           cell: ({ sold, capacity }) => (
             <span className="flex items-center justify-end gap-2.5 whitespace-nowrap">
-              <Meter share={capacity === 0 ? 0 : sold / capacity} className="w-16" />
+              <Meter share={capacity === 0 ? 0 : sold / capacity} className="w-16 max-lg:hidden" />
               <span className="min-w-24">{text.sold(sold, capacity)}</span>
             </span>
           ),

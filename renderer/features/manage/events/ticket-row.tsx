@@ -16,7 +16,7 @@ const text = eventsText.tickets
 /** The widths that the grid's head shares with its rows. The names stay in view while the prices scroll. */
 export const cellLooks = {
   name: 'sticky left-0 z-1 w-46 shrink-0 self-stretch bg-surface pl-1',
-  price: 'w-27 shrink-0',
+  price: 'w-23 max-w-28 shrink-0 grow',
 }
 
 interface TicketRowProps extends Pick<TicketFieldsProps, 'draft' | 'choices' | 'problems'> {

@@ -27,7 +27,7 @@ export interface Wish {
 export function useCreation() {
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
-  /** The ids stay from try to try, and so does the draft that each event was first sent as, by its start. */
+  /** The ids stay from try to try, and so does the draft that each event may have been saved as, by its start. */
   const [tried] = useState(() => ({ operationId: newId(), id: '', drafts: new Map<string, EventDraft>() }))
   const [done, setDone] = useState<{ made: number; of: number }>()
   const [question, setQuestion] = useState<{ overlaps: Overlap[]; wish: Wish }>()
@@ -40,10 +40,12 @@ export function useCreation() {
       schedule.filter(({ eventId }) => eventId !== tried.id),
     )
   }
-  const make = (key: string, sent: EventDraft, step: Parameters<typeof makeEvent>[1]) => {
+  const make = async (key: string, sent: EventDraft, step: Parameters<typeof makeEvent>[1]) => {
     const first = tried.drafts.get(key) ?? sent
     tried.drafts.set(key, first)
-    return makeEvent(terminal.events, step, { first, sent }, timeZone)
+    const eventId = await makeEvent(terminal.events, step, { first, sent }, timeZone)
+    tried.drafts.set(key, sent)
+    return eventId
   }
   const makePerformances = async ({ drafts, status, blocksOf }: Wish, kin: Kin) => {
     const productionId = kin.productionId ?? tried.id

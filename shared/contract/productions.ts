@@ -49,11 +49,19 @@ export const productionsContract = {
     .output(z.looseObject({}))
     .errors(cannotEdit),
   /**
-   * Gives these prices to the chosen performances. Tickets that are held, reserved or sold keep theirs.
-   * `skipped` names those that are over or cancelled, have another currency, or lack one of the ticket types.
+   * Gives these prices and new ticket types to the chosen performances. Held, reserved and sold tickets keep their price.
+   * `skipped` names those that are over or cancelled, have another currency, or have other ticket types or zones.
    */
   priceProduction: writes('manager')
-    .input(z.strictObject({ productionId, eventIds, currency, prices: z.array(priceChange) }))
+    .input(
+      z.strictObject({
+        productionId,
+        eventIds,
+        currency,
+        prices: z.array(priceChange),
+        newTickets: z.array(newTicketType),
+      }),
+    )
     .output(z.looseObject({ skipped: z.array(z.string()) }))
     .errors(cannotEdit),
 }

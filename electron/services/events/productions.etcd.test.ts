@@ -6,7 +6,7 @@ import { gridPlan } from '#shared/testing/grid-plan'
 import { keyspace } from '../../keyspace'
 import { publishPlan } from '../../testing/halls'
 import { houseForEachTest } from '../../testing/house-for-each-test'
-import { adultPrice, inDays, newPerformance, seatOf } from '../../testing/performances'
+import { adultPrice, frontTicket, inDays, newPerformance, seatOf } from '../../testing/performances'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 import { systemClock } from '../clock'
 
@@ -108,7 +108,7 @@ describe('a production', () => {
       priceType: price.priceType,
       price,
     }))
-    const step = { productionId, eventIds: [eventId, inFrancs], currency: 'EUR', prices }
+    const step = { productionId, eventIds: [eventId, inFrancs], currency: 'EUR', prices, newTickets: [] }
     expect(await till.events.priceProduction(by, step)).toEqual({ skipped: [inFrancs] })
     expect(await Promise.all([eventId, unchosen, inFrancs].map(pricesOf))).toEqual([
       [30_00, 9_00],
@@ -126,5 +126,25 @@ describe('a production', () => {
     expect((await house.all('order:')).map(keyspace.order.read)).toMatchObject(
       [20_00, 20_00, 30_00].map(totalMinor => ({ status: 'sold', totalMinor })),
     )
+  })
+
+  it('gives a new ticket type to the chosen performances that have its zone', async () => {
+    await using till = await house.start()
+    const [onOld = ''] = await addDates(till, await inHall(till), [1])
+    const withBack = gridPlan({
+      rows: 1,
+      seats: 5,
+      change: ({ label }) => (label === '5' ? { zone: 'b' } : {}),
+    })
+    const [onNew = ''] = await addDates(till, await publishPlan(till.halls, withBack), [2])
+    const back = {
+      ...frontTicket(),
+      type: 'back',
+      name: 'Back',
+      sells: { by: 'zones' as const, zones: ['b'] },
+    }
+    const step = { productionId, eventIds: [onOld, onNew], currency: 'EUR', prices: [], newTickets: [back] }
+    expect(await till.events.priceProduction(by, step)).toEqual({ skipped: [onOld] })
+    expect(await Promise.all([onOld, onNew].map(pricesOf))).toEqual([[20_00], [20_00, 20_00]])
   })
 })

@@ -2,7 +2,7 @@ import type { productionsContract } from '#shared/contract/productions'
 import type { Input, Service } from '#shared/contract/service'
 import type { Event } from '#shared/domain/event'
 import { freeId } from '#shared/domain/event-details'
-import { Refusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/errors/refusals'
 import { keyspace } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
 import type { Actor } from '../book'
@@ -10,6 +10,7 @@ import { editTries } from '../edit-record'
 import { editEvent } from './edits'
 import { caughtUp, openEvents } from './known-events'
 import { createEvent, type MakingOptions } from './making'
+import { createEventParts } from './parts'
 import { changePrice } from './prices'
 import { setEventWords, setTypeWords } from './words'
 
@@ -17,6 +18,7 @@ export function createProductions(
   options: MakingOptions,
 ): Service<'events', keyof typeof productionsContract> {
   const { clock } = options
+  const parts = createEventParts(options)
   return {
     addPerformance: (by, step) => addPerformance(options, by, step),
 
@@ -44,13 +46,18 @@ export function createProductions(
       }
     },
 
-    async priceProduction(by, { productionId, eventIds, currency, prices }) {
+    async priceProduction(by, { productionId, eventIds, currency, prices, newTickets }) {
       const skipped = new Set(eventIds)
       for (const { event, types } of performancesOf(await caughtUp(options), productionId, clock.now())) {
         const { eventId } = event
         const hasTypes = prices.every(({ type }) => types.some(one => one.type === type))
         if (event.currency !== currency || !hasTypes || !skipped.delete(eventId)) continue
         for (const change of prices) await changePrice(options, by, eventId, change)
+        for (const ticketType of newTickets)
+          await parts.addTicketType(by, { eventId, ticketType }).catch((error: unknown) => {
+            if (!isRefusal(error, 'NOT_FOUND') && !isRefusal(error, 'EDITED_MEANWHILE')) throw error
+            skipped.add(eventId)
+          })
       }
       return { skipped: [...skipped] }
     },
@@ -84,7 +91,7 @@ async function addPerformance(
     try {
       return await createEvent(options, by, { ...step, eventId })
     } catch (error) {
-      const isLost = error instanceof Refusal && (await connection.get(keyspace.event.key(eventId)))
+      const isLost = isRefusal(error) && (await connection.get(keyspace.event.key(eventId)))
       if (!isLost || tries === editTries) throw error
     }
   }

@@ -44,13 +44,14 @@ export function useSaving(event: Event, others: readonly Scheduled[], onSaved: (
     )
   }
   const share = async ({ seen, wanted }: Edited) => {
-    const { words, tickets, prices, hasTexts } = sharedChanges(seen, wanted)
+    const { words, tickets, prices, newTickets, hasTexts, hasPrices } = sharedChanges(seen, wanted)
     const eventIds = pricedBy(reach, event, others)
     if (!productionId) return []
     if (hasTexts && reach.words) await terminal.events.editProduction({ productionId, words, tickets })
-    if (prices.length === 0 || eventIds.length === 0) return []
+    if (!hasPrices || eventIds.length === 0) return []
     const { currency } = wanted.details
-    return (await terminal.events.priceProduction({ productionId, eventIds, currency, prices })).skipped
+    const step = { productionId, eventIds, currency, prices, newTickets }
+    return (await terminal.events.priceProduction(step)).skipped
   }
   const action = useAction(async (isAnswered: boolean) => {
     if (!edited) return

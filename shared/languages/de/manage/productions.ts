@@ -52,7 +52,7 @@ export const productionText: Catalogue['productionText'] = {
       `${count(made)} von ${performances(all)} angelegt. Ein neuer Versuch legt den Rest an.`,
     saving: 'Wird gespeichert…',
     skipped: n =>
-      `Gespeichert, aber ${counted(n, 'Vorstellung behält', 'Vorstellungen behalten')} die alten Preise: andere Tickets, andere Währung oder vorbei.`,
+      `Gespeichert, aber ${counted(n, 'Vorstellung behält', 'Vorstellungen behalten')} die alten Preise: andere Tickets, Zonen oder Währung, oder vorbei.`,
   },
   overlap: {
     title: n =>

@@ -59,7 +59,7 @@ export const productionText = {
       `${count(made)} of ${performances(all)} are created. Try again for the rest.`,
     saving: 'Saving…',
     skipped: (n: number) =>
-      `Saved, but ${performances(n)} kept the old prices: other tickets, another currency, or no longer on.`,
+      `Saved, but ${performances(n)} kept the old prices: other tickets, zones or currency, or no longer on.`,
   },
   overlap: {
     title: (n: number) =>

@@ -42,7 +42,7 @@ export function ReachFields({ event, others, changes, reach, onReach }: ReachFie
           onChecked={words => onReach({ ...reach, words })}
         />
       )}
-      {changes.prices.length > 0 && (
+      {changes.hasPrices && (
         <>
           <fieldset className="flex flex-wrap items-center gap-1.5">
             <legend className="float-left mr-1 text-label">{text.prices}</legend>

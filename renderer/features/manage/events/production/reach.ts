@@ -32,7 +32,7 @@ export function pricedBy({ prices, chosen }: Reach, event: Event, others: readon
 
 /** The changes of a form that other performances can get too. */
 export function sharedChanges(seen: EventDraft, wanted: EventDraft) {
-  const [, kept] = parted(seen.tickets, wanted.tickets, ({ type }) => type)
+  const [, kept, fresh] = parted(seen.tickets, wanted.tickets, ({ type }) => type)
   const words = changedTexts(productionWords.keyof().options, seen.details, wanted.details)
   const tickets = kept.flatMap(([before, after]) => {
     const texts = changedTexts(['name', 'note'], before, after)
@@ -49,7 +49,10 @@ export function sharedChanges(seen: EventDraft, wanted: EventDraft) {
       ...gone.map(({ priceType }) => ({ type, priceType })),
     ]
   })
-  return { words, tickets, prices, hasTexts: Object.keys(words).length + tickets.length > 0 }
+  // The days of a pass belong to one performance.
+  const newTickets = fresh.filter(one => one.sells && !one.validOn).map(one => ticketFrom(one, wanted))
+  const hasTexts = Object.keys(words).length + tickets.length > 0
+  return { words, tickets, prices, newTickets, hasTexts, hasPrices: prices.length + newTickets.length > 0 }
 }
 
 function changedTexts<Field extends string>(

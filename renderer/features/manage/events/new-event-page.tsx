@@ -11,7 +11,7 @@ import { eventsText } from '../../../ui/text'
 import { productionText } from '../../../ui/text/later'
 import { copyOf, draftOf } from './draft'
 import { NewEvent } from './new-event'
-import { firstDraft, type LayoutId } from './on-plan'
+import { firstDraft, fittingItsPlan, type LayoutId } from './on-plan'
 import { useChoices } from './use-choices'
 
 const text = eventsText
@@ -37,7 +37,7 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
   const first = (offered: EventChoices) => {
     if (!original) return firstDraft(offered, layout)
     const draft = draftOf(original, timeZone)
-    return { ...copyOf(draft, offered), ...(isSeries && { details: draft.details }) }
+    return fittingItsPlan({ ...copyOf(draft, offered), ...(isSeries && { details: draft.details }) }, offered)
   }
   return (
     <Page title={original ? titleOf(original.event.name) : text.newTitle} before={<BackLink />}>

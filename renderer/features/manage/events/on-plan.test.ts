@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { EventChoices, PlanChoice } from '#shared/contract/make-events'
-import { firstDraft, onPlan, onPublished } from './on-plan'
+import { firstDraft, fittingItsPlan, onPlan, onPublished } from './on-plan'
 
 const zone = (name: string) => ({ zoneId: name.toLowerCase(), name, seats: 10 })
 const pit = { areaId: 'pit', name: 'Pit', capacity: 80 }
@@ -58,6 +58,12 @@ describe('the form of an event in a hall', () => {
       ['Pit', '20'],
       ['Box', undefined],
     ])
+  })
+
+  it('copies no ticket for a zone that the original lost when it was moved', () => {
+    const moved = choicesWith({ ...first, zones: [zone('Front')] })
+    const { tickets } = fittingItsPlan(firstDraft(choicesWith(first)), moved)
+    expect(tickets.map(({ name }) => name)).toEqual(['Front', 'Pit'])
   })
 
   it('takes nothing of the hall along when the hall is taken away', () => {

@@ -36,6 +36,12 @@ export function onPublished(draft: EventDraft, choices: EventChoices): EventDraf
   return plan && plan.version !== draft.plan?.version ? onPlan(draft, plan, choices) : draft
 }
 
+/** The draft without the zones that its plan lacks. The tickets of a performance that was moved may still name them. */
+export function fittingItsPlan(draft: EventDraft, choices: EventChoices): EventDraft {
+  const plan = planIn(choices, draft.plan)
+  return plan ? onPlan(draft, plan, choices) : draft
+}
+
 /**
  * The draft in another hall, or on another of its plans. Tickets that still sell something stay, and each new zone and
  * standing area gets one, with the prices of an earlier ticket of its name.

@@ -54,10 +54,10 @@ function runOf(listed: PlanSeat[]): Omit<Run, 'depth'> {
   }
 }
 
-function rearranged(
+function rearranged<T extends Run>(
   plan: HallPlan,
-  runs: readonly Run[],
-  to: (run: Run, place: number, seat: Point) => Point,
+  runs: readonly T[],
+  to: (run: T, place: number, seat: Point) => Point,
 ): HallPlan {
   const moved = runs.flatMap(run =>
     run.seats.map((seat, n) => [seat.seatId, placedAt(seat, to(run, n, seat))] as const),
@@ -115,19 +115,18 @@ export const curveAtMost = 270
 /** Bends the selected rows of each section into arcs around one centre. At 0 they are straight. */
 export function curved(plan: HallPlan, selection: Selection, degrees: number): HallPlan {
   const angle = (Math.min(curveAtMost, Math.max(-curveAtMost, degrees)) * Math.PI) / 180
-  return runsOf(plan, selection).reduce((before, all) => {
-    const runs = all.filter(run => run.seats.length > 2)
+  const arcs = runsOf(plan, selection).flatMap(all => {
+    const runs = all.filter(run => run.seats.length > 2 && run.length > 0)
     // The innermost arc spans the angle: the front row, or the back row if the rows bend away from the stage.
     const inner = angle >= 0 ? runs[0] : runs.at(-1)
-    if (!inner?.length) return before
-    return rearranged(before, runs, (run, n) => {
-      const offset = run.offsets[n] ?? 0
-      if (Math.abs(angle) < 1e-3) return plus(run.middle, run.along, offset)
-      const radius = inner.length / angle + run.depth - inner.depth
-      const aside = plus(run.middle, run.along, radius * Math.sin(offset / radius))
-      return plus(aside, behind(run.along), -radius * (1 - Math.cos(offset / radius)))
-    })
-  }, plan)
+    return inner ? runs.map(run => ({ ...run, radius: inner.length / angle + run.depth - inner.depth })) : []
+  })
+  return rearranged(plan, arcs, ({ offsets, middle, along, radius }, n) => {
+    const offset = offsets[n] ?? 0
+    if (angle === 0) return plus(middle, along, offset)
+    const aside = plus(middle, along, radius * Math.sin(offset / radius))
+    return plus(aside, behind(along), -radius * (1 - Math.cos(offset / radius)))
+  })
 }
 
 /** Seats that stand further apart than the most are no neighbours any more. */

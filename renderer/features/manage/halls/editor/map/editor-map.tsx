@@ -1,4 +1,4 @@
-import { type MouseEvent, type PointerEvent, useEffect, useImperativeHandle, useMemo, useState } from 'react'
+import { type MouseEvent, type PointerEvent, useEffect, useEffectEvent, useImperativeHandle, useMemo, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { sizeOf } from '#shared/hall/edits/arrange'
 import { type Box, boxAround, cornersOf, type Point, pointsOf } from '#shared/hall/edits/geometry'
@@ -66,6 +66,10 @@ export function EditorMap({ editor, latest }: { editor: Editor; latest: () => Ed
   }
   useImperativeHandle(editor.mapRef, () => handle)
   useEffect(() => boxRef.current?.focus(), [boxRef])
+  const showSketch = useEffectEvent(() => view && sketched && bringIntoSight(view, size, sketched))
+  useEffect(() => {
+    if (placing?.isByKey) showSketch()
+  }, [placing])
 
   const pickAt = (at: Point, clicks?: number) => view && pick(drawn, picture?.labels ?? [], view, at, clicks)
   useGestures(boxRef, view, {

@@ -1,4 +1,4 @@
-import { boxAround, middleOf, origin, type Point, plus, usualStep } from '#shared/hall/edits/geometry'
+import { boxAround, middleOf, middleOfShape, origin, type Point, plus, usualStep } from '#shared/hall/edits/geometry'
 import { emptyPlan } from '#shared/hall/plan'
 import type { Editor } from '../use-editor'
 import { type Placing, sketchOf, type Tool } from './tools'
@@ -14,7 +14,8 @@ export function takeTool(editor: Editor, tool: Tool): void {
 
 function freeSpot({ drawn, seats, options }: Editor, tool: Tool): Point {
   const { bounds } = drawn.plan
-  const middle = middleOf(bounds)
+  const [stage] = drawn.plan.stages
+  const middle = { ...middleOf(bounds), ...(stage && { x: middleOfShape(stage).x }) }
   const selected = seats.at(-1)?.seat
   const own = sketchOf(emptyPlan, { tool, at: origin }, options)
   const box = boxAround([...own.outline, ...own.rows.flat()])

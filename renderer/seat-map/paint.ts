@@ -1,8 +1,10 @@
 import type { Box } from '../seat-plan/plan'
+import { named } from '../ui/text'
 import { grown, type Size, toPlan, toScreen } from './camera'
 import type { PlanLabel } from './labels'
 import { paintFixtures } from './paint-fixtures'
 import { type Context, isPlain, pitchOf, type Scene, sectionsInstead, wordPx } from './scene'
+import { leastPitch } from './section-names'
 
 /** The farthest a seat reaches from its middle, ring and turn included, in pitches. */
 const reach = 0.9
@@ -25,6 +27,27 @@ export function* paintPicture(ctx: Context, scene: Scene, size: Size): Generator
   const box = { left: from.x, top: from.y, right: to.x, bottom: to.y }
   yield* paintLabels(ctx, scene, box)
   yield* paintSeats(ctx, scene, box)
+  if (pitchOf(scene) < leastPitch) yield* paintNamesOnSections(ctx, scene)
+}
+
+/** Where there is no room between the sections, each that is wide enough carries its name. */
+function* paintNamesOnSections(
+  ctx: Context,
+  { plan, outlines, camera, palette }: Scene,
+): Generator<void, void> {
+  ctx.font = `600 11px ${palette.font}`
+  ctx.lineJoin = 'round'
+  ctx.lineWidth = 3
+  ctx.strokeStyle = palette.surface
+  ctx.fillStyle = palette.inkStrong
+  for (const [n, { area, box, x, y }] of outlines.entries()) {
+    const name = named(plan.areas[area]?.name ?? '')
+    const at = toScreen(camera, x, y)
+    if (ctx.measureText(name).width > (box.right - box.left) * camera.scale) continue
+    ctx.strokeText(name, at.x, at.y)
+    ctx.fillText(name, at.x, at.y)
+    if (n % atOnce.words === 0) yield
+  }
 }
 
 function* paintLabels(ctx: Context, scene: Scene, box: Box): Generator<void, void> {

@@ -9,7 +9,7 @@ import type { PlanLabel } from './labels'
 /** From this pitch on (CSS pixels), a name is no higher than a row. Below it, the name keeps its size and needs more room. */
 export const roomyPitch = 11
 /** Below this pitch (CSS pixels), no names are drawn between the sections. */
-const leastPitch = 4
+export const leastPitch = 4
 /** How wide and high a letter of a name is at `roomyPitch`, in pitches. */
 const letter = { width: 0.6, height: 1.1 }
 /** From the first row of a section to the foot of its name, in pitches: nearer first. */

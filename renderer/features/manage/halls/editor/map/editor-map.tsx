@@ -1,4 +1,12 @@
-import { type MouseEvent, type PointerEvent, useEffect, useEffectEvent, useImperativeHandle, useMemo, useState } from 'react'
+import {
+  type MouseEvent,
+  type PointerEvent,
+  useEffect,
+  useEffectEvent,
+  useImperativeHandle,
+  useMemo,
+  useState,
+} from 'react'
 import { flushSync } from 'react-dom'
 import { sizeOf } from '#shared/hall/edits/arrange'
 import { type Box, boxAround, cornersOf, type Point, pointsOf } from '#shared/hall/edits/geometry'

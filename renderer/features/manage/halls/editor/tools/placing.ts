@@ -1,4 +1,12 @@
-import { boxAround, middleOf, middleOfShape, origin, type Point, plus, usualStep } from '#shared/hall/edits/geometry'
+import {
+  boxAround,
+  middleOf,
+  middleOfShape,
+  origin,
+  type Point,
+  plus,
+  usualStep,
+} from '#shared/hall/edits/geometry'
 import { emptyPlan } from '#shared/hall/plan'
 import type { Editor } from '../use-editor'
 import { type Placing, sketchOf, type Tool } from './tools'

@@ -21,7 +21,15 @@ export function useSelectionLayer(
   const isDropped = useRef(false)
   const selected = useMemo(() => {
     const plan = { ...drawn.plan, stages: [], fixtures: [], standing: [] }
-    return picture && { ...picture, plan, labels: [], drawing: zoneDrawing(drawn, drawn.flagsOf(seats)) }
+    return (
+      picture && {
+        ...picture,
+        plan,
+        labels: [],
+        outlines: [],
+        drawing: zoneDrawing(drawn, drawn.flagsOf(seats)),
+      }
+    )
   }, [drawn, seats, picture])
   const settle = useCallback(() => {
     if (isDropped.current) layerRef.current?.style.removeProperty('translate')

@@ -51,16 +51,17 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
     await expect(page.getByText('2 performances moved.')).toBeVisible()
   })
 
-  await test.step('one party gets its second proposal, and a seat that is sold meanwhile is not given twice', async () => {
+  await test.step('a seat that is sold meanwhile is not given twice, and one party gets its second proposal', async () => {
     await hands.click(page.getByRole('link', { name: 'Seat them…' }))
     const proposals = page.getByRole('radiogroup').first().getByRole('radio')
     await expect(proposals.first()).toHaveAccessibleName(/^Row 3, seats 1, 2/)
-    await hands.press('2')
-    await expect(proposals.nth(1)).toBeChecked()
     await sell(43)
     await hands.press('Enter')
     await expect(page.getByRole('alert')).toContainText('Nothing was moved')
     await expect(page.getByRole('radio', { name: /^Row 3, seats 3, 4/ })).toHaveCount(0)
+    await expect(proposals.nth(1)).toHaveAccessibleName(/^Row 5, seats 1, 2/)
+    await hands.press('2')
+    await expect(proposals.nth(1)).toBeChecked()
     await hands.press('Enter')
     await expect(page.getByText('40 tickets still show the old seats')).toBeVisible()
     expect(hands.pressed).toBe(8)

@@ -52,9 +52,9 @@ export function openRecorder(path: string): Recorder {
   }
 }
 
-/** Classifies an error as the router does. */
+/** Classifies an error as the router does. A transaction that etcd finds malformed is a bug, not a refusal. */
 function wordFor(error: unknown): { outcome: 'refused' | 'unknown' | 'broken'; code: string } {
-  const said = error instanceof ClusterFailure ? refusalOf(error) : error
+  const said = error instanceof ClusterFailure && error.reason !== 'malformed' ? refusalOf(error) : error
   if (!isRefusal(said))
     return { outcome: 'broken', code: said instanceof Error ? (said.stack ?? said.message) : String(said) }
   return { outcome: said.code === 'OUTCOME_UNKNOWN' ? 'unknown' : 'refused', code: said.code }

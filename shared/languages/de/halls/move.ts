@@ -10,7 +10,7 @@ export const moveText: Catalogue['moveText'] = {
   title: 'Auf einen anderen Plan umziehen',
   back: 'Zurück',
   plan: 'Plan dieser Vorstellung',
-  versionOf: (layout, version) => `${layout}, Fassung ${version}`,
+  versionOf: (layout, version) => `${layout}, Fassung\u00a0${version}`,
   noPlan: 'Plätze ohne Saalplan',
   staysOn: plan => `Bleibt: ${plan}`,
   moveTo: plan => `Umzug auf ${plan}`,

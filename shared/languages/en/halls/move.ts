@@ -9,7 +9,7 @@ export const moveText = {
   title: 'Move to another plan',
   back: 'Back',
   plan: 'Plan of this performance',
-  versionOf: (layout: string, version: number) => `${layout}, version ${version}`,
+  versionOf: (layout: string, version: number) => `${layout}, version\u00a0${version}`,
   noPlan: 'the seats from before halls had plans',
   staysOn: (plan: string) => `Stay on ${plan}`,
   moveTo: (plan: string) => `Move to ${plan}`,

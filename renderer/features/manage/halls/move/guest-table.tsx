@@ -32,7 +32,7 @@ export function GuestTable(props: { guests: readonly MovedGuests[]; onPrint(gues
     {
       id: 'from',
       title: titles.from,
-      className: 'whitespace-pre-line',
+      className: 'w-[22%] whitespace-pre-line',
       cell: ({ tickets }) =>
         seatsText(
           tickets.map(({ from }) => from),
@@ -42,7 +42,7 @@ export function GuestTable(props: { guests: readonly MovedGuests[]; onPrint(gues
     {
       id: 'to',
       title: titles.to,
-      className: 'whitespace-pre-line font-[550]',
+      className: 'w-[22%] whitespace-pre-line font-[550]',
       cell: ({ tickets }) =>
         seatsText(
           tickets.map(({ to }) => to),

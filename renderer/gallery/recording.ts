@@ -1,18 +1,14 @@
 import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/domain/ids'
 import { reportNames } from '#shared/domain/reports'
+import { first } from './first'
+import { recordHalls } from './record-halls'
 
 /** A Thursday morning. The recording is made at this time, and the gallery's clock stands a little later. */
 export const recordedAt = '2026-03-12T09:00:00.000Z'
 
 /** What a real till of the demonstration house answered. `npm run gallery:record` writes it to recorded.json. */
 export type Recording = Awaited<ReturnType<typeof record>>
-
-/** The first item of a feed that is wanted. */
-async function first<Item>(feed: Promise<AsyncIterable<Item>>, isWanted = (_: Item) => true): Promise<Item> {
-  for await (const item of await feed) if (isWanted(item)) return item
-  throw new Error('A feed ended too early')
-}
 
 const snapshot = async <Item extends { kind: string }>(feed: Promise<AsyncIterable<Item>>) =>
   (await first(feed)) as Extract<Item, { kind: 'snapshot' }>
@@ -61,7 +57,12 @@ export async function record(till: TerminalClient) {
   const basket = await till.selling.hold({ basketId: newId(), orderId: newId(), wanted: seats })
   const answers = { ...ofCounter, ...(await ofOffice(till)), ...(await ofCluster(till)) }
   const seated = await houseOf('The Salt Road')
-  return { answers, seated, standing, basket, reports: await reportsOf(till, seated.value.event.eventId) }
+  const { eventId } = seated.value.event
+  const reports = await reportsOf(till, eventId)
+  // Last, because it moves the recorded event to another plan.
+  await till.selling.release({ basketId: basket.basketId })
+  const { beforeMove, ...withHall } = await recordHalls(till, eventId)
+  return { answers: { ...answers, ...beforeMove }, seated, standing, basket, reports, withHall }
 }
 
 async function ofOffice(till: TerminalClient) {
@@ -72,6 +73,7 @@ async function ofOffice(till: TerminalClient) {
     'codes.vouchers': await till.codes.vouchers({}),
     'codes.gifts': await till.codes.gifts({}),
     'events.choices': await till.events.choices(),
+    'events.lists': await till.events.lists(),
     'users.list': await till.users.list(),
     'settings.read': await till.settings.read(),
     'summaries.state': await first(till.summaries.state()),

@@ -19,6 +19,7 @@ if (state.hasBasket)
     'ticketcd.till',
     JSON.stringify({ basketId: basket.basketId, orderId: basket.orderId, picks: [] }),
   )
+for (const [name, text] of Object.entries(state.remembers ?? {})) sessionStorage.setItem(name, text)
 localStorage.setItem('ticketcd.theme', asked.get('theme') ?? 'system')
 const path = state.path
   .replace(':seated', seated.value.event.eventId)
@@ -35,8 +36,9 @@ async function press(keys: string[]) {
   for (const chord of keys) {
     await nextKey()
     const key = {
-      key: chord.replace('Ctrl+', ''),
+      key: chord.replace(/^(Ctrl|Alt)\+/, ''),
       ctrlKey: chord.startsWith('Ctrl+'),
+      altKey: chord.startsWith('Alt+'),
       bubbles: true,
       cancelable: true,
     }

@@ -17,6 +17,8 @@ export interface State {
   names?: Record<string, string>
   /** Further answers and refusals, by procedure. */
   answers?: Record<string, object | Refusal>
+  /** What the tab has in its session storage. */
+  remembers?: Record<string, string>
   /** Pressed once the screen is there. */
   keys?: string[]
   /** Text that the screen must show in this state. */

@@ -1,9 +1,10 @@
 import { clusterStates } from './cluster'
 import { counterStates } from './counter'
+import { hallStates } from './halls'
 import { officeStates } from './office'
 
 /** Every state that the gallery shows and e2e/looks tests, as `screen/state`. */
-export const states = { ...counterStates, ...officeStates, ...clusterStates }
+export const states = { ...counterStates, ...officeStates, ...hallStates, ...clusterStates }
 
 export const sizes = [
   { width: 1280, height: 720 },

@@ -150,7 +150,8 @@ function claimedOf({ areas }: House): Map<string, number> {
     areas.map(({ area, states }) => {
       const withdrawn = area.kind === 'general-admission' ? (area.withdrawn ?? []) : []
       const blocked = withdrawn.filter(slot => states[slot] === slotState.blocked).length
-      return [area.areaId, states.length - countSlots(states, slotState.free) - blocked]
+      const claimed = [slotState.held, slotState.reserved, slotState.sold, slotState.blocked]
+      return [area.areaId, claimed.reduce((sum, state) => sum + countSlots(states, state), 0) - blocked]
     }),
   )
 }

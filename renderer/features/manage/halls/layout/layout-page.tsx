@@ -32,7 +32,7 @@ function Layout(found: FoundLayout) {
   const id = { hallId, layoutId: layout.layoutId }
   const [newest] = layout.versions
   const { editing, state, other } = useEditing(hall, layout.layoutId, newest?.textId)
-  const [chosen, choose] = useState<'editor' | 'typing' | 'import'>(newest ? 'editor' : 'typing')
+  const [chosen, choose] = useState<'editor' | 'typing' | 'import'>()
   const takenAt = useRef(Number.NEGATIVE_INFINITY)
   const [justPublished, setJustPublished] = useState<HallPlan>()
   const [, navigate] = useLocation()
@@ -41,7 +41,7 @@ function Layout(found: FoundLayout) {
     await editing.publish()
     setJustPublished(plan)
   })
-  const view = other ? 'editor' : chosen
+  const view = other ? 'editor' : (chosen ?? (newest ? 'editor' : 'typing'))
   const isDrawing = view === 'editor' && !other
   const isPublished = newest?.state === 'published' && !isUnsaved(state)
   const canPublish = isDrawing && (newest?.state === 'draft' || isUnsaved(state))

@@ -13,8 +13,8 @@ const versionRow = planVersion
 export type VersionRow = z.infer<typeof versionRow>
 
 const hallRow = hall.extend({
-  /** Each layout lists its newest version first. */
-  layouts: z.array(hall.shape.layouts.element.extend({ versions: z.array(versionRow) })),
+  /** The newest version comes first. `behind`: the coming performances that should move to the published one. */
+  layouts: z.array(hall.shape.layouts.element.extend({ versions: z.array(versionRow), behind: z.number() })),
   /** Absent if nobody edits the hall, or the editor's till does not run. */
   editor: hall.shape.editor.unwrap().extend({ name: z.string() }).optional(),
 })

@@ -25,7 +25,7 @@ export interface Block {
 }
 
 /** Seats further apart than this, in pitches, have an aisle between them. */
-const aisleFrom = 1.5
+export const aisleFrom = 1.5
 /** Even the armchairs of a box stand no further apart than this, in seat widths. */
 const widestPitch = 2.5
 /** The best row is this far from the stage's front edge: nearer ones look up, farther ones see less. In seat widths. */

@@ -82,7 +82,7 @@ it('takes over the sections from before halls had plans, with their slots', asyn
   expect(sectionsOf(till, version)).toMatchObject([
     { areaId: smallHouse.hall.areaId, rows: loose?.value.rows },
   ])
-  expect(till.halls.list.state().looseSeats).toBe(0)
+  expect(till.halls.list.state()).toMatchObject({ looseSeats: 0, halls: [{ layouts: [{ behind: 1 }] }] })
 })
 
 it('keeps one draft and its pieces, whatever was saved or cut short before', async () => {

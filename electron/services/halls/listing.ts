@@ -1,5 +1,5 @@
 import type { HallList, HallRow } from '#shared/contract/halls'
-import { type Event, isListed } from '#shared/domain/event'
+import { type Event, isListed, type PlanVersionId } from '#shared/domain/event'
 import type { Section } from '#shared/domain/venue'
 import type { Hall } from '#shared/hall/halls'
 import { seatCountOf } from '#shared/hall/plan'
@@ -7,7 +7,7 @@ import { type ReplicaState, venueOf } from '../../replica'
 
 /** All halls by name, as this terminal knows them. */
 export function hallList(state: ReplicaState, nowMs: number): HallList {
-  const coming = eventsOf(state).filter(event => event.plan && isListed(event, nowMs))
+  const coming = eventsOf(state).filter(event => event.status !== 'cancelled' && isListed(event, nowMs))
   const halls = [...state.halls.values()].map(({ value }) => hallRow(state, value, coming))
   return {
     halls: halls.sort((a, b) => a.name.localeCompare(b.name)),
@@ -18,23 +18,36 @@ export function hallList(state: ReplicaState, nowMs: number): HallList {
 export const eventsOf = (state: ReplicaState): Event[] =>
   [...state.houses.values()].flatMap(house => house.event?.value ?? [])
 
-function hallRow(state: ReplicaState, { editor: _, ...hall }: Hall, coming: readonly Event[]): HallRow {
-  const { hallId } = hall
-  const editor = editorOf(state, state.halls.get(hallId)?.value)
-  const versionsOf = (layoutId: string) =>
-    [...state.plans.values()]
-      .filter(({ value }) => value.hallId === hallId && value.layoutId === layoutId)
-      .map(({ value: { version, state, savedAt, savedBy, textId, places } }) => {
-        const performances = coming.filter(
-          ({ plan }) => plan?.hallId === hallId && plan.layoutId === layoutId && plan.version === version,
-        ).length
-        return { version, state, savedAt, savedBy, textId, places, performances }
-      })
-      .sort((a, b) => b.version - a.version)
+function hallRow(state: ReplicaState, stored: Hall, coming: readonly Event[]): HallRow {
+  const { editor: _, ...hall } = stored
+  const editor = editorOf(state, stored)
+  const layouts = hall.layouts.map(layout => ({
+    ...layout,
+    ...versionsOf(state, hall.hallId, layout.layoutId, coming),
+  }))
+  return { ...hall, layouts, ...(editor && { editor }) }
+}
+
+function versionsOf(state: ReplicaState, hallId: string, layoutId: string, coming: readonly Event[]) {
+  const isOfLayout = (plan: PlanVersionId | undefined) =>
+    plan?.hallId === hallId && plan.layoutId === layoutId
+  const stored = [...state.plans.values()].map(({ value }) => value).filter(isOfLayout)
+  const own = coming.filter(({ plan }) => isOfLayout(plan))
+  const published = stored.find(one => one.state === 'published')
+  // An event from before halls had plans belongs to the layout that has taken over its sections.
+  const older = coming.filter(
+    ({ plan, eventId }) =>
+      !plan && published?.sections.some(one => state.houses.get(eventId)?.areas.has(one.areaId)),
+  )
+  const versions = stored.map(({ version, state, savedAt, savedBy, textId, places }) => {
+    const performances = own.filter(({ plan }) => plan?.version === version).length
+    return { version, state, savedAt, savedBy, textId, places, performances }
+  })
   return {
-    ...hall,
-    layouts: hall.layouts.map(layout => ({ ...layout, versions: versionsOf(layout.layoutId) })),
-    ...(editor && { editor }),
+    versions: versions.sort((a, b) => b.version - a.version),
+    behind: published
+      ? older.length + own.filter(({ plan }) => plan?.version !== published.version).length
+      : 0,
   }
 }
 

@@ -1,12 +1,9 @@
-import { distance } from '../../domain/seating-blocks'
+import { aisleFrom, distance } from '../../domain/seating-blocks'
 import { type Lettering, type Numbering, rowLabels, seatLabels } from '../numbering'
 import { type HallPlan, labelLength, type PlanRow, type PlanSeat, type PlanSection } from '../plan'
 import { patched, withRows, withSections } from './change'
 import { origin, runsBackwards } from './geometry'
 import type { Selection } from './selection'
-
-/** Seats further apart than this, in seat widths, have an aisle between them. */
-export const aisleFrom = 1.5
 
 /** Numbers the selected seats, each row by itself. A wheelchair place that replaces seats keeps its label. */
 export function numbered(plan: HallPlan, selection: Selection, numbering: Numbering): HallPlan {

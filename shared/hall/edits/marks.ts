@@ -1,10 +1,9 @@
-import { distance } from '../../domain/seating-blocks'
+import { aisleFrom, distance } from '../../domain/seating-blocks'
 import type { Zone } from '../../domain/venue'
 import { newIdFor, newSeatIds } from '../ids'
 import type { FoundSeat, HallPlan, PlanSeat } from '../plan'
 import { inserted, patched, withRows, withSeats } from './change'
 import { boxAround, middleOf, placedAt } from './geometry'
-import { aisleFrom } from './labels'
 import { type Edited, type Selection, seatsWhere, selectedSeats, selectionOf } from './selection'
 
 type Marks = Partial<Pick<PlanSeat, 'label' | 'zone' | 'door' | 'grade' | 'heldFor' | 'isRemovable'>>

@@ -2,7 +2,7 @@ import { type Camera, type Size, toPlan, wholeHouse } from '../../../seat-map/ca
 import type { GridIndex } from '../../../seat-map/grid-index'
 import type { Plan } from '../../../seat-plan/plan'
 
-/** Where the legend and zoom buttons go: in the lower corners if those have no seats, else in a strip below. */
+/** Where the legend and zoom buttons go: in the lower corners if those are empty, else in a strip below. */
 export type LegendPlace = 'corners' | 'strip'
 
 /** Their sizes in the corners, in CSS pixels. */
@@ -25,7 +25,11 @@ export function layOutWithLegend(
     grid.within({ left: from.x, right: to.x, top: from.y, bottom: to.y }, () => {
       hasSeats = true
     })
-    return !hasSeats
+    const reachesIn = ({ points }: { points: readonly (readonly [number, number])[] }) =>
+      points.some(([x]) => x >= from.x) &&
+      points.some(([x]) => x <= to.x) &&
+      points.some(([, y]) => y >= from.y)
+    return !hasSeats && ![...plan.standing, ...plan.fixtures].some(reachesIn)
   }
   return !forTouch && isFree(0, legend) && isFree(size.width - zoom.width, zoom)
     ? { camera, legend: 'corners' }

@@ -7,8 +7,8 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Select } from '../../../ui/select'
 import { eventsText } from '../../../ui/text'
+import { LevelCallout } from '../level-callout'
 import { blankTicket, type EventDraft, type TicketDraft } from './draft'
-import { LevelCallout } from './level-callout'
 import { NewPriceKind } from './new-price-kind'
 import { unsoldIn, withTicketsFor } from './on-plan'
 import { focusPrice, PriceGrid } from './price-grid'
@@ -70,7 +70,7 @@ export function TicketFields(props: TicketFieldsProps) {
         {isNaming && <NewPriceKind known={[...columns, ...others]} onDone={addColumn} />}
         <PriceGrid {...props} />
         <p className="text-ink-faint text-meta">{text.intro}</p>
-        {mustRaise && <LevelCallout />}
+        {mustRaise && <LevelCallout why={eventsText.priceTypes.notRaisedWhy} />}
         {unsold.length > 0 && <p className="text-warn">{text.unsold(unsold.map(({ name }) => name))}</p>}
         <div className="flex flex-wrap gap-2">
           {unsold.length > 0 && (

@@ -12,7 +12,3 @@ const tones: Record<VersionRow['state'], Tone> = {
 export function VersionTag({ state }: Pick<VersionRow, 'state'>) {
   return <Tag tone={tones[state]}>{hallsText.states[state]}</Tag>
 }
-
-/** How many coming performances use a version of a layout that is not the published one. */
-export const performancesBehind = (versions: readonly VersionRow[]): number =>
-  versions.reduce((sum, one) => sum + (one.state === 'published' ? 0 : one.performances), 0)

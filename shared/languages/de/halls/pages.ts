@@ -65,6 +65,9 @@ export const hallsText: Catalogue['hallsText'] = {
     publish: 'Freigeben',
     unsaved: 'Speichert…',
     restore: 'Entwurf aus dieser Fassung beginnen',
+    notSaved: 'Nicht gespeichert',
+    notRaised:
+      'Der Entwurf ist gespeichert, aber nicht freigegeben: Ältere Kassen würden einen Rollstuhlplatz und die Sitze darunter verkaufen. Sind alle Kassen aktualisiert, hebt ein Admin die Stufe unter Cluster → Kassen an.',
     takeOver: 'Übernehmen',
     youRead: 'Sie sehen jede gespeicherte Änderung. Wenn Sie übernehmen, kann das andere Fenster nur lesen.',
     published: version => `Fassung ${version} ist freigegeben.`,

@@ -21,7 +21,7 @@ export function ExportMenu({ plan, name }: { plan: HallPlan; name: string }) {
     <Menu.Root open={isOpen} onOpenChange={setOpen}>
       <Menu.Trigger
         render={
-          <Button icon={<Download size={16} aria-hidden />} keys="Alt+X">
+          <Button icon={<Download size={16} aria-hidden className="narrow:hidden" />} keys="Alt+X">
             {text.export}
           </Button>
         }

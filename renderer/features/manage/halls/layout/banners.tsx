@@ -1,5 +1,5 @@
 import { useLocation } from 'wouter'
-import type { HallRow, VersionRow } from '#shared/contract/halls'
+import type { HallRow } from '#shared/contract/halls'
 import { useTimeZone } from '../../../../stores/terminal'
 import { terminal } from '../../../../transport'
 import { Banner } from '../../../../ui/banner'
@@ -9,7 +9,6 @@ import { hallsText } from '../../../../ui/text'
 import { failureSentence } from '../../../../ui/text/failures'
 import { useAction } from '../../../../ui/use-action'
 import { type LayoutId, movePath } from '../paths'
-import { performancesBehind } from '../version-tag'
 import { usePageKeys } from './use-page-keys'
 
 const text = hallsText.layout
@@ -53,9 +52,9 @@ export function OtherEditor({ hallId, editorId, other }: OtherEditorProps) {
 }
 
 /** Says what publishing has changed, and leads to the performances that still use an older version. */
-export function Published({ id, versions }: { id: LayoutId; versions: readonly VersionRow[] }) {
+export function Published({ id, layout }: { id: LayoutId; layout: HallRow['layouts'][number] }) {
   const [, navigate] = useLocation()
-  const behind = performancesBehind(versions)
+  const { behind, versions } = layout
   const move = () => navigate(movePath(id))
   usePageKeys({ 'Alt+M': behind > 0 && move })
   return (

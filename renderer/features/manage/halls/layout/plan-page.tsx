@@ -1,12 +1,13 @@
 import { ArrowLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import type { HallRow } from '#shared/contract/halls'
+import type { HallRow, VersionRow } from '#shared/contract/halls'
 import { useHalls } from '../../../../stores/shown-states'
 import { Callout } from '../../../../ui/banner'
 import { Page } from '../../../../ui/page'
 import { hallsText as text } from '../../../../ui/text'
 import { hallsPath, type LayoutId } from '../paths'
+import { VersionTag } from '../version-tag'
 
 export interface FoundLayout {
   hall: HallRow
@@ -59,6 +60,16 @@ export function PlanPage({ title, state, actions, banners, children }: PlanPageP
       {banners}
       <div className="grid min-h-0 grow grid-cols-1 grid-rows-1">{children}</div>
     </div>
+  )
+}
+
+/** The state of the shown plan, for the header. A narrow window leaves out what `says` adds. */
+export function VersionState({ state, says }: Pick<VersionRow, 'state'> & { says: string }) {
+  return (
+    <>
+      <VersionTag state={state} />
+      <span className="text-ink-faint text-meta narrow:sr-only">{says}</span>
+    </>
   )
 }
 

@@ -11,9 +11,8 @@ import { draftFrom } from '../draft-from'
 import { HallEditor } from '../editor/hall-editor'
 import { ExportMenu } from '../files/export-menu'
 import { layoutPath } from '../paths'
-import { VersionTag } from '../version-tag'
 import { FailureBanner } from './banners'
-import { PlanPage, titleOf, WithLayout } from './plan-page'
+import { PlanPage, titleOf, VersionState, WithLayout } from './plan-page'
 
 /** An earlier version of a layout, to read, to export, or to begin a new draft with. */
 export function VersionPage({ hallId, layoutId, version }: PlanVersionId) {
@@ -37,14 +36,7 @@ export function VersionPage({ hallId, layoutId, version }: PlanVersionId) {
         return (
           <PlanPage
             title={titleOf(found)}
-            state={
-              row && (
-                <>
-                  <VersionTag state={row.state} />
-                  <span className="text-ink-faint text-meta">{hallsText.version(version)}</span>
-                </>
-              )
-            }
+            state={row && <VersionState state={row.state} says={hallsText.version(version)} />}
             actions={
               plan && (
                 <>

@@ -6,7 +6,7 @@ import { dayAndYear } from '../../../../ui/dates'
 import { planText, hallsText as text } from '../../../../ui/text'
 import type { FoundLayout } from '../layout/plan-page'
 import { layoutPath, movePath, newEventPath } from '../paths'
-import { performancesBehind, VersionTag } from '../version-tag'
+import { VersionTag } from '../version-tag'
 import { ActionPanel, ActionsMenu } from './actions-menu'
 import { type LayoutAction, LayoutActionForm } from './layout-actions'
 
@@ -29,7 +29,7 @@ export function LayoutRows({ hall, layout }: FoundLayout) {
         <h3 dir="auto" className="min-w-24 flex-1 text-left text-label">
           {name}
         </h3>
-        {has('published') && performancesBehind(versions) > 0 && (
+        {layout.behind > 0 && (
           <Button size="small" onClick={() => navigate(movePath(id))}>
             {text.move}
           </Button>

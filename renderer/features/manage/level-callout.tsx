@@ -1,26 +1,26 @@
 import { useState } from 'react'
 import { mayCall } from '#shared/domain/roles'
-import { useUser } from '../../../stores/session'
-import { terminal } from '../../../transport'
-import { Callout } from '../../../ui/banner'
-import { Button } from '../../../ui/button'
-import { FailureCallout } from '../../../ui/failure-callout'
-import { eventsText } from '../../../ui/text'
-import { tillsText } from '../../../ui/text/later'
-import { useAction } from '../../../ui/use-action'
+import { useUser } from '../../stores/session'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { FailureCallout } from '../../ui/failure-callout'
+import { eventsText } from '../../ui/text'
+import { tillsText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
 
 const text = eventsText.priceTypes
 const raise = async () => void (await terminal.settings.raiseLevel({}))
 
-/** Says that the typed prices need a higher level of the house. An admin can raise it here, and so keeps the form. */
-export function LevelCallout() {
+/** Says `why` a price or a plan needs a higher level of the house. An admin can raise it without leaving the page. */
+export function LevelCallout({ why, onRaised }: { why: string; onRaised?(): unknown }) {
   const isAdmin = mayCall('admin', useUser()?.role)
   const [isAsking, setAsking] = useState(false)
   const { state, busy, run } = useAction(raise)
   return (
     <>
       <Callout tone="warn" title={text.notRaised}>
-        <p>{text.notRaisedWhy}</p>
+        <p>{why}</p>
         {isAsking && <p className="pt-2 text-ink">{tillsText.level.warning}</p>}
         <div className="flex gap-2 pt-2 empty:hidden">
           {isAdmin && (
@@ -29,7 +29,12 @@ export function LevelCallout() {
             </Button>
           )}
           {isAsking && (
-            <Button size="small" kind="danger" busy={busy} onClick={() => void run()}>
+            <Button
+              size="small"
+              kind="danger"
+              busy={busy}
+              onClick={async () => (await run()) && onRaised?.()}
+            >
               {text.raise}
             </Button>
           )}

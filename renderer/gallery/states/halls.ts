@@ -56,7 +56,10 @@ export const hallStates: Record<string, State> = {
   },
   'import/empty': { path, keys: ['Alt+i'], shows: ({ planFilesText }) => planFilesText.invitation },
   'moves/full': { path: `/manage/halls/move/to/${layout}`, shows: () => 'The Salt Road' },
-  'move/full': { path: '/manage/halls/move/event/:seated', shows: ({ moveText }) => moveText.changes },
+  'move/full': {
+    path: '/manage/halls/move/event/:seated',
+    shows: ({ moveText }) => moveText.effects.displaced(2),
+  },
   'move/done': {
     path: '/manage/halls/move/guests/:seated',
     change: ({ answers, withHall }) => Object.assign(answers, { 'moves.guests': withHall.moved }),

@@ -29,7 +29,7 @@ export const hallsText: Catalogue['hallsText'] = {
   cancel: 'Abbrechen',
   open: 'Plan bearbeiten',
   putOnSale: 'In den Verkauf',
-  move: 'Vorstellungen umstellen…',
+  move: 'Umziehen…',
   moreFor: name => `Mehr zu ${name}`,
   licensedFor: n => `Zugelassen für ${count(n)}`,
   editedBy: (name, till, since) => `${name} bearbeitet diesen Saal an ${till}, seit ${since}.`,
@@ -73,6 +73,6 @@ export const hallsText: Catalogue['hallsText'] = {
     published: version => `Fassung ${version} ist freigegeben.`,
     forNewEvents: 'Neue Vorstellungen können sie jetzt nutzen.',
     behind: n =>
-      `${performances(n)} ${isOne(n) ? 'behält' : 'behalten'} den älteren Plan, bis Sie sie umstellen.`,
+      `${performances(n)} ${isOne(n) ? 'behält' : 'behalten'} den älteren Plan, bis zum Umzug.`,
   },
 }

@@ -2,6 +2,7 @@ import type { Catalogue } from '../..'
 import { count, counted, isOne, seats } from '../format'
 
 const have = (n: number) => (isOne(n) ? 'hat' : 'haben')
+const first = (of: { count: number; where: string }) => `${isOne(of.count) ? ':' : ', etwa'} ${of.where}.`
 
 export const planText: Catalogue['planText'] = {
   stage: 'Bühne',
@@ -34,14 +35,14 @@ export const planText: Catalogue['planText'] = {
     'doubled-id': of =>
       `${count(of.count)} Plätze oder Bereiche teilen sich Kennungen. Importieren Sie die Datei ohne Kennungen.`,
     'doubled-name': of => `${count(of.count)} Bereiche heißen ${of.where}.`,
-    'doubled-label': of => `${seats(of.count)} sind gleich beschriftet: ${of.where}.`,
-    'same-spot': of => `${seats(of.count)} liegen übereinander: ${of.where}.`,
-    'no-zone': of => `${seats(of.count)} ${have(of.count)} keine Preiszone: ${of.where}.`,
+    'doubled-label': of => `${seats(of.count)} sind gleich beschriftet${first(of)}`,
+    'same-spot': of => `${seats(of.count)} liegen übereinander${first(of)}`,
+    'no-zone': of => `${seats(of.count)} ${have(of.count)} keine Preiszone${first(of)}`,
     'no-wheelchair': of =>
-      `${counted(of.count, 'Begleitplatz', 'Begleitplätze')} ${have(of.count)} keinen Rollstuhlplatz: ${of.where}.`,
+      `${counted(of.count, 'Begleitplatz', 'Begleitplätze')} ${have(of.count)} keinen Rollstuhlplatz${first(of)}`,
     'too-many-held': of => `${seats(of.count)} sind gesperrt; höchstens ${count(of.limit)} sind möglich.`,
     'over-capacity': of => `${seats(of.count)}, aber der Saal ist für ${count(of.limit)} zugelassen.`,
     'no-companion': of =>
-      `${counted(of.count, 'Rollstuhlplatz', 'Rollstuhlplätze')} ${have(of.count)} keinen Begleitplatz: ${of.where}.`,
+      `${counted(of.count, 'Rollstuhlplatz', 'Rollstuhlplätze')} ${have(of.count)} keinen Begleitplatz${first(of)}`,
   },
 }

@@ -7,6 +7,7 @@ import { count, counted, isOne, seats } from '../format'
 type ProblemSentence = (of: { count: number; limit: number; where: string }) => string
 
 const have = (n: number) => (isOne(n) ? 'has' : 'have')
+const first = (of: { count: number; where: string }) => `${isOne(of.count) ? ':' : ', such as'} ${of.where}.`
 
 /** What is said about a plan wherever it is shown. */
 export const planText = {
@@ -39,14 +40,14 @@ export const planText = {
       `${of.where} has ${seats(of.count)}. Split it into sections of at most ${count(of.limit)}.`,
     'doubled-id': of => `${count(of.count)} seats or areas share their ids. Import the file without its ids.`,
     'doubled-name': of => `${count(of.count)} areas are called ${of.where}.`,
-    'doubled-label': of => `${seats(of.count)} share their labels: ${of.where}.`,
-    'same-spot': of => `${seats(of.count)} stand on top of each other: ${of.where}.`,
-    'no-zone': of => `${seats(of.count)} ${have(of.count)} no price zone: ${of.where}.`,
+    'doubled-label': of => `${seats(of.count)} share their labels${first(of)}`,
+    'same-spot': of => `${seats(of.count)} stand on top of each other${first(of)}`,
+    'no-zone': of => `${seats(of.count)} ${have(of.count)} no price zone${first(of)}`,
     'no-wheelchair': of =>
-      `${counted(of.count, 'companion seat')} ${have(of.count)} no wheelchair place: ${of.where}.`,
+      `${counted(of.count, 'companion seat')} ${have(of.count)} no wheelchair place${first(of)}`,
     'too-many-held': of => `${seats(of.count)} are held back; ${count(of.limit)} is the most.`,
     'over-capacity': of => `${count(of.count)} places, but the hall is licensed for ${count(of.limit)}.`,
     'no-companion': of =>
-      `${counted(of.count, 'wheelchair place')} ${have(of.count)} no companion seat: ${of.where}.`,
+      `${counted(of.count, 'wheelchair place')} ${have(of.count)} no companion seat${first(of)}`,
   } satisfies Record<ProblemKind, ProblemSentence>,
 }

@@ -21,7 +21,7 @@ type Halls = Pick<TerminalClient['halls'], 'open' | 'readNewest' | 'storePiece' 
 export const shownPlan = ({ history, at }: EditingState): HallPlan | undefined => history[at]
 export const isUnsaved = (state: EditingState): boolean => shownPlan(state) !== state.stored?.plan
 
-const retryMs = 5_000
+export const retryMs = 5_000
 /** A large plan is saved less often, because each save adds the whole plan to etcd's history. */
 const restMs = ({ sections }: HallPlan) =>
   Math.max(800, sections.reduce((sum, one) => sum + seatCountOf(one), 0) / 3)

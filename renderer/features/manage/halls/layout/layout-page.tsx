@@ -93,7 +93,7 @@ function Layout(found: FoundLayout) {
           ) : (
             <FailureBanner failure={failure} />
           )}
-          {isPublished && justPublished === plan && <Published id={id} layout={layout} />}
+          {isPublished && plan && justPublished === plan && <Published id={id} layout={layout} />}
         </>
       }
     >

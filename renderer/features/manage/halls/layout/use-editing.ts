@@ -4,7 +4,7 @@ import type { HallRow } from '#shared/contract/halls'
 import { useUser } from '../../../../stores/session'
 import { terminal } from '../../../../transport'
 import type { LayoutId } from '../paths'
-import { createEditing, type Editing, isUnsaved } from './editing'
+import { createEditing, type Editing, isUnsaved, retryMs } from './editing'
 
 /** A user who leaves a layout and comes back can still undo, and still has what could not be saved. */
 const begun = new Map<string, Editing>()
@@ -41,7 +41,12 @@ export function useEditing(hall: HallRow, layoutId: string, textId: string | und
     }
   }, [editing, hallId, editorId])
   useEffect(() => editing.setMayEdit(mayEdit), [editing, mayEdit])
-  useEffect(() => void editing.follow(textId), [editing, textId])
+  useEffect(() => {
+    void editing.follow(textId)
+    // This asks the terminal only if the first read has failed.
+    const timer = setInterval(editing.follow, retryMs, textId)
+    return () => clearInterval(timer)
+  }, [editing, textId])
 
   return { editing, state, other }
 }

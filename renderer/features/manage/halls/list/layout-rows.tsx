@@ -25,8 +25,8 @@ export function LayoutRows({ hall, layout }: FoundLayout) {
   const close = () => setAction(undefined)
   return (
     <div className="border-line not-last:border-b">
-      <div className="flex flex-wrap items-center justify-end gap-1.5 px-4 py-2">
-        <h3 dir="auto" className="min-w-24 flex-1 text-left text-label">
+      <div className="flex flex-wrap items-center gap-1.5 px-4 py-2">
+        <h3 dir="auto" className="min-w-24 flex-1 text-left text-label narrow:basis-full">
           {name}
         </h3>
         {layout.behind > 0 && (
@@ -68,12 +68,12 @@ export function LayoutRows({ hall, layout }: FoundLayout) {
             >
               {text.version(version)}
             </Link>
-            <span className="min-w-22">
+            <span className="min-w-26">
               <VersionTag state={state} />
             </span>
             <span className="figures min-w-20 text-right">{planText.places(places)}</span>
             <span className="grow">{performances > 0 && text.performances(performances)}</span>
-            <span className="text-ink-faint">{dayAndYear(savedAt, timeZone)}</span>
+            <span className="text-ink-faint narrow:hidden">{dayAndYear(savedAt, timeZone)}</span>
           </li>
         ))}
         {versions.length === 0 && <li>{text.noPlan}</li>}

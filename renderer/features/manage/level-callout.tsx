@@ -5,8 +5,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
-import { eventsText } from '../../ui/text'
-import { tillsText } from '../../ui/text/later'
+import { eventsText, tillsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
 const text = eventsText.priceTypes

@@ -1,7 +1,6 @@
 import { setupPath } from '../../ui/paths'
 import { SideScreen } from '../../ui/side-screen'
-import { manageText } from '../../ui/text'
-import { setupText } from '../../ui/text/later'
+import { manageText, setupText } from '../../ui/text/later'
 import { GiftsPage } from './codes/gifts-page'
 import { VouchersPage } from './codes/vouchers-page'
 import { EventRoutes } from './events/event-routes'

@@ -5,7 +5,7 @@ import { rebuildReportingCopy } from '../../stores/reporting-copy'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
-import { reportsText } from '../../ui/text'
+import { reportsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
 const text = reportsText.copy

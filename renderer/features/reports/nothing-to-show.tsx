@@ -1,7 +1,7 @@
 import { CalendarSearch } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { Button } from '../../ui/button'
-import { reportsText } from '../../ui/text'
+import { reportsText } from '../../ui/text/later'
 import { type Asked, addressOf } from './rules/asked'
 import type { NamedPeriod, Period } from './rules/days'
 

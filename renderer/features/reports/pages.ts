@@ -1,5 +1,5 @@
 import type { ReportName } from '#shared/domain/reports'
-import { reportsText } from '../../ui/text'
+import { reportsText } from '../../ui/text/later'
 import type { Asked } from './rules/asked'
 import type { NamedPeriod } from './rules/days'
 

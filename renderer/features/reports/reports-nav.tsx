@@ -1,7 +1,7 @@
 import { Link, useRoute } from 'wouter'
 import type { ReportName } from '#shared/domain/reports'
 import { classes } from '../../ui/classes'
-import { reportsText } from '../../ui/text'
+import { reportsText } from '../../ui/text/later'
 import { pathOf, reportPages } from './pages'
 import { addressOf } from './rules/asked'
 import { useAsked } from './use-asked'

@@ -4,7 +4,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { Button, IconButton } from '../../ui/button'
 import { Dot } from '../../ui/chip'
 import { clockTime } from '../../ui/dates'
-import { reportsText } from '../../ui/text'
+import { reportsText } from '../../ui/text/later'
 import { useLive } from './use-reports'
 
 const text = reportsText.stamp

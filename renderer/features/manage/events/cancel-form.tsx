@@ -3,7 +3,7 @@ import type { Event } from '#shared/domain/event'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import type { Totals } from './totals'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { EventChoices } from '#shared/contract/make-events'
 import { useTimeZone } from '../../../stores/terminal'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import { useChecked } from '../../../ui/use-form'
 import { AreaFields } from './area-fields'
 import { DetailsFields, type SeveralDates } from './details-fields'

@@ -1,7 +1,7 @@
 import { type EventDetails, type EventField, eventDetails, eventFields } from '#shared/domain/event-details'
 import { instantAt, localAt } from '#shared/domain/local-time'
 import { momentProblem } from '../../../ui/moment-problem'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import { textProblem } from '../../../ui/text-problem'
 
 /** Converts a value to the text of its field, and back. */

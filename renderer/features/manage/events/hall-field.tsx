@@ -1,6 +1,6 @@
 import type { EventChoices, PlanChoice } from '#shared/contract/make-events'
 import { Select } from '../../../ui/select'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import type { EventDraft } from './draft'
 import { type LayoutId, onPlan, planIn } from './on-plan'
 

@@ -2,7 +2,7 @@ import { Link } from 'wouter'
 import type { EventChoices } from '#shared/contract/make-events'
 import type { Event } from '#shared/domain/event'
 import { Callout } from '../../../ui/banner'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import { planIn, publishedIn } from './on-plan'
 
 const text = eventsText.plan

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useState } from 'react'
 import type { PriceKind } from '#shared/domain/event'
 import { Button } from '../../../ui/button'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import { PriceKindFields } from './price-kind-fields'
 import { kindDraftOf, kindFrom, kindProblems } from './price-kinds'
 

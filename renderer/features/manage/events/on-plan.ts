@@ -1,7 +1,7 @@
 import type { EventChoices, PlanChoice } from '#shared/contract/make-events'
 import type { PlanVersionId } from '#shared/domain/event'
 import { freeId } from '#shared/domain/event-details'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import {
   type AreaDraft,
   blankTicket,

@@ -2,7 +2,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { Chip } from '../../../ui/chip'
 import { shortDay } from '../../../ui/dates'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import { daysOf, type EventDraft, type TicketDraft } from './draft'
 import type { Problems } from './problems'
 

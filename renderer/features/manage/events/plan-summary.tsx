@@ -1,5 +1,5 @@
 import type { PlanChoice } from '#shared/contract/make-events'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 
 const text = eventsText.plan
 const sectionsShown = 4

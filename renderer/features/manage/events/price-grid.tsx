@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react'
 import { Kbd } from '../../../ui/kbd'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import type { TicketDraft } from './draft'
 import { keyAt, ruleOf } from './price-kinds'
 import type { TicketFieldsProps } from './ticket-fields'

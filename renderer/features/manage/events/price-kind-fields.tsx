@@ -1,7 +1,7 @@
 import { TextField } from '../../../ui/field'
 import { NumberField } from '../../../ui/number-field'
 import { Select } from '../../../ui/select'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import type { KindDraft } from './price-kinds'
 import type { Problems } from './problems'
 

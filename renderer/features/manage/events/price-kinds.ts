@@ -3,7 +3,7 @@ import { freeId, slugOf } from '#shared/domain/event-details'
 import { isSameName, keyOfEntry, type ListEntry } from '#shared/domain/house-lists'
 import { newIdFor } from '#shared/hall/ids'
 import { typedCount } from '../../../ui/number-field'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import { textProblem } from '../../../ui/text-problem'
 import type { Problems } from './problems'
 

@@ -1,6 +1,6 @@
 import type { EventChoices } from '#shared/contract/make-events'
 import { Chip } from '../../../ui/chip'
-import { eventsText } from '../../../ui/text'
+import { eventsText } from '../../../ui/text/later'
 import type { EventDraft, SellsDraft } from './draft'
 import { zonesOf } from './on-plan'
 

@@ -1,6 +1,6 @@
 import type { VersionRow } from '#shared/contract/halls'
 import { Tag, type Tone } from '../../../ui/chip'
-import { hallsText } from '../../../ui/text'
+import { hallsText } from '../../../ui/text/later'
 
 const tones: Record<VersionRow['state'], Tone> = {
   draft: 'warn',

@@ -1,4 +1,4 @@
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import type { ChartData } from './chart-data'
 
 /** Where the pointer is, as ECharts reports it. */

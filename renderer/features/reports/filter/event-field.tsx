@@ -3,7 +3,7 @@ import { ChevronDown, X } from 'lucide-react'
 import { classes } from '../../../ui/classes'
 import { controlLook } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import type { EventChoice } from './use-choices'
 
 /** How many events are listed; typing a name finds the others. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Select } from '../../../ui/select'
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import type { Asked } from '../rules/asked'
 import { daysOf, type NamedPeriod, namedPeriods, type Period } from '../rules/days'
 import { DayField } from './day-field'

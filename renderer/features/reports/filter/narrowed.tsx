@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import type { Asked } from '../rules/asked'
 import { narrowedTo } from '../rules/narrowed'
 

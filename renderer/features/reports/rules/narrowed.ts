@@ -1,4 +1,4 @@
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import type { Asked } from './asked'
 
 /** Labels for the filters that narrow the page to one row of another report: `Seller mira`, `Fri 18–19`. */

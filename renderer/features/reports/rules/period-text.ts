@@ -1,4 +1,4 @@
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import type { Comparison } from './compare'
 import { type Days, daysOf, lengthOf, type Period } from './days'
 import { dayText } from './value-text'

@@ -11,7 +11,8 @@ import { useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { ZoomButtons } from '../../../seat-map/zoom-buttons'
 import { areaOf, type Plan, rowOf } from '../../../seat-plan/plan'
-import { named, placeText, reportsText } from '../../../ui/text'
+import { named, placeText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 
 export interface SalesMapProps {
   plan: Plan

@@ -1,5 +1,5 @@
 import { saleRanges } from '#shared/domain/sale-ranges'
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import { columnOf, type ReportRow } from '../rules/table'
 import { rangeLooks } from './legend'
 

@@ -4,7 +4,7 @@ import type { reports } from '#shared/domain/reports'
 import { Card } from '../../../ui/card'
 import { CheckBox } from '../../../ui/check-box'
 import { TextField } from '../../../ui/field'
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import { columnOf, type ReportRow } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 

@@ -3,7 +3,7 @@ import { typedMinor } from '#shared/domain/money'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import { moneyText } from '../rules/value-text'
 
 const text = reportsText.statement

@@ -1,6 +1,6 @@
 import type { TableColumn } from '#shared/domain/reports'
 import { classes } from '../../../ui/classes'
-import { reportsText } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
 import { isFigure, type ReportRow, sumOf } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 

@@ -72,7 +72,6 @@ export const hallsText: Catalogue['hallsText'] = {
     youRead: 'Sie sehen jede gespeicherte Änderung. Wenn Sie übernehmen, kann das andere Fenster nur lesen.',
     published: version => `Fassung ${version} ist freigegeben.`,
     forNewEvents: 'Neue Vorstellungen können sie jetzt nutzen.',
-    behind: n =>
-      `${performances(n)} ${isOne(n) ? 'behält' : 'behalten'} den älteren Plan, bis zum Umzug.`,
+    behind: n => `${performances(n)} ${isOne(n) ? 'behält' : 'behalten'} den älteren Plan, bis zum Umzug.`,
   },
 }

@@ -5,7 +5,7 @@ import type { HallRow, VersionRow } from '#shared/contract/halls'
 import { useHalls } from '../../../../stores/shown-states'
 import { Callout } from '../../../../ui/banner'
 import { Page } from '../../../../ui/page'
-import { hallsText as text } from '../../../../ui/text'
+import { hallsText as text } from '../../../../ui/text/later'
 import { hallsPath, type LayoutId } from '../paths'
 import { VersionTag } from '../version-tag'
 

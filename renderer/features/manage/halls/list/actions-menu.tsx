@@ -5,7 +5,7 @@ import { Button, IconButton } from '../../../../ui/button'
 import { classes } from '../../../../ui/classes'
 import { FailureCallout } from '../../../../ui/failure-callout'
 import { MenuPanel, menuItemLook } from '../../../../ui/menu'
-import { hallsText } from '../../../../ui/text'
+import { hallsText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
 
 interface ActionsMenuProps<Action extends string> {

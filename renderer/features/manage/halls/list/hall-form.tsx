@@ -6,7 +6,7 @@ import { Button } from '../../../../ui/button'
 import { FailureCallout } from '../../../../ui/failure-callout'
 import { TextField } from '../../../../ui/field'
 import { NumberField, typedCount } from '../../../../ui/number-field'
-import { hallsText } from '../../../../ui/text'
+import { hallsText } from '../../../../ui/text/later'
 import { useForm } from '../../../../ui/use-form'
 
 const text = hallsText.form

@@ -8,9 +8,15 @@ import { audit, lost, presence, proof, shift, shown, step, task, terminal } from
 export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
 export { claimTextsOf } from './claim-texts'
 export { planKey } from './house'
-export { type Claim, type Ledger, type StoredBasket, type StoredOrder, slotPart } from './inventory'
+export {
+  type Claim,
+  type Ledger,
+  type StoredBasket,
+  type StoredOrder,
+  seatLeftFor,
+  slotPart,
+} from './inventory'
 export { levels, releaseLevel } from './level'
-export { moveOf, type StoredMove, seatLeftFor } from './moves'
 export { claimKey, claimsOf, purchasesOf } from './order-texts'
 export { passwordMark, type User } from './people'
 export { printable } from './printable'

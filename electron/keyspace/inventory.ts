@@ -4,7 +4,7 @@ import * as domain from '#shared/domain/discount'
 import { instant } from '#shared/domain/event'
 import { id, nameId } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
-import { order as settledOrder } from '#shared/domain/order'
+import { place, order as settledOrder } from '#shared/domain/order'
 import { basketEnd } from '#shared/errors/refusals'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
@@ -52,10 +52,18 @@ export const claim = aggregate(
       operationId: id.optional(),
       /** The lost sale that the place is kept for. It owns the block until the sale is brought back or settled. */
       lostSale: z.looseObject({ terminalId: id, lostId: id }).optional(),
+      /**
+       * A move keeps this place for a guest, who still has the seat named here. The event owns such a block: a
+       * transaction that writes it also compares and writes the event.
+       */
+      keptInsteadOf: place.omit({ eventId: true }).optional(),
     }),
   ]),
 )
 export type Claim = ReturnType<typeof claim.read>
+
+/** For a block that a move keeps for a guest: the seat that the guest still has. */
+export const seatLeftFor = (of: Claim | undefined) => (of?.state === 'block' ? of.keptInsteadOf : undefined)
 
 /** What one terminal is about to sell, on the same lease as its claims. `openUntil` is for other tills to show. */
 export const basket = aggregate(

@@ -72,6 +72,7 @@ export const ordersContract = {
         'BASKET_TAKEN',
         'HOLD_EXPIRED',
         'NOT_ON_SALE',
+        'PRICE_NOT_MET',
       ),
     ),
   /**

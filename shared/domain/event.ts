@@ -23,6 +23,22 @@ const cancellation = z.looseObject({
 export const planVersionId = z.looseObject({ hallId: id, layoutId: id, version: z.number().int().min(1) })
 export type PlanVersionId = z.infer<typeof planVersionId>
 
+/**
+ * An event's last move to another plan. Until `done`, `terminalId` gives party after party
+ * its new seats; if that terminal is gone, any other does.
+ */
+const move = z.looseObject({
+  operationId: id,
+  terminalId: id,
+  by: nameId,
+  done: z.boolean(),
+  /** The areas in which tickets may still have the old plan's words. */
+  relabelling: z.array(id),
+  /** Whether this move or an earlier one changed anybody's ticket. */
+  hasGuests: z.boolean(),
+})
+export type EventMove = z.infer<typeof move>
+
 /** Something tickets are sold for. Instants are UTC; the venue's zone turns them into the time on the ticket. */
 export const event = z.looseObject({
   eventId: id,
@@ -47,6 +63,7 @@ export const event = z.looseObject({
   cancellation: cancellation.optional(),
   /** The version of a hall's plan that the event is sold on. */
   plan: planVersionId.optional(),
+  move: move.optional(),
   /** The performances of one production share this id. */
   productionId: id.optional(),
 })

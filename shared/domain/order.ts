@@ -42,6 +42,10 @@ export const ticketLine = place.extend({
   viewNote: z.string().optional(),
   /** For a party's price: how many tickets share its sum. `priceMinor` is this ticket's share. */
   party: z.number().int().min(2).optional(),
+  /** The sum for the whole party. */
+  partyMinor: amountMinor.optional(),
+  /** The price was sold only from this number of tickets on. */
+  fromCount: z.number().int().min(2).optional(),
 })
 export type TicketLine = z.infer<typeof ticketLine>
 

@@ -2,20 +2,20 @@ import { Refusal, type RefusalData } from '../errors/refusals'
 import type { Price } from './event'
 import type { TicketLine } from './order'
 
-/** The conditions of a price. A ticket keeps those that applied when it was held. */
-export interface Terms {
-  party?: number | undefined
-  /** The sum for the whole party. */
-  partyMinor?: number | undefined
-  fromCount?: number | undefined
-}
-
 type Ticket = Pick<
   TicketLine,
-  'eventId' | 'ticketType' | 'priceType' | 'priceName' | 'priceMinor' | 'party' | 'repriced'
+  | 'eventId'
+  | 'ticketType'
+  | 'priceType'
+  | 'priceName'
+  | 'priceMinor'
+  | 'party'
+  | 'partyMinor'
+  | 'fromCount'
+  | 'repriced'
 >
 
-/** The terms to store on a ticket at this price. */
+/** The conditions of a price. A ticket keeps those that applied when it was held. */
 export const termsOf = ({
   party,
   priceMinor,
@@ -25,15 +25,12 @@ export const termsOf = ({
   ...(fromCount && { fromCount }),
 })
 
-/** The terms that a ticket has stored. */
-export const termsOn = (ticket: Ticket): Terms => ticket as Terms
-
 /** Whether one person alone can buy a ticket at this price. */
 export const isForOne = ({ party, fromCount }: Price): boolean => !party && !fromCount
 
 /** Tickets with the same name form parties, in their order. */
 const partyName = (ticket: Ticket) =>
-  [ticket.eventId, ticket.ticketType, ticket.priceType, ticket.party, termsOn(ticket).partyMinor].join(' ')
+  [ticket.eventId, ticket.ticketType, ticket.priceType, ticket.party, ticket.partyMinor].join(' ')
 
 /** Tickets with the same name count together towards `fromCount`, whatever their zones. */
 const countName = ({ eventId, priceType }: Ticket) => `${eventId} ${priceType}`
@@ -45,7 +42,7 @@ const countName = ({ eventId, priceType }: Ticket) => `${eventId} ${priceType}`
 export function withPartyShares<Line extends Ticket>(lines: readonly Line[]): Line[] {
   const counts = new Map<string, number>()
   return lines.map(line => {
-    const { party, partyMinor } = termsOn(line)
+    const { party, partyMinor } = line
     if (!party || partyMinor === undefined) return line
     const before = counts.get(partyName(line)) ?? 0
     counts.set(partyName(line), before + 1)
@@ -73,11 +70,11 @@ export type UnmetPrice = RefusalData<'PRICE_NOT_MET'>
  * one member of a family can change seats
  */
 export function unmetPrice(lines: readonly Ticket[], before: readonly Ticket[] = []): UnmetPrice | undefined {
-  if (!lines.some(line => line.party || termsOn(line).fromCount)) return undefined
+  if (!lines.some(line => line.party || line.fromCount)) return undefined
   const parties = gainedCounts(lines, before, partyName)
   const counts = gainedCounts(lines, before, countName)
   for (const line of lines) {
-    const { party = 1, fromCount = 0 } = termsOn(line)
+    const { party = 1, fromCount = 0 } = line
     const name = line.priceName
     const members = parties.get(partyName(line)) ?? 0
     if (members % party > 0) return { name, rule: 'party', needs: party, has: members }

@@ -1,4 +1,3 @@
-import { z } from 'zod'
 import type { TakenPlace } from '../errors/refusals'
 import type { Seat, Section } from './venue'
 
@@ -42,11 +41,7 @@ export function freeOfRivals(
   return slot => isUnclaimed(slot) && (bySlot.get(slot)?.every(isUnclaimed) ?? true)
 }
 
-const endedPlace = z.object({ slot: z.number(), placeLabel: z.string() })
-export type EndedPlace = z.infer<typeof endedPlace>
-
-/** A refusal names a claimed rival as taken. This gives the place that was asked for, which that rival has ended. */
-export const endedBy = (taken: TakenPlace): EndedPlace | undefined => endedPlace.safeParse(taken.ends).data
+export type EndedPlace = NonNullable<TakenPlace['ends']>
 
 /** The requested place that `taken` keeps from the customer: itself, or the place that it has ended. */
-export const placeLost = (taken: TakenPlace): TakenPlace => ({ ...taken, ...endedBy(taken) })
+export const placeLost = (taken: TakenPlace): TakenPlace => ({ ...taken, ...taken.ends })

@@ -17,6 +17,8 @@ export const takenPlace = z.looseObject({
   sellerName: z.string().optional(),
   /** For a block: the reason that its author gave. */
   reason: z.string().optional(),
+  /** Set if this place is the rival of the one that was asked for: the place that its claim has ended. */
+  ends: z.looseObject({ slot: z.number(), placeLabel: z.string() }).optional(),
 })
 export type TakenPlace = z.infer<typeof takenPlace>
 

@@ -1,4 +1,4 @@
-import { keyspace, moveOf, planKey } from '../../keyspace'
+import { keyspace, planKey } from '../../keyspace'
 import { type NamedNote, noteOf } from './notes'
 
 /** What there is to sell. */
@@ -6,7 +6,7 @@ export const houseNotes: NamedNote[] = [
   noteOf(keyspace.event, ({ key, value }, { facts }) => {
     facts.events.set(value.eventId, value.currency)
     if (value.plan) facts.eventPlans.set(key, planKey(value.plan))
-    if (moveOf(value)?.done === false) facts.moving.add(value.eventId)
+    if (value.move?.done === false) facts.moving.add(value.eventId)
   }),
 
   noteOf(keyspace.plan, ({ key, value: { state, sections } }, { facts }) => {

@@ -1,6 +1,6 @@
 import type { MoveEffects } from '#shared/contract/moves'
 import { type Obstacle, obstacleOf } from '#shared/hall/move/obstacles'
-import { keyspace, moveOf } from '../../keyspace'
+import { keyspace } from '../../keyspace'
 import { ownerOf } from './reading'
 import type { Survey } from './survey'
 
@@ -32,7 +32,7 @@ export function obstaclesTo({ before, target, standing, concerned }: Survey): Ob
   return [
     before.event.status === 'cancelled' && obstacleOf('cancelled'),
     target.plan.state !== 'published' && obstacleOf('retired'),
-    moveOf(before.event)?.done === false && obstacleOf('moving'),
+    before.event.move?.done === false && obstacleOf('moving'),
     ...standing.obstacles,
     missing > 0 && obstacleOf('missing-sale', missing),
     tills.length > 0 && obstacleOf('held', tills.length, tills),

@@ -1,8 +1,9 @@
+import type { EventMove } from '#shared/domain/event'
 import { isRefusal } from '#shared/errors/refusals'
 import { type Slot, slotKey } from '#shared/hall/move/seating'
 import { ClusterFailure } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { keyspace, moveOf, type StoredMove, seatLeftFor } from '../../keyspace'
+import { keyspace, seatLeftFor } from '../../keyspace'
 import { editTries } from '../edit-record'
 import type { TerminalParts } from '../uses'
 import { fitTogether, type Limits, type OrderMove, orderMoves } from './order-steps'
@@ -30,7 +31,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
   async function untilDone(eventId: string): Promise<void> {
     for (let inVain = 0; !closed && inVain < editTries; ) {
       const performance = await readPerformance(options, eventId)
-      const move = moveOf(performance.event)
+      const move = performance.event.move
       if (!move || move.done) return
       inVain = (await goOn(options, performance, move)) ? 0 : inVain + 1
     }
@@ -44,7 +45,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
 
   async function look(): Promise<void> {
     for (const [eventId, { event }] of replica.state.houses) {
-      const move = event && moveOf(event.value)
+      const move = event?.value.move
       if (!move || move.done) continue
       if (move.terminalId === terminalId || !replica.state.presences.has(move.terminalId))
         await finish(eventId)
@@ -77,7 +78,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
  * any terminal can go on, and a ticket that was refunded or swapped meanwhile is taken as it is now.
  * @returns whether anything was written
  */
-async function goOn(options: FinishingOptions, performance: Performance, move: StoredMove): Promise<boolean> {
+async function goOn(options: FinishingOptions, performance: Performance, move: EventMove): Promise<boolean> {
   const { kv, event, claims } = performance
   const kept = [...claims.values()].filter(({ claim }) => seatLeftFor(claim))
   const newSeats = new Map(kept.flatMap(block => guestFor(performance, block)))

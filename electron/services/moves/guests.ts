@@ -4,7 +4,6 @@ import { movesOf, namedPlaceOf, seatOnPaper } from '#shared/domain/moved-tickets
 import type { Order } from '#shared/domain/order'
 import { keptLines, nameOn } from '#shared/domain/order-rules'
 import { hasValidTickets } from '#shared/domain/order-states'
-import { moveOf } from '../../keyspace'
 import { type Performance, type Reading, readOwners } from './reading'
 
 /** Looks up buyers. Another service provides this when the terminal is wired. */
@@ -32,7 +31,7 @@ export async function movedGuests(
   performance: Performance,
 ): Promise<MovedGuests[]> {
   const { event, claims } = performance
-  if (!moveOf(event)?.hasGuests) return []
+  if (!event.move?.hasGuests) return []
   const read = await readOwners(options, performance, claims.values())
   const orders = read.map(({ order }) => order).filter(order => order.moves)
   const ownerOf = await ownersOf(options.buyers, orders)

@@ -2,7 +2,7 @@ import type { Service } from '#shared/contract/service'
 import { type Event, isListed, type PlanVersionId } from '#shared/domain/event'
 import { Refusal } from '#shared/errors/refusals'
 import { obstacleOf } from '#shared/hall/move/obstacles'
-import { moveOf, planKey } from '../../keyspace'
+import { planKey } from '../../keyspace'
 import type { HouseState } from '../../replica'
 import type { Actor } from '../book'
 import type { TerminalParts } from '../uses'
@@ -51,7 +51,7 @@ export function createMoves(options: MovesOptions): Moves {
       for (const event of coming) {
         const { eventId, name, start } = event
         if (isOn(event, plan)) {
-          if (!moveOf(event)?.hasGuests) continue
+          if (!event.move?.hasGuests) continue
           const guests = await movedGuests(options, await readPerformance(options, eventId))
           const tickets = guests.flatMap(one => one.tickets).filter(({ isOwed }) => isOwed).length
           if (tickets > 0) answer.owing.push({ eventId, name, start, tickets })
@@ -96,7 +96,7 @@ export function createMoves(options: MovesOptions): Moves {
     async guests({ eventId }) {
       const performance = await readPerformance(options, eventId)
       const { name, start, plan } = performance.event
-      const isMoving = moveOf(performance.event)?.done === false
+      const isMoving = performance.event.move?.done === false
       return { eventId, name, start, plan, isMoving, guests: await movedGuests(options, performance) }
     },
   }

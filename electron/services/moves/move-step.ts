@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { EventMove } from '#shared/domain/event'
 import { Refusal } from '#shared/errors/refusals'
 import { obstacleOf } from '#shared/hall/move/obstacles'
 import { type HouseSeat, type Slot, slotKey, slotOf } from '#shared/hall/move/seating'
 import type { Compare, Op } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { claimKey, keyspace, moveOf, prefixEnd, type StoredMove } from '../../keyspace'
+import { claimKey, keyspace, prefixEnd } from '../../keyspace'
 import type { Actor, AdministrativeStep } from '../book'
 import { heldBack } from '../seated-area'
 import type { Uses } from '../uses'
@@ -45,13 +46,13 @@ export function moveStep(
     compare: readonly Compare[],
   ): AdministrativeStep => {
     const { hallId, layoutId, version } = target.plan
-    const stored: StoredMove = {
+    const stored: EventMove = {
       operationId,
       terminalId: options.terminalId,
       by: by.username,
       done,
       relabelling: done ? [] : [...new Set(relabelled.map(({ areaId }) => areaId))],
-      hasGuests: moves.length > 0 || (moveOf(event)?.hasGuests ?? false),
+      hasGuests: moves.length > 0 || (event.move?.hasGuests ?? false),
     }
     const moved = keyspace.event.encode({ ...event, plan: { hallId, layoutId, version }, move: stored })
     const detail = {
@@ -87,7 +88,7 @@ function keep(by: Actor, eventId: string, { from, to }: NewSeat): Op {
   const block = { state: 'block', kind: 'withdrawn', reason: '', by: by.username } as const
   return put(
     claimKey({ eventId, ...slotOf(to) }),
-    keyspace.claim.encode({ ...block, keptInsteadOf: slotOf(from) }),
+    keyspace.claim.encode({ ...block, keptInsteadOf: { ...slotOf(from) } }),
   )
 }
 

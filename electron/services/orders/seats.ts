@@ -2,8 +2,7 @@ import type { SeatNotSold } from '#shared/contract/find-orders'
 import { answersTo } from '#shared/domain/folded'
 import { slotState } from '#shared/domain/occupancy'
 import type { Place } from '#shared/domain/order'
-import { keyspace } from '../../keyspace'
-import { type ReplicaState, stateOf } from '../../replica'
+import { type ReplicaState, sectionOf, shownState } from '../../replica'
 
 /** How many events are looked through for a seat: those that are on, the nearest first. */
 const eventsAtMost = 40
@@ -24,15 +23,14 @@ export function seatsNamed(
 ): SeatsFound {
   const found: SeatsFound = { sold: [], notSold: [] }
   for (const { eventId, name, start, areas } of eventsFor(state, asked.words, nowMs))
-    for (const [areaId, { area, claims }] of areas) {
+    for (const [areaId, kept] of areas) {
+      const { area } = kept
       if (area?.value.kind !== 'seated') continue
-      const { venueId, sectionId } = area.value
-      const section = state.sections.get(keyspace.section.key(venueId, sectionId))?.value
-      for (const row of section?.rows ?? []) {
+      for (const row of sectionOf(state, area.value)?.rows ?? []) {
         if (!isSame(row.label, asked.row)) continue
         const seat = row.seats.find(({ label }) => isSame(label, asked.seat))
         if (!seat) continue
-        const standing = stateOf(claims, seat.slot)
+        const standing = shownState(kept, seat.slot)
         if (standing === slotState.sold || standing === slotState.reserved)
           found.sold.push({ eventId, areaId, slot: seat.slot })
         else
@@ -52,6 +50,9 @@ const notSold = {
   [slotState.free]: 'free',
   [slotState.held]: 'held',
   [slotState.blocked]: 'blocked',
+  [slotState.spare]: 'free',
+  [slotState.ended]: 'blocked',
+  [slotState.none]: 'blocked',
 } as const
 
 function eventsFor(state: ReplicaState, words: readonly string[], nowMs: number) {

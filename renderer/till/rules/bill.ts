@@ -2,7 +2,7 @@ import { type Charges, charged } from '#shared/domain/charges'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/domain/order'
 import { owedMinor, taxesIn } from '#shared/domain/order-rules'
 import { seatOf } from '#shared/domain/place-label'
-import { termsOn, type UnmetPrice, unmetPrice } from '#shared/domain/price-terms'
+import { type UnmetPrice, unmetPrice } from '#shared/domain/price-terms'
 import { named, placeText, tillText } from '../../ui/text'
 import type { ExchangePart } from './exchange-bill'
 import { type Picked, sameKind, ticketsOf } from './picks'
@@ -113,7 +113,7 @@ function addHeld(group: BillGroup, line: TicketLine) {
     group.lines.push({ kind: 'seat', seat: line })
     return
   }
-  const priceMinor = line.repriced ? line.priceMinor : (termsOn(line).partyMinor ?? line.priceMinor)
+  const priceMinor = line.repriced ? line.priceMinor : (line.partyMinor ?? line.priceMinor)
   const known = group.lines.findIndex(
     own => own.kind === 'places' && sameKind(own.of, line) && own.of.priceMinor === priceMinor,
   )

@@ -2,7 +2,7 @@ import type { Released } from '#shared/contract/selling'
 import type { TicketLine } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import type { UnmetPrice } from '#shared/domain/price-terms'
-import { endedBy, placeLost } from '#shared/domain/rivals'
+import { placeLost } from '#shared/domain/rivals'
 import { isRefusal, type RefusalCode, type TakenPlace } from '#shared/errors/refusals'
 import { dayAndTime, dayKey, timeOfDay } from '../../ui/dates'
 import { named, tillText } from '../../ui/text'
@@ -138,7 +138,7 @@ export function noticeOf({
 
 /** Where the first taken place is not the requested one but its rival, says what they have to do with each other. */
 function whyEnded([first]: readonly TakenPlace[]): string | undefined {
-  const ended = first && endedBy(first)
+  const ended = first?.ends
   return ended && tillText.sameSpot(named(ended.placeLabel))
 }
 

@@ -1,6 +1,7 @@
 import { placeNow } from '#shared/domain/moved-tickets'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
-import { isSamePlace, withLinesInstead } from '#shared/domain/order-rules'
+import { isSamePlace, keptLines, withLinesInstead } from '#shared/domain/order-rules'
+import { requirePricesMet } from '#shared/domain/price-terms'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'
@@ -24,7 +25,7 @@ const exchangedAtMost = 10_000
  * Exchanges tickets for others that a basket of this terminal holds: an exchange, a reseat where they cost the same, an
  * upgrade where they cost more. The difference is paid or given back in the same transaction.
  * @throws Refusal `LIMIT_EXCEEDED` if the order has no room for another exchange; `REFUND_TOO_HIGH` if earlier refunds
- * have left less money than the difference
+ * have left less money than the difference; `PRICE_NOT_MET`
  */
 export function exchangePlan(
   connection: Connection,
@@ -49,6 +50,8 @@ export function exchangePlan(
       from.map(place => placeNow(order, place)),
     )
     const taken = basket.stored.lines
+    const kept = keptLines(order)
+    requirePricesMet([...kept.filter(line => !given.some(one => isSamePlace(one, line))), ...taken], kept)
     const exchangedBefore = (order.exchanges ?? []).reduce((sum, one) => sum + tickets(one), 0)
     if (exchangedBefore + tickets({ from: given, to: taken }) > exchangedAtMost)
       throw new Refusal('LIMIT_EXCEEDED', { name: 'exchanges of one order', limit: exchangedAtMost })

@@ -2,7 +2,7 @@ import { Link } from 'wouter'
 import type { EventChoices } from '#shared/contract/make-events'
 import type { Event } from '#shared/domain/event'
 import { Callout } from '../../../ui/banner'
-import { eventsText } from '../../../ui/text/later'
+import { eventsText, moveText } from '../../../ui/text/later'
 import { planIn, publishedIn } from './on-plan'
 
 const text = eventsText.plan
@@ -12,8 +12,8 @@ interface MoveProps {
   choices: EventChoices
 }
 
-const linkOf = ({ eventId }: Event, words: string) => (
-  <Link href={`/manage/halls/move/event/${eventId}`} className="justify-self-start text-accent underline">
+const linkOf = ({ eventId }: Event, words: string, page = 'event') => (
+  <Link href={`/manage/halls/move/${page}/${eventId}`} className="justify-self-start text-accent underline">
     {words}
   </Link>
 )
@@ -36,10 +36,15 @@ export function NewerPlanCallout(props: MoveProps) {
   )
 }
 
-/** Leads to the page that moves a performance, if the house has another plan and `NewerPlanCallout` shows none. */
+/** Leads to the move of a performance, unless `NewerPlanCallout` does, and to the guests whom a move gave other seats. */
 export function MoveLink(props: MoveProps) {
   const { event, choices } = props
   const own = planIn(choices, event.plan)
   const hasOther = choices.plans.some(other => other.isPublished && other !== own)
-  return event.plan && hasOther && !newerPlan(props) && linkOf(event, text.move)
+  return (
+    <>
+      {event.plan && hasOther && !newerPlan(props) && linkOf(event, text.move)}
+      {event.move?.hasGuests && linkOf(event, moveText.guests.title, 'guests')}
+    </>
+  )
 }

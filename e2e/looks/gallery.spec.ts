@@ -29,6 +29,8 @@ const pictured = [
   'orders/full',
   'reports/seats',
   'event/full',
+  'plan/full',
+  'move/full',
   'setup/failing',
   'sign-in/full',
   'first-start/empty',

@@ -6,6 +6,9 @@ import { join } from 'node:path'
 import { createRouterClient } from '@orpc/server'
 import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/domain/ids'
+import type { HallPlan, PlanSeat } from '#shared/hall/plan'
+import { savePlan } from '#shared/hall/save-plan'
+import { gridPlan } from '#shared/testing/grid-plan'
 import { version } from '../../../package.json'
 import { createApp } from '../../app'
 import { auditKeyspace } from '../../audit/audit-keyspace'
@@ -67,6 +70,57 @@ async function sellInEveryWay(page: TerminalClient): Promise<void> {
   await page.selling.commit({ ...(await held(8)), vouchers: ['HALF'], payments: [gift, ...cash(12_00)] })
 }
 
+/** Publishes a plan, sells a seat of it, and moves the performance to a second version without that seat. */
+async function sellInOwnHall(page: TerminalClient): Promise<void> {
+  const layout = { hallId: 'loft', layoutId: 'usual' }
+  const to = { ...layout, editorId: newId() }
+  const publish = async (drawn: HallPlan) => {
+    const { textId } = await savePlan(page.halls, to, drawn)
+    return { ...layout, ...(await page.halls.publish({ ...to, textId })) }
+  }
+  await page.halls.create({ ...layout, name: 'Loft', layoutName: 'Usual', licensedCapacity: 20 })
+  await page.halls.open({ hallId: 'loft', editorId: to.editorId, takeOver: false })
+  const change = ({ seatId }: PlanSeat) =>
+    seatId === 's1-2-4' ? { heldFor: 'artist' as const } : { door: '2' }
+  const first = gridPlan({ rows: 2, seats: 4, change })
+  const eventId = 'reading'
+  const start = new Date(Date.now() + 86_400_000).toISOString()
+  const words = { name: 'Reading', presenter: '', type: 'Talk', location: 'Loft', description: '' }
+  const prices = [{ priceType: 'adult', name: 'Adult', priceMinor: 10_00 }]
+  await page.events.create({
+    operationId: newId(),
+    eventId,
+    slug: eventId,
+    status: 'on-sale',
+    details: { ...words, start, doors: null, salesFrom: null, salesUntil: null, currency: 'EUR' },
+    plan: await publish(first),
+    areas: [],
+    ticketTypes: [
+      { type: 'a', name: 'Front', note: '', sells: { by: 'zones', zones: ['a'] }, prices, perOrder: null },
+    ],
+  })
+  const wanted = {
+    pick: 'slot',
+    eventId,
+    areaId: 's1',
+    slot: 0,
+    ticketType: 'a',
+    priceType: 'adult',
+  } as const
+  await page.selling.sellAtOnce({
+    orderId: newId(),
+    wanted: [wanted],
+    expectedMinor: 10_00,
+    payments: cash(10_00),
+  })
+  const plan = await publish(
+    gridPlan({ rows: 2, seats: 4, change: seat => (seat.seatId === 's1-1-1' ? null : change(seat)) }),
+  )
+  const { parties } = await page.moves.preview({ eventId, plan, choices: [] })
+  const choices = parties.map(({ partyId }) => ({ partyId, seats: [{ areaId: 's1', slot: 1 }] }))
+  await page.moves.move({ operationId: newId(), eventId, plan, choices })
+}
+
 const dataDir = await mkdtemp(join(tmpdir(), 'box-office-release-'))
 const app = createApp({ dataDir, nodes: 1, version, log })
 await app.ready
@@ -75,6 +129,7 @@ await openSmallHouse(keys)
 const page: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
 await page.session.setUp({ ...admin, operationId: newId() })
 await sellInEveryWay(page)
+await sellInOwnHall(page)
 for await (const { phase } of await page.reports.state()) if (phase === 'live') break
 
 const { orders, kept } = await auditKeyspace(keys)

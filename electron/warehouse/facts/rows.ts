@@ -2,7 +2,8 @@ import type { HouseMoment } from '#shared/domain/business-day'
 import type { Area, Event, TicketType } from '#shared/domain/event'
 import { placeCount } from '#shared/domain/event'
 import { orderStates } from '#shared/domain/order-states'
-import type { Venue } from '#shared/domain/venue'
+import { rivalsIn } from '#shared/domain/rivals'
+import type { Section, Venue } from '#shared/domain/venue'
 import {
   type Aggregate,
   type Claim,
@@ -85,9 +86,23 @@ const all: readonly Telling[] = [
     kind: keyspace.area,
     tables: [tables.areas],
     rows(value, _momentOf, key) {
-      const { eventId, areaId, name } = value as Area
-      const capacity = placeCount(value as Area)
-      return [[tables.areas, [{ area_key: key, event_id: eventId, area_id: areaId, name, capacity }]]]
+      const area = value as Area
+      const own = { area_key: key, event_id: area.eventId, area_id: area.areaId, name: area.name }
+      const sectionId = area.kind === 'seated' ? area.sectionId : undefined
+      return [[tables.areas, [{ ...own, capacity: placeCount(area), section_id: sectionId }]]]
+    },
+  },
+  {
+    kind: keyspace.section,
+    tables: [tables.replacedSeats],
+    isSilent: text => !text.includes('"insteadOf"'),
+    rows(value, _momentOf, key) {
+      const section = value as Section
+      const own = { section_key: key, section_id: section.sectionId }
+      const replaced = rivalsIn(section).spares.flatMap(({ slot: wheelchair, insteadOf = [] }) =>
+        insteadOf.map(slot => ({ ...own, slot, wheelchair_slot: wheelchair })),
+      )
+      return [[tables.replacedSeats, replaced]]
     },
   },
   {

@@ -1,6 +1,10 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
+import type { PlanSeat } from '#shared/hall/plan'
+import { gridPlan } from '#shared/testing/grid-plan'
+import { publishPlan } from '../../testing/halls'
 import { smallHouse } from '../../testing/house'
+import { putOnSale, saleOf } from '../../testing/moving'
 import { openReportingHouse, type ReportingHouse } from '../../testing/reporting-house'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 
@@ -129,4 +133,20 @@ it('tells what is left of each part of a house, and what the rest is blocked for
     { area: 'Hall', capacity: 20, sold: 3, reserved: 1, held: 3, heldFor: '2 press, 1 house', left: 13 },
   ])
   expect(await house.read('stock', { eventType: 'Opera' })).toEqual([])
+})
+
+it('does not count the seats as left that a taken wheelchair place stands instead of', async () => {
+  await using own = await openReportingHouse()
+  const { till } = own
+  // In each row, the last seat is a wheelchair place instead of the first two. That of row 1 is held back.
+  const change = ({ seatId, label }: PlanSeat): Partial<PlanSeat> => {
+    if (label !== '4') return {}
+    const insteadOf = ['1', '2'].map(n => seatId.replace(/4$/, n))
+    return { kind: 'wheelchair', x: 1.5, insteadOf, ...(seatId === 's1-1-4' && { heldFor: 'access' }) }
+  }
+  await putOnSale(till, 'gala', await publishPlan(till.halls, gridPlan({ rows: 3, seats: 4, change })))
+  await till.selling.sellAtOnce(till.seller, saleOf('gala', [7, 8]))
+  await own.caughtUp()
+  for (const name of ['seats', 'stock', 'occupancy'] as const)
+    expect(await own.read(name, { eventId: 'gala' })).toMatchObject([{ capacity: 9, sold: 2, left: 4 }])
 })

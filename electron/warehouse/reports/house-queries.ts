@@ -34,19 +34,41 @@ const soldPlaces = `
     FROM tickets WHERE event_id = $eventId GROUP BY area_id, slot HAVING sum(quantity) > 0),
   sold_places AS (SELECT *, ${rangeOfDays} AS range FROM last_sales)`
 
+/**
+ * `lost`: how many fewer places an area has left than its capacity less its taken places. A wheelchair place that
+ * stands instead of two seats is one taken place, and uses up both.
+ */
+export const lostToWheelchairs = `
+  spots AS (SELECT event_id, area_id, slot, wheelchair_slot FROM areas JOIN replaced_seats USING (section_id)),
+  taken AS (
+    SELECT event_id, area_id, slot FROM tickets SEMI JOIN spots USING (event_id, area_id)
+    GROUP BY ALL HAVING sum(quantity) > 0
+    UNION SELECT event_id, area_id, slot FROM reservations
+    UNION SELECT event_id, area_id, slot FROM blocks),
+  lost_places AS (
+    SELECT event_id, area_id, count(DISTINCT slot) FILTER (taken_too IS NULL) - count(DISTINCT wheelchair_slot) AS lost
+    FROM spots
+      SEMI JOIN (SELECT event_id, area_id, slot AS wheelchair_slot FROM taken) USING (event_id, area_id, wheelchair_slot)
+      LEFT JOIN (SELECT *, true AS taken_too FROM taken) USING (event_id, area_id, slot)
+    GROUP BY event_id, area_id)`
+
+const leftInArea = `
+  capacity - coalesce(in_area.sold, 0) - coalesce(reserved, 0) - coalesce(held, 0) - coalesce(lost, 0)`
+
 const byRange = saleRanges.map((_, range) => `count(*) FILTER (range = ${range}) AS range_${range}`)
 const ofRange = saleRanges.map((_, range) => `coalesce(range_${range}, 0)`)
 
 /** The queries of the reports about single places and parts of a house; see queries.ts. */
 export const houseQueries = {
   seats: `
-    , ${soldPlaces},
+    , ${soldPlaces}, ${lostToWheelchairs},
       in_area AS (SELECT area_id, count(*) AS sold, ${byRange.join(', ')} FROM sold_places GROUP BY area_id),
       kept AS (SELECT area_id, count(*) AS reserved FROM reservations WHERE event_id = $eventId GROUP BY area_id),
       held AS (SELECT area_id, count(*) AS held FROM blocks WHERE event_id = $eventId GROUP BY area_id)
     SELECT area_id, name, capacity, coalesce(in_area.sold, 0), ${ofRange.join(', ')}, coalesce(reserved, 0),
-      coalesce(held, 0), capacity - coalesce(in_area.sold, 0) - coalesce(reserved, 0) - coalesce(held, 0)
+      coalesce(held, 0), ${leftInArea}
     FROM areas LEFT JOIN in_area USING (area_id) LEFT JOIN kept USING (area_id) LEFT JOIN held USING (area_id)
+      LEFT JOIN lost_places USING (event_id, area_id)
     WHERE event_id = $eventId ORDER BY name, area_id`,
   'seats-packed': `
     , ${soldPlaces}
@@ -59,6 +81,7 @@ export const houseQueries = {
     FROM blocks WHERE event_id = $eventId GROUP BY ALL`,
   stock: `
     , ahead AS (SELECT * FROM chosen_events WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled'),
+      ${lostToWheelchairs},
       in_area AS (
         SELECT event_id, area_id, sum(quantity) AS sold FROM tickets SEMI JOIN ahead USING (event_id) GROUP BY ALL),
       kept AS (SELECT event_id, area_id, count(*) AS reserved FROM reservations GROUP BY ALL),
@@ -67,8 +90,9 @@ export const houseQueries = {
         FROM (SELECT event_id, area_id, ${heldForInWords} AS what, count(*) AS places FROM blocks GROUP BY ALL)
         GROUP BY event_id, area_id)
     SELECT event_id, ahead.name, starts_at, areas.name, capacity, coalesce(in_area.sold, 0), coalesce(reserved, 0),
-      coalesce(held, 0), what, capacity - coalesce(in_area.sold, 0) - coalesce(reserved, 0) - coalesce(held, 0)
+      coalesce(held, 0), what, ${leftInArea}
     FROM ahead JOIN areas USING (event_id) LEFT JOIN in_area USING (event_id, area_id)
       LEFT JOIN kept USING (event_id, area_id) LEFT JOIN held USING (event_id, area_id)
+      LEFT JOIN lost_places USING (event_id, area_id)
     ORDER BY starts_at, ahead.name, event_id, areas.name, area_id`,
 }

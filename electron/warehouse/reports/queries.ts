@@ -1,7 +1,7 @@
 import type { ReportFilter } from '#shared/contract/reports'
 import { orderState, orderStates } from '#shared/domain/order-states'
 import type { ReportName } from '#shared/domain/reports'
-import { houseQueries } from './house-queries'
+import { houseQueries, lostToWheelchairs } from './house-queries'
 
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
 const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(', ')})`
@@ -194,11 +194,14 @@ export const queries: Record<ReportName, string> = {
     GROUP BY ALL ORDER BY 5 DESC, 1, 2`,
   occupancy: `
     , held AS (SELECT event_id, count(*) AS held FROM blocks GROUP BY event_id),
-      reserved AS (SELECT event_id, count(*) AS reserved FROM reservations GROUP BY event_id)
+      reserved AS (SELECT event_id, count(*) AS reserved FROM reservations GROUP BY event_id),
+      ${lostToWheelchairs},
+      lost_in_all AS (SELECT event_id, sum(lost) AS lost FROM lost_places GROUP BY event_id)
     SELECT event_id, name, starts_at, capacity, coalesce(sold, 0), coalesce(reserved, 0), coalesce(held, 0),
-      capacity - coalesce(sold, 0) - coalesce(reserved, 0) - coalesce(held, 0), coalesce(sold, 0) / nullif(capacity, 0)
+      capacity - coalesce(sold, 0) - coalesce(reserved, 0) - coalesce(held, 0) - coalesce(lost, 0),
+      coalesce(sold, 0) / nullif(capacity, 0)
     FROM chosen_events JOIN house USING (event_id) LEFT JOIN sold USING (event_id) LEFT JOIN held USING (event_id)
-      LEFT JOIN reserved USING (event_id)
+      LEFT JOIN reserved USING (event_id) LEFT JOIN lost_in_all USING (event_id)
     WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled'
     ORDER BY starts_at, name`,
   settlement: `${settled}

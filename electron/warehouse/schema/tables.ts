@@ -162,13 +162,28 @@ export const venues = table('venues', 'venue_id', 'The houses that events are in
   capacity: count('How many people it holds.'),
 })
 
+const section = text('The id of the section that has its seats.')
+
 export const areas = table('areas', 'area_key', 'The parts of each event’s house.', {
   area_key: text('Event and area together.'),
   event_id: event,
   area_id: text('The area’s id.'),
   name: text('Its name.'),
   capacity: count('How many places it has.'),
+  section_id: optional(section),
 })
+
+export const replacedSeats = table(
+  'replaced_seats',
+  'section_key',
+  'Seats that are taken out while the wheelchair place on their spot is taken.',
+  {
+    section_key: text('Venue and section together.'),
+    section_id: section,
+    slot: count('The number of the place in its area.'),
+    wheelchair_slot: count('The number of the wheelchair place.'),
+  },
+)
 
 export const ticketTypes = table('ticket_types', 'type_key', 'What was on sale for each event.', {
   type_key: text('Event and ticket type together.'),
@@ -211,6 +226,7 @@ export const tables: readonly AnyTable[] = [
     events,
     venues,
     areas,
+    replacedSeats,
     ticketTypes,
     blocks,
     people,
@@ -240,4 +256,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 5
+export const schemaVersion = 6

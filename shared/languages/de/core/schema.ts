@@ -3,6 +3,8 @@ export const schema = {
   'What tickets are sold for, as it is called now.': 'Die Veranstaltungen mit ihren aktuellen Namen.',
   'The houses that events are in.': 'Die Spielstätten.',
   'The parts of each event’s house.': 'Die Bereiche jeder Veranstaltung.',
+  'Seats that are taken out while the wheelchair place on their spot is taken.':
+    'Sitze, die entfallen, solange der Rollstuhlplatz an ihrer Stelle belegt ist.',
   'What was on sale for each event.': 'Die Ticketarten jeder Veranstaltung.',
   'Places that the house keeps back now.': 'Plätze, die gerade gesperrt sind.',
   'Who sells, and who buys with a name.': 'Personal und Kunden mit Namen.',
@@ -43,11 +45,13 @@ export const schema = {
   'The fee on it.': 'Die Gebühr darauf.',
   'The hour it begins at, on the house’s clock.': 'Die Stunde des Beginns, in der Zeit des Hauses.',
   'The hour on the house’s clock, 0 to 23.': 'Die Stunde in der Zeit des Hauses, 0 bis 23.',
+  'The id of the section that has its seats.': 'Die Kennung des Blocks mit den Sitzen.',
   'The name on its reservation or invoice.': 'Der Name auf Reservierung oder Rechnung.',
   'The name they sign in with.': 'Der Benutzername.',
   'The number of its invoice.': 'Die Rechnungsnummer.',
   'The number of its receipt.': 'Die Belegnummer.',
   'The number of the place in its area.': 'Die Nummer des Platzes in seinem Bereich.',
+  'The number of the wheelchair place.': 'Die Nummer des Rollstuhlplatzes.',
   'The order it stands in.': 'Der zugehörige Auftrag.',
   'The order it was to become. What became of it stands in orders; without one there, nothing.':
     'Der geplante Auftrag. Fehlt er in orders, kam er nicht zustande.',
@@ -76,6 +80,7 @@ export const schema = {
   'Their telephone number.': 'Die Telefonnummer der Person.',
   'Till and basket together. A basket that was handed over has another, and the same order.':
     'Kasse und Warenkorb zusammen. Nach einer Übergabe ändert sich der Wert, der Auftrag bleibt.',
+  'Venue and section together.': 'Spielstätte und Block zusammen.',
   'What cards paid for no ticket, and has not gone back yet.':
     'Kartenzahlungen ohne Ticket, die noch nicht erstattet sind.',
   'What discounts and vouchers took off that.': 'Der Abzug durch Rabatte und Gutscheine.',

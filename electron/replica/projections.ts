@@ -13,9 +13,10 @@ import {
 } from '../keyspace'
 import { noteBasketEnd, noteMovedFrom } from './basket-ends'
 import { noteClaim, noteOrder } from './ends'
-import { emptyClaims, growTo, setSlot } from './packed-claims'
+import { areaOf, forgetAreaWhenEmpty, forgetWhenEmpty, houseOf } from './kept-houses'
+import { growTo, setSlot } from './packed-claims'
 import { planOf, sectionOf } from './seating'
-import type { AreaState, HouseState, ReplicaState, Touched } from './state'
+import type { ReplicaState, Touched } from './state'
 
 /**
  * How each kind of key is shown. `put` gets the parsed value, or undefined when the stored text could not be read;
@@ -164,8 +165,10 @@ const projections: Partial<Record<string, Projection>> = {
       touchRebuilt(touched, eventId)
     },
     remove(state, [eventId = '', areaId = ''], _key, touched) {
-      houseOf(state, eventId).areas.delete(areaId)
-      forgetWhenEmpty(state, eventId)
+      const kept = areaOf(state, eventId, areaId)
+      kept.area = undefined
+      kept.section = undefined
+      forgetAreaWhenEmpty(state, eventId, areaId)
       touchRebuilt(touched, eventId)
     },
   },
@@ -182,6 +185,7 @@ const projections: Partial<Record<string, Projection>> = {
     remove(state, [eventId = '', areaId = '', slot = ''], key, touched) {
       if (state.timedBlocks.size > 0) state.timedBlocks.delete(key)
       setSlot(areaOf(state, eventId, areaId).claims, Number(slot), slotState.free)
+      forgetAreaWhenEmpty(state, eventId, areaId)
       touchSlot(touched, eventId, areaId, Number(slot))
     },
   },
@@ -258,31 +262,6 @@ const shownAs: Record<Claim['state'], ClaimState> = {
 function forgetStaff({ staff, passwords }: ReplicaState, username: string): void {
   staff.delete(username)
   passwords.delete(username)
-}
-
-function houseOf(state: ReplicaState, eventId: string): HouseState {
-  let house = state.houses.get(eventId)
-  if (!house) {
-    house = { event: undefined, areas: new Map(), ticketTypes: new Map() }
-    state.houses.set(eventId, house)
-  }
-  return house
-}
-
-function areaOf(state: ReplicaState, eventId: string, areaId: string): AreaState {
-  const { areas } = houseOf(state, eventId)
-  let kept = areas.get(areaId)
-  if (!kept) {
-    kept = { area: undefined, claims: emptyClaims() }
-    areas.set(areaId, kept)
-  }
-  return kept
-}
-
-function forgetWhenEmpty(state: ReplicaState, eventId: string): void {
-  const house = state.houses.get(eventId)
-  if (house && !house.event && house.areas.size === 0 && house.ticketTypes.size === 0)
-    state.houses.delete(eventId)
 }
 
 function touchEdited(touched: Touched, eventId: string): void {

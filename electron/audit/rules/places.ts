@@ -1,3 +1,4 @@
+import { isAction } from '#shared/contract/actions'
 import { keyspace } from '../../keyspace'
 import { type Area, type Claim, claimKeyOf, type Facts, isLeaving, zoneAt } from '../reading/facts'
 import type { Rule } from '../rule'
@@ -13,6 +14,10 @@ function* settledClaims(facts: Facts): Generator<[key: string, claim: Claim]> {
 /** A ticket keeps its type and price when a move gives its seat another zone, or gives it a seat of another zone. */
 const isFromBeforeMove = ({ movedAt }: Facts, { eventId, createRevision }: Claim) =>
   createRevision <= (movedAt.get(keyspace.event.key(eventId)) ?? 0)
+
+/** A lost sale may have been made on another plan than the one that it was brought back to. */
+const isBroughtBack = ({ orders }: Facts, owner: string) =>
+  orders.get(owner)?.steps.some(({ action }) => isAction(action, 'brought-back')) ?? false
 
 const claimPlace: Rule<Facts> = {
   name: 'claim-place',
@@ -46,7 +51,12 @@ const claimTicketType: Rule<Facts> = {
       const type = facts.ticketTypes.get(typeKey)
       const area = areaOf(facts, claim)
       if (!type) yield { keys: [key, typeKey], detail: `there is no ${typeKey}` }
-      else if (area && !isFromBeforeMove(facts, claim) && !sells(facts, type, area, claim.slot))
+      else if (
+        area &&
+        !sells(facts, type, area, claim.slot) &&
+        !isFromBeforeMove(facts, claim) &&
+        !isBroughtBack(facts, claim.owner)
+      )
         yield { keys: [key, typeKey], detail: `${typeKey} does not sell this place` }
       else if (!offered(typeKey, type).includes(claim.priceType))
         yield { keys: [key, typeKey], detail: `${typeKey} has no price for ${claim.priceType}` }

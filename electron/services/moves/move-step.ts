@@ -69,6 +69,8 @@ export function moveStep(
     }
   }
 
+  const tooMany = () => new Refusal('NOT_MOVED', obstacleOf('too-many', newSeats.length + relabelled.length))
+  if (!moves.every(one => one.staysWritable && fitTogether(options, [one]))) throw tooMany()
   if (fitTogether(options, moves, weightOf(house))) {
     const compares = moves.map(({ compare }) => compare)
     return {
@@ -78,8 +80,7 @@ export function moveStep(
     }
   }
   const success = [...house, ...newSeats.map(seat => keep(by, eventId, seat))]
-  if (!fitTogether(options, [], weightOf(success)) || !moves.every(one => fitTogether(options, [one])))
-    throw new Refusal('NOT_MOVED', obstacleOf('too-many', newSeats.length + relabelled.length))
+  if (!fitTogether(options, [], weightOf(success))) throw tooMany()
   return stepWith(false, success, [])
 }
 

@@ -12,6 +12,7 @@ import { checkFigures } from '../../book-keeper'
 import { ClusterFailure, type Txn, type TxnResult } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { eventRow } from '../../replica'
 import { forgetfulFromNow } from '../../testing/forgetting'
 import { publishPlan } from '../../testing/halls'
 import { smallHouse } from '../../testing/house'
@@ -19,7 +20,7 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog as log } from '../../testing/log'
 import { asProposed, putOnSale, saleOf } from '../../testing/moving'
-import { adultPrice } from '../../testing/performances'
+import { adultPrice, inDays } from '../../testing/performances'
 import { refusedWith } from '../../testing/refused'
 import { cash, held, newSale, type TestTerminal } from '../../testing/terminal'
 import { createLostSales } from '../backups/lost-sales'
@@ -50,9 +51,10 @@ const at = (slot: number) => ({ eventId, areaId: 's1', slot })
 type Meddle = (send: () => Promise<TxnResult>, txn: Txn) => Promise<TxnResult>
 
 /** A performance on `before`, a second layout `after`, the manager's till and a cashier's. */
-async function open(after: HallPlan, before = grid()) {
+async function open(after: HallPlan, before = grid(), limits: { ordersAtOnce?: number } = {}) {
   const meddling: Meddle[] = []
   const till = await house.start('T01', {
+    ...limits,
     connection(...wanted) {
       const connection = house.cluster.connection(...wanted)
       const txn = (sent: Txn) => {
@@ -247,6 +249,46 @@ describe('a move', () => {
     expect(await till.moves.candidates({ plan })).toMatchObject({ candidates: [], owing: [{ tickets: 1 }] })
   })
 
+  it('leaves a section closed that such an event did not sell', async () => {
+    const [stalls] = (await house.all(keyspace.section.prefix())).map(kv => keyspace.section.read(kv))
+    if (!stalls) throw new Error('The small house has a section')
+    const rows = stalls.rows.map(row => ({
+      ...row,
+      seats: row.seats.map(one => ({ ...one, y: one.y + 20 })),
+    }))
+    const balcony = keyspace.section.encode({ ...stalls, sectionId: 'balcony', name: 'Balcony', rows })
+    await house.keys.txn({
+      compare: [],
+      success: [put(keyspace.section.key(stalls.venueId, 'balcony'), balcony)],
+    })
+    const till = await house.start()
+    const loose = unpackPlan((await till.halls.readLoose(undefined)).pieces)
+    for (const layoutId of ['usual', 'pit']) {
+      const plan = await publishPlan(till.halls, loose, { layoutId })
+      await till.moves.move(till.seller, {
+        eventId: smallHouse.eventId,
+        plan,
+        choices: [],
+        operationId: newId(),
+      })
+      expect(await house.keys.get(keyspace.area.key(smallHouse.eventId, 'balcony'))).toBeUndefined()
+    }
+  })
+
+  it("is refused when a group's order would grow too large to be paid afterwards", async () => {
+    const named = (name: string) => {
+      const plan = gridPlan({ rows: 40, seats: 50 })
+      return { ...plan, sections: plan.sections.map(one => ({ ...one, name: name.repeat(70) })) }
+    }
+    const { cashier, move } = await open(named('左'), named('右'))
+    const sale = newSale()
+    const ticket = { eventId, areaId: 's1', ticketType: 'front', priceType: 'adult' }
+    const parts = [{ pick: 'slots' as const, ...ticket, slots: [...Array(2_000).keys()] }]
+    await cashier.selling.baskets.holdGroup(cashier.seller, { ...sale, parts, ifNotAll: 'keep' })
+    await cashier.selling.reserve(cashier.seller, { ...sale, until: inDays(0.5) })
+    expect(await refusedWith('NOT_MOVED', move())).toMatchObject({ kind: 'too-many' })
+  })
+
   it('is refused when no seat is left for somebody', async () => {
     const { cashier, move, preview } = await open(grid(withoutRows(1), 2), grid(undefined, 2))
     await sell(cashier, 10, 11, 12, 13, 14, 15, 16, 17, 18)
@@ -293,6 +335,32 @@ describe('a ticket that a guest has at home', () => {
     expect(await tickets()).toMatchObject([{ isOwed: false }])
     await refund(cashier, orderId, 20)
     expect(await scanned(0, 1)).toEqual({ is: 'given-up' })
+  })
+
+  /** An order for seats 0 and 31. The first guest is moved to seat 10, and refunded. */
+  async function refundedAfterMove() {
+    const opened = await open(grid(withoutRows(1)))
+    const orderId = await sell(opened.cashier, 0, 31)
+    await opened.move()
+    await refund(opened.cashier, orderId, 10)
+    const scanned = async () => scannedPaper(await orderOf(orderId), { place: at(0), issue: 1 }).is
+    return { ...opened, orderId, scanned }
+  }
+
+  it('does not come back after its refund when an exchange brings its order the seat that it shows', async () => {
+    const { cashier, move, usual, orderId, scanned } = await refundedAfterMove()
+    await move(usual)
+    const { basketId } = await hold(cashier, 0)
+    const step = { orderId, operationId: newId(), basketId, payments: [], to: { method: 'cash' as const } }
+    await cashier.selling.exchange(cashier.seller, { ...step, from: [at(31)] })
+    expect(await scanned()).toBe('replaced')
+  })
+
+  it('does not come back after its refund when another guest of its order is moved', async () => {
+    const { till, move, scanned } = await refundedAfterMove()
+    const ends = grid(({ seatId }) => (['s1-1-1', 's1-1-10'].includes(seatId) ? undefined : null))
+    await move(await publishPlan(till.halls, ends, { layoutId: 'ends' }))
+    expect(await scanned()).toBe('given-up')
   })
 })
 
@@ -408,9 +476,29 @@ describe('while a performance moves', () => {
   })
 })
 
+it('every till counts the guests who still sit in a section that is gone', async () => {
+  const both = gridPlan({ sections: 2, rows: 1, seats: 10 })
+  const second = { ...both, sections: both.sections.slice(1) }
+  const { cashier, move, meddling } = await open(second, both, { ordersAtOnce: 1 })
+  cashier.moves.close()
+  for (const slot of [0, 5]) await sell(cashier, slot)
+  const counted: unknown[] = []
+  meddling.push(
+    send => send(),
+    async send => {
+      await cashier.caughtUp()
+      counted.push(eventRow(cashier.replica.state.houses.get(eventId))?.sold)
+      return send()
+    },
+  )
+  await move()
+  expect(counted).toEqual([2])
+  expect([...(cashier.replica.state.houses.get(eventId)?.areas.keys() ?? [])]).toEqual(['s2'])
+})
+
 describe('a sale that the cluster has lost', () => {
-  async function lose() {
-    const opened = await open(grid(withoutRows(1)))
+  async function lose(after = grid(withoutRows(1))) {
+    const opened = await open(after)
     const { cashier } = opened
     const own = { terminalId: 'T02', name: 'T02', enrolledAt: new Date().toISOString(), folder: '' }
     await house.keys.txn({
@@ -450,5 +538,13 @@ describe('a sale that the cluster has lost', () => {
     await move()
     await report()
     expect(await refusedWith('NOT_BROUGHT_BACK', bringBack())).toMatchObject({ why: 'event' })
+  })
+
+  it('is brought back at its price onto a seat that has another zone since', async () => {
+    const { move, report, bringBack } = await lose(grid(only({ 's1-1-1': { zone: 'b' } })))
+    await move()
+    await report()
+    await bringBack()
+    expect((await auditKeyspace(house.keys)).violations).toEqual([])
   })
 })

@@ -18,6 +18,8 @@ export interface OrderMove {
   /** @param record the number of the audit record that `entry` becomes */
   ops(record: number): Op[]
   weight: Weight
+  /** Whether a later step, such as a payment, can still write the order with all its claims. */
+  staysWritable: boolean
 }
 
 /** How much of a transaction some writes take. */
@@ -36,7 +38,7 @@ export function weightOf(ops: readonly Op[]): Weight {
 }
 
 /** etcd takes 1.5 MiB and 128 compares. The more compares a transaction has, the fewer writes it can nest. */
-const atMost = { bytes: 1_300_000, opsBesideOrders: 2_400, opsAlone: 4_050 }
+const atMost = { bytes: 1_300_000, orderWithClaims: 1_500_000, opsBesideOrders: 2_400, opsAlone: 4_050 }
 
 export interface Limits {
   /** How many orders move in one transaction (80). The campaign lowers it, so that its moves take several. */
@@ -81,19 +83,23 @@ export function orderMoves(
     const action = 'seats-moved'
     const step = { operationId, action, at: instantOf(clock), by: by.username, terminalId }
     const moved = withSeatsMoved(order, operationId, changes)
-    const claims = claimWrites(claimsOf(order), claimsOf(moved))
-    const ops = (record: number) => {
+    const claims = claimsOf(moved)
+    const writes = claimWrites(claimsOf(order), claims)
+    const putOrder = (record: number) => {
       const steps = [...(order.steps ?? []), { ...step, record }]
       const operations = [...order.operations, operationId]
-      return [put(kv.key, keyspace.order.encode({ ...moved, operations, steps })), ...claims]
+      return put(kv.key, keyspace.order.encode({ ...moved, operations, steps }))
     }
     const detail = { number: order.number, operationId, eventId, tickets: changes.length }
-    const written = weightOf(ops(1))
+    const asStored = putOrder(1)
+    const written = weightOf([asStored, ...writes])
+    const whole = weightOf([asStored, ...[...claims].map(([key, text]) => put(key, text))])
     return {
       compare: unchanged(kv.key, kv.modRevision),
       entry: { actor: by.username, subject: kv.key, action, detail },
-      ops,
+      ops: record => [putOrder(record), ...writes],
       weight: { ops: written.ops + 1, bytes: written.bytes + bytesBeside.record },
+      staysWritable: whole.bytes <= atMost.orderWithClaims,
     }
   })
 }

@@ -1,4 +1,5 @@
 import type { MoveChoices, MovePreview } from '#shared/contract/moves'
+import { movesOf } from '#shared/domain/moved-tickets'
 import type { NamedPlace, Order } from '#shared/domain/order'
 import { keptLines } from '#shared/domain/order-rules'
 import { obstacleOf } from '#shared/hall/move/obstacles'
@@ -64,7 +65,10 @@ function partiesIn({ before, after, fateOf }: Survey, order: Order): Party[] {
   const kept = keptLines(order).filter(isHere)
   const seats = kept.flatMap(line => before.seating.at(line) ?? [])
   const everyLine = [...order.lines, ...(order.exchanges ?? []).flatMap(({ from }) => from)]
-  const had = new Set(everyLine.filter(isHere).map(slotKey))
+  // The paper of a ticket that was given back may still show a seat from before an earlier move.
+  const givenBack = everyLine.filter(line => isHere(line) && !kept.includes(line))
+  const left = givenBack.flatMap(line => movesOf(order, line).map(({ from }) => from))
+  const had = new Set([...kept, ...givenBack, ...left].map(slotKey))
   return partiesOf({ orderId: order.orderId, seats, had }, seat =>
     fateOf(seat) === 'displaced' ? undefined : after.seating.at(seat),
   )

@@ -3,6 +3,7 @@ import { saySame } from '#shared/domain/moved-tickets'
 import { areaIdOf } from '#shared/domain/venue'
 import type { Room } from '#shared/hall/move/proposals'
 import { type HouseSeat, isWheelchair, type Slot, slotKey, ticketWords } from '#shared/hall/move/seating'
+import { keyspace } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
 import type { Actor } from '../book'
 import { seatedArea } from '../seated-area'
@@ -42,7 +43,7 @@ export function surveyOf(
   target: Target,
 ): Survey {
   const standing = standingChange(by, before, target, planCapacity)
-  const after = arrangementOf(state, target.plan, [...standing.areas, ...seatedAreas(before, target)])
+  const after = arrangementOf(state, target.plan, [...standing.areas, ...seatedAreas(state, before, target)])
   const claimAt = (place: Slot) => before.claims.get(slotKey(place))
 
   /** Whether somebody has this place and can keep it. */
@@ -91,11 +92,22 @@ export function surveyOf(
   return { before, after, target, standing, fateOf, concerned, lifted, held, room }
 }
 
-/** An area that a manager renamed for this performance keeps its name, unless the plan renames it too. */
-function seatedAreas({ event, seating }: Performance, { sections }: Target): Area[] {
+/**
+ * An area that a manager renamed for this performance keeps its name, unless the plan renames it too. A section that
+ * the performance could have sold, and did not, stays closed.
+ */
+function seatedAreas(
+  state: ReplicaState,
+  { event, plan, seating }: Performance,
+  { sections }: Target,
+): Area[] {
   const old = new Map(seating.areas.map(area => [area.areaId, area]))
-  return sections.map(section => {
+  const wasOffered = (areaId: string) =>
+    plan?.sections.some(one => one.areaId === areaId) ??
+    state.sections.has(keyspace.section.key(event.venueId, areaId))
+  return sections.flatMap(section => {
     const known = old.get(areaIdOf(section))
+    if (!known && wasOffered(areaIdOf(section))) return []
     const area = seatedArea(event.eventId, section)
     return known?.section.name === section.name ? { ...area, name: known.name } : area
   })

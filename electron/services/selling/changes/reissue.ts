@@ -35,7 +35,10 @@ export function withHigherIssue(order: Order, line: TicketLine): TicketLine {
 export function withNewPaper(order: Order, lines: readonly TicketLine[]): TicketLine[] {
   // A place that was swapped away is no longer among the order's lines.
   const wasSwapped = order.steps?.some(({ action }) => isAction(action, 'swap')) ?? false
-  const had = new Set(everyLine(order).map(claimKey))
+  const left = (order.moves ?? []).flatMap(({ eventId, seats }) =>
+    seats.map(({ from }) => ({ ...from, eventId })),
+  )
+  const had = new Set([...everyLine(order), ...left].map(claimKey))
   const mayBeOut = (line: TicketLine) => wasSwapped || had.has(claimKey(line))
   if (!lines.some(mayBeOut)) return [...lines]
   const issue = nextIssue(order)

@@ -11,7 +11,11 @@ export function HallRoutes() {
       <Route path="/manage/halls/move/*" component={MoveRoutes} />
       <Route path="/manage/halls/:hallId/:layoutId/:version">
         {({ hallId, layoutId, version }) => (
-          <VersionPage {...{ hallId, layoutId }} version={Number(version)} />
+          <VersionPage
+            key={`${hallId} ${layoutId} ${version}`}
+            {...{ hallId, layoutId }}
+            version={Number(version)}
+          />
         )}
       </Route>
       <Route path="/manage/halls/:hallId/:layoutId">

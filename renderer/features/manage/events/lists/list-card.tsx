@@ -93,7 +93,8 @@ export function ListCard({ list, entries, reload }: ListCardProps) {
               <IconButton
                 label={entry.events > 0 ? text.kept(entry.name) : text.remove(entry.name)}
                 disabled={entry.events > 0 || isLast}
-                onClick={() => void run({ kind: 'remove', key })}
+                // The second click of a double click would hit the entry that has moved up.
+                onClick={({ detail }) => detail < 2 && void run({ kind: 'remove', key })}
               >
                 <Trash2 size={16} aria-hidden />
               </IconButton>

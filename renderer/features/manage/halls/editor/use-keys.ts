@@ -38,7 +38,7 @@ function nameOf(event: KeyboardEvent): string {
 }
 
 /** Fields, menus and dialogs keep their keys. */
-const withOwnKeys = 'input:not([type=checkbox], [type=color]), textarea, select, [role=menu], [role=dialog]'
+const withOwnKeys = 'input:not([type=checkbox], [type=color]), textarea, select, [role=menu], [role$=dialog]'
 
 /** Handles the editor's keys wherever the focus is. `more` are commands that depend on the plan. */
 export function useKeys(editor: Editor, more: readonly Command[]): void {

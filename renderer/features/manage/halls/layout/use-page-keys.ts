@@ -4,7 +4,7 @@ import { latinKey } from '../../../../ui/latin-key'
 /** What each key does, by the name that stands beside its button, such as `Ctrl+Z`. */
 export type PageKeys = Partial<Record<string, (() => unknown) | false | undefined>>
 
-/** Handles keys wherever the focus is. In a field for text, Ctrl with a letter belongs to the field. */
+/** Handles keys wherever the focus is, except in a dialog. In a field for text, Ctrl with a letter belongs to the field. */
 export function usePageKeys(keys: PageKeys): void {
   const latest = useRef(keys)
   useLayoutEffect(() => {
@@ -13,6 +13,7 @@ export function usePageKeys(keys: PageKeys): void {
   useEffect(() => {
     function onKey(event: KeyboardEvent) {
       const { ctrlKey, metaKey, altKey, shiftKey, target } = event
+      if (target instanceof Element && target.closest('[role$=dialog]')) return
       const key = latinKey(event)
       const isLetter = key.length === 1
       const held = [(ctrlKey || metaKey) && 'Ctrl', altKey && 'Alt', shiftKey && 'Shift']

@@ -7,6 +7,7 @@ import { FailureCallout } from '../../../../ui/failure-callout'
 import { MenuPanel, menuItemLook } from '../../../../ui/menu'
 import { hallsText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
+import { usePageKeys } from '../layout/use-page-keys'
 
 interface ActionsMenuProps<Action extends string> {
   label: string
@@ -36,11 +37,9 @@ export function ActionsMenu<Action extends string>({ label, actions, onAction }:
 
 /** The form or the question that an action of the menu opens. Escape closes it. */
 export function ActionPanel({ onClose, children }: { onClose(): void; children: ReactNode }) {
+  usePageKeys({ Escape: onClose })
   return (
-    <fieldset
-      onKeyDown={event => event.key === 'Escape' && onClose()}
-      className="flex min-w-0 items-start justify-between border-line border-b bg-sunken"
-    >
+    <fieldset className="flex min-w-0 items-start justify-between border-line border-b bg-sunken">
       <div className="min-w-0 grow">{children}</div>
       <Button kind="quiet" size="small" keys="Esc" className="m-3" onClick={onClose}>
         {hallsText.cancel}

@@ -1,12 +1,29 @@
 import { useLayoutEffect } from 'react'
 import { latinKey } from '../../../../ui/latin-key'
 
-const takesKeys = 'input:not([type=checkbox], [type=radio]), textarea, select, [role=dialog] *, [role=menu] *'
+const takesKeys =
+  'input:not([type=checkbox], [type=radio]), textarea, select, [role$=dialog] *, [role=menu] *'
 const takesEnter = 'button, a'
+
+/** Two presses of Enter within this time, with no other key or click between them, count as one. */
+const onePressMs = 500
+let enterAt = Number.NEGATIVE_INFINITY
+let isEnterAgain = false
+
+function notePress(event: KeyboardEvent | PointerEvent): void {
+  const isEnter = 'key' in event && event.key === 'Enter'
+  isEnterAgain = isEnter && event.timeStamp - enterAt < onePressMs
+  enterAt = isEnter ? event.timeStamp : Number.NEGATIVE_INFINITY
+}
+
+// The first press may come on the page before, where it follows the link to a move. So no hook can listen for it.
+window.addEventListener('keydown', notePress, { capture: true })
+window.addEventListener('pointerdown', notePress, { capture: true })
 
 /**
  * Runs a page's action for a key, wherever the focus is, unless the focused control uses that key itself. Letters are
- * named in upper case. A key that is held down counts once, except an arrow.
+ * named in upper case. A key that is held down counts once, except an arrow. So does a double press of Enter, which
+ * would otherwise accept proposals that nobody has read.
  */
 export function useKeys(actions: Partial<Record<string, (() => unknown) | false>>): void {
   useLayoutEffect(() => {
@@ -18,6 +35,7 @@ export function useKeys(actions: Partial<Record<string, (() => unknown) | false>
       const action = actions[key] ?? actions[latinKey(event).toUpperCase()]
       if (!action) return
       event.preventDefault()
+      if (key === 'Enter' && isEnterAgain) return
       if (!repeat || key.startsWith('Arrow')) action()
     }
     window.addEventListener('keydown', onKeyDown)

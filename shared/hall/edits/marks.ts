@@ -30,7 +30,10 @@ const companionReach = 3
  * that is left over becomes a wheelchair place. Pairs that are selected again swap their roles.
  */
 export function paired(plan: HallPlan, selection: Selection): HallPlan {
-  const seats = selectedSeats(plan, selection)
+  const selected = selectedSeats(plan, selection)
+  // A seat under a wheelchair place is never sold together with it, so it cannot be its companion.
+  const replaced = new Set(selected.flatMap(({ seat }) => seat.insteadOf ?? []))
+  const seats = selected.filter(({ seat }) => !replaced.has(seat.seatId))
   const changed = new Map<string, PlanSeat>()
   const asPlace = (seat: PlanSeat) =>
     patched(seat, { ...plain, kind: 'wheelchair', insteadOf: seat.insteadOf })

@@ -10,12 +10,12 @@ import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { eventsText, productionText } from '../../../ui/text/later'
+import { BackLink } from '../back-link'
 import { SaveBar } from '../save-bar'
 import { draftOf, saysTheSame } from './draft'
 import { EventForm } from './event-form'
 import { HoldersCard } from './holders-card'
 import { MoveLink, NewerPlanCallout } from './move-link'
-import { BackLink } from './new-event-page'
 import { planIn } from './on-plan'
 import { OverlapQuestion } from './production/overlap-question'
 import { ProductionCard } from './production/production-card'
@@ -43,7 +43,7 @@ export function EventPage({ eventId }: { eventId: string }) {
       title={shown?.event.name ?? text.title}
       // The name is not enough: the same play runs on many evenings.
       intro={shown ? `${when} · ${where}` : ''}
-      before={<BackLink />}
+      before={<BackLink href="/manage/events" label={text.back} />}
     >
       <FailureCallout state={state} />
       {house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}

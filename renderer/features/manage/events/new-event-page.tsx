@@ -1,4 +1,3 @@
-import { ArrowLeft } from 'lucide-react'
 import { useEffect } from 'react'
 import { Link } from 'wouter'
 import type { EventChoices } from '#shared/contract/make-events'
@@ -8,6 +7,7 @@ import { Callout } from '../../../ui/banner'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { eventsText, productionText } from '../../../ui/text/later'
+import { BackLink } from '../back-link'
 import { copyOf, draftOf } from './draft'
 import { NewEvent } from './new-event'
 import { firstDraft, fittingItsPlan, type LayoutId } from './on-plan'
@@ -39,7 +39,10 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
     return fittingItsPlan({ ...copyOf(draft, offered), ...(isSeries && { details: draft.details }) }, offered)
   }
   return (
-    <Page title={original ? titleOf(original.event.name) : text.newTitle} before={<BackLink />}>
+    <Page
+      title={original ? titleOf(original.event.name) : text.newTitle}
+      before={<BackLink href="/manage/events" label={text.back} />}
+    >
       <FailureCallout state={state} />
       {copied !== undefined && house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
       {choices && choices.venueId === undefined ? (
@@ -53,18 +56,5 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
         isReady && <NewEvent {...{ choices, original, isSeries }} first={first(choices)} onFailed={again} />
       )}
     </Page>
-  )
-}
-
-export function BackLink() {
-  return (
-    <Link
-      href="/manage/events"
-      aria-label={text.back}
-      title={text.back}
-      className="-ml-1.5 grid size-8 place-items-center rounded-control text-ink-soft hover:bg-hover hover:text-ink"
-    >
-      <ArrowLeft size={16} aria-hidden />
-    </Link>
   )
 }

@@ -1,11 +1,10 @@
-import { ArrowLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { Link } from 'wouter'
 import type { HallRow, VersionRow } from '#shared/contract/halls'
 import { useHalls } from '../../../../stores/shown-states'
 import { Callout } from '../../../../ui/banner'
 import { Page } from '../../../../ui/page'
 import { hallsText as text } from '../../../../ui/text/later'
+import { BackLink } from '../../back-link'
 import { hallsPath, type LayoutId } from '../paths'
 import { VersionTag } from '../version-tag'
 
@@ -25,7 +24,7 @@ export function WithLayout({
   const layout = hall?.layouts.find(one => one.layoutId === layoutId)
   if (hall && layout) return children({ hall, layout })
   return (
-    <Page title={text.title} before={<BackLink />}>
+    <Page title={text.title} before={<BackLink href={hallsPath} label={text.back} />}>
       {list && <Callout tone="warn" title={text.notFound} />}
     </Page>
   )
@@ -50,7 +49,7 @@ export function PlanPage({ title, state, actions, banners, children }: PlanPageP
   return (
     <div data-whole-width className="flex min-h-0 min-w-0 flex-col">
       <header className="flex h-12 shrink-0 items-center gap-1.5 border-line border-b bg-surface px-4">
-        <BackLink />
+        <BackLink href={hallsPath} label={text.back} />
         <h1 dir="auto" title={title} className="min-w-12 truncate text-title">
           {title}
         </h1>
@@ -70,18 +69,5 @@ export function VersionState({ state, says }: Pick<VersionRow, 'state'> & { says
       <VersionTag state={state} />
       <span className="text-ink-faint text-meta narrow:sr-only">{says}</span>
     </>
-  )
-}
-
-function BackLink() {
-  return (
-    <Link
-      href={hallsPath}
-      aria-label={text.back}
-      title={text.back}
-      className="-ml-1.5 grid size-8 shrink-0 place-items-center rounded-control text-ink-soft hover:bg-hover hover:text-ink"
-    >
-      <ArrowLeft size={16} aria-hidden />
-    </Link>
   )
 }

@@ -1,7 +1,6 @@
-import { ArrowLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { Link } from 'wouter'
 import { moveText } from '../../../../ui/text/later'
+import { BackLink } from '../../back-link'
 
 interface FrameProps {
   title: string
@@ -17,14 +16,7 @@ export function Frame({ title, about, back, actions, children }: FrameProps) {
   return (
     <div data-whole-width className="flex min-h-0 min-w-0 flex-col print:block">
       <header className="flex h-12 shrink-0 items-center gap-2.5 border-line border-b bg-surface px-4 print:border-0 print:px-0">
-        <Link
-          href={back}
-          aria-label={moveText.back}
-          title={moveText.back}
-          className="-ml-1.5 grid size-8 shrink-0 place-items-center rounded-control text-ink-soft hover:bg-hover hover:text-ink print:hidden"
-        >
-          <ArrowLeft size={16} aria-hidden />
-        </Link>
+        <BackLink href={back} label={moveText.back} />
         <h1 dir="auto" title={title} className="min-w-12 truncate text-title">
           {title}
         </h1>

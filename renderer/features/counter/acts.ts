@@ -79,7 +79,7 @@ function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
   notify(countNotice(meant, typed, wish, currentChoice()?.house.event.currency))
 }
 
-/** Adds tickets as so many presses of the price's key would. */
+/** Adds the tickets that `count` presses of the price's key would add. */
 export function add({ ticketType, priceType, count: presses, accessible }: Adding): void {
   useDesk.setState({ ticketType })
   const choice = currentChoice()

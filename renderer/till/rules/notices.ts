@@ -136,7 +136,7 @@ export function noticeOf({
   return notice
 }
 
-/** Where the first taken place is not the requested one but its rival, says what they have to do with each other. */
+/** Explains the refusal if the taken place is not the requested one, but its rival on the same spot. */
 function whyEnded([first]: readonly TakenPlace[]): string | undefined {
   const ended = first?.ends
   return ended && tillText.sameSpot(named(ended.placeLabel))

@@ -5,7 +5,7 @@ export const paperText: Catalogue['paperText'] = {
   row: 'Reihe',
   seat: 'Platz',
   door: 'Tür',
-  restrictedView: why => (why ? `Eingeschränkte Sicht: ${why}` : 'Eingeschränkte Sicht'),
+  restrictedView: why => (why ? `Sichteinschränkung: ${why}` : 'Sichteinschränkung'),
   entry: 'Bereich',
   starts: 'Beginn',
   doorsOpen: 'Einlass',

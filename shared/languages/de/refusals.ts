@@ -77,7 +77,7 @@ const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
     ),
     'too-many': says(
       'Es würden sich zu viele Plätze auf einmal ändern.',
-      `${unchanged} Geben Sie die Änderung in mehreren Fassungen frei, und ziehen Sie nacheinander um.`,
+      `${unchanged} Geben Sie einen Teil der Änderung frei, ziehen Sie um, und wiederholen Sie das.`,
     ),
     moving: says('Die Gäste des letzten Umzugs werden noch umgesetzt.', 'Warten Sie einige Sekunden.'),
     cancelled: says('Diese Vorstellung ist abgesagt.', 'Sie bleibt auf ihrem Plan.'),
@@ -342,7 +342,7 @@ export const refusalText: Catalogue['refusalText'] = {
   HALL_IN_USE: ({ name, performances }) =>
     says(
       `${performances} ${isOne(performances) ? 'Vorstellung nutzt' : 'Vorstellungen nutzen'} ${name}.`,
-      `${unchanged} Ziehen Sie stattdessen seine Pläne zurück.`,
+      `${unchanged} Ziehen Sie stattdessen seine freigegebenen Fassungen zurück.`,
     ),
   PLAN_UNFIT: () =>
     says('Dieser Plan kann so nicht freigegeben werden.', 'Die Zeile unter dem Plan sagt, was nicht stimmt.'),

@@ -41,7 +41,7 @@ const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
     },
     'too-many': {
       what: 'Too many places would change at once.',
-      next: 'Nothing was moved. Publish the change in several versions, and move to one after the other.',
+      next: 'Nothing was moved. Publish a part of the change, move the performance, and repeat.',
     },
     moving: { what: 'The guests of the last move are still being seated.', next: 'Wait a few seconds.' },
     cancelled: { what: 'This performance is cancelled.', next: 'It stays on its plan.' },
@@ -347,11 +347,11 @@ export const refusalText: Sentences = {
 
   HALL_TAKEN: ({ name }) => ({
     what: name ? `${name} is editing this hall.` : 'Another window has taken over this hall.',
-    next: 'Nothing was saved. Take the hall over to go on.',
+    next: 'Nothing was saved. Choose “Take over” on its plan to continue.',
   }),
   HALL_IN_USE: ({ name, performances }) => ({
     what: `${performances} ${isOne(performances) ? 'performance uses' : 'performances use'} ${name}.`,
-    next: 'Nothing was changed. Retire its plans instead.',
+    next: 'Nothing was changed. Retire its published versions instead.',
   }),
   PLAN_UNFIT: () => ({
     what: 'This plan cannot be published as it is.',

@@ -99,7 +99,7 @@ export const audit = {
   '{} ends before number {}': '{} endet vor Nummer {}',
   '{} has no seat {}': '{} hat keinen Sitz {}',
   "A claim's ticket type is one of its event, sells its slot or did before a move, and has its price type or had it once.":
-    'Die Ticketart einer Belegung gehört zur Veranstaltung, gilt für den Platz oder galt vor einem Planwechsel, und hat oder hatte die Preisart.',
+    'Die Ticketart einer Belegung gehört zur Veranstaltung, gilt für den Platz oder galt vor einem Umzug, und hat oder hatte die Preisart.',
   'there is no {}': '{} fehlt',
   '{} does not sell this place': '{} gilt nicht für diesen Platz',
   '{} has no price for {}': '{} hat keinen Preis für {}',
@@ -110,9 +110,8 @@ export const audit = {
     'Ein Rollstuhlplatz und ein Platz, den er ersetzt, sind nie beide gehalten, reserviert oder verkauft.',
   'stands where {} is': 'steht an der Stelle von {}',
   'A seat is kept for a guest only while their performance is being moved to another plan.':
-    'Ein Platz wird nur für einen Gast freigehalten, solange dessen Vorstellung den Plan wechselt.',
-  'is kept for a guest, and no move is going on':
-    'wird für einen Gast freigehalten, doch kein Planwechsel läuft',
+    'Ein Platz wird nur für einen Gast freigehalten, solange dessen Vorstellung auf einen anderen Plan umzieht.',
+  'is kept for a guest, and no move is going on': 'wird für einen Gast freigehalten, doch kein Umzug läuft',
   'No area has more claims than its capacity.': 'Kein Bereich hat mehr Belegungen als Plätze.',
   '{} claims, and a capacity of {}': '{} Belegungen bei {} Plätzen',
   'An order with a buyer has one purchase for each event in it, which says what the order says; there is no other.':

@@ -12,7 +12,7 @@ export const mapText: Catalogue['mapText'] = {
   blocked: {
     what: (seat, why) => `${seat}. ${why}.`,
     managersOnly: 'Nur die Leitung kann ihn verkaufen oder freigeben.',
-    next: 'Beides hebt die Sperre auf.',
+    next: 'Beides hebt die Sperre dauerhaft auf.',
     sell: 'In den Warenkorb',
     release: 'Für alle freigeben',
   },

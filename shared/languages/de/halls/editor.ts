@@ -50,7 +50,7 @@ export const editorText: Catalogue['editorText'] = {
     },
     door: {
       name: 'Tür',
-      how: 'Klicken Sie dorthin, wo die Tür ist. Karten nennen die Tür, die bei ihrem Block steht.',
+      how: 'Klicken Sie dorthin, wo die Tür ist. Tickets nennen die Tür, die für ihren Block eingetragen ist.',
     },
     stage: {
       name: 'Bühne',

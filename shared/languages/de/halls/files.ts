@@ -34,7 +34,7 @@ const questions: Text['questions'] = {
   },
   'odd-only': {
     ask: n =>
-      `In ${inRanges(n)} ist die Anzahl die Hälfte der Nummern. Nur ungerade oder nur gerade Nummern?`,
+      `In ${inRanges(n)} reicht die Anzahl nur für die Hälfte der Platznummern. Ist jede zweite Nummer gemeint?`,
     answers: { 'every-other': 'Ja, jede zweite Nummer', all: 'Nein, jede Nummer' },
   },
   'maybe-odd': {
@@ -60,7 +60,7 @@ const questions: Text['questions'] = {
   },
   lettering: {
     ask: n => `${rows(n)} ${have(n)} keine Beschriftung. Wie heißen die Reihen, von vorn?`,
-    answers: { letters: 'A, B, C …', 'without-i-o': 'A, B, C … ohne I und O', numbers: '1, 2, 3 …' },
+    answers: { letters: 'A, B, C…', 'without-i-o': 'A, B, C… ohne I und O', numbers: '1, 2, 3…' },
   },
   numbering: {
     ask: n => `Wie laufen die Nummern in ${rows(n)}, so wie der Plan sie zeigt?`,
@@ -77,7 +77,7 @@ const questions: Text['questions'] = {
   },
   colours: {
     ask: n => `Die Plätze haben ${counted(n, 'Farbe', 'Farben')}. Sind das Preiszonen?`,
-    answers: { zones: 'Ja, eine Zone je Farbe', ignore: 'Nein' },
+    answers: { zones: 'Ja, eine Preiszone je Farbe', ignore: 'Nein' },
   },
   'shared-name': {
     ask: n =>
@@ -110,11 +110,15 @@ const questions: Text['questions'] = {
   },
   'unknown-zone': {
     ask: n => `${seats(n)} ${have(n)} eine Preiszone, die die Datei nicht aufführt.`,
-    answers: { add: 'Zone anlegen', none: mendLater },
+    answers: { add: 'Preiszone anlegen', none: mendLater },
   },
   'no-zone': {
     ask: n => `${seats(n)} ${have(n)} keine Preiszone.`,
-    answers: { 'one-zone': 'Eine Zone für alle', 'by-section': 'Eine Zone je Block', none: mendLater },
+    answers: {
+      'one-zone': 'Eine Preiszone für alle',
+      'by-section': 'Eine Preiszone je Block',
+      none: mendLater,
+    },
   },
   kinds: {
     ask: n =>
@@ -148,7 +152,7 @@ const rejections: Text['rejections'] = {
   'not-a-seat': value => `„${value}“ steht zwischen den Plätzen, sieht aber anders aus als sie.`,
   'far-away': value => `„${value}“ liegt weit außerhalb des Saals.`,
   sheet: value => `Das Blatt „${value}“ wurde nicht gelesen.`,
-  'left-out': value => `${value} entfällt, wie beantwortet.`,
+  'left-out': value => `${value} entfällt wegen Ihrer Antwort.`,
 }
 
 const unreadable: Text['unreadable'] = {
@@ -191,7 +195,7 @@ const unreadable: Text['unreadable'] = {
   'too-many-seats': most => ({ what: `Die Datei hat mehr als ${seats(most)}.`, next: onlyThePlan }),
   'too-many-zones': most => ({
     what: `Die Datei hat mehr als ${count(most)} Preiszonen.`,
-    next: 'Prüfen Sie die Spalte mit der Zone oder Kategorie.',
+    next: 'Prüfen Sie die Spalte mit der Preiszone oder Kategorie.',
   }),
 }
 
@@ -257,5 +261,5 @@ export const planFilesText: Text = {
   cancel: 'Abbrechen',
   export: 'Export',
   asCsv: { name: 'CSV', how: 'Alles; kommt unverändert zurück' },
-  asPretix: { name: 'JSON für pretix', how: 'Ohne Türen, Ebenen, Sperren und ersetzende Rollstuhlplätze' },
+  asPretix: { name: 'JSON für pretix', how: 'Ohne Türen, Ebenen, Sperren und Rollstuhlplätze bei Bedarf' },
 }

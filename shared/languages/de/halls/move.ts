@@ -26,7 +26,7 @@ export const moveText: Catalogue['moveText'] = {
     displaced: n => `${guests(n)} ${verb(n, 'verliert den Platz', 'verlieren ihren Platz')}.`,
     nobodyDisplaced: 'Niemand verliert einen Platz.',
     lifted: n => `${seats(n)} ${verb(n, 'ist', 'sind')} nicht mehr gesperrt.`,
-    blocked: n => `Der neue Plan sperrt ${seats(n)} mehr.`,
+    blocked: n => `Der neue Plan sperrt zusätzlich ${seats(n)}.`,
     standing: (name, from, to) =>
       to === 0
         ? `${name} entfällt, samt seinen Ticketarten.`
@@ -49,7 +49,7 @@ export const moveText: Catalogue['moveText'] = {
   map: {
     name: 'Der neue Plan und die Plätze, die entfallen',
     vanishes: 'Entfällt',
-    left: 'Gast zieht um',
+    left: 'Gast wird umgesetzt',
     given: 'Neuer Platz',
     taken: 'Vergeben',
     free: 'Frei',
@@ -71,7 +71,7 @@ export const moveText: Catalogue['moveText'] = {
       ),
     printList: 'Diese Liste drucken',
     asPdf: 'Gedruckte Tickets als PDF',
-    printOne: 'Drucken …',
+    printOne: 'Drucken…',
     printFor: number => `Die neuen Tickets von ${number} drucken`,
     printed: 'Gedruckt',
     columns: {
@@ -90,8 +90,8 @@ export const moveText: Catalogue['moveText'] = {
     none: 'Jede kommende Vorstellung dieses Saals nutzt diesen Plan.',
     columns: { when: 'Termin', name: 'Vorstellung', plan: 'Bisheriger Plan', guests: 'Gäste' },
     tickAll: n => `Alle ${count(n)}, in denen niemand einen Platz verliert`,
-    seatThem: 'Umsetzen …',
-    look: 'Ansehen …',
+    seatThem: 'Umsetzen…',
+    look: 'Ansehen…',
     moveTicked: n => `Mit ${performances(n)} umziehen`,
     moved: n => `${performances(n)} ${verb(n, 'ist', 'sind')} umgezogen.`,
     owing: 'Gäste, die noch ihre alten Tickets haben',

@@ -67,11 +67,11 @@ export const hallsText: Catalogue['hallsText'] = {
     restore: 'Entwurf aus dieser Fassung beginnen',
     notSaved: 'Nicht gespeichert',
     notRaised:
-      'Der Entwurf ist gespeichert, aber nicht freigegeben: Ältere Kassen würden einen Rollstuhlplatz und die Sitze darunter verkaufen. Sind alle Kassen aktualisiert, hebt ein Admin die Stufe unter Cluster → Kassen an.',
+      'Der Entwurf ist gespeichert, aber nicht freigegeben: Ältere Kassen würden sowohl einen Rollstuhlplatz als auch die Plätze verkaufen, die er ersetzt. Sind alle Kassen aktualisiert, hebt ein Admin die Stufe unter Cluster → Kassen an.',
     takeOver: 'Übernehmen',
     youRead: 'Sie sehen jede gespeicherte Änderung. Wenn Sie übernehmen, kann das andere Fenster nur lesen.',
     published: version => `Fassung ${version} ist freigegeben.`,
     forNewEvents: 'Neue Vorstellungen können sie jetzt nutzen.',
-    behind: n => `${performances(n)} ${isOne(n) ? 'behält' : 'behalten'} den älteren Plan, bis zum Umzug.`,
+    behind: n => `${performances(n)} ${isOne(n) ? 'behält' : 'behalten'} bis zum Umzug den älteren Plan.`,
   },
 }

@@ -13,7 +13,7 @@ export const planText: Catalogue['planText'] = {
     seat: 'Normaler Platz',
     wheelchair: 'Rollstuhlplatz',
     companion: 'Begleitplatz',
-    'restricted-view': 'Eingeschränkte Sicht',
+    'restricted-view': 'Sichteinschränkung',
   },
   holds: {
     house: 'Haus',

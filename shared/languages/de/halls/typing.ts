@@ -5,7 +5,7 @@ export const typingText: Catalogue['typingText'] = {
   lines: 'Der Saal, Zeile für Zeile',
   take: 'Plan übernehmen',
   cancel: 'Abbrechen',
-  keeps: 'Ein Block, den der Plan schon hat, wird ersetzt. Die anderen bleiben.',
+  keeps: 'Ein getippter Block ersetzt den Block gleichen Namens. Die anderen bleiben.',
   usual: { section: 'Parkett', standing: 'Stehplätze' },
   help: 'Was Sie tippen können',
   examples: [
@@ -57,7 +57,7 @@ export const typingText: Catalogue['typingText'] = {
     grade: 'güte',
     wheelchair: 'rollstuhl|rollstühle|rollstuhlplatz|rollstuhlplätze',
     companions: 'begleitung|begleitplatz|begleitplätzen|begleitperson',
-    restrictedView: 'eingeschränkte sicht|sicht eingeschränkt|sichtbehindert',
+    restrictedView: 'eingeschränkte sicht|sicht eingeschränkt|sichtbehindert|sichteinschränkung',
     removable: 'ausbaubar',
     house: 'hausplätze|hausplatz|dienstplätze|dienstplatz',
     artist: 'mitwirkende|künstler',

@@ -83,13 +83,13 @@ export const eventsText: Catalogue['eventsText'] = {
     none: 'Ohne Saalplan',
     name: (hall, layout, version) => `${hall} · ${layout} · Fassung ${version}`,
     more: n => `${count(n)} weitere Blöcke`,
-    heldBack: n => `${seats(n)} in jeder Vorstellung zurückgehalten`,
+    heldBack: n => `${seats(n)} in jeder Vorstellung gesperrt`,
     replaced: (before, now) =>
-      `Fassung ${before} dieser Bestuhlung ist abgelöst, daher erhält die neue Veranstaltung Fassung ${now}.`,
+      `Fassung ${before} dieser Bestuhlung ist zurückgezogen, daher erhält die neue Veranstaltung Fassung ${now}.`,
     keepBlocks: n => `${counted(n, 'gesperrten Platz', 'gesperrte Plätze')} des Originals übernehmen`,
-    newer: version => `Fassung ${version} dieser Bestuhlung ist veröffentlicht.`,
-    moveToNewer: 'Diese Vorstellung auf den neuen Plan umstellen',
-    move: 'Diese Vorstellung auf einen anderen Plan umstellen',
+    newer: version => `Fassung ${version} dieser Bestuhlung ist freigegeben.`,
+    moveToNewer: 'Mit dieser Vorstellung auf den neuen Plan umziehen',
+    move: 'Mit dieser Vorstellung auf einen anderen Plan umziehen',
   },
   priceTypes: {
     new: 'Neue Preisart…',
@@ -152,7 +152,7 @@ export const eventsText: Catalogue['eventsText'] = {
     tooDear: 'Zu hoch für ein Ticket.',
     price: 'Mindestens ein Preis.',
     prices: most => `Höchstens ${count(most)} Preise.`,
-    plan: 'Diese Bestuhlung hat keine veröffentlichte Fassung. Wählen Sie eine andere.',
+    plan: 'Diese Bestuhlung hat keine freigegebene Fassung. Wählen Sie eine andere.',
   },
   bar: {
     label: 'Änderungen',

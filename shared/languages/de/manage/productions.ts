@@ -6,7 +6,7 @@ const performances = (n: number) => counted(n, 'Vorstellung', 'Vorstellungen')
 export const productionText: Catalogue['productionText'] = {
   several: 'Mehrere Termine, nach einem Muster',
   firstStart: 'Der erste der Termine unten',
-  firstDoors: 'Für den ersten Termin; die anderen halten den Abstand',
+  firstDoors: 'Für den ersten Termin; verschiebt sich mit jedem weiteren',
   addDates: 'Termine hinzufügen',
   addTitle: name => `Weitere Termine für ${name}`,
   performances,
@@ -52,7 +52,7 @@ export const productionText: Catalogue['productionText'] = {
       `${count(made)} von ${performances(all)} angelegt. Ein neuer Versuch legt den Rest an.`,
     saving: 'Wird gespeichert…',
     skipped: n =>
-      `Gespeichert, aber ${counted(n, 'Vorstellung behält', 'Vorstellungen behalten')} die alten Preise: andere Tickets, Zonen oder Währung, oder vorbei.`,
+      `Gespeichert, aber ${counted(n, 'Vorstellung behält', 'Vorstellungen behalten')} die alten Preise. Sie ${isOne(n) ? 'hat' : 'haben'} andere Tickets, Preiszonen oder eine andere Währung oder ${isOne(n) ? 'ist' : 'sind'} vorbei oder abgesagt.`,
   },
   overlap: {
     title: n =>

@@ -18,7 +18,7 @@ export const mapText = {
   blocked: {
     what: (seat: string, why: string) => `${seat}. ${why}.`,
     managersOnly: 'Only a manager can sell or release it.',
-    next: 'Either step lifts the block.',
+    next: 'Both choices lift the block for good.',
     sell: 'Into the basket',
     release: 'Release for all',
   },

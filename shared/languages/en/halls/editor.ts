@@ -31,7 +31,7 @@ export const editorText = {
   tools: {
     rows: {
       name: 'Rows',
-      how: 'Drag over the plan to fill it with seats, or click to place these. Arrows move them.',
+      how: 'Drag over the plan to fill it with seats, or click to place the rows that are set below. Arrows move them.',
     },
     seat: { name: 'Seat', how: 'Click beside a row to add a seat to it. Arrows move the seat.' },
     table: { name: 'Table', how: 'Each click places a table with its seats. Arrows move it.' },
@@ -41,7 +41,7 @@ export const editorText = {
     },
     aisle: {
       name: 'Aisle',
-      how: 'Click between two seats, or drag a line. The rows open there, and seats on its two sides are no neighbours.',
+      how: 'Click between two seats, or drag a line. The rows open there. Seats across an aisle are not neighbours.',
     },
     door: {
       name: 'Door',
@@ -104,7 +104,7 @@ export const editorText = {
   sell: {
     kind: 'Kind of seat',
     pair: 'Wheelchair and companion',
-    instead: 'Wheelchair instead, if asked for',
+    instead: 'Wheelchair place on demand',
     reason: 'Reason, such as a pillar',
     hold: 'Held for',
     notHeld: 'Nobody',
@@ -173,7 +173,7 @@ export const editorText = {
   },
   notices: {
     selectFirst: 'Select seats first.',
-    readOnly: 'This plan can only be read.',
+    readOnly: 'This plan cannot be changed here.',
     notFound: (typed: string) => `The plan has no “${typed}”.`,
     notReplaced:
       'Select one to four ordinary seats side by side. They are taken out when the wheelchair place is sold.',

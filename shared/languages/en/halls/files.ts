@@ -25,7 +25,7 @@ const questions: Questions = {
     answers: { ignore: 'Not read. The template shows the usual headings.' },
   },
   blanks: {
-    ask: n => `${counted(n, 'line')} ${have(n)} no section or no row. Is it that of the line above?`,
+    ask: n => `${counted(n, 'line')} ${have(n)} no section or no row. Take it from the line above?`,
     answers: { above: 'Yes, as in the line above', reject: 'No, leave them out' },
   },
   standing: {
@@ -33,7 +33,8 @@ const questions: Questions = {
     answers: { standing: 'Yes, standing places', reject: 'No, leave them out' },
   },
   'odd-only': {
-    ask: n => `In ${counted(n, 'block')} the quantity is half of the numbers. Only odd or only even numbers?`,
+    ask: n =>
+      `In ${counted(n, 'block')} the quantity covers only half the seat numbers. Is every other number meant?`,
     answers: { 'every-other': 'Yes, every other number', all: 'No, every number' },
   },
   'maybe-odd': {
@@ -111,7 +112,7 @@ const questions: Questions = {
     },
   },
   kinds: {
-    ask: n => `The category of ${seats(n)} speaks of wheelchairs, companions or the view. Mark them so?`,
+    ask: n => `The category of ${seats(n)} mentions wheelchairs, companions or the view. Mark these seats?`,
     answers: { read: 'Yes, mark them', ignore: 'No, they are ordinary seats' },
   },
   'lone-companion': {
@@ -141,7 +142,7 @@ const rejections: Record<RejectionReason, (value: string) => string> = {
   'not-a-seat': value => `“${value}” stands among the seats, but does not look like them.`,
   'far-away': value => `“${value}” lies far outside the hall.`,
   sheet: value => `The sheet “${value}” was not read.`,
-  'left-out': value => `${value} is left out, as answered.`,
+  'left-out': value => `${value} is left out because of your answer.`,
 }
 
 /** Each takes the limit that the file exceeds, or the line at which it breaks. */
@@ -242,5 +243,5 @@ export const planFilesText = {
   cancel: 'Cancel',
   export: 'Export',
   asCsv: { name: 'CSV', how: 'Everything; comes back unchanged' },
-  asPretix: { name: 'pretix JSON', how: 'Without doors, levels, holds and replacing wheelchair places' },
+  asPretix: { name: 'pretix JSON', how: 'Leaves out doors, levels, holds and wheelchair places on demand' },
 }

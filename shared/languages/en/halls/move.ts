@@ -10,7 +10,7 @@ export const moveText = {
   back: 'Back',
   plan: 'Plan of this performance',
   versionOf: (layout: string, version: number) => `${layout}, version\u00a0${version}`,
-  noPlan: 'the seats from before halls had plans',
+  noPlan: 'sections without a plan',
   staysOn: (plan: string) => `Stay on ${plan}`,
   moveTo: (plan: string) => `Move to ${plan}`,
   door: (door: string) => `door ${door}`,

@@ -5,7 +5,7 @@ export const typingText = {
   lines: 'The hall, line by line',
   take: 'Take this plan',
   cancel: 'Cancel',
-  keeps: 'A section that the plan has already is replaced. The others stay.',
+  keeps: 'A typed section replaces the section of the same name. The others stay.',
   usual: { section: 'Stalls', standing: 'Standing' },
   help: 'What you can type',
   /** Each example is a line that can be typed, and what it does. */
@@ -13,7 +13,7 @@ export const typingText = {
     ['Stalls: door 2', 'begins a section'],
     ['A-O 1-20 odd left, aisle in the middle', 'draws 15 rows'],
     ['P 1-4 wheelchairs with companions', 'two pairs'],
-    ['A-E zone Front', 'a price zone for rows that are drawn'],
+    ['A-E zone Front', 'gives earlier rows a price zone'],
     ['F 1-4 house seats', 'held back; also press, artists, technical, access, quota'],
     ['O 19-20 restricted view: pillar', 'with its reason'],
     ['Balcony: level First floor', 'the next section'],

@@ -4,7 +4,7 @@ import { counted } from '../format'
 /** What the page of the house's lists says. */
 export const listsText = {
   title: 'Lists',
-  intro: 'What the forms of events offer. A new name reaches all events that are not over.',
+  intro: 'The choices for events. Renaming one also changes the events that are not over.',
   names: {
     priceTypes: 'Price types',
     ticketTypes: 'Ticket types',

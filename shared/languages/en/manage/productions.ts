@@ -9,7 +9,7 @@ const ordinal = (day: number) =>
 export const productionText = {
   several: 'Several dates, by a pattern',
   firstStart: 'The first of the dates below',
-  firstDoors: 'For the first date; the others keep the distance',
+  firstDoors: 'For the first date; it shifts with each later one',
   addDates: 'Add dates',
   addTitle: (name: string) => `More dates for ${name}`,
   performances,
@@ -23,7 +23,7 @@ export const productionText = {
     first: 'First day',
     until: 'Last day, or number of dates',
     untilHint: 'Such as 28 Feb, or 40',
-    further: 'Days of a further time',
+    further: 'Days for another time',
     time: 'Time',
     grid: 'The dates',
     gridHint: 'Click a date to leave it out, or choose it with the arrow keys and Space.',
@@ -50,7 +50,7 @@ export const productionText = {
     'no-time': (days: string) => `Write a time after “${days}”.`,
     until: 'A day that is not before the first day, or a number.',
     tooMany: (most: number) => `At most ${count(most)} dates at once. You can add more later.`,
-    noDates: 'This gives no date between the first and the last day that is still to come.',
+    noDates: 'The pattern has no future date between the first and the last day.',
     noneNew: 'No new date is chosen.',
   },
   bar: {
@@ -59,14 +59,14 @@ export const productionText = {
       `${count(made)} of ${performances(all)} are created. Try again for the rest.`,
     saving: 'Saving…',
     skipped: (n: number) =>
-      `Saved, but ${performances(n)} kept the old prices: other tickets, zones or currency, or no longer on.`,
+      `Saved, but ${performances(n)} kept the old prices. ${isOne(n) ? 'It has' : 'They have'} other tickets, zones or currency, or ${isOne(n) ? 'is' : 'are'} over or cancelled.`,
   },
   overlap: {
     title: (n: number) =>
       isOne(n) ? 'The hall is in use at this time' : `The hall is in use on ${count(n)} of these dates`,
     line: (own: string, name: string, where: string, when: string) =>
       `${own}: ${name} is in ${where} from ${when}`,
-    rule: (hours: number) => `An event without an end is taken to need its hall for ${count(hours)} hours.`,
+    rule: (hours: number) => `An event without an end occupies its hall for ${count(hours)} hours.`,
     back: 'Go back',
     drop: (n: number) => (isOne(n) ? 'Leave this date out' : 'Leave these dates out'),
     create: 'Create anyway',

@@ -27,7 +27,7 @@ export interface Kin {
 }
 
 /**
- * The events that a draft is a further performance of: its original's production, else those of its name in its hall.
+ * Finds the production that a draft joins: that of its original, else the events with the same name in the same hall.
  * So a pattern that is typed again after a crash continues the production that it began.
  */
 export function kinOf({ details, plan }: EventDraft, schedule: readonly Scheduled[], original?: Event): Kin {

@@ -27,7 +27,7 @@ export interface Wish {
 export function useCreation() {
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
-  /** The ids stay from try to try, and so does the draft that each event may have been saved as, by its start. */
+  /** Kept from try to try: the ids, and for each start the draft that an earlier try may have saved. */
   const [tried] = useState(() => ({ operationId: newId(), id: '', drafts: new Map<string, EventDraft>() }))
   const [done, setDone] = useState<{ made: number; of: number }>()
   const [question, setQuestion] = useState<{ overlaps: Overlap[]; wish: Wish }>()

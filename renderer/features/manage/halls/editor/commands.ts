@@ -62,7 +62,7 @@ export function common<T>(seats: readonly FoundSeat[], read: (found: FoundSeat) 
 
 export const grades = [1, 2, 3, 4, 5]
 
-/** The entry after `now`; the first after none, and none after the last. */
+/** The entry after `now`. Gives the first entry if `now` is not listed, and undefined after the last. */
 const after = <T>(all: readonly T[], now: unknown): T | undefined => all[all.indexOf(now as T) + 1]
 
 const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)]

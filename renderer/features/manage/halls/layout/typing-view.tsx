@@ -32,7 +32,7 @@ export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }:
   const fieldId = useId()
   const field = useRef<HTMLTextAreaElement>(null)
   const isEmpty = lines.trim() === ''
-  // The drawn plan may be a key behind the lines, and a line with a problem would be lost without a word.
+  // Reads the lines again, because the preview may lag behind them. A line with a problem is selected, not dropped.
   function take() {
     const now = typeHall(lines, plan)
     if (now.problems[0]) selectLine(now.problems[0].line)

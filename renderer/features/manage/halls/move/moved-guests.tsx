@@ -25,7 +25,7 @@ interface MovedGuestsProps {
 
 const ticketsOwed = (guests: readonly Guests[]) => guests.flatMap(owedOf).length
 
-/** The guests whom moves gave other tickets: a list to telephone by, and the printing of their new tickets. */
+/** Lists the moved guests with their telephone numbers, and prints their new tickets. */
 export function MovedGuests({ eventId, planName, isMoving, guests, onChanged }: MovedGuestsProps) {
   const printer = usePaper(paper => (paper.known ? paper.printer.state : 'unknown'))
   /** The guests whose tickets are about to be replaced. */

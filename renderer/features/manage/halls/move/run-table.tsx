@@ -24,7 +24,7 @@ interface RunTableProps {
   onToggle(eventIds: readonly string[]): void
 }
 
-/** Each performance with what the move means for its guests. Those who lose no seat can be ticked. */
+/** Each performance with what the move means for its guests. Those in which nobody loses a seat can be ticked. */
 export function RunTable({ halls, target, candidates, ticked, failures, onToggle }: RunTableProps) {
   const timeZone = useTimeZone()
   const when = ({ start }: MoveCandidate) => `${shortDay(start, timeZone)}, ${timeOfDay(start, timeZone)}`

@@ -7,7 +7,7 @@ import { useAction } from '../../../../ui/use-action'
 import { useRead } from '../../../../ui/use-latest'
 import type { Target } from './targets'
 
-/** Whether nobody loses a seat, and nothing but a sale of this moment is in the way. */
+/** Whether nobody loses a seat, and at most a sale in progress delays the move. */
 export const needsNoChoice = ({ effects }: MoveCandidate): boolean =>
   effects.tickets.displaced === 0 && effects.obstacles.every(({ kind }) => kind === 'held')
 

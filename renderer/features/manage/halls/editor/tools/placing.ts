@@ -47,7 +47,7 @@ export function setToolOptions(editor: Editor, changed: Partial<Editor['options'
   editor.setPlacing({ ...placing, at: plus(placing.at, plus(now, before, -1)) })
 }
 
-/** Tools that are used many times in a row stay in the pointer's hand. */
+/** These tools stay chosen after a click, because they are used many times in a row. */
 const repeated: readonly Tool[] = ['seat', 'table']
 
 /** Draws what the tool shows, and selects it. */

@@ -53,6 +53,16 @@ export function withPartyShares<Line extends Ticket>(lines: readonly Line[]): Li
   })
 }
 
+/** In an exchange, a member of a party who only changes seats keeps their share of the sum. */
+export function withSharesOf<Line extends Ticket>(given: readonly Ticket[], taken: readonly Line[]): Line[] {
+  const left = given.filter(line => line.party)
+  return taken.map(line => {
+    const at = line.repriced ? -1 : left.findIndex(old => partyName(old) === partyName(line))
+    const [old] = at < 0 ? [] : left.splice(at, 1)
+    return old ? { ...line, priceMinor: old.repriced?.listedMinor ?? old.priceMinor } : line
+  })
+}
+
 /** The tickets that share a party's sum with `line`, which is one of `lines`. Without a party, only `line`. */
 export function partyOf<Line extends Ticket>(lines: readonly Line[], line: Line): Line[] {
   const { party } = line

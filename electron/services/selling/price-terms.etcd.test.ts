@@ -150,13 +150,13 @@ it('agrees with the book-keeper on a party with a comp, a voucher, a fee, and on
   expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
 })
 
-it('exchanges no ticket for a part of a party’s price, but lets a member of a party change seats', async () => {
+it('exchanges no ticket for a part of a party’s price, but lets a member change seats for the same share', async () => {
   const { selling, seller } = till
   async function exchangeOne(sold: Wanted, totalMinor: number) {
     const { order } = await atOnce([sold], totalMinor)
     const basket = newSale()
     await selling.hold(seller, { ...basket, wanted: [best(1, 'family')] })
-    const from = order.lines.slice(0, 1).map(({ areaId, slot }) => ({ eventId, areaId, slot }))
+    const from = order.lines.slice(-1).map(({ areaId, slot }) => ({ eventId, areaId, slot }))
     const step = { orderId: order.orderId, operationId: newId(), basketId: basket.basketId }
     return selling.exchange(seller, { ...step, from, payments: [], to: { method: 'cash' } })
   }

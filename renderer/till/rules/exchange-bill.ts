@@ -1,6 +1,6 @@
 import type { Order, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/domain/order-rules'
-import { unmetPrice } from '#shared/domain/price-terms'
+import { unmetPrice, withSharesOf } from '#shared/domain/price-terms'
 import { type Bill, ticketsIn } from './bill'
 
 /** The exchange details of a bill. The bill's total is then the amount due, or the refund if negative. */
@@ -17,7 +17,10 @@ export interface ExchangePart {
  * zero until new tickets are chosen.
  */
 export function exchangeBill(bill: Bill, order: Order, given: readonly TicketLine[]): Bill {
-  const taken = bill.groups.flatMap(({ lines }) => lines.flatMap(ticketsIn))
+  const taken = withSharesOf(
+    given,
+    bill.groups.flatMap(({ lines }) => lines.flatMap(ticketsIn)),
+  )
   const before = keptLines(order)
   const staying = before.filter(line => !given.some(own => isSamePlace(own, line)))
   const differenceMinor = withLinesInstead(order, given, taken).totalMinor - order.totalMinor

@@ -93,6 +93,11 @@ describe('selecting', () => {
 
   it('stays in the section that was named last, reads A1 as row and seat, and finds shapes', () => {
     expect([...at('Section 2 3 1, 1 1').seats]).toEqual(['s2-3-1', 's2-1-1'])
+    expect([...at('B 1, 3, C 2', lettered(plan, first, 'A', {})).seats]).toEqual([
+      's1-2-1',
+      's1-2-3',
+      's1-3-2',
+    ])
     expect([...at('b7', lettered(plan, first, 'A', {})).seats]).toEqual(['s1-2-7'])
     expect([...at('stage').shapes]).toEqual(['stage'])
   })

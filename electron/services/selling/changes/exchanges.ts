@@ -1,7 +1,7 @@
 import { placeNow } from '#shared/domain/moved-tickets'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/domain/order-rules'
-import { requirePricesMet } from '#shared/domain/price-terms'
+import { requirePricesMet, withSharesOf } from '#shared/domain/price-terms'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'
@@ -49,7 +49,7 @@ export function exchangePlan(
       order,
       from.map(place => placeNow(order, place)),
     )
-    const taken = basket.stored.lines
+    const taken = withSharesOf(given, basket.stored.lines)
     const kept = keptLines(order)
     requirePricesMet([...kept.filter(line => !given.some(one => isSamePlace(one, line))), ...taken], kept)
     const exchangedBefore = (order.exchanges ?? []).reduce((sum, one) => sum + tickets(one), 0)

@@ -7,7 +7,8 @@ import { counterText, named } from '../../../ui/text'
 /** A seat's door, its kind unless it is an ordinary seat, its area and its ticket name. */
 export function whereInWords({ seatKind, areaName, door, ticketName }: TicketLine): string {
   const kind = seatKind && counterText.seatKind[seatKind]
-  return [door && counterText.door(door), kind, named(areaName), named(ticketName)]
+  // A zone often has the name of its section.
+  return [door && counterText.door(door), kind, ...new Set([named(areaName), named(ticketName)])]
     .filter(Boolean)
     .join(' · ')
 }

@@ -35,13 +35,15 @@ function Layout(found: FoundLayout) {
   const { editing, state, other } = useEditing(hall, layout.layoutId, newest?.textId)
   const [chosen, choose] = useState<View>()
   const takenAt = useRef(Number.NEGATIVE_INFINITY)
-  const [justPublished, setJustPublished] = useState<HallPlan>()
+  // What became of publishing is shown until the plan changes.
+  const [tried, setTried] = useState<HallPlan>()
   const [, navigate] = useLocation()
   const plan = shownPlan(state)
-  const publishing = useAction(async () => {
-    await editing.publish()
-    setJustPublished(plan)
+  const publishing = useAction(() => {
+    setTried(plan)
+    return editing.publish()
   })
+  const isTried = plan !== undefined && plan === tried
   const view = other ? 'editor' : (chosen ?? (newest ? 'editor' : 'typing'))
   const isDrawing = view === 'editor' && !other
   const isPublished = newest?.state === 'published' && !isUnsaved(state)
@@ -61,7 +63,7 @@ function Layout(found: FoundLayout) {
     putOnSale: isPublished && view === 'editor' && (() => navigate(newEventPath(id))),
   }
   const failure =
-    publishing.state.status === 'failed' && acts.publish ? publishing.state.failure : state.failure
+    publishing.state.status === 'failed' && isTried && acts.publish ? publishing.state.failure : state.failure
   const unsaved = other || state.failure ? text.notSaved : text.unsaved
 
   return (
@@ -93,7 +95,7 @@ function Layout(found: FoundLayout) {
           ) : (
             <FailureBanner failure={failure} />
           )}
-          {isPublished && plan && justPublished === plan && <Published id={id} layout={layout} />}
+          {isPublished && isTried && <Published id={id} layout={layout} />}
         </>
       }
     >

@@ -31,13 +31,13 @@ export function useEditing(hall: HallRow, layoutId: string, textId: string | und
     const ignore = () => {}
     terminal.halls.open({ hallId, editorId, takeOver: false }).catch(ignore)
     const warn = (event: Event) => isUnsaved(editing.store.getState()) && event.preventDefault()
+    const close = () => terminal.halls.close({ hallId, editorId }).catch(ignore)
     window.addEventListener('beforeunload', warn)
+    window.addEventListener('pagehide', close)
     return () => {
       window.removeEventListener('beforeunload', warn)
-      editing
-        .save()
-        .then(() => terminal.halls.close({ hallId, editorId }))
-        .catch(ignore)
+      window.removeEventListener('pagehide', close)
+      void editing.save().then(close)
     }
   }, [editing, hallId, editorId])
   useEffect(() => editing.setMayEdit(mayEdit), [editing, mayEdit])

@@ -17,10 +17,10 @@ export function find(plan: HallPlan, typed: string): Selection {
       .split(/\s+/)
       .filter(Boolean)
     if (words.length === 0) continue
-    // In `F 1, 3`, the 3 is a seat of row F, unless a row has that label.
-    const alone = findIn(plan, sections, words)
-    const own = alone ?? findIn(plan, sections, [...rowWords, ...words])
-    if (alone) rowWords = words.slice(0, -1)
+    // In `F 1, 3`, the 3 is a seat of row F.
+    const isSeat = /^[\d-]+$/.test(words.join(' ')) && /\D$/.test(rowWords.join(''))
+    const own = findIn(plan, sections, isSeat ? [...rowWords, ...words] : words)
+    if (!isSeat) rowWords = words.slice(0, -1)
     // In `Balcony A, C`, row C is the balcony's too.
     if (own?.section) sections = [own.section, ...plan.sections]
     found = united(found, own?.selection ?? nothing)

@@ -73,10 +73,10 @@ export function addSeats({ house, chosen }: Choice, priceType: string, count: nu
 /** Gives one seat with a ticket of that price back, or one party; the others stay together. */
 export function takeSeatAway({ house }: Choice, priceType: string): void {
   const { gathering } = useDesk.getState()
-  const at = gathering?.priceTypes.lastIndexOf(priceType) ?? -1
-  if (gathering && at >= 0) {
+  if (gathering?.priceTypes.includes(priceType)) {
     const party = listedPrice({ ...gathering, priceType }, house.ticketTypes)?.party ?? 1
-    const priceTypes = gathering.priceTypes.toSpliced(Math.max(0, at + 1 - party), party)
+    const gone = gathering.priceTypes.flatMap((own, at) => (own === priceType ? [at] : [])).slice(-party)
+    const priceTypes = gathering.priceTypes.filter((_, at) => !gone.includes(at))
     useDesk.setState({ gathering: priceTypes.length > 0 ? { ...gathering, priceTypes } : undefined })
     return
   }

@@ -16,7 +16,10 @@ export interface EditingState {
   failure: unknown
 }
 
-type Halls = Pick<TerminalClient['halls'], 'open' | 'readNewest' | 'storePiece' | 'save' | 'publish'>
+type Halls = Pick<
+  TerminalClient['halls'],
+  'open' | 'close' | 'readNewest' | 'storePiece' | 'save' | 'publish'
+>
 
 export const shownPlan = ({ history, at }: EditingState): HallPlan | undefined => history[at]
 export const isUnsaved = (state: EditingState): boolean => shownPlan(state) !== state.stored?.plan
@@ -41,6 +44,7 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId) {
   let timer: ReturnType<typeof setTimeout> | undefined
   let queue: Promise<unknown> = Promise.resolve()
   let mayEdit = true
+  let isShown = false
   /** The saves that got no answer. The cluster may have one of them all the same. */
   const unanswered = new Set<string | undefined>()
 
@@ -71,7 +75,12 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId) {
       store.setState({ failure })
       saveIn(retryMs)
     })
+    if (!isShown) close()
   }
+
+  // The list of halls shows who edits. If these two fail, the next save says why.
+  const open = () => void halls.open({ hallId, editorId, takeOver: false }).catch(() => {})
+  const close = () => void halls.close({ hallId, editorId }).catch(() => {})
 
   function saveIn(ms: number) {
     clearTimeout(timer)
@@ -107,7 +116,17 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId) {
   return {
     editorId,
     store,
-    save,
+    close,
+    /** Makes this window the hall's editor, unless another window is. */
+    enter() {
+      isShown = true
+      open()
+    },
+    /** Saves what is left, and then lets others edit. */
+    leave() {
+      isShown = false
+      void save()
+    },
     change(plan: HallPlan) {
       const { history, at } = store.getState()
       if (plan !== history[at]) show([...history.slice(0, at + 1), plan], at + 1)

@@ -40,7 +40,7 @@ function Layout(found: FoundLayout) {
   const [, navigate] = useLocation()
   const plan = shownPlan(state)
   const publishing = useAction(() => {
-    setTried(plan)
+    setTried(shownPlan(editing.store.getState()))
     return editing.publish()
   })
   const isTried = plan !== undefined && plan === tried

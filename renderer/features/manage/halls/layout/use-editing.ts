@@ -27,19 +27,16 @@ export function useEditing(hall: HallRow, layoutId: string, textId: string | und
   const mayEdit = !other
 
   useEffect(() => {
-    // The list of halls shows who edits. If these calls fail, the next save says why.
-    const ignore = () => {}
-    terminal.halls.open({ hallId, editorId, takeOver: false }).catch(ignore)
     const warn = (event: Event) => isUnsaved(editing.store.getState()) && event.preventDefault()
-    const close = () => terminal.halls.close({ hallId, editorId }).catch(ignore)
+    editing.enter()
     window.addEventListener('beforeunload', warn)
-    window.addEventListener('pagehide', close)
+    window.addEventListener('pagehide', editing.close)
     return () => {
       window.removeEventListener('beforeunload', warn)
-      window.removeEventListener('pagehide', close)
-      void editing.save().then(close)
+      window.removeEventListener('pagehide', editing.close)
+      editing.leave()
     }
-  }, [editing, hallId, editorId])
+  }, [editing])
   useEffect(() => editing.setMayEdit(mayEdit), [editing, mayEdit])
   useEffect(() => {
     void editing.follow(textId)

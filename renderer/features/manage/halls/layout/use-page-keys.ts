@@ -21,6 +21,8 @@ export function usePageKeys(keys: PageKeys): void {
       const isTyping = target instanceof Element && target.matches('textarea, input:not([type=checkbox])')
       if (!act || event.defaultPrevented || (isTyping && isLetter && !altKey)) return
       event.preventDefault()
+      // The editor's fields take what was typed when they lose the focus.
+      if (target instanceof HTMLInputElement && isTyping) target.blur()
       // A held key repeats undo, but never takes a plan and then publishes it.
       if (isLetter || !event.repeat) act()
     }

@@ -29,7 +29,7 @@ export interface Evening {
 }
 
 /** The shows that walks sell: numbered seats in several zones, and standing places. */
-const shows = ['The Salt Road', 'Schubert After Dark', 'Songs for the Homeward Boat', 'Night Freight']
+const shows = ['The Salt Road', 'Ferry', 'Songs for the Homeward Boat', 'Night Freight']
 const habitsOfWalk = 12
 /** The time limit for shortening a failing list of presses. */
 const shortenMs = 120_000

@@ -1,6 +1,7 @@
 import { expect, test } from '../fixtures'
 
-const concert = 'Schubert After Dark'
+/** Not tonight's concert, whose sale ends at eight. */
+const concert = 'Ferry'
 
 test('a zone without a wheelchair place says which have some, and one key takes it there', async ({
   counter,

@@ -7,6 +7,7 @@ test('a zone without a wheelchair place says which have some, and one key takes 
   counter,
 }) => {
   const { page, basket } = counter
+  await counter.search(concert)
   await counter.openEvent(concert)
   await page.keyboard.press('w')
   const notice = page.getByRole('alert', { name: 'Notice' })
@@ -51,6 +52,7 @@ test('a school is told that it is parted, and one key seats it row behind row, i
 })
 
 test('B goes on to other seats in the zone, and Shift+B back', async ({ counter }) => {
+  await counter.search(concert)
   await counter.openEvent(concert)
   const { page } = counter
   await page.keyboard.press('F1')

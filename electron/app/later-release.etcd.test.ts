@@ -74,3 +74,23 @@ it('sells beside a value of version 9 of every kind, and says its own version', 
   expect((await feed.next()).value).toMatchObject({ tills: [{ terminalId: 'T01', version: '0.0.0-test' }] })
   await feed.return()
 })
+
+it('leaves a later release’s kinds of key alone, and still names a key that nobody wrote on purpose', async () => {
+  await using till = await startPrintingTill({ printsTickets: false })
+  const keys = (await workerCluster()).connection(till.namespace)
+  const later = '{"v":1,"since":"99.0.0","pegs":120}'
+  await keys.txn({
+    compare: [],
+    success: [put('cloakroom:1', later), put('config:cloakroom', later), put('cloakroom:2', '{"v":1}')],
+  })
+
+  const { violations } = await auditKeyspace(keys)
+  expect(violations).toMatchObject([{ rule: 'unknown-key', keys: ['cloakroom:2'] }])
+  const listed = async () => {
+    const feed = await till.page.admin.unreadable({})
+    const { value } = await feed.next()
+    await feed.return()
+    return value
+  }
+  await expect.poll(listed).toMatchObject({ value: { values: [{ key: 'cloakroom:2' }] } })
+})

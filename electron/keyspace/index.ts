@@ -92,6 +92,12 @@ export function kindAndParts(key: string): { kind: Aggregate; parts: string[] } 
   return kind && parts && { kind, parts }
 }
 
+/**
+ * Whether the value of a key of no known kind says which release brought its kind. That can only be a later release, so
+ * the key is no mistake.
+ */
+export const isOfLaterKind = (text: string): boolean => /^\{"v":\d+,"since":"\d+\.\d+\.\d+"/.test(text)
+
 /** What is wrong with a stored value, or undefined when its kind can read it. */
 export function problemWith(key: string, text: string): { problem: Problem; detail: string } | undefined {
   const kind = kindOf(key)

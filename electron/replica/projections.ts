@@ -2,6 +2,7 @@ import { type ClaimState, slotState } from '#shared/domain/occupancy'
 import type { Change, KeyValue } from '../cluster/model'
 import {
   type Claim,
+  isOfLaterKind,
   keyspace,
   kindAndParts,
   passwordMark,
@@ -62,7 +63,7 @@ export function apply(state: ReplicaState, change: Change, touched: Touched): vo
     touched.orders.add(change.key)
   }
   if (kind === keyspace.audit) noteBasketEnd(state, change.kv.value)
-  if (kind && !projection && kind.isWhole(change.kv.value)) return
+  if (kind ? !projection && kind.isWhole(change.kv.value) : isOfLaterKind(change.kv.value)) return
   const decoded = kind?.decode(change.kv.value) ?? {
     ok: false as const,
     problem: 'unknown-key' as const,

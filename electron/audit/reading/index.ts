@@ -1,5 +1,5 @@
 import type { KeyValue } from '../../cluster/model'
-import { type Claim, type Decoded, keyspace, kindOf } from '../../keyspace'
+import { type Claim, type Decoded, isOfLaterKind, keyspace, kindOf } from '../../keyspace'
 import { type Violation, violationsOf } from '../rule'
 import { rawRules, valueRules } from '../rules'
 import { bookNotes } from './book-notes'
@@ -18,6 +18,7 @@ export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<Violation>
   const book = createNotebook(facts)
   return function* ({ key, value: text, leaseId, createRevision }) {
     const kind = kindOf(key)
+    if (!kind && isOfLaterKind(text)) return
     const decoded = kind?.decode(text)
     yield* violationsOf(rawRules, { key, decoded })
     if (kind?.name === keyspace.claim.name) noteTaken(facts, key, decoded as Decoded<Claim>)

@@ -11,7 +11,7 @@ export interface Raw {
 
 const unknownKey: Rule<Raw> = {
   name: 'unknown-key',
-  sentence: 'Every key is of a kind that this application writes.',
+  sentence: 'Every key is of a kind that this application or a later release writes.',
   *findings({ key, decoded }) {
     if (!decoded) yield { keys: [key], detail: 'is of no kind that there is' }
   },

@@ -156,8 +156,8 @@ export const audit = {
   '{} audit records of its sale': '{} Protokolleinträge des Verkaufs',
   'sold by {} for {}; audited by {} with {}': 'verkauft von {} für {}; protokolliert von {} mit {}',
   'tells of a sale of {}: there is none': 'nennt einen Verkauf von {}, den es nicht gibt',
-  'Every key is of a kind that this application writes.':
-    'Jeder Schlüssel hat eine Art, die dieses Programm schreibt.',
+  'Every key is of a kind that this application or a later release writes.':
+    'Jeder Schlüssel ist von einer Art, die dieses Programm oder eine spätere Version schreibt.',
   'is of no kind that there is': 'hat keine bekannte Art',
   'Every value is JSON in the shape of its kind.': 'Jeder Wert ist JSON in der Form seiner Art.',
   'A key is written in the one form its kind has: two forms would be two owners of one place.':

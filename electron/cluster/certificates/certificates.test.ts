@@ -69,3 +69,16 @@ it('holds from one moment until another', async () => {
   const { validFrom, validTo } = parsed(await makeAuthority('Orpheum', { from, until }))
   expect([Date.parse(validFrom), Date.parse(validTo)]).toEqual([from.getTime(), until.getTime()])
 })
+
+it.each([
+  ['2030-01-10T00:00:00Z', '2049-12-31T23:59:59Z'],
+  ['2030-01-10T00:00:00Z', '2050-01-01T00:00:00Z'],
+  ['2051-03-04T05:06:07.890Z', '2071-03-04T05:06:07.890Z'],
+])('holds from %s until %s, in whole seconds', async (...moments) => {
+  const [from, until] = [new Date(moments[0]), new Date(moments[1])]
+  const { validFrom, validTo } = parsed(await makeAuthority('Orpheum', { from, until }))
+  expect([Date.parse(validFrom), Date.parse(validTo)]).toEqual([
+    from.setUTCMilliseconds(0),
+    until.setUTCMilliseconds(0),
+  ])
+})

@@ -9,6 +9,8 @@ import {
   ExtKeyUsage,
   GeneralName,
   GeneralNames,
+  Time,
+  TimeType,
 } from 'pkijs'
 
 /** A certificate and its private key, both PEM. */
@@ -129,12 +131,18 @@ async function certify(
     new AttributeTypeAndValue({ type: commonName, value: new Utf8String({ value: name }) }),
   )
   certificate.issuer = issuer?.subject ?? certificate.subject
-  certificate.notBefore.value = validity.from ?? new Date()
-  certificate.notAfter.value = validity.until
+  certificate.notBefore = timeOf(validity.from ?? new Date())
+  certificate.notAfter = timeOf(validity.until)
   certificate.extensions = [usedTo(usage), ...extensions]
   await certificate.subjectPublicKeyInfo.importKey(publicKey)
   await certificate.sign(signer, 'SHA-256')
   return new X509Certificate(Buffer.from(certificate.toSchema(true).toBER())).toString()
+}
+
+/** A certificate writes years before 2050 with two digits, later ones with four, and whole seconds (RFC 5280, 4.1.2.5). */
+function timeOf(moment: Date): Time {
+  const type = moment.getUTCFullYear() < 2050 ? TimeType.UTCTime : TimeType.GeneralizedTime
+  return new Time({ type, value: new Date(moment.getTime() - moment.getUTCMilliseconds()) })
 }
 
 /** Positive, and with 62 random bits. */

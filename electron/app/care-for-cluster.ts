@@ -26,16 +26,17 @@ export function careForCluster(
   const runBy = nodes ? 'this-till' : access.inUse().hosts ? 'inviting-till' : 'others'
 
   running.add(keepLostSales({ ...terminal, journalPath: join(ownDir, journalName), seen: kept.clusterSeen }))
+  const health = running.add(watchHealth({ connection, nameOf }))
   const backups = running.add(
     createBackups({
       ...terminal,
       own: nodes && { dataDir, cluster: nodes },
       runBy,
+      health,
       defaultFolder: join(ownDir, 'backups'),
       binary: () => obtainEtcd({ cacheDir: defaultCacheDir(), log }),
     }),
   )
-  const health = running.add(watchHealth({ connection, nameOf }))
   status.attach({ health, replica, terminalId })
   // Publish the new endpoints when a node is replaced: commands find the cluster through the data folder.
   let told = connection.endpoints

@@ -142,8 +142,10 @@ export type MemberStatus = { endpoint: string } & (
       /** Hexadecimal, as etcd's own tools write it. */
       memberId?: string
       raftTerm?: number
-      /** In a cluster with users, only `root` gets the details and may do maintenance. */
+      /** In a cluster with users, only `root` may. Before etcd 3.5.32 and 3.6.12 only `root` gets the details, too. */
       mayMaintain: boolean
+      /** This till signs in with a password, or was refused something. */
+      hasUsers?: true
     } & Partial<MemberDetails>)
   | { answers: false; problem: string }
 )

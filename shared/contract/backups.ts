@@ -46,6 +46,8 @@ const backupsState = z.looseObject({
   ownerId: id.optional(),
   /** The time of the next automatic backup, if this till takes them. */
   nextAt: instant.optional(),
+  /** The cluster does not let this till's user take backups. */
+  isForbidden: z.boolean().optional(),
   /** The newest first. */
   backups: z.array(backup),
   task: backupTask.optional(),

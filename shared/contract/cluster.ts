@@ -19,6 +19,7 @@ export const finding = z.looseObject({
     'little-space',
     'much-unused',
     'old-version',
+    'users-read-too-much',
   ]),
   value: z.number().optional(),
   limit: z.number().optional(),

@@ -65,6 +65,8 @@ export const nodeTest = z.looseObject({
   clusterId: z.string().optional(),
   /** Its version has known faults: good for a demonstration only. */
   belowFloor: z.boolean(),
+  /** The node has users, and its version lets them read more than they may. */
+  usersReadTooMuch: z.boolean().optional(),
   /** The node has users, which old etcd versions protect badly, and does not report its version. */
   isVersionHidden: z.boolean().optional(),
 })

@@ -7,6 +7,7 @@ import { workerCluster } from '../../testing/worker-cluster'
 import type { Credentials } from '../access/model'
 import { type KeyPair, makeAuthority, makeNodeCertificate, makeTillCertificate } from '../certificates'
 import { testConnection } from '.'
+import { judge } from './version'
 
 const day = 24 * 3_600_000
 const inDays = (days: number) => new Date(Date.now() + days * day)
@@ -164,9 +165,9 @@ describe('users', () => {
 
   it('are let in with their password, and say nothing of the version to nobody', async () => {
     const credentials = { username: 'till', password: 'secret' }
-    expect(await testConnection({ endpoints: [node.endpoint], namespace, credentials })).toEqual([
-      { endpoint: node.endpoint, version: expect.stringMatching(/^3\./), belowFloor: false, clusterId },
-    ])
+    const [test] = await testConnection({ endpoints: [node.endpoint], namespace, credentials })
+    expect(test).toEqual({ endpoint: node.endpoint, clusterId, ...judge(test?.version ?? '', true) })
+    expect(test).not.toHaveProperty('problem')
   })
 
   it('are asked for, and not let in with another password', async () => {

@@ -1,12 +1,17 @@
 import type { NodeTest } from '#shared/domain/connection-test'
-import { meetsFloor } from '../local/obtain/binary'
+import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 
-/** Below the minimum version a user can bypass permissions (CVE-2026-33343), so having users is worse than none. */
+/**
+ * Below the floor a user can do what only another may, so having users is worse than none, and the till stays out.
+ * Below the floor for clusters with users, a user can only read too much: the till warns, and the house keeps selling.
+ */
 export function judge(
   version: string,
   hasUsers: boolean,
-): Required<Pick<NodeTest, 'version' | 'belowFloor'>> & Pick<NodeTest, 'problem'> {
+): Pick<NodeTest, 'version' | 'belowFloor' | 'problem' | 'usersReadTooMuch'> {
   const belowFloor = !meetsFloor(version)
-  const problem = { code: 'too-old-for-users', detail: version } as const
-  return { version, belowFloor, ...(belowFloor && hasUsers && { problem }) }
+  if (!hasUsers || keepsUsersApart(version)) return { version, belowFloor }
+  return belowFloor
+    ? { version, belowFloor, problem: { code: 'too-old-for-users', detail: version } }
+    : { version, belowFloor, usersReadTooMuch: true }
 }

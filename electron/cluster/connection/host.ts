@@ -1,7 +1,7 @@
-import { Etcd3 } from 'etcd3'
 import type { Log } from '../../logging/log'
 import type { Credentials } from '../access/model'
 import { ClusterFailure } from '../model'
+import { CallClient } from './call-client'
 import { classify } from './classify'
 import { clientOptions } from './client'
 import { limits } from './limits'
@@ -23,7 +23,7 @@ export interface HostOptions {
 export class Host {
   readonly endpoint: string
   /** The client for calls with a deadline. A missed deadline resets this client's channels. */
-  readonly calls: Etcd3
+  readonly calls: CallClient
   #closing = new AbortController()
   #options: HostOptions
   #state: 'usable' | 'doubted' | 'broken' | 'closed' = 'usable'
@@ -32,7 +32,7 @@ export class Host {
   constructor(options: HostOptions) {
     this.#options = options
     this.endpoint = options.endpoint
-    this.calls = new Etcd3(clientOptions(options.endpoint, options.credentials))
+    this.calls = new CallClient(clientOptions(options.endpoint, options.credentials))
   }
 
   /**

@@ -2,13 +2,13 @@ import type { MemberStatus } from '../model'
 import { classify } from './classify'
 import type { Host } from './host'
 import { limits } from './limits'
+import { askAgainMs, mayMaintainAt } from './may-maintain'
 
 /** A member's id as etcd's own tools write it. */
 export const hexadecimal = (id: string): string => BigInt(id).toString(16)
 
-/** Members that refuse their status to this user, and when to ask each again: permissions may change. */
+/** Members that refuse their status to this user, and when to ask each again. */
 const closedUntil = new WeakMap<Host, number>()
-const askAgainMs = 60_000
 
 /** A member's status. Never rejects: a member that does not answer gets a `problem`. */
 export async function statusOf(
@@ -18,17 +18,23 @@ export async function statusOf(
   const { endpoint } = host
   const { cluster, maintenance } = host.calls
   const asked = performance.now()
-  const mayMaintain = asked > (closedUntil.get(host) ?? 0)
+  const tellsStatus = asked > (closedUntil.get(host) ?? 0)
   // Does not require a leader, so a member without one still answers and reports that.
   const call = { interceptors: [], deadline: Date.now() + deadlineMs }
-  const answered = () =>
-    ({ endpoint, answers: true, mayMaintain, roundTripMs: performance.now() - asked }) as const
+  // Newer versions of etcd tell every user the status, so a status does not prove that the user is an admin.
+  const isAdmin = tellsStatus && mayMaintainAt(host, call)
+  const answered = async () => {
+    const roundTripMs = performance.now() - asked
+    const mayMaintain = await isAdmin
+    const hasUsers = !mayMaintain || host.credentials?.username !== undefined
+    return { endpoint, answers: true, roundTripMs, mayMaintain, ...(hasUsers && { hasUsers }) } as const
+  }
   try {
-    const status = mayMaintain ? await maintenance.status(call) : undefined
+    const status = tellsStatus ? await maintenance.status(call) : undefined
     const { header } = status ?? (await cluster.memberList({}, call))
     const memberId = hexadecimal(header.member_id)
     return {
-      ...answered(),
+      ...(await answered()),
       memberId,
       raftTerm: Number(header.raft_term),
       ...(status && {
@@ -46,7 +52,7 @@ export async function statusOf(
     const { failure } = classify(error, 'read')
     if (failure.kind !== 'refused') return { endpoint, answers: false, problem: causeOf(failure.message) }
     // Even a refusal proves that the member is running.
-    if (!mayMaintain) return answered()
+    if (!tellsStatus) return answered()
     closedUntil.set(host, asked + askAgainMs)
     return statusOf(host, deadlineMs)
   }
@@ -71,10 +77,11 @@ const causeOf = (message: string) =>
 
 /**
  * Each member lists all members' alarms, such as `memberID:123 alarm:NOSPACE`. An alarm without an id applies to all.
+ * etcd 3.7 puts one space or two between the fields, depending on its build.
  */
 function ownAlarms(errors: readonly string[], memberId: string): string[] {
   return errors.flatMap(text => {
-    const [, of = memberId, alarm] = /^(?:memberID:(\d+) )?alarm:(\w+)/.exec(text) ?? []
+    const [, of = memberId, alarm] = /^(?:memberID:(\d+) +)?alarm:(\w+)/.exec(text) ?? []
     return alarm && of === memberId ? alarm : []
   })
 }

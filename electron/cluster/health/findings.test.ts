@@ -90,3 +90,12 @@ it('tells at once what stops selling, and what a node is', () => {
   expect(of(status({ alarms: ['NOSPACE'] }))).toEqual(['full'])
   expect(of(status({ version: '3.4.23' }))).toEqual(['old-version'])
 })
+
+it('asks for a newer etcd where users can read too much, and only if the cluster has users', () => {
+  const found = (more: Parameters<typeof status>[0]) =>
+    new LastingFindings().of({ name: 'a', status: status(more), pace: pace() }, 0)
+  expect(found({ version: '3.6.13', hasUsers: true })).toEqual([{ is: 'users-read-too-much' }])
+  expect(found({ version: '3.6.14', hasUsers: true })).toEqual([])
+  expect(found({ version: '3.6.13' })).toEqual([])
+  expect(found({ version: '3.6.10', hasUsers: true })).toEqual([{ is: 'old-version' }])
+})

@@ -1,5 +1,6 @@
 import type { Finding } from '#shared/contract/cluster'
-import { meetsFloor } from '../local/obtain/binary'
+import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
+import type { MemberStatus } from '../model'
 import type { Node } from './nodes'
 
 /**
@@ -27,7 +28,7 @@ function findingsOf({ status, pace }: Pick<Node, 'status' | 'pace'>): Finding[] 
   // This terminal cannot ask the member, which does not mean that it is unhealthy.
   if (!status) return []
   if (!status.answers) return [{ is: isAboutCertificate(status.problem) ? 'certificate' : 'silent' }]
-  const { dbSizeBytes = 0, dbInUseBytes = 0, alarms = [], version } = status
+  const { dbSizeBytes = 0, dbInUseBytes = 0, alarms = [] } = status
   const above = (is: Finding['is'], value: number | undefined, limit: number): Finding[] =>
     value !== undefined && value > limit ? [{ is, value, limit }] : []
   const unused = dbInUseBytes / dbSizeBytes < troubleAt.inUseShare && dbInUseBytes > troubleAt.inUseFromBytes
@@ -45,8 +46,14 @@ function findingsOf({ status, pace }: Pick<Node, 'status' | 'pace'>): Finding[] 
         ]
       : []),
     ...(unused ? [{ is: 'much-unused', value: dbInUseBytes / dbSizeBytes } as const] : []),
-    ...(version === undefined || meetsFloor(version) ? [] : [{ is: 'old-version' } as const]),
+    ...aboutVersion(status),
   ]
+}
+
+function aboutVersion({ version, hasUsers }: MemberStatus & { answers: true }): Finding[] {
+  if (version === undefined) return []
+  if (!meetsFloor(version)) return [{ is: 'old-version' }]
+  return hasUsers && !keepsUsersApart(version) ? [{ is: 'users-read-too-much' }] : []
 }
 
 /** Findings that must last ten minutes, as in etcd's alerts: one slow write does not make a slow disk. */

@@ -9,6 +9,8 @@ export type { Node, Quorum }
 export interface HealthWatch {
   readonly quorum: Quorum
   readonly nodes: readonly Node[]
+  /** Whether this terminal's user may do maintenance and take backups: true until a node refuses. */
+  readonly mayMaintain: boolean
   /** @returns the way to stop listening */
   onChange(listener: () => void): () => void
   /** For an open health page: polls the nodes every second until the returned function is called. */
@@ -80,6 +82,9 @@ export function watchHealth(options: {
     },
     get nodes() {
       return nodes
+    },
+    get mayMaintain() {
+      return nodes.every(({ status }) => !status?.answers || status.mayMaintain)
     },
     onChange(listener) {
       listeners.add(listener)

@@ -133,7 +133,7 @@ export class NodeBook {
 
   /** Completes a status that this user may not read in full from the node's public metrics. */
   #completed(status: MemberStatus): MemberStatus {
-    if (!status.answers || status.mayMaintain) return status
+    if (!status.answers || !lacksDetails(status)) return status
     const own = ({ memberId }: { memberId: string }) => memberId === status.memberId || memberId === '0'
     return {
       ...status,
@@ -143,7 +143,7 @@ export class NodeBook {
   }
 
   get #isToldLittle(): boolean {
-    return this.#statuses.some(status => status.answers && !status.mayMaintain)
+    return this.#statuses.some(lacksDetails)
   }
 
   get #term(): number {
@@ -157,6 +157,9 @@ export class NodeBook {
     )
   }
 }
+
+/** The member answers, but refuses this user its status. */
+const lacksDetails = (status: MemberStatus): boolean => status.answers && status.version === undefined
 
 const computerOf = ({ peerUrls: [url] }: Member): string | undefined =>
   url === undefined ? undefined : new URL(url).hostname

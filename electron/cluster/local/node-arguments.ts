@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { ClusterFile, ClusterNode } from './cluster-file'
 import { logLimits, nodeLogPath } from './node-log'
-import { compareVersions } from './obtain/binary'
+import { compareVersions } from './obtain/versions'
 import { loopback } from './ports'
 import type { StartsAs } from './who-starts'
 

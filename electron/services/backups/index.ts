@@ -7,6 +7,7 @@ import type { MissingSales } from '#shared/domain/lost-sale'
 import type { RunBy } from '#shared/domain/run-by'
 import { Refusal } from '#shared/errors/refusals'
 import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
+import type { HealthWatch } from '../../cluster/health'
 import { lostSalesIn, settingOf, type Told, toldState } from '../../replica'
 import { instantOf } from '../clock'
 import { takeTurn } from '../cluster-turn'
@@ -50,10 +51,11 @@ export function createBackups(
     /** Absent where the cluster runs elsewhere. */
     own: OwnCluster | undefined
     runBy: RunBy
+    health: Pick<HealthWatch, 'mayMaintain' | 'onChange'>
     house(): { timeZone: string; businessDayStartsAt?: string | undefined }
   },
 ): Backups {
-  const { connection, replica, terminalId, clock, log, defaultFolder, own, runBy, house } = options
+  const { connection, replica, terminalId, clock, log, defaultFolder, own, runBy, health, house } = options
   const acts = createActs(options)
   const missing = tellMissing(replica)
   const closing = new AbortController()
@@ -90,6 +92,7 @@ export function createBackups(
       ownerId: knownOwnerId(replica),
       backups,
       runBy,
+      isForbidden: !health.mayMaintain,
       task,
       problem,
       nextAt: next === undefined ? undefined : new Date(next).toISOString(),
@@ -124,6 +127,9 @@ export function createBackups(
   const stopRecovering = recoverLost({ ...options, ...lostSales })
   const stopListening = replica.onChange(touched => {
     if (touched.welcome || touched.lostSales || touched.anew) tell()
+  })
+  const stopWatching = health.onChange(() => {
+    if (told.state().isForbidden === health.mayMaintain) tell()
   })
 
   /** Runs tasks one at a time, and remembers why the last one failed. */
@@ -212,6 +218,7 @@ export function createBackups(
     async close() {
       stop()
       stopListening()
+      stopWatching()
       stopRecovering()
       missing.close()
       if (task?.step === 'replacing') await queue.execute(async () => {})

@@ -55,6 +55,7 @@ async function start(own?: OwnCluster, at?: TestTerminal, checkWithinMs = 60_000
     log,
     own,
     runBy: own ? 'this-till' : 'others',
+    health: { mayMaintain: true, onChange: () => () => {} },
     defaultFolder: join(home, 'own'),
     binary,
     patienceMs: 2_000,

@@ -85,7 +85,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       task,
       lastBackup: lastVerified,
       nextBackupAt: nextAt,
-      mayMaintain: health.nodes.every(({ status }) => !status?.answers || status.mayMaintain),
+      mayMaintain: health.mayMaintain,
     }
   }
   const { set, ...told } = toldState(look())

@@ -69,6 +69,17 @@ export const clusterStates: Record<string, State> = {
       }),
     shows: ({ backupsText }) => backupsText.problems.silent.what,
   },
+  'backups/forbidden': {
+    path: '/cluster/backups',
+    change: ({ answers }) =>
+      Object.assign(answers['backups.state'], {
+        isForbidden: true,
+        runBy: 'others',
+        nextAt: undefined,
+        backups: [],
+      }),
+    shows: ({ backupsText }) => backupsText.problems['not-root'].what,
+  },
   'proof/full': { path: '/cluster/proof', shows: ({ proofText }) => proofText.well },
   'proof/empty': {
     path: '/cluster/proof',

@@ -2,7 +2,8 @@ import { randomUUID } from 'node:crypto'
 import { mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { identify } from '../processes'
-import { compareVersions, type EtcdBinary, inspectEtcd } from './binary'
+import { type EtcdBinary, inspectEtcd } from './binary'
+import { compareVersions } from './versions'
 
 const draftPattern = /^draft-(\d+)-/
 const failureHoldsMs = 24 * 60 * 60 * 1000

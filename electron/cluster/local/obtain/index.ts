@@ -1,10 +1,11 @@
 import { join } from 'node:path'
 import type { Log } from '../../../logging/log'
 import { LocalClusterFailure, messageOf } from '../failure'
-import { type EtcdBinary, floorText } from './binary'
+import type { EtcdBinary } from './binary'
 import { CacheFolder } from './cache-folder'
 import { type ReleaseArchive, releaseForThisComputer } from './release-archive'
 import { type Source, sourcesElsewhere, sourcesHere } from './sources'
+import { floorText } from './versions'
 
 export interface ObtainOptions {
   /** The application's cache folder; obtained etcds are kept in a folder of it. */

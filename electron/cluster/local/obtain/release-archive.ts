@@ -11,27 +11,36 @@ export interface ReleaseArchive {
   sha256: string
 }
 
-const releases: Record<string, ReleaseArchive> = {
-  'linux-x64': {
-    version: '3.6.11',
-    fileName: 'etcd-v3.6.11-linux-amd64.tar.gz',
-    sha256: '8756f7a4eaf921668a83de0bf13c0f65cae9186a165696e3ae8396afe6f557ed',
-  },
-  'linux-arm64': {
-    version: '3.6.11',
-    fileName: 'etcd-v3.6.11-linux-arm64.tar.gz',
-    sha256: '5302f1a6157c34eb0568c75fba9d06da98353576df04399f08645bef634acd2d',
-  },
-  'darwin-arm64': {
-    version: '3.6.11',
-    fileName: 'etcd-v3.6.11-darwin-arm64.zip',
-    sha256: '9617bf71a0772dd26f9d0d88e34c668d99fd11677d01593d6b365e9a0f8f3d7e',
-  },
-  'win32-x64': {
-    version: '3.5.30',
-    fileName: 'etcd-v3.5.30-windows-amd64.zip',
-    sha256: 'b79bafe87112c607ca95cb059edbd31fab7624371a8a0be11eef24bbafb3f33f',
-  },
+const version = '3.6.14'
+
+const pinned = (ending: string, sha256: string): ReleaseArchive => ({
+  version,
+  fileName: `etcd-v${version}-${ending}`,
+  sha256,
+})
+
+/** By Node's names of the system and the processor. */
+export const releases: Record<string, ReleaseArchive> = {
+  'linux-x64': pinned(
+    'linux-amd64.tar.gz',
+    'ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5',
+  ),
+  'linux-arm64': pinned(
+    'linux-arm64.tar.gz',
+    'fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e',
+  ),
+  'darwin-arm64': pinned(
+    'darwin-arm64.zip',
+    'fd154573a1f4c098c214d8233507d2766c43a164f7e339c0385aae71d9a1afaf',
+  ),
+  'darwin-x64': pinned(
+    'darwin-amd64.zip',
+    '17b8639cf303fee6c35958278d557263215a9a8f8c15fd89022b5aa67091b228',
+  ),
+  'win32-x64': pinned(
+    'windows-amd64.zip',
+    '117a5c7cc0315984388ccffe1f3bd0e95fc2d5663440dea61c27d3fdc0e879b2',
+  ),
 }
 
 /** Where etcd's releases are published. A venue behind a firewall sets TICKETCD_ETCD_MIRROR to a copy of it. */

@@ -38,6 +38,7 @@ function NodeWay({ node }: { node: NodeTest }) {
         <p className="text-ink-soft">{text.allWell}</p>
       )}
       {node.belowFloor && !wrong && <Warning>{text.old}</Warning>}
+      {node.usersReadTooMuch && !wrong && <Warning>{text.readTooMuch}</Warning>}
       {node.isVersionHidden && !wrong && <Warning>{text.hidden}</Warning>}
       {isOpen && !wrong && <Warning>{text.open}</Warning>}
     </section>

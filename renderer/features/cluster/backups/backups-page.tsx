@@ -29,6 +29,8 @@ export function BackupsPage() {
       {lost.length > 0 && <LostSales sales={lost} />}
     </>
   )
+  /** A till that may not take backups needs no folder, but one that was named can be taken away. */
+  const isFolderShown = !now?.isForbidden || now.nextAt !== undefined
   const close = () => setChosenName(undefined)
   return (
     <Page title={text.title} intro={text.intro}>
@@ -50,7 +52,7 @@ export function BackupsPage() {
               <ByHandCard key={chosen.name} backup={chosen} onClose={close} />
             )
           ) : (
-            <FolderCard now={now} />
+            isFolderShown && <FolderCard now={now} />
           )}
         </div>
       )}

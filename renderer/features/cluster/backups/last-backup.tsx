@@ -14,11 +14,12 @@ import { useNow } from '../../../ui/use-now'
 import { isStillTold } from './still-told'
 
 const text = backupsText.last
+const forbidden = backupsText.problems['not-root']
 const minuteMs = 60_000
 
 /** How old the last good backup is, what is being done, and what went wrong. */
 export function LastBackup({ now }: { now: BackupsState }) {
-  const { lastVerified, nextAt, task, problem, restored } = now
+  const { lastVerified, nextAt, task, problem, restored, isForbidden } = now
   const time = useNow(minuteMs / 4)
   const timeZone = useTimeZone()
   const when = (instant: string) => dayAndTime(instant, time, timeZone)
@@ -41,10 +42,17 @@ export function LastBackup({ now }: { now: BackupsState }) {
               {nextAt ? text.next(when(nextAt)) : text.notHere}
             </p>
           </div>
-          <Button kind="primary" busy={backUp.busy || task !== undefined} onClick={() => void backUp.run()}>
-            {text.backUp}
-          </Button>
+          {!isForbidden && (
+            <Button kind="primary" busy={backUp.busy || task !== undefined} onClick={() => void backUp.run()}>
+              {text.backUp}
+            </Button>
+          )}
         </div>
+        {isForbidden && problem?.reason !== 'not-root' && (
+          <Callout tone="warn" title={forbidden.what}>
+            {forbidden.next}
+          </Callout>
+        )}
         {task && <Progress task={task} />}
         <FailureCallout state={backUp.state} />
         {problem && !task && (

@@ -1,3 +1,4 @@
+import { floorsWithUsers } from '../../../domain/etcd-floor'
 import type { Catalogue } from '../..'
 import { connectionText } from './connection'
 
@@ -51,8 +52,8 @@ export const accessText: Catalogue['accessText'] = {
     stopped: 'gescheitert',
     allWell: 'Alle Schritte bestanden.',
     open: 'Unverschlüsselt: Andere im Netzwerk können Namen, Verkäufe und Passwörter mitlesen.',
-    hidden:
-      'Der Benutzer dieser Kasse erfährt die Version nicht. Fragen Sie den Betreiber des Clusters: Mit Benutzern braucht er etcd 3.5.30, 3.6.11 oder neuer.',
+    hidden: `Der Benutzer dieser Kasse erfährt die Version nicht. Fragen Sie den Betreiber des Clusters: Mit Benutzern braucht er etcd ${floorsWithUsers.join(', ')} oder neuer.`,
+    readTooMuch: `Diese Version lässt Benutzer mehr lesen, als sie dürfen. Aktualisieren Sie auf ${floorsWithUsers.join(', ')} oder neuer.`,
     old: 'Diese Version hat bekannte Fehler. Nutzen Sie sie nur zum Vorführen.',
   },
   role: {

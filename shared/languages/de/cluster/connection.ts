@@ -1,3 +1,4 @@
+import { floorsWithUsers } from '../../../domain/etcd-floor'
 import type { Catalogue } from '../..'
 
 const asPem = (label: string) => `Nutzen Sie das PEM-Format, das mit -----BEGIN ${label}----- beginnt.`
@@ -125,7 +126,7 @@ export const connectionText: Catalogue['connectionText'] = {
     },
     'too-old-for-users': {
       what: version => `etcd ${version} hat einen Fehler, durch den ein Benutzer fremde Rechte erhält.`,
-      next: 'Aktualisieren Sie auf 3.5.30 (3.6: 3.6.11) oder neuer, oder nutzen Sie es ohne Benutzer in einem eigenen Netzwerk.',
+      next: `Aktualisieren Sie auf ${floorsWithUsers.join(', ')} oder neuer, oder nutzen Sie es ohne Benutzer in einem eigenen Netzwerk.`,
     },
     'other-cluster': {
       what: () => 'Dieser Knoten gehört zu einem anderen Cluster als der erste.',

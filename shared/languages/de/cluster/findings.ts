@@ -1,3 +1,4 @@
+import { floorsWithUsers } from '../../../domain/etcd-floor'
 import type { Catalogue } from '../..'
 import { count, duration, listOf } from '../format'
 
@@ -51,6 +52,10 @@ export const findingText: Catalogue['findingText'] = {
   'old-version': {
     says: nodes => `Auf ${nodes} läuft ein etcd mit bekannten Fehlern`,
     next: 'Aktualisieren Sie es: Diese Version wird nicht mehr gepflegt.',
+  },
+  'users-read-too-much': {
+    says: nodes => `Das etcd auf ${nodes} lässt seine Benutzer mehr lesen, als sie dürfen`,
+    next: `Aktualisieren Sie es auf ${floorsWithUsers.join(', ')} oder neuer. Sie können weiter verkaufen.`,
   },
   'much-unused': {
     says: (nodes, value) => `Nur ${share(value)} der Datenbank von ${nodes} sind in Gebrauch`,

@@ -1,3 +1,4 @@
+import { floorsWithUsers } from '../../../domain/etcd-floor'
 import { connectionText } from './connection'
 
 export const accessText = {
@@ -53,8 +54,8 @@ export const accessText = {
     stopped: 'failed',
     allWell: 'Every step passed.',
     open: 'Not encrypted: others on the network can read names, sales and passwords.',
-    hidden:
-      'This till’s user is not told the version. Ask whoever runs the cluster: with users it must be etcd 3.5.30, 3.6.11 or newer.',
+    hidden: `This till’s user is not told the version. Ask whoever runs the cluster: with users it must be etcd ${floorsWithUsers.join(', ')} or newer.`,
+    readTooMuch: `This version lets users read more than they may. Update it to ${floorsWithUsers.join(', ')} or newer.`,
     old: 'This version has known faults. Use it for a demonstration only.',
   },
 

@@ -1,4 +1,5 @@
 import type { ConnectionProblem, ConnectionStep } from '../../../domain/connection-test'
+import { floorsWithUsers } from '../../../domain/etcd-floor'
 
 /** `detail` comes from the node or this computer: a name, a day, a version. */
 const problems: Record<ConnectionProblem['code'], { what(detail: string): string; next: string }> = {
@@ -109,7 +110,7 @@ const problems: Record<ConnectionProblem['code'], { what(detail: string): string
   },
   'too-old-for-users': {
     what: version => `etcd ${version} has a fault by which one user can do what only another may.`,
-    next: 'Update it to 3.5.30 (3.6: 3.6.11) or newer, or use it without users in a network of your own.',
+    next: `Update it to ${floorsWithUsers.join(', ')} or newer, or use it without users in a network of your own.`,
   },
   'other-cluster': {
     what: () => 'This node belongs to another cluster than the first one.',

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../contract/cluster'
+import { floorsWithUsers } from '../../../domain/etcd-floor'
 import { count, duration, listOf } from '../format'
 
 export interface FindingText {
@@ -54,6 +55,10 @@ export const findingText: Record<Finding['is'], FindingText> = {
   'old-version': {
     says: (nodes, _, isSingle) => `${nodes} ${isSingle ? 'runs' : 'run'} an etcd with known faults`,
     next: 'Update it: this version is no longer supported.',
+  },
+  'users-read-too-much': {
+    says: nodes => `The etcd of ${nodes} lets its users read more than they may`,
+    next: `Update it to ${floorsWithUsers.join(', ')} or newer. You can keep selling.`,
   },
   'much-unused': {
     says: (nodes, value) => `Only ${share(value)} of the database of ${nodes} is in use`,

@@ -65,9 +65,12 @@ export async function writeCluster(dataDir: string, cluster: ClusterFile): Promi
   }
 }
 
+export const portsOf = ({ nodes }: ClusterFile): number[] =>
+  nodes.flatMap(node => [node.clientPort, node.peerPort])
+
 /** @returns the cluster with one more node, which gets free ports and the lowest unused number. */
 export async function withOneMore(cluster: ClusterFile): Promise<ClusterFile> {
-  const [clientPort = 0, peerPort = 0] = await drawPorts(2)
+  const [clientPort = 0, peerPort = 0] = await drawPorts(2, portsOf(cluster))
   return {
     ...cluster,
     nodes: [...cluster.nodes, { name: freeNodeName(cluster.nodes), clientPort, peerPort }],

@@ -3,6 +3,7 @@ import { createServer, type Server } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
 import { LocalClusterFailure } from './failure'
 import { findPortHolder } from './port-holder'
+import { markPort } from './port-marks'
 
 /** The nodes listen on loopback only. */
 export const loopback = '127.0.0.1'
@@ -11,12 +12,16 @@ export const loopback = '127.0.0.1'
 const portsFrom = 20_000
 const portsTo = 32_767
 
-/** @returns ports that were free a moment ago, all different: each is held until the last one is found. */
-export async function drawPorts(count: number): Promise<number[]> {
+/**
+ * @param own ports that must not be drawn, though nobody may listen on them now
+ * @returns ports that were free a moment ago and that nobody has drawn lately, all different
+ */
+export async function drawPorts(count: number, own: readonly number[] = []): Promise<number[]> {
   const held = new Map<number, Server>()
   while (held.size < count) {
     const port = randomInt(portsFrom, portsTo)
-    const server = held.has(port) ? undefined : await holdPort(port)
+    const isNew = !held.has(port) && !own.includes(port) && (await markPort(port))
+    const server = isNew && (await holdPort(port))
     if (server) held.set(port, server)
   }
   await Promise.all([...held.values()].map(release))

@@ -34,7 +34,7 @@ export function careForCluster(
       runBy,
       health,
       defaultFolder: join(ownDir, 'backups'),
-      binary: () => obtainEtcd({ cacheDir: defaultCacheDir(), log }),
+      binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log }),
     }),
   )
   status.attach({ health, replica, terminalId })

@@ -25,17 +25,15 @@ export async function findCluster(
   if (endpoints && endpoints.length > 0)
     return { endpoints, nameOf: endpoint => endpoint.replace(/^https?:\/\//, '') }
   status.starting('Looking for etcd')
-  const binary = await obtainEtcd({
-    cacheDir: defaultCacheDir(),
-    log,
-    onProgress: sentence => status.starting(sentence),
-  })
+  const forData = { cacheDir: defaultCacheDir(), data: dataDir, log }
+  const binary = await obtainEtcd({ ...forData, onProgress: sentence => status.starting(sentence) })
+  const findNewer = () => obtainEtcd(forData)
   status.starting(
     count === 1 ? 'Starting etcd on this computer' : `Starting ${count} etcd nodes on this computer`,
   )
   const usedBefore = hadHouse(dataDir)
   const nodes = await startRestartable(() =>
-    startLocalCluster({ dataDir, nodes: count, binary, log, usedBefore, onNode: loadClient }),
+    startLocalCluster({ dataDir, nodes: count, binary, findNewer, log, usedBefore, onNode: loadClient }),
   )
   running.atEnd(() => nodes.stop())
   return {

@@ -18,7 +18,7 @@ export function openRescue(options: AppOptions, clock: Clock): Rescue {
     terminalId: keptIn(ownDir).terminalId.read,
     lastSales: () => lastSalesIn(join(ownDir, journalName)),
     putHouseAside: () => putHouseAside(dataDir, new Date(clock.now())),
-    binary: () => obtainEtcd({ cacheDir: defaultCacheDir(), log }),
+    binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log }),
     clock,
     log,
   })

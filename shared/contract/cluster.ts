@@ -123,6 +123,8 @@ const taskState = z.looseObject({
       node: z.string().optional(),
       /** The command to run on the computer of the awaited node. */
       command: z.string().optional(),
+      /** The version of etcd that the other nodes run: an older one cannot join them. */
+      version: z.string().optional(),
     })
     .optional(),
   /** For a drill: the longest time without a confirmed write. */

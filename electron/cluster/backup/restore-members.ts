@@ -1,6 +1,7 @@
 import { mkdir, stat } from 'node:fs/promises'
 import { delimiter, dirname, join } from 'node:path'
 import type { ClusterFile } from '../local/cluster-file'
+import { refuseOlderEtcd } from '../local/fit-etcd'
 import { nodeDataPath, peerUrl } from '../local/node-arguments'
 import type { EtcdBinary } from '../local/obtain/binary'
 import { findOnPath } from '../local/obtain/path-search'
@@ -59,7 +60,7 @@ export function restoreArguments(
 
 /**
  * Makes the data of each member of `cluster` from a snapshot, each in its folder under `folder`.
- * @throws BackupFailure
+ * @throws BackupFailure, LocalClusterFailure `etcd-unfit`
  */
 export async function restoreMembers(
   snapshot: string,
@@ -68,6 +69,7 @@ export async function restoreMembers(
   options: { binary: EtcdBinary; skip?: number; onProgress?(done: number, total: number): void },
 ): Promise<void> {
   const { binary, skip, onProgress } = options
+  await refuseOlderEtcd(binary, snapshot)
   const tool = await findRestoreTool(binary)
   const { token } = cluster
   const { size } = await stat(snapshot)

@@ -3,13 +3,12 @@ import { createReadStream } from 'node:fs'
 import { open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { syncFolder } from '../../files/write-whole'
+import { beginsLikeDatabase } from '../local/database-file'
 import type { Connection } from '../model'
 import { BackupFailure, fileFailure } from './failure'
 
 /** What etcd puts at the end of a snapshot: the SHA-256 of all that is before it. */
 const sumBytes = 32
-/** The magic number of bbolt, etcd's database format, and its offset (bbolt, db.go and page.go). */
-const boltMagic = { at: 16, value: 0xed0cdaed }
 
 /** Sync after this many bytes. Otherwise a slow disk would seem to hang in the final sync. */
 const unsyncedBytes = 8 * 1024 * 1024
@@ -75,7 +74,7 @@ export async function checkSnapshot(path: string): Promise<number> {
     for await (const part of createReadStream(path, {
       highWaterMark: 1024 * 1024,
     }) as AsyncIterable<Buffer>) {
-      if (bytes === 0 && !beginsLikeOne(part))
+      if (bytes === 0 && !beginsLikeDatabase(part))
         throw new BackupFailure('no-backup', `${path} is not a cluster backup.`)
       check.take(part)
       bytes += part.length
@@ -87,9 +86,6 @@ export async function checkSnapshot(path: string): Promise<number> {
   if (!check.agrees()) throw new BackupFailure('damaged', `${path} is damaged. Use another backup.`)
   return bytes
 }
-
-const beginsLikeOne = (start: Buffer) =>
-  start.length >= boltMagic.at + 4 && start.readUInt32LE(boltMagic.at) === boltMagic.value
 
 /** Hashes all but the last bytes, which hold the expected checksum. */
 function sumAtTheEnd() {

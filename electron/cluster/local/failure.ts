@@ -1,6 +1,7 @@
 /**
  * Why the embedded cluster cannot be had:
  * - `etcd-missing`: no source gave an etcd; the message lists what was tried and what a person can do;
+ * - `etcd-unfit`: etcd is older than the data, or cannot run our nodes; the data is as it was;
  * - `checksum`: an archive is not the one that was published; both sums are in the message;
  * - `data-folder`: the folder or a file in it cannot be used;
  * - `in-use`: another running application owns the data folder;
@@ -10,6 +11,7 @@
  */
 export type LocalClusterReason =
   | 'etcd-missing'
+  | 'etcd-unfit'
   | 'checksum'
   | 'data-folder'
   | 'in-use'

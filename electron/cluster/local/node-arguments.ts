@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { ClusterFile, ClusterNode } from './cluster-file'
 import { logLimits, nodeLogPath } from './node-log'
-import { compareVersions } from './obtain/versions'
+import { isAtLeast } from './obtain/versions'
 import { loopback } from './ports'
 import type { StartsAs } from './who-starts'
 
@@ -21,11 +21,24 @@ export const peerUrl = (node: ClusterNode): string => `http://${loopback}:${node
 /** Where a node keeps its data, in its own folder. */
 export const nodeDataPath = (folder: string): string => join(folder, 'data')
 
-/** The command line of one node. */
+/** The database in a node's `data-dir`. */
+export const databasePath = (dataPath: string): string => join(dataPath, 'member', 'snap', 'db')
+
+type Flag = [name: string, value: string]
+
+/**
+ * The command line of one node.
+ * @param options.unknown the settings and feature gates to leave out, because this etcd does not know them
+ */
 export function nodeArguments(
   cluster: ClusterFile,
   node: ClusterNode,
-  { folder, version, as }: { folder: string; version: string; as: StartsAs },
+  {
+    folder,
+    version,
+    as,
+    unknown = [],
+  }: { folder: string; version: string; as: StartsAs; unknown?: readonly string[] },
 ): string[] {
   return [
     ['name', node.name],
@@ -38,6 +51,13 @@ export function nodeArguments(
     ['initial-cluster-token', cluster.token],
     // Only founders may create a cluster. Otherwise nodes that lost their data could form a new, empty one.
     ['initial-cluster-state', as === 'founder' ? 'new' : 'existing'],
+    ...settings(folder, version, unknown).filter(([name]) => !unknown.includes(name)),
+  ].map(([flag, value]) => `--${flag}=${value}`)
+}
+
+/** The flags without which a node still finds its data and its peers. */
+function settings(folder: string, version: string, unknown: readonly string[]): Flag[] {
+  return [
     ['heartbeat-interval', String(heartbeatMs)],
     ['election-timeout', String(electionMs)],
     ['auto-compaction-mode', 'periodic'],
@@ -49,14 +69,14 @@ export function nodeArguments(
     ['logger', 'zap'],
     ['log-outputs', nodeLogPath(folder)],
     ...logRotation(version),
-    ...leaseCheckpoints(version),
-  ].map(([flag, value]) => `--${flag}=${value}`)
+    ...leaseCheckpoints(version, unknown),
+  ]
 }
 
 /** Whether this etcd rotates its log itself. */
-export const rotatesItsLog = (version: string): boolean => compareVersions(version, '3.5.0') >= 0
+export const rotatesItsLog = (version: string): boolean => isAtLeast(version, '3.5')
 
-function logRotation(version: string): [string, string][] {
+function logRotation(version: string): Flag[] {
   if (!rotatesItsLog(version)) return []
   const { megabytes, filesKept } = logLimits
   const limits = { maxsize: megabytes, maxage: 0, maxbackups: filesKept, localtime: false, compress: false }
@@ -67,11 +87,13 @@ function logRotation(version: string): [string, string][] {
 }
 
 /** Without lease checkpoints, every new leader resets every hold to its full time. */
-function leaseCheckpoints(version: string): [string, string][] {
-  if (compareVersions(version, '3.6.0') >= 0) {
-    return [['feature-gates', 'LeaseCheckpoint=true,LeaseCheckpointPersist=true']]
+function leaseCheckpoints(version: string, unknown: readonly string[]): Flag[] {
+  if (isAtLeast(version, '3.6')) {
+    const gates = ['LeaseCheckpoint', 'LeaseCheckpointPersist'].filter(gate => !unknown.includes(gate))
+    return gates.length === 0 ? [] : [['feature-gates', gates.map(gate => `${gate}=true`).join(',')]]
   }
-  const persist: [string, string][] =
-    compareVersions(version, '3.5.2') >= 0 ? [['experimental-enable-lease-checkpoint-persist', 'true']] : []
+  const persist: Flag[] = isAtLeast(version, '3.5.2')
+    ? [['experimental-enable-lease-checkpoint-persist', 'true']]
+    : []
   return [['experimental-enable-lease-checkpoint', 'true'], ...persist]
 }

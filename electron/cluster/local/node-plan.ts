@@ -11,6 +11,7 @@ import type { StartsAs } from './who-starts'
 /**
  * Makes a node's folder ready, and says how the node is started.
  * @param options.folder where each node has a folder of its own
+ * @param options.unknown the settings that this etcd does not know
  * @param options.isAwaited the next node asks this one who belongs to the cluster
  * @throws LocalClusterFailure `data-folder`
  */
@@ -21,8 +22,9 @@ export async function planNode(
     folder,
     binary,
     as,
+    unknown = [],
     isAwaited = false,
-  }: { folder: string; binary: EtcdBinary; as: StartsAs; isAwaited?: boolean },
+  }: { folder: string; binary: EtcdBinary; as: StartsAs; unknown?: readonly string[]; isAwaited?: boolean },
 ): Promise<NodePlan> {
   const home = join(folder, node.name)
   try {
@@ -34,7 +36,7 @@ export async function planNode(
   return {
     name: node.name,
     command: binary.path,
-    arguments: nodeArguments(cluster, node, { folder: home, version: binary.version, as }),
+    arguments: nodeArguments(cluster, node, { folder: home, version: binary.version, as, unknown }),
     dataPath: nodeDataPath(home),
     ...(as === 'member' && { note: { memberId: node.memberId, reached: node.reached } }),
     // A node without data asks its peers, and waits one second for each that listens but does not answer yet. Starting

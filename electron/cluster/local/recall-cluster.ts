@@ -4,7 +4,8 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ClusterFile, ClusterNode } from './cluster-file'
 import { logFolder, readLogEnd } from './log-end'
-import { nodeDataPath } from './node-arguments'
+import { databasePath } from './node-arguments'
+import { dataPathsIn } from './node-folders'
 import { drawPorts } from './ports'
 
 /** How etcd stores a member in its log and its database. All addresses are loopback. */
@@ -20,8 +21,7 @@ const clientText = /"name":"([\w-]+)","clientURLs":\["http:\/\/127\.0\.0\.1:(\d+
  * @returns undefined where no node has data
  */
 export async function recallCluster(folder: string): Promise<ClusterFile | undefined> {
-  const names = existsSync(folder) ? (await readdir(folder)).filter(name => /^[\w-]+$/.test(name)) : []
-  const paths = names.map(name => nodeDataPath(join(folder, name)))
+  const paths = await dataPathsIn(folder)
   const withData = new Set(paths.flatMap(path => readLogEnd(path)?.memberId ?? []))
   if (withData.size === 0) return undefined
 
@@ -53,7 +53,7 @@ export async function recallCluster(folder: string): Promise<ClusterFile | undef
 async function textsOf(dataPath: string): Promise<string[]> {
   const log = logFolder(dataPath)
   const segments = existsSync(log) ? (await readdir(log)).sort().map(name => join(log, name)) : []
-  const database = join(dataPath, 'member', 'snap', 'db')
+  const database = databasePath(dataPath)
   const files = [...(existsSync(database) ? [database] : []), ...segments]
   return Promise.all(files.map(file => readFile(file, 'latin1')))
 }

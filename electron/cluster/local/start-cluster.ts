@@ -3,15 +3,16 @@ import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Log } from '../../logging/log'
 import { startReplaced } from '../backup/replace-cluster'
-import { type ClusterFile, type ClusterNode, readOrDrawCluster, withOneMore } from './cluster-file'
+import { type ClusterFile, type ClusterNode, portsOf, readOrDrawCluster, withOneMore } from './cluster-file'
 import { dataFolderFailure } from './failure'
+import { refuseOlderEtcd, unknownSettings } from './fit-etcd'
 import { findNodes } from './found-nodes'
 import { endLeftovers } from './leftovers'
 import { readLogEnd } from './log-end'
 import { clientUrl, nodeDataPath, peerUrl } from './node-arguments'
 import { planNode } from './node-plan'
 import { noteCluster } from './noted-cluster'
-import type { EtcdBinary } from './obtain/binary'
+import { type EtcdBinary, inspectEtcd } from './obtain/binary'
 import { refuseTakenPorts } from './ports'
 import { identify, kill } from './processes'
 import { startWatch } from './start-watch'
@@ -24,6 +25,8 @@ export interface LocalClusterOptions {
   /** For a new cluster; one that exists keeps its size. */
   nodes: 1 | 3 | 5
   binary: EtcdBinary
+  /** Finds another etcd where the data is newer than `binary`, as it can be after a restore. */
+  findNewer?(): Promise<EtcdBinary>
   log: Log
   /** This data folder has had a house, so a node without data has lost its data. */
   usedBefore?: boolean
@@ -55,7 +58,7 @@ export interface LocalCluster {
   readonly leftOut: readonly string[]
   /** Kills a node and leaves it down, until `startNode` or the cluster's next start. */
   stopNode(name: string): void
-  /** @throws LocalClusterFailure `data-folder` */
+  /** @throws LocalClusterFailure `data-folder`, `etcd-unfit` */
   startNode(name: string): Promise<void>
   /**
    * Allocates one more node. It is started only after the cluster has added it as a member.
@@ -76,14 +79,15 @@ export interface LocalCluster {
  * Starts the cluster of a data folder and resolves as soon as a quorum of it answers. Its ports, token and data stay
  * the folder's; it ends with this process, however that ends.
  *
- * @throws LocalClusterFailure `data-folder`, `in-use`, `port-taken`, `data-lost`, `not-started`
+ * @throws LocalClusterFailure `data-folder`, `etcd-unfit`, `in-use`, `port-taken`, `data-lost`, `not-started`
  */
 export function startLocalCluster(options: LocalClusterOptions): Promise<LocalCluster> {
   return startReplaced(options.dataDir, options.log, undone => startNodes(options, undone))
 }
 
 async function startNodes(options: LocalClusterOptions, undone: string | undefined): Promise<LocalCluster> {
-  const { dataDir, binary, log } = options
+  const { dataDir, log } = options
+  const binary = await etcdFor(options)
   const folder = join(dataDir, 'etcd')
   const begun = performance.now()
   const pids = new Map<string, number>()
@@ -111,9 +115,12 @@ async function startNodes(options: LocalClusterOptions, undone: string | undefin
     const starting = await prepare(drawn, folder, recordPath, options)
     for (const { name } of drawn.nodes)
       if (!starting.some(({ node }) => node.name === name)) leftOut.add(name)
+    const unknown = await unknownSettings(binary, drawn, log)
     const isAwaited = starting.some(({ as }) => as !== 'member')
     const plansOf = (nodes: readonly Starting[]) =>
-      Promise.all(nodes.map(({ node, as }) => planNode(drawn, node, { folder, binary, as, isAwaited })))
+      Promise.all(
+        nodes.map(({ node, as }) => planNode(drawn, node, { folder, binary, as, unknown, isAwaited })),
+      )
     const spare = await plansOf(starting.filter(({ isSpare }) => isSpare))
     const startSpare = () => {
       for (const plan of spare.splice(0)) supervision.start(plan)
@@ -152,7 +159,11 @@ async function startNodes(options: LocalClusterOptions, undone: string | undefin
         const node = nodeNamed(name)
         const isNew = node.memberId === undefined && !readLogEnd(nodeDataPath(join(folder, name)))
         const as = isNew ? 'newcomer' : 'member'
-        supervision.start(await planNode(cluster.now, node, { folder, binary, as }))
+        // A package manager may have replaced the program since the other nodes started.
+        const now = await inspectEtcd(binary.path).catch(() => binary)
+        await refuseOlderEtcd(now, dataDir)
+        const unknown = await unknownSettings(now, cluster.now, log)
+        supervision.start(await planNode(cluster.now, node, { folder, binary: now, as, unknown }))
       },
       async addNode() {
         const before = cluster.now.nodes
@@ -181,6 +192,11 @@ async function startNodes(options: LocalClusterOptions, undone: string | undefin
   }
 }
 
+/** @throws LocalClusterFailure `etcd-unfit` */
+function etcdFor({ binary, dataDir, findNewer }: LocalClusterOptions): Promise<EtcdBinary> {
+  return refuseOlderEtcd(binary, dataDir).then(() => binary, findNewer)
+}
+
 /**
  * Runs before the first node starts: ends the nodes of an earlier run, and checks that the ports are free.
  * @returns the nodes to start
@@ -192,7 +208,7 @@ async function prepare(
   { log, usedBefore = false, goOnWith }: LocalClusterOptions,
 ): Promise<Starting[]> {
   await endLeftovers(recordPath, log)
-  await refuseTakenPorts(cluster.nodes.flatMap(node => [node.clientPort, node.peerPort]))
+  await refuseTakenPorts(portsOf(cluster))
   return goOnWith === undefined
     ? whoStarts(findNodes(cluster, folder), usedBefore)
     : goingOnWith(goOnWith, cluster.nodes)

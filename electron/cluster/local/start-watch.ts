@@ -9,13 +9,15 @@ const patienceMs = 60_000
 const aloneMs = 10_000
 /** One death may be chance; a node that dies three times in a row has a real problem. */
 const deathsTooMany = 3
+/** What etcd says if it finds a newer version in its log, which a kill kept from reaching its database. */
+const olderThanData = /invalid downgrade/
 
 /** Watches a start: it succeeds with a quorum, and fails when so many nodes keep dying that there will be none. */
 export interface StartWatch {
   observe(event: NodeEvent): void
   /**
    * @param onDelay called when the nodes that were started do not agree on a leader soon
-   * @throws LocalClusterFailure `not-started`, with what the nodes said.
+   * @throws LocalClusterFailure `not-started` or `etcd-unfit`, with what the nodes said.
    */
   untilQuorum(endpoints: readonly string[], onDelay: () => void): Promise<void>
 }
@@ -53,13 +55,9 @@ export function startWatch(folder: string): StartWatch {
       try {
         await waitForQuorum(endpoints, AbortSignal.any([hopeless.signal, AbortSignal.timeout(patienceMs)]))
       } catch (error) {
-        throw new LocalClusterFailure(
-          'not-started',
-          `The embedded cluster does not start. ${await explain()}`,
-          {
-            cause: error,
-          },
-        )
+        const why = await explain()
+        const reason = olderThanData.test(why) ? 'etcd-unfit' : 'not-started'
+        throw new LocalClusterFailure(reason, `The embedded cluster does not start. ${why}`, { cause: error })
       } finally {
         clearTimeout(timer)
         delayed = () => {}

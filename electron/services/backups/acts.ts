@@ -25,8 +25,8 @@ export interface OwnCluster {
 }
 
 export interface ActsOptions extends TerminalParts {
-  /** The etcd binary that verifies backups. */
-  binary(): Promise<EtcdBinary>
+  /** An etcd that can open this backup. */
+  binary(backup: string): Promise<EtcdBinary>
   /** The timeout for each operation on the backup folder. */
   patienceMs?: number
   /** The timeout for verifying a backup, which reads the whole file. */
@@ -67,7 +67,7 @@ export function createActs(options: ActsOptions) {
     onStep('checking')
     const path = join(folder, name)
     const { namespace, credentials } = connection.access
-    const toCheck = { path, binary: await binary(), namespace, credentials }
+    const toCheck = { path, binary: await binary(path), namespace, credentials }
     // A hanging disk blocks the reader, and later backups would queue behind this one.
     const late = AbortSignal.timeout(checkWithinMs)
     const found = await checkBackupAside(toCheck, log, AbortSignal.any([signal, late])).catch(
@@ -135,7 +135,7 @@ export function createActs(options: ActsOptions) {
       await requireReadable(join(folder, name))
       await prepareReplacement(join(folder, name), {
         dataDir,
-        binary: await binary(),
+        binary: await binary(join(folder, name)),
         revision: found.revision,
         seen: replica.state.revision,
         at: new Date(clock.now()),

@@ -50,7 +50,8 @@ export function createRescue(options: {
   /** The last sales of this till, the newest at the end. */
   lastSales(): Promise<SaleMade[]>
   putHouseAside(): Promise<unknown>
-  binary(): Promise<EtcdBinary>
+  /** An etcd that can open this backup or data folder. */
+  binary(data: string): Promise<EtcdBinary>
   clock: Clock
   log: Log
 }): Rescue {
@@ -78,12 +79,16 @@ export function createRescue(options: {
     })
   }
   const check = async (path: string) =>
-    checkBackupAside({ path, binary: await binary(), namespace, credentials: undefined }, log, closing.signal)
+    checkBackupAside(
+      { path, binary: await binary(path), namespace, credentials: undefined },
+      log,
+      closing.signal,
+    )
 
   /** @returns whether the node's data is good enough to start with. */
   const copyNode = async (name: string, path: string): Promise<boolean> => {
     try {
-      await snapshotNode(dataDir, name, path, { binary: await binary(), namespace, log })
+      await snapshotNode(dataDir, name, path, { binary: await binary(dataDir), namespace, log })
       return true
     } catch (error) {
       log.warn(
@@ -99,7 +104,7 @@ export function createRescue(options: {
     const till = await terminalId()
     await prepareReplacement(path, {
       dataDir,
-      binary: await binary(),
+      binary: await binary(path),
       revision,
       at: new Date(clock.now()),
       log,

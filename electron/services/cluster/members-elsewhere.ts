@@ -1,4 +1,5 @@
 import { Refusal } from '#shared/errors/refusals'
+import { compareVersions } from '../../cluster/local/obtain/versions'
 import { admitMember, dismissMember, removeLearners } from '../../cluster/members'
 import { expectOthers, nodeNamed } from './seen-nodes'
 import { startCommand } from './start-command'
@@ -23,7 +24,9 @@ export async function addMember(
     await removeLearners(care)
     const quotaBytes = Math.max(0, ...health.nodes.map(({ pace }) => pace?.quotaBytes ?? 0))
     const command = startCommand(peerUrl, await care.members(), quotaBytes)
-    const start = () => step({ is: 'awaited', node: new URL(peerUrl).hostname, command })
+    const versions = health.nodes.flatMap(({ status }) => (status?.answers && status.version) || [])
+    const version = versions.sort(compareVersions).at(-1)
+    const start = () => step({ is: 'awaited', node: new URL(peerUrl).hostname, command, version })
     await admitMember(care, peerUrl, { start, withinMs: startedWithinMs, signal: calledOff })
     return {}
   }

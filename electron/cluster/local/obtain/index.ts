@@ -1,15 +1,19 @@
 import { join } from 'node:path'
 import type { Log } from '../../../logging/log'
-import { LocalClusterFailure, messageOf } from '../failure'
+import { needsNewer, versionOfData } from '../data-version'
+import { LocalClusterFailure } from '../failure'
 import type { EtcdBinary } from './binary'
 import { CacheFolder } from './cache-folder'
 import { type ReleaseArchive, releaseForThisComputer } from './release-archive'
-import { type Source, sourcesElsewhere, sourcesHere } from './sources'
-import { floorText } from './versions'
+import { Search } from './search'
+import { sourcesElsewhere, sourcesHere } from './sources'
+import { floorText, isAtLeast } from './versions'
 
 export interface ObtainOptions {
   /** The application's cache folder; obtained etcds are kept in a folder of it. */
   cacheDir: string
+  /** The data folder or the backup that this etcd is to open. No etcd is taken that is older than its data. */
+  data?: string
   log: Log
   /** Called with a sentence about each slow step. */
   onProgress?(sentence: string): void
@@ -21,66 +25,50 @@ export interface ObtainOptions {
 
 /**
  * Finds an etcd on this computer, or fetches one: ETCD_BIN, PATH, the cache folder, the official release, the
- * distribution's package. The first that real use may rely on wins; without one, an older one that was found is
- * returned with `belowFloor`, and a warning is logged.
+ * distribution's package. The first wins that real use may rely on and that is not older than the data. Without one, an
+ * etcd with known faults is returned with `belowFloor`, and a warning is logged.
  *
- * @throws LocalClusterFailure `etcd-missing` with everything that was tried, `checksum` when a download was altered.
+ * @throws LocalClusterFailure `etcd-missing` or `etcd-unfit` with everything that was tried, `checksum` when a download
+ *   was altered.
  */
 export async function obtainEtcd(options: ObtainOptions): Promise<EtcdBinary> {
-  const environment = options.environment ?? process.env
-  const cache = new CacheFolder(join(options.cacheDir, 'etcd'))
-  const search = new Search()
-  const here = await search.through(sourcesHere(environment, cache))
-  if (here) return here
-
-  const fetching = search.tooOld === undefined || !(await cache.failedLately())
-  if (fetching) {
-    const release = options.release ?? releaseForThisComputer()
-    const onProgress = options.onProgress ?? (() => undefined)
-    const fetched = await search.through(sourcesElsewhere(environment, cache, release, onProgress))
-    if (fetched) return fetched
-  }
-  if (search.tooOld === undefined) throw new LocalClusterFailure('etcd-missing', missingText(search.tried))
-  if (fetching) await cache.noteFailure()
-  options.log.warn(
-    { 'event.action': 'etcd-below-floor', 'service.version': search.tooOld.version },
-    `etcd ${search.tooOld.version} serves for a demonstration, not for real sales. ${search.tried.join(' ')}`,
-  )
-  return search.tooOld
+  const { data, log, environment = process.env } = options
+  const needed = data && (await versionOfData(data))
+  const search = new Search(needed)
+  const fit = await searchEverywhere(search, options)
+  const found = fit ?? search.belowFloor
+  if (!found)
+    throw data && needed
+      ? needsNewer(data, needed, search.tried)
+      : new LocalClusterFailure('etcd-missing', missingText(search.tried))
+  const warn = (action: string, sentence: string) =>
+    log.warn(
+      { 'event.action': action, 'service.version': found.version },
+      [sentence, ...search.tried].join(' '),
+    )
+  if (!fit) warn('etcd-below-floor', `etcd ${found.version} serves for a demonstration, not for real sales.`)
+  else if (environment.ETCD_BIN && fit.path !== environment.ETCD_BIN)
+    warn('etcd-passed-over', `etcd ${fit.version} of ${fit.path} runs in place of the one in ETCD_BIN.`)
+  return found
 }
 
-/** Tries sources until one has a recent enough etcd, and remembers the results of the others. */
-class Search {
-  /** A sentence for each source that failed. */
-  readonly tried: string[] = []
-  tooOld: EtcdBinary | undefined
-
-  async through(sources: readonly Source[]): Promise<EtcdBinary | undefined> {
-    for (const source of sources) {
-      const found = await this.ask(source)
-      if (found && !found.belowFloor) return found
-      if (found) this.tried.push(`${source.name}: etcd ${found.version} is older than ${floorText}.`)
-      this.tooOld ??= found
-    }
-    return undefined
-  }
-
-  private async ask(source: Source): Promise<EtcdBinary | undefined> {
-    try {
-      return await source.find()
-    } catch (error) {
-      // An altered archive stops the search: do not silently fall back to another source.
-      if (error instanceof LocalClusterFailure && error.reason === 'checksum') throw error
-      this.tried.push(`${source.name}: ${messageOf(error).replace(/\.$/, '')}.`)
-      return undefined
-    }
-  }
+async function searchEverywhere(search: Search, options: ObtainOptions): Promise<EtcdBinary | undefined> {
+  const { environment = process.env, release = releaseForThisComputer(), onProgress = () => {} } = options
+  const cache = new CacheFolder(join(options.cacheDir, 'etcd'))
+  const here = await search.through(sourcesHere(environment, cache))
+  if (here) return here
+  // No distribution is ahead of the pinned release, so nothing that can be fetched would do.
+  if (release && search.needed && !isAtLeast(release.version, search.needed)) return undefined
+  if (search.belowFloor && (await cache.failedLately())) return undefined
+  const fetched = await search.through(sourcesElsewhere(environment, cache, release, onProgress))
+  if (!fetched && search.belowFloor) await cache.noteFailure()
+  return fetched
 }
 
 function missingText(tried: readonly string[]): string {
   const how = process.platform === 'darwin' ? 'with "brew install etcd"' : "with the system's package manager"
   return [
-    'etcd was not found and could not be downloaded.',
+    'No usable etcd was found, and none could be downloaded.',
     ...tried,
     `Install etcd ${floorText} from etcd.io or ${how}, so that it is on the PATH; or set ETCD_BIN to the path of the program;`,
     'or set TICKETCD_ETCD_MIRROR to a reachable copy of its release folder.',

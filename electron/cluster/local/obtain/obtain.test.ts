@@ -43,7 +43,22 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd', () => {
   it('passes an ETCD_BIN that is too old, and takes the one on the PATH', async () => {
     const onPath = writeEtcd(join(folder, 'path', 'etcd'), '3.6.11')
     const named = writeEtcd(join(folder, 'mine'), '3.6.10')
-    expect(await obtain({ ETCD_BIN: named, PATH: join(folder, 'path') })).toMatchObject({ path: onPath })
+    const warn = vi.fn()
+    const found = await obtain(
+      { ETCD_BIN: named, PATH: join(folder, 'path') },
+      { log: { ...quietLog, warn } },
+    )
+    expect(found).toMatchObject({ path: onPath })
+    expect(warn.mock.lastCall?.[1]).toMatch(
+      /in place of the one in ETCD_BIN\. ETCD_BIN: etcd 3\.6\.10 is older/,
+    )
+  })
+
+  it('never takes an etcd that does not know the flags of the nodes', async () => {
+    await expect(obtain({ ETCD_BIN: writeEtcd(join(folder, 'mine'), '3.3.15') })).rejects.toMatchObject({
+      reason: 'etcd-missing',
+      message: expect.stringContaining('ETCD_BIN: etcd 3.3.15 is too old for this application.'),
+    })
   })
 
   it('downloads the release, checks it, and finds it in the cache folder from then on', async () => {
@@ -172,7 +187,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd', () => {
       name: 'LocalClusterFailure',
       reason: 'etcd-missing',
       message: expect.stringMatching(
-        /^etcd was not found.* ETCD_BIN: .*could not be run\. .*The official release: .*\. Install etcd 3\.5\.30/,
+        /^No usable etcd was found.* ETCD_BIN: .*could not be run\. .*The official release: .*\. Install etcd 3\.5\.30/,
       ),
     })
   })

@@ -4,6 +4,9 @@ import { floorsWithUsers } from '#shared/domain/etcd-floor'
 /** The oldest etcd that knows the flags of our nodes, and nodes that join without a vote. */
 export const oldestThatRuns = '3.4'
 
+/** The newest etcd of which we know that it takes those flags. */
+export const newestKnown = '3.7'
+
 /**
  * The lowest patch of each minor version that is fit for real use. Older patches lose watch events after a compaction,
  * revoke leases wrongly, and let nested transactions bypass authorization (CVE-2026-33343).

@@ -7,7 +7,7 @@ const longPauseMs = 5_000
 
 /** A task's current step, or its outcome. */
 export function taskSentence({ phase, step, pauseMs, problem }: TaskState): string {
-  if (phase === 'running') return step ? maintenanceText.steps[step.is](step.node ?? '') : ''
+  if (phase === 'running') return step ? maintenanceText.steps[step.is](step.node ?? '', step.version) : ''
   if (phase === 'failed') return translated(problem ?? '')
   return pauseMs === undefined ? '' : maintenanceText.pause(pauseMs, pauseMs < longPauseMs)
 }

@@ -39,8 +39,8 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     joining: node => `${node} tritt bei…`,
     'catching-up': node => `${node} kopiert alles von den anderen…`,
     leaving: node => `${node} scheidet aus…`,
-    awaited: node =>
-      `Starten Sie jetzt etcd auf ${node} mit diesem Befehl. Der Knoten zählt, sobald er aufgeholt hat.`,
+    awaited: (node, version) =>
+      `Starten Sie jetzt ${version ? `etcd ${version}` : 'etcd'} auf ${node} mit diesem Befehl. Der Knoten zählt, sobald er aufgeholt hat.`,
   },
   tasks: {
     drill: {

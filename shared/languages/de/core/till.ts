@@ -12,7 +12,18 @@ export const till = {
   'Unpacking etcd {}.': 'etcd {} wird entpackt.',
   "Reading Debian sid's list of packages.": 'Die Paketliste von Debian wird gelesen.',
   "Downloading the distribution's etcd package.": 'Das etcd-Paket der Distribution wird geladen.',
-  'etcd was not found and could not be downloaded.': 'etcd wurde nicht gefunden und ließ sich nicht laden.',
+  'No usable etcd was found, and none could be downloaded.':
+    'Es wurde kein brauchbares etcd gefunden, und es ließ sich keines laden.',
+  'The data of {} needs etcd {} or newer.': 'Die Daten von {} brauchen etcd {} oder neuer.',
+  'It is not damaged, and nothing was changed.': 'Sie sind nicht beschädigt, und nichts wurde geändert.',
+  'Install such an etcd on the PATH, or name it in ETCD_BIN.':
+    'Installieren Sie ein solches etcd im Suchpfad, oder nennen Sie es in ETCD_BIN.',
+  '{}: etcd {} is older than the data.': '{}: etcd {} ist älter als die Daten.',
+  '{}: etcd {} is too old for this application.': '{}: etcd {} ist zu alt für dieses Programm.',
+  'etcd {} is too new for this application: it does not know {}.':
+    'etcd {} ist zu neu für dieses Programm: Es kennt {} nicht.',
+  'Update the application, or name another etcd in ETCD_BIN.':
+    'Aktualisieren Sie das Programm, oder nennen Sie in ETCD_BIN ein anderes etcd.',
   'No browser was found on this computer. Install Chromium, Chrome or Edge, then start again.':
     'Auf diesem Computer fehlt ein Browser. Installieren Sie Chromium, Chrome oder Edge, und starten Sie erneut.',
   'The data folder {} cannot be written by {}: choose another one with --data-dir.':

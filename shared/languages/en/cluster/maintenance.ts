@@ -47,8 +47,9 @@ export const maintenanceText = {
     joining: node => `${node} is joining…`,
     'catching-up': node => `${node} is copying everything from the others…`,
     leaving: node => `${node} is leaving…`,
-    awaited: node => `Now start etcd on ${node} with this command. It counts as soon as it has caught up.`,
-  } satisfies Record<TaskStep['is'], (node: string) => string>,
+    awaited: (node, version) =>
+      `Now start ${version ? `etcd ${version}` : 'etcd'} on ${node} with this command. It counts as soon as it has caught up.`,
+  } satisfies Record<TaskStep['is'], (node: string, version?: string) => string>,
 
   tasks: {
     drill: {

@@ -1,0 +1,13 @@
+import { existsSync } from 'node:fs'
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { nodeDataPath } from './node-arguments'
+
+/**
+ * The `data-dir` of each node, without those that were put aside.
+ * @param folder where each node has a folder of its own
+ */
+export async function dataPathsIn(folder: string): Promise<string[]> {
+  const names = existsSync(folder) ? await readdir(folder) : []
+  return names.filter(name => /^[\w-]+$/.test(name)).map(name => nodeDataPath(join(folder, name)))
+}

@@ -1,0 +1,43 @@
+import { LocalClusterFailure, messageOf } from '../failure'
+import type { EtcdBinary } from './binary'
+import type { Source } from './sources'
+import { floorText, isAtLeast, oldestThatRuns } from './versions'
+
+/** Tries sources until one has a recent enough etcd, and remembers the results of the others. */
+export class Search {
+  /** A sentence for each source that failed. */
+  readonly tried: string[] = []
+  /** The first etcd that can do the job, but has known faults. */
+  belowFloor: EtcdBinary | undefined
+
+  /** @param needed the version of the data, if there is any */
+  constructor(readonly needed: string | undefined) {}
+
+  async through(sources: readonly Source[]): Promise<EtcdBinary | undefined> {
+    for (const source of sources) {
+      const found = await this.ask(source)
+      if (!found) continue
+      const unfit = this.whyUnfit(found)
+      if (!unfit && !found.belowFloor) return found
+      if (!unfit) this.belowFloor ??= found
+      this.tried.push(`${source.name}: etcd ${found.version} ${unfit ?? `is older than ${floorText}`}.`)
+    }
+    return undefined
+  }
+
+  private whyUnfit({ version }: EtcdBinary): string | undefined {
+    if (!isAtLeast(version, oldestThatRuns)) return 'is too old for this application'
+    return this.needed && !isAtLeast(version, this.needed) ? 'is older than the data' : undefined
+  }
+
+  private async ask(source: Source): Promise<EtcdBinary | undefined> {
+    try {
+      return await source.find()
+    } catch (error) {
+      // An altered archive stops the search: do not silently fall back to another source.
+      if (error instanceof LocalClusterFailure && error.reason === 'checksum') throw error
+      this.tried.push(`${source.name}: ${messageOf(error).replace(/\.$/, '')}.`)
+      return undefined
+    }
+  }
+}

@@ -26,6 +26,17 @@ it('follows the clocks when they change', () => {
   expect(dublin(Date.parse('2026-10-25T03:59:00Z')).day).toBe(dayOf('2026-10-24'))
 })
 
+it('begins a day once, also at a time that the clocks show twice or skip', () => {
+  const berlin = businessDays('Europe/Berlin', '02:30')
+  const daysAt = (...times: string[]) =>
+    times.map(time => berlin(Date.parse(time)).day - dayOf(time.slice(0, 10)))
+  // At 01:00 UTC three o'clock becomes two again, and in March two becomes three.
+  expect(daysAt('2026-10-25T00:29Z', '2026-10-25T00:30Z', '2026-10-25T01:00Z', '2026-10-25T01:29Z')).toEqual([
+    -1, 0, 0, 0,
+  ])
+  expect(daysAt('2026-03-29T00:59Z', '2026-03-29T01:00Z')).toEqual([-1, 0])
+})
+
 it('knows zones that are not whole hours away, and years before 1970', () => {
   expect(businessDays('Asia/Kathmandu', '00:00')(Date.parse('2026-01-01T18:20:00Z'))).toMatchObject({
     day: dayOf('2026-01-02'),

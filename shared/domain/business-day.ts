@@ -16,6 +16,8 @@ const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
 /** Time zones change their clocks only on a quarter of an hour. */
 const quarterMs = 15 * minuteMs
+/** No time zone sets its clocks back by more. */
+const mostSetBackMs = 3 * hourMs
 /** 1970-01-01 was a Thursday. */
 const firstWeekday = 4
 const mostRemembered = 100_000
@@ -39,9 +41,14 @@ export function businessDays(timeZone: string, startsAt = usualDayStart): (at: n
     days(Math.floor(at / dayMs)) ?? quarters(Math.floor(at / quarterMs))
   const [hours = 0, minutes = 0] = startsAt.split(':').map(Number)
   const beforeDayMs = hours * hourMs + minutes * minuteMs
+  const dayAt = (at: number) => Math.floor((at + offsetAt(at) - beforeDayMs) / dayMs)
   return at => {
     const local = at + offsetAt(at)
-    const day = Math.floor((local - beforeDayMs) / dayMs)
+    let day = dayAt(at)
+    // A day that has begun goes on when the clocks go back to before its start.
+    if (offsetAt(at - mostSetBackMs) > offsetAt(at))
+      for (let end = at - modulo(at, quarterMs); end > at - mostSetBackMs; end -= quarterMs)
+        day = Math.max(day, dayAt(end - 1))
     const weekday = modulo(day + firstWeekday - 1, 7) + 1
     return { at, day, weekday, hour: Math.floor(modulo(local, dayMs) / hourMs) }
   }

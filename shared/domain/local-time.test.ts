@@ -1,3 +1,4 @@
+import { Temporal } from 'temporal-polyfill'
 import { describe, expect, it } from 'vitest'
 import { instantAt, isSkipped, localAt } from './local-time'
 
@@ -7,14 +8,44 @@ describe('instantAt', () => {
     ['2026-07-20T19:30', 'Europe/Dublin', '2026-07-20T18:30:00.000Z'],
     ['2026-07-20T19:30', 'America/New_York', '2026-07-20T23:30:00.000Z'],
     // Clocks go from 01:00 to 02:00 on 29 March 2026.
-    ['2026-03-29T01:30', 'Europe/Dublin', '2026-03-29T00:30:00.000Z'],
+    ['2026-03-29T01:30', 'Europe/Dublin', '2026-03-29T01:30:00.000Z'],
+    // Shown twice, more than twelve hours ahead of UTC.
+    ['2026-04-05T02:30', 'Pacific/Auckland', '2026-04-04T13:30:00.000Z'],
     ['2026-03-29T12:00', 'Europe/Dublin', '2026-03-29T11:00:00.000Z'],
   ])('reads %s in %s', (local, timeZone, instant) => {
     expect(new Date(instantAt(local, timeZone) ?? 0).toISOString()).toBe(instant)
   })
 
+  it.each([
+    ['Europe/Berlin', 2026, 'by an hour'],
+    ['Pacific/Chatham', 2026, 'far ahead of UTC'],
+    ['America/Adak', 2026, 'far behind UTC'],
+    ['Australia/Lord_Howe', 2026, 'by half an hour'],
+    ['Antarctica/Troll', 2026, 'by two hours'],
+    ['America/Santiago', 2026, 'at midnight'],
+    ['America/Havana', 2026, 'back to midnight'],
+    ['Pacific/Apia', 2011, 'by a whole day'],
+  ])('agrees with Temporal in %s, where clocks change in %i %s', (timeZone, year) => {
+    let change = Temporal.ZonedDateTime.from({ timeZone, year, month: 1, day: 1 })
+    for (let changes = 0; changes < 3; changes++) {
+      change = change.getTimeZoneTransition('next') ?? change
+      for (const minutes of [-1_441, -1_440, -121, -120, -61, -60, -30, -1, 0, 29, 30, 59, 60, 119, 120]) {
+        const time = change.toPlainDateTime().add({ minutes })
+        const local = time.toString({ smallestUnit: 'minute' })
+        expect(instantAt(local, timeZone), local).toBe(time.toZonedDateTime(timeZone).epochMilliseconds)
+      }
+    }
+  })
+
   it('takes nothing that is no date and time', () => {
-    for (const local of ['', '2026-02-31T99:00', 'tomorrow', '2026-11-20'])
+    for (const local of [
+      '',
+      '2026-02-31T99:00',
+      '2026-02-30T19:30',
+      '2026-11-20T19:30:00',
+      'tomorrow',
+      '2026-11-20',
+    ])
       expect(instantAt(local, 'Europe/Dublin')).toBeUndefined()
   })
 

@@ -1,15 +1,18 @@
 /**
  * The instant (epoch milliseconds) at which a clock in `timeZone` shows `local` (`2026-11-20T19:30`). A time that the
- * clock skips is read with the offset after the change; a time that it shows twice, as the first one.
+ * clock skips becomes later by as much as is skipped; a time that it shows twice is the first one. Temporal calls this
+ * rule `compatible`.
  *
  * @returns undefined if `local` is not a date and time.
  */
 export function instantAt(local: string, timeZone: string): number | undefined {
   const asUtc = Date.parse(`${local}Z`)
-  if (!/^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(local) || Number.isNaN(asUtc)) return undefined
-  const early = asUtc - clockOffsetMs(asUtc - dayMs / 2, timeZone)
-  const late = asUtc - clockOffsetMs(asUtc + dayMs / 2, timeZone)
-  return localAt(early, timeZone) === local ? early : late
+  // `Date.parse` takes the 30th of February for a day in March.
+  if (Number.isNaN(asUtc) || new Date(asUtc).toISOString().slice(0, 16) !== local) return undefined
+  // No clock is a whole day from UTC, so these are the offsets before and after a change near `local`.
+  const before = asUtc - clockOffsetMs(asUtc - dayMs, timeZone)
+  const after = asUtc - clockOffsetMs(asUtc + dayMs, timeZone)
+  return [before, after].find(instant => localAt(instant, timeZone) === local) ?? before
 }
 
 /** Whether clocks in `timeZone` skip `local` when they go forward. */

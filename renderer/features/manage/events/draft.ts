@@ -2,7 +2,7 @@ import type { House } from '#shared/contract/events'
 import type { EventChoices } from '#shared/contract/make-events'
 import { type PlanVersionId, type PriceKind, placeCount } from '#shared/domain/event'
 import { detailsOf, type EventField, freeId } from '#shared/domain/event-details'
-import { instantAt, isSkipped } from '#shared/domain/local-time'
+import { instantAt } from '#shared/domain/local-time'
 import { amountText, commonText } from '../../../ui/text'
 import { byField, fieldKinds } from './field-kinds'
 
@@ -143,9 +143,6 @@ export function daysOf(
     new Date(Date.parse(start.slice(0, 10)) + n * 86_400_000).toISOString().slice(0, 10),
   )
     .filter(day => day <= end)
-    // Where clocks go forward at midnight, the day begins at one.
-    .flatMap(
-      day => instantAt(`${day}T${isSkipped(`${day}T00:00`, timeZone) ? '01' : '00'}:00`, timeZone) ?? [],
-    )
+    .flatMap(day => instantAt(`${day}T00:00`, timeZone) ?? [])
   return days.length > 1 ? days.map(ms => new Date(ms).toISOString()) : []
 }

@@ -28,6 +28,35 @@ describe('a question of SQL', () => {
     expect(answer).toEqual({ revision: 7, columns: ['name', 'sum'], rows: [['Window', 42]], more: false })
   })
 
+  it.each([
+    ["TIME '10:00'", '10:00:00'],
+    ["TIMETZ '10:00:00+02'", '10:00:00+02'],
+    ["DATE '2026-12-16'", '2026-12-16'],
+    ["TIMESTAMP '2026-12-16 10:00'", '2026-12-16T10:00:00.000Z'],
+    ["TIMESTAMPTZ '2026-12-16 10:00:00+01'", '2026-12-16T09:00:00.000Z'],
+    ["'infinity'::TIMESTAMP", 'infinity'],
+    ['INTERVAL 90 MINUTE', '01:30:00'],
+    ['sum(7)', 7],
+    ['9007199254740993', '9007199254740993'],
+    ['1.50', 1.5],
+    ['12345678901234567890.12', '12345678901234567890.12'],
+    ['0.1::FLOAT', 0.1],
+    ['1 / 0', 'Infinity'],
+    ["'ab'::BLOB", 'ab'],
+    ["'101'::BIT", '101'],
+    ['true', 'true'],
+    ['NULL::TIME', null],
+    ["{days: [DATE '2026-12-16'], sold: 2::BIGINT}", '{"days":["2026-12-16"],"sold":2}'],
+  ])('shows %s as %s', async (value, shown) => {
+    expect((await queryCopy(store, `SELECT ${value}`)).rows).toEqual([[shown]])
+  })
+
+  it('may be a PIVOT, which leaves nothing behind', async () => {
+    const answer = await queryCopy(store, 'PIVOT terminals ON name USING count(*) GROUP BY terminal_id;\n')
+    expect(answer).toMatchObject({ columns: ['terminal_id', 'Window'], rows: [['T01', 1]] })
+    expect((await queryCopy(store, 'FROM duckdb_types() WHERE NOT internal')).rows).toEqual([])
+  })
+
   it('says when there are more rows than it shows', async () => {
     const { rows, more } = await queryCopy(store, 'SELECT * FROM range(5000)')
     expect([rows.length, more]).toEqual([1_000, true])
@@ -40,6 +69,9 @@ describe('a question of SQL', () => {
     "ATTACH 'other.duckdb'",
     'SET enable_external_access = true',
     'SELECT 1; SELECT 2',
+    'CREATE TEMP TABLE own (n INT); SELECT 1',
+    'CREATE TEMP TABLE own AS PIVOT terminals ON name USING count(*)',
+    'PIVOT terminals ON name USING count(*); DELETE FROM terminals',
     '',
   ])('changes nothing, whatever it asks: %s', async sql => {
     await expect(queryCopy(store, sql)).rejects.toMatchObject({ code: 'QUERY_FAILED' })

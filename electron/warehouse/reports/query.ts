@@ -1,7 +1,8 @@
 import { type DuckDBConnection, type DuckDBPreparedStatement, StatementType } from '@duckdb/node-api'
-import type { QueryAnswer, ReportValue } from '#shared/contract/reports'
+import type { QueryAnswer } from '#shared/contract/reports'
 import { Refusal } from '#shared/errors/refusals'
 import type { Store } from '../store'
+import { inCell, readable } from './readable'
 
 /** Nobody reads more rows than these on a screen. */
 const mostRows = 1_000
@@ -34,33 +35,37 @@ export function queryCopy(store: Store, sql: string, withinMs = longestMs): Prom
   })
 }
 
-/** Allows only one statement: a second one could end the read-only transaction. */
+/**
+ * Allows only one statement: a second one could end the read-only transaction. DuckDB itself makes several of a PIVOT:
+ * it first creates a temporary type for each list of columns, which ends with this reader.
+ */
 async function oneSelect(reader: DuckDBConnection, sql: string): Promise<DuckDBPreparedStatement> {
   const statements = await reader.extractStatements(sql)
-  const statement = statements.count === 1 ? await statements.prepare(0) : undefined
-  if (statement?.statementType !== StatementType.SELECT)
-    throw new Refusal('QUERY_FAILED', { detail: 'Type a single SELECT. Nothing can be changed here.' })
-  return statement
+  const prepare = async (n: number, type: StatementType) => {
+    const statement = await statements.prepare(n)
+    if (statement.statementType !== type) throw notOneSelect()
+    return statement
+  }
+  const last = statements.count - 1
+  const mayBeSeveral = /;\s*[^\s;]/.test(sql)
+  if (last < 0 || (last > 0 && mayBeSeveral)) throw notOneSelect()
+  for (let n = 0; n < last; n++) await (await prepare(n, StatementType.CREATE)).run()
+  return prepare(last, StatementType.SELECT)
 }
+
+const notOneSelect = () =>
+  new Refusal('QUERY_FAILED', { detail: 'Type a single SELECT. Nothing can be changed here.' })
 
 async function answerOf(
   statement: DuckDBPreparedStatement,
 ): Promise<Pick<QueryAnswer, 'columns' | 'rows' | 'more'>> {
   const result = await statement.streamAndReadUntil(mostRows + 1)
-  const rows = result.getRowsJS()
+  const rows = result.convertRows(readable)
   return {
     columns: result.columnNames(),
-    rows: rows.slice(0, mostRows).map(row => row.map(plain)),
+    rows: rows.slice(0, mostRows).map(row => row.map(inCell)),
     more: rows.length > mostRows,
   }
-}
-
-/** Lists and records are shown as JSON, a number that JSON would round as text. */
-function plain(value: unknown): ReportValue {
-  if (value === null || typeof value === 'number' || typeof value === 'string') return value
-  if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : String(value)
-  if (value instanceof Date) return value.toISOString()
-  return JSON.stringify(value, (_, own) => (typeof own === 'bigint' ? String(own) : own))
 }
 
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error))

@@ -8,15 +8,21 @@ import { fileSecrets, type SecretKeeper } from '../data-folder'
 export const systemSecrets: SecretKeeper = {
   async keptBy() {
     await app.whenReady()
-    const isPlain = process.platform === 'linux' && safeStorage.getSelectedStorageBackend() === 'basic_text'
-    return safeStorage.isEncryptionAvailable() && !isPlain ? 'system' : 'file'
+    return (await safeStorage.isAsyncEncryptionAvailable()) && !(await isKeyKnown()) ? 'system' : 'file'
   },
   async seal(text) {
     if ((await systemSecrets.keptBy()) === 'file') return fileSecrets.seal(text)
-    return safeStorage.encryptString(text).toString('base64')
+    return (await safeStorage.encryptStringAsync(text)).toString('base64')
   },
   async open(sealed) {
     await app.whenReady()
-    return safeStorage.decryptString(Buffer.from(sealed, 'base64'))
+    return (await safeStorage.decryptStringAsync(Buffer.from(sealed, 'base64'))).result
   },
+}
+
+/** On Linux, Chromium falls back to its public password when no keyring answers, and then begins its result with `v10`. */
+async function isKeyKnown(): Promise<boolean> {
+  if (process.platform !== 'linux') return false
+  if (safeStorage.getSelectedStorageBackend() === 'basic_text') return true
+  return (await safeStorage.encryptStringAsync('probe')).toString('latin1').startsWith('v10')
 }

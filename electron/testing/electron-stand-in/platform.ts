@@ -78,10 +78,13 @@ export const shell = {
 /** A fake keyring that encrypts a text by reversing it. */
 const turned = (text: string) => [...text].reverse().join('')
 export const safeStorage = {
-  isEncryptionAvailable: () => true,
+  isAsyncEncryptionAvailable: async () => true,
   getSelectedStorageBackend: () => 'gnome_libsecret',
-  encryptString: (text: string) => Buffer.from(turned(text)),
-  decryptString: (sealed: Buffer) => turned(sealed.toString()),
+  encryptStringAsync: async (text: string) => Buffer.from(turned(text)),
+  decryptStringAsync: async (sealed: Buffer) => ({
+    result: turned(sealed.toString()),
+    shouldReEncrypt: false,
+  }),
 }
 export const nativeTheme = { shouldUseDarkColors: true }
 

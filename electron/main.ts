@@ -44,7 +44,7 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
   await app.whenReady()
   servePageFiles(files)
   guardPages(session.defaultSession, isOfPage, log)
-  forgetDocuments = openDocuments(session.defaultSession, isOfPage, log)
+  forgetDocuments = openDocuments(session.defaultSession, dataDir, isOfPage, log)
   handOutPorts(servePages(terminal, log), log)
   drawPages(log)
   const preload = join(bundle, '..', 'preload', 'preload.cjs')
@@ -66,7 +66,7 @@ async function showRunning({ dataDir }: Flags, { address, pid }: RunRecord): Pro
   await app.whenReady()
   const isOurs = (url: string) => url.startsWith(`${origin}/`)
   guardPages(session.defaultSession, isOurs, noLog)
-  forgetDocuments = openDocuments(session.defaultSession, isOurs, noLog)
+  forgetDocuments = openDocuments(session.defaultSession, dataDir, isOurs, noLog)
   openWindows({ url: address, dataDir, log: noLog })
 }
 

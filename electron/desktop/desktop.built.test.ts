@@ -231,7 +231,7 @@ describe('a document', () => {
     expect(second).not.toBe(first)
     const opened = (await desktop.do('told')).filter(({ what }) => what === 'shell.openPath')
     expect(opened.map(({ args }) => args[0])).toEqual([first, second])
-    const { mode } = await stat(dirname(dirname(first ?? '')))
+    const { mode } = await stat(dirname(first ?? ''))
     if (process.platform !== 'win32') expect(mode & 0o077).toBe(0)
   })
 

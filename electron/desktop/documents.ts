@@ -1,9 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { dialog, type Session, shell } from 'electron'
 import { inSystemLanguage } from '#shared/languages/all'
 import type { Log } from '../logging/log'
+import { documentFolders } from './document-folders'
 
 /** A file that a page wants to save, as its download describes it. */
 interface Download {
@@ -42,14 +41,17 @@ function isExport({ url, mimeType, fileName }: Download, isOurs: (url: string) =
 
 /**
  * Opens the documents that pages hand over (renderer/ui/documents.ts) in the computer's viewer, which can print and
- * save them. They are stored in a folder that only this user can read, because a ticket's code admits anyone who has
- * it. For an export, the user is asked where to save it. Every other download is cancelled.
+ * save them. For an export, the user is asked where to save it. Every other download is cancelled.
  *
- * @returns a function that deletes the folder; call it when the application ends
+ * @returns a function that deletes the documents; call it when the application ends
  */
-export function openDocuments(session: Session, isOurs: (url: string) => boolean, log: Log): () => void {
-  let folder: string | undefined
-  let count = 0
+export function openDocuments(
+  session: Session,
+  dataDir: string,
+  isOurs: (url: string) => boolean,
+  log: Log,
+): () => void {
+  const folders = documentFolders(dataDir)
   session.on('will-download', (event, item) => {
     const url = item.getURL()
     const download = { url, mimeType: item.getMimeType(), fileName: item.getFilename() }
@@ -64,11 +66,7 @@ export function openDocuments(session: Session, isOurs: (url: string) => boolean
       )
       return
     }
-    folder ??= mkdtempSync(join(tmpdir(), 'box-office-documents-'))
-    // Each document gets its own folder: a viewer may still have an earlier one of the same name open.
-    const place = join(folder, String(++count))
-    mkdirSync(place)
-    const path = join(place, name)
+    const path = join(folders.add(), name)
     item.setSavePath(path)
     item.once('done', async (_event, state) => {
       const problem = state === 'completed' ? await shell.openPath(path) : state
@@ -82,7 +80,5 @@ export function openDocuments(session: Session, isOurs: (url: string) => boolean
       else dialog.showErrorBox(name, inSystemLanguage('The document could not be written to this computer.'))
     })
   })
-  return () => {
-    if (folder) rmSync(folder, { recursive: true, force: true })
-  }
+  return folders.removeAll
 }

@@ -84,6 +84,7 @@ Maintainer: ${author} <box-office@ticketcd.example>
 Installed-Size: ${sizeKiB}
 Depends: libc6 (>= 2.34), libstdc++6, passwd
 Recommends: chromium | chromium-browser | google-chrome-stable | microsoft-edge-stable, xdg-utils
+Suggests: fonts-noto-core, fonts-noto-cjk
 Section: misc
 Priority: optional
 Description: Sells tickets at several counters at once

@@ -1,7 +1,6 @@
 import type { BillPaper, Sum } from '../documents/bill'
 import { wordingOf } from '../documents/wording'
-import type { Sheet } from './canvas'
-import { createPen, ink, type Pen } from './pen'
+import { ink, type Pen } from './pen'
 
 /** A4, in points. */
 export const billPage = { width: 595.28, height: 841.89 }
@@ -12,12 +11,12 @@ const right = left + width
 /** Below this a page is full. */
 const bottom = 760
 const sums = { x: left + width * 0.5, width: width * 0.5 }
-const label = { size: 8, weight: 600 as const, color: ink.faint, spacing: 0.6 }
+const label = { size: 8, weight: 600 as const, color: ink.faint, spacing: 0.5 }
 
-/** Draws a receipt or an invoice, on as many pages as it takes; `nextPage` gives each of them. */
-export function drawBill(nextPage: () => Sheet, paper: BillPaper): void {
+/** Draws a receipt or an invoice, on as many pages as it takes; `nextPage` gives a pen for each. */
+export function drawBill(nextPage: () => Pen, paper: BillPaper): void {
   const begin = (n: number) => {
-    const pen = createPen(nextPage())
+    const pen = nextPage()
     pen.box(0, 0, billPage.width, billPage.height, '#ffffff')
     pen.box(0, 0, billPage.width, 8, paper.house.accent)
     drawFoot(pen, paper, n)

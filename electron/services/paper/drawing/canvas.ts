@@ -1,47 +1,68 @@
-import { readFile } from 'node:fs/promises'
-import { createRequire } from 'node:module'
-import type { PDFDocument } from '@napi-rs/canvas'
+import { setTimeout as delay } from 'node:timers/promises'
+import type { PDFDocument, SvgCanvas } from '@napi-rs/canvas'
+import { createFallback, type Fallback } from './fallback'
+import type { FontFile } from './font-file'
+import { cssFont, isSimple, registerOwnFonts } from './own-fonts'
+import { fontFolders, fontsIn } from './system-fonts'
+import { directionOf } from './words'
 
 /** What is drawn on: a page of a PDF or a picture. */
 export type Sheet = ReturnType<PDFDocument['beginPage']>
 export type CanvasLibrary = typeof import('@napi-rs/canvas')
 
-const resolve = createRequire(import.meta.url).resolve
-const inter = ['latin', 'latin-ext', 'greek', 'greek-ext', 'cyrillic', 'cyrillic-ext', 'vietnamese']
-const files = [
-  ...inter.map(part => `@fontsource-variable/inter/files/inter-${part}-wght-normal.woff2`),
-  '@fontsource-variable/noto-sans-hebrew/files/noto-sans-hebrew-hebrew-wght-normal.woff2',
-  '@fontsource-variable/noto-sans-arabic/files/noto-sans-arabic-arabic-wght-normal.woff2',
-  ...Array.from(
-    { length: 10 },
-    (_, n) => `@fontsource-variable/noto-emoji/files/noto-emoji-${n}-wght-normal.woff2`,
-  ),
-]
-const familyOf = (n: number) => `Paper ${n}`
-/** System fonts supply the letters that our fonts lack, such as Chinese. */
-const families = `${files.map((_, n) => `'${familyOf(n)}'`).join(', ')}, sans-serif`
+export interface Font {
+  /** In the sheet's units. */
+  size: number
+  weight?: 400 | 500 | 600 | 700 | 800
+  /** Between letters, in the sheet's units. In a level line, readers of a PDF take a tenth of the size for a blank. */
+  spacing?: number
+}
 
-let loaded: Promise<CanvasLibrary> | undefined
+/** The first paper waits this long for the system's fonts, and is then drawn with those found so far. */
+const searchMs = 3_000
 
-/** Loads the drawing library and our fonts once, on first use. */
+let loading: Promise<CanvasLibrary> | undefined
+/** Set before anybody has a sheet, because sheets come from the library. */
+let loaded: { library: CanvasLibrary; fallback: Fallback }
+
+/** Loads the drawing library and our fonts, and looks for the system's: once, on first use. */
 export function loadCanvas(): Promise<CanvasLibrary> {
-  loaded ??= load()
-  return loaded
+  loading ??= load()
+  return loading
 }
 
 async function load(): Promise<CanvasLibrary> {
+  // Otherwise the library opens every font of the system as it loads, and no sale is answered meanwhile.
+  process.env.DISABLE_SYSTEM_FONTS_LOAD = '1'
   const library = await import('@napi-rs/canvas')
-  // Pass bytes, not paths: in a packaged application the fonts are in an archive that only Node can read.
-  const fonts = await Promise.all(files.map(file => readFile(resolve(file))))
-  for (const [n, font] of fonts.entries()) library.GlobalFonts.register(font, familyOf(n))
+  await registerOwnFonts(library.GlobalFonts)
+  const fonts: FontFile[] = []
+  const search = async () => {
+    for await (const font of fontsIn(fontFolders())) fonts.push(font)
+  }
+  await Promise.race([search(), delay(searchMs, undefined, { ref: false })])
+  loaded = { library, fallback: createFallback(library, fonts) }
   return library
 }
 
-export type Weight = 400 | 500 | 600 | 700 | 800
-
-/** Writes in this weight and size (in the sheet's units) from now on. */
-export function useFont(sheet: Sheet, weight: Weight, size: number): void {
-  sheet.font = `${size}px ${families}`
-  // Only this setting selects a variable font's weight. A weight in `font` just smears the regular face.
+/** Sets a sheet up to write `text` from its left end. @returns the text to write, with a box for each missing letter */
+export function setFont(sheet: Sheet, text: string, { size, weight = 400, spacing = 0 }: Font): string {
+  const { families, shown } = loaded.fallback(text, weight)
+  // The weight in `font` thickens a font that has no bold face. Only the variation selects a variable font's weight.
+  sheet.font = cssFont(weight, size, families)
   sheet.fontVariationSettings = `"wght" ${weight}`
+  // Ligatures and alternate shapes cannot be copied from a PDF, but other scripts need them, and letters that touch.
+  sheet.textRendering = isSimple(text) ? 'optimizeSpeed' : 'auto'
+  sheet.letterSpacing = `${isSimple(text) ? spacing : 0}px`
+  sheet.direction = directionOf(text)
+  sheet.textAlign = 'left'
+  sheet.textBaseline = 'alphabetic'
+  return shown
 }
+
+export const widthOf = (sheet: Sheet, text: string, font: Font): number =>
+  sheet.measureText(setFont(sheet, text, font)).width
+
+/** A canvas that gives what is written on it as the paths of an SVG. */
+export const createSvgCanvas = (width: number, height: number): SvgCanvas =>
+  loaded.library.createCanvas(width, height, loaded.library.SvgExportFlag.ConvertTextToPaths)

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import jsQR from 'jsqr'
 import { describe, expect, it, vi } from 'vitest'
 import { allEnglish } from '#shared/domain/house-languages'
@@ -6,7 +7,9 @@ import { createSigner, newPrivateKey, verifyTicket } from '../code/signature'
 import { invoicePaper, receiptPaper } from '../documents/bill'
 import { ticketPaper } from '../documents/ticket'
 import { loadCanvas } from './canvas'
+import { isSimple } from './own-fonts'
 import { billPdf, ticketsPdf } from './pdf'
+import { createPen } from './pen'
 import { drawTicket, ticketPage } from './ticket-page'
 
 const signer = createSigner('T03', newPrivateKey())
@@ -73,7 +76,7 @@ describe('a ticket as a picture', () => {
       const sheet = canvas.getContext('2d')
       sheet.scale(3, 3)
       const said = { eventName: name, areaName: name, ticketName: name, priceName: name, issue: 2 }
-      drawTicket(sheet, paperOf(line(said)))
+      drawTicket(createPen(sheet), paperOf(line(said)))
       const { data, width, height } = sheet.getImageData(0, 0, canvas.width, canvas.height)
       const code = jsQR(data as Uint8ClampedArray, width, height)
       expect(verifyTicket(code?.data ?? '', keysOf)).toMatchObject({
@@ -89,7 +92,7 @@ async function writtenFor(more: Partial<TicketLine>) {
   const { createCanvas } = await loadCanvas()
   const sheet = createCanvas(ticketPage.width, ticketPage.height).getContext('2d')
   const write = vi.spyOn(sheet, 'fillText')
-  drawTicket(sheet, paperOf(line(more)))
+  drawTicket(createPen(sheet), paperOf(line(more)))
   return write.mock.calls.map(([text]) => text)
 }
 
@@ -128,6 +131,59 @@ describe('a document', () => {
     const asked = order({ status: 'reserved', invoice, lines: [line({ eventName: name })] })
     const paper = invoicePaper(asked, { ...house, name })
     expect(paper && pagesOf(await billPdf(paper))).toBe(1)
+  })
+})
+
+/** Poppler's reader of PDFs, where it is installed. */
+describe.skipIf(spawnSync('pdftotext', ['-v']).error)('the text of a document', () => {
+  function copied(pdf: Buffer): string {
+    const { stdout, stderr } = spawnSync('pdftotext', ['-', '-'], { input: pdf, encoding: 'utf8' })
+    expect(stderr).toBe('')
+    // The reader puts marks around what runs from right to left.
+    return stdout.replace(/[\u202a-\u202c]/g, '').replace(/\s+/g, ' ')
+  }
+  const invoiceFor = (names: string[], buyer = 'Mia') => {
+    const invoice = {
+      number: 'T03-I000001',
+      issuedAt: '2026-11-21T18:42:00Z',
+      dueAt: '2026-12-05T12:00:00Z',
+      buyer: { name: buyer, street: 'Rua 1', postalCode: '1000', city: 'Lisboa', country: 'PT' },
+    }
+    const lines = names.map((eventName, n) => line({ eventId: `event-${n}`, eventName }))
+    const paper = invoicePaper(order({ status: 'reserved', invoice, lines }), house)
+    if (!paper) throw new Error('The order has an invoice.')
+    return billPdf(paper)
+  }
+
+  it('has the numbers, times, sums and spaced capitals of a ticket', async () => {
+    const text = copied(await ticketsPdf([paperOf(line({ door: '2' }))]))
+    for (const words of ['T03-000123', '19:30', '€68.00', 'AURORA HALL', 'STARTS', 'ENTRY'])
+      expect(text).toContain(words)
+  })
+
+  it.each([
+    'Office Stiftung (A) 3x4 -> fifty-two',
+    'Dvořák’s Łódź Việt Cafe\u0301',
+    '東京ジャズの夜 한국어 공연',
+    'น้ำ हिन्दी ქართული አማርኛ',
+    strange.hebrew,
+    strange.arabic,
+    strange.emoji,
+    'In no font: \u{10ff02}',
+  ])('has %s on a ticket, on a sheet of them, and as a buyer', async name => {
+    const paper = paperOf(line({ eventName: name }))
+    expect(copied(await ticketsPdf([paper]))).toContain(name)
+    expect(copied(await ticketsPdf(Array(4).fill(paper), true)).split(name).length).toBeGreaterThan(4)
+    expect(copied(await invoiceFor(['Figaro'], name))).toContain(name)
+  })
+
+  it('has every simple letter, and hundreds of others, over several pages', async () => {
+    const letters = (from: number, length: number) =>
+      Array.from({ length }, (_, n) => String.fromCodePoint(from + n))
+    const all = [...letters(0x21, 0x2200).filter(isSimple), ...letters(0x4e00, 300)].join('')
+    const names = all.match(/.{1,16}/g) ?? []
+    const text = copied(await invoiceFor(names))
+    expect(names.filter(name => !text.includes(name))).toEqual([])
   })
 })
 

@@ -3,10 +3,10 @@ import type { BillPaper } from '../documents/bill'
 import type { TicketPaper } from '../documents/ticket'
 import { billPage, drawBill } from './bill-page'
 import { loadCanvas } from './canvas'
+import { createPen } from './pen'
+import { createShapedLines } from './shaped-lines'
 import { drawCut, drawTicket, ticketPage } from './ticket-page'
 
-/** How many tickets are drawn before the terminal yields to other work: a few milliseconds' work. */
-const pagesAtOnce = 3
 /** A ticket is a third of A4. */
 const ticketsOnSheet = 3
 
@@ -19,6 +19,7 @@ export async function ticketsPdf(papers: readonly TicketPaper[], sheets = false)
   const [first] = papers
   const title = first ? `${first.eventName.slice(0, 200)} · ${first.orderNumber}` : ''
   const document = new PDFDocument({ title, author: first?.house.name ?? '', creator: 'TickETCD Box Office' })
+  const shaped = createShapedLines()
   const { width, height } = ticketPage
   const perPage = sheets ? ticketsOnSheet : 1
   for (let at = 0; at < papers.length; at += perPage) {
@@ -26,14 +27,15 @@ export async function ticketsPdf(papers: readonly TicketPaper[], sheets = false)
     for (const [n, paper] of papers.slice(at, at + perPage).entries()) {
       page.save()
       page.translate(0, n * height)
-      drawTicket(page, paper)
+      drawTicket(createPen(page, shaped), paper)
       if (n > 0) drawCut(page)
       page.restore()
+      // A ticket is a few milliseconds' work. Sales go on between two.
+      await breathe()
     }
     document.endPage()
-    if ((at / perPage) % pagesAtOnce === 0) await breathe()
   }
-  return document.close()
+  return shaped.writeInto(document.close())
 }
 
 /** A receipt or an invoice on A4. */
@@ -41,12 +43,13 @@ export async function billPdf(paper: BillPaper): Promise<Buffer> {
   const { PDFDocument } = await loadCanvas()
   const title = `${paper.title} ${paper.number}`
   const document = new PDFDocument({ title, author: paper.house.name, creator: 'TickETCD Box Office' })
+  const shaped = createShapedLines()
   let isOpen = false
   drawBill(() => {
     if (isOpen) document.endPage()
     isOpen = true
-    return document.beginPage(billPage.width, billPage.height)
+    return createPen(document.beginPage(billPage.width, billPage.height), shaped)
   }, paper)
   document.endPage()
-  return document.close()
+  return shaped.writeInto(document.close())
 }

@@ -1,5 +1,7 @@
 import { encodeQR } from 'qr'
-import { type Sheet, useFont, type Weight } from './canvas'
+import { type Font, type Sheet, setFont, widthOf } from './canvas'
+import { isSimple } from './own-fonts'
+import type { ShapedLines } from './shaped-lines'
 import { directionOf, fitted, plain, wrapped } from './words'
 
 export const ink = {
@@ -10,14 +12,12 @@ export const ink = {
   ground: '#f4f6f9',
 }
 
-export interface Style {
-  size: number
-  weight?: Weight
+export interface Style extends Font {
   color?: string
   /** The default is `start`: the side on which the text's script begins. */
   align?: 'start' | 'left' | 'right' | 'center'
-  /** Between letters, in the sheet's units. */
-  spacing?: number
+  /** Whether the sheet is rotated. Readers of a PDF would take such a line apart, unless it is shaped. */
+  isTurned?: boolean
 }
 
 /** Writes on a sheet. Every text is fitted into a width and follows its script's direction. */
@@ -39,35 +39,30 @@ export interface Pen {
   code(text: string, x: number, y: number, size: number): void
 }
 
-export function createPen(sheet: Sheet): Pen {
-  const use = ({ size, weight = 400, color = ink.strong, spacing = 0 }: Style) => {
-    useFont(sheet, weight, size)
-    sheet.letterSpacing = `${spacing}px`
+/** On a page of a PDF, the lines that are not simple go to the document's `shaped` lines. */
+export function createPen(sheet: Sheet, shaped?: ShapedLines): Pen {
+  const measuring = (style: Style) => (text: string) => widthOf(sheet, text, style)
+  /** @returns how wide the text is. */
+  const write = (text: string, x: number, y: number, width: number, style: Style) => {
+    const { align = 'start', color = ink.strong } = style
+    const side = align === 'start' ? (directionOf(text) === 'rtl' ? 'right' : 'left') : align
+    const taken = widthOf(sheet, text, style)
+    const left = x + (width - taken) * { left: 0, center: 0.5, right: 1 }[side]
     sheet.fillStyle = color
-    sheet.textBaseline = 'alphabetic'
-    return (text: string) => sheet.measureText(text).width
-  }
-  const write = (text: string, x: number, y: number, width: number, { align = 'start' }: Style) => {
-    const direction = directionOf(text)
-    sheet.direction = direction
-    const side = align === 'start' ? (direction === 'rtl' ? 'right' : 'left') : align
-    sheet.textAlign = side
-    sheet.fillText(text, side === 'left' ? x : side === 'right' ? x + width : x + width / 2, y)
+    if (shaped && (!isSimple(text) || style.isTurned))
+      shaped.add(sheet, { text, font: style, width: taken }, left, y)
+    else sheet.fillText(setFont(sheet, text, style), left, y)
+    return taken
   }
   return {
     sheet,
-    line(text, x, y, width, style) {
-      const measure = use(style)
-      const shown = fitted(text, width, measure)
-      write(shown, x, y, width, style)
-      return measure(shown)
-    },
+    line: (text, x, y, width, style) => write(fitted(text, width, measuring(style)), x, y, width, style),
     lines(text, { x, y, width, most, lead }, style) {
-      const shown = wrapped(text, width, most, use(style))
+      const shown = wrapped(text, width, most, measuring(style))
       for (const [n, line] of shown.entries()) write(line, x, y + n * lead, width, style)
       return y + Math.max(0, shown.length - 1) * lead
     },
-    measure: (text, style) => use(style)(plain(text)),
+    measure: (text, style) => widthOf(sheet, plain(text), style),
     box(x, y, width, height, color, radius = 0) {
       sheet.fillStyle = color
       sheet.beginPath()

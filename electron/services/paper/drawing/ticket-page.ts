@@ -1,7 +1,7 @@
 import type { TicketPaper } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import type { Sheet } from './canvas'
-import { createPen, ink, type Pen } from './pen'
+import { ink, type Pen } from './pen'
 
 /** A third of A4, in points: it goes into a long envelope, and onto a telephone. */
 export const ticketPage = { width: 595.28, height: 280.63 }
@@ -14,8 +14,7 @@ const stub = 430
 const right = ticketPage.width - 22
 
 /** Draws a ticket over a whole page. */
-export function drawTicket(sheet: Sheet, paper: TicketPaper): void {
-  const pen = createPen(sheet)
+export function drawTicket(pen: Pen, paper: TicketPaper): void {
   const { width, height } = ticketPage
   pen.box(0, 0, width, height, '#ffffff')
   drawBand(pen, paper)
@@ -53,6 +52,7 @@ function drawBand({ sheet, box, line }: Pen, { house: { name, accent } }: Ticket
     align: 'center',
     color: inkOn(accent),
     spacing: 2.5,
+    isTurned: true,
   })
   sheet.restore()
 }
@@ -66,7 +66,7 @@ function inkOn(color: string): string {
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue > 0.179 ? ink.strong : '#ffffff'
 }
 
-const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.9 }
+const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.5 }
 
 function drawHead(pen: Pen, { eventName, byline, date, time, doors, house }: TicketPaper): void {
   const { text, forDoor } = wordingOf(house)

@@ -13,7 +13,7 @@ export function plain(text: string): string {
 }
 
 /** Splits a text into graphemes, between which it may be cut. A family emoji is one grapheme. */
-function lettersOf(text: string): string[] {
+export function lettersOf(text: string): string[] {
   const letters = Array.from(graphemes.segment(text.slice(0, mostUnits)), ({ segment }) => segment)
   // The cut through a very long text may have gone through its last letter.
   return text.length > mostUnits ? letters.slice(0, -1) : letters
@@ -64,10 +64,14 @@ function firstLine(text: string, width: number, measure: Measure): string {
   return space > 0 ? text.slice(0, space) : line
 }
 
+/** Whether a letter or sign belongs to a script that runs from right to left. Arabic digits do not. */
+export const runsLeftwards = (letter: string): boolean =>
+  /(?!\p{Nd})[\p{Script=Arabic}\p{Script=Hebrew}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}]/u.test(
+    letter,
+  )
+
 /** Which way a text runs: as its first letter does. */
 export function directionOf(text: string): 'ltr' | 'rtl' {
   const [first = ''] = /\p{L}/u.exec(text) ?? []
-  return /[\p{Script=Arabic}\p{Script=Hebrew}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}]/u.test(first)
-    ? 'rtl'
-    : 'ltr'
+  return runsLeftwards(first) ? 'rtl' : 'ltr'
 }

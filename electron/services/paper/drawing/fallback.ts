@@ -1,0 +1,62 @@
+import type { CanvasLibrary } from './canvas'
+import type { FontFile } from './font-file'
+import { cssFont, isOfOwnScript, isSimple, ownFamilies, unlikeFamilies } from './own-fonts'
+import { fontsFor } from './system-fonts'
+import { lettersOf } from './words'
+
+/** Stands for a letter that no font has. One of our own fonts has it. */
+const missingLetter = '◻'
+
+/** Gives the font families that draw a text in a weight, and the text as they can draw it. */
+export type Fallback = (text: string, weight: number) => { families: string[]; shown: string }
+
+const mostRemembered = 20_000
+
+/**
+ * The drawing library uses only the families that it is told. This finds one of the system's `fonts` for each letter
+ * that our own lack, and opens a font only when a letter needs it.
+ */
+export function createFallback(
+  { createCanvas, GlobalFonts }: CanvasLibrary,
+  fonts: readonly FontFile[],
+): Fallback {
+  const probe = createCanvas(1, 1).getContext('2d')
+  const widthOf = (letter: string, families: readonly string[]) => {
+    probe.font = cssFont(400, 100, families)
+    return probe.measureText(letter).width
+  }
+  // A missing letter becomes the first family's box, so its width depends on which family is first.
+  const [one, other] = unlikeFamilies
+  const isDrawn = (letter: string, families: readonly string[]) =>
+    widthOf(letter, [one, other, ...families]) === widthOf(letter, [other, one, ...families])
+
+  const opened = new Map<FontFile, string>()
+  const familyOf = (font: FontFile) => {
+    const family = opened.get(font) ?? `System ${fonts.indexOf(font)}`
+    if (!opened.has(font)) GlobalFonts.registerFromPath(font.path, family)
+    opened.set(font, family)
+    return family
+  }
+
+  /** The families that a letter needs beside ours, or undefined if no font has it. */
+  const find = (letter: string, weight: number): string[] | undefined => {
+    if (isSimple(letter) || (isOfOwnScript(letter) && isDrawn(letter, ownFamilies))) return []
+    const font = fontsFor(letter, weight, fonts).find(font => isDrawn(letter, [familyOf(font)]))
+    return font && [familyOf(font)]
+  }
+
+  const found = new Map<string, string[] | undefined>()
+  return (text, weight) => {
+    if (isSimple(text)) return { families: ownFamilies, shown: text }
+    if (found.size > mostRemembered) found.clear()
+    const families = new Set(ownFamilies)
+    const shown = lettersOf(text).map(letter => {
+      // The search for the system's fonts may still be adding some.
+      const key = `${fonts.length} ${weight} ${letter}`
+      if (!found.has(key)) found.set(key, find(letter, weight))
+      for (const family of found.get(key) ?? []) families.add(family)
+      return found.get(key) ? letter : missingLetter
+    })
+    return { families: [...families], shown: shown.join('') }
+  }
+}

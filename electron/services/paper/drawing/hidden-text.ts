@@ -1,0 +1,49 @@
+import { type PdfObjects, packed } from './pdf-objects'
+import { fromLeftToRight } from './visual-order'
+
+/** Text that nobody sees, as a scanned page has it. Readers of the PDF select, search and copy it. */
+export interface HiddenText {
+  /** The entries that a page needs among its fonts. */
+  fonts: string
+  /** The operators that write a line from the origin, stretched to its width. */
+  write(text: string, size: number, width: number): string
+}
+
+/** A font's codes have one byte, and begin at 1. */
+const lettersInFont = 255
+const codeOf = (n: number) => `<${((n % lettersInFont) + 1).toString(16).padStart(2, '0')}>`
+const fontOf = (n: number) => `/Hidden${Math.floor(n / lettersInFont)}`
+
+/** Adds the fonts that these texts need to a PDF. */
+export async function addHiddenText(objects: PdfObjects, texts: readonly string[]): Promise<HiddenText> {
+  const letters = [...new Set(texts.join(''))]
+  let fonts = ''
+  for (let from = 0; from < letters.length; from += lettersInFont)
+    fonts += `${fontOf(from)} ${await addFont(objects, letters.slice(from, from + lettersInFont))} `
+  return {
+    fonts,
+    write(text, size, width) {
+      const shown = fromLeftToRight(text)
+        .map(letter => letters.indexOf(letter))
+        .map(n => `${fontOf(n)} ${size.toFixed(2)} Tf ${codeOf(n)} Tj`)
+      const percent = (100 * width) / ((shown.length * size) / 2)
+      return `q BT ${percent.toFixed(2)} Tz 1 0 0 -1 0 0 Tm ${shown.join(' ')} ET Q`
+    },
+  }
+}
+
+/** A font whose letters are blank, and half as wide as high. Source: ISO 32000-1, 9.6.5 and 9.10.3. */
+async function addFont({ add }: PdfObjects, letters: readonly string[]): Promise<string> {
+  const meanings = letters.map((letter, n) => {
+    const utf16 = Buffer.from(letter, 'utf16le').swap16().toString('hex')
+    return `1 beginbfchar ${codeOf(n)} <${utf16}> endbfchar`
+  })
+  const toUnicode = await packed(`/CIDInit /ProcSet findresource begin 12 dict begin begincmap
+/CMapName /Hidden def /CMapType 2 def 1 begincodespacerange <00> <ff> endcodespacerange
+${meanings.join('\n')}
+endcmap CMapName currentdict /CMap defineresource pop end end`)
+  return add(`<</Type /Font /Subtype /Type3 /FontMatrix [.001 0 0 .001 0 0] /FontBBox [0 -200 500 800]
+/FirstChar 1 /LastChar ${letters.length} /Widths [${'500 '.repeat(letters.length)}]
+/Encoding <</Differences [1 ${'/blank '.repeat(letters.length)}]>>
+/CharProcs <</blank ${add(await packed('500 0 0 -200 500 800 d1'))}>> /ToUnicode ${add(toUnicode)}>>`)
+}

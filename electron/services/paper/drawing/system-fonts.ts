@@ -1,0 +1,49 @@
+import { readdir } from 'node:fs/promises'
+import { homedir } from 'node:os'
+import { basename, join } from 'node:path'
+import { type FontFile, mayHave, readFontFile } from './font-file'
+
+/** Where this system keeps its fonts, and its user's. */
+export function fontFolders(): string[] {
+  const { WINDIR = 'C:\\Windows', XDG_DATA_HOME = join(homedir(), '.local', 'share') } = process.env
+  if (process.platform === 'win32')
+    return [join(WINDIR, 'Fonts'), join(homedir(), 'AppData', 'Local', 'Microsoft', 'Windows', 'Fonts')]
+  if (process.platform === 'darwin')
+    return ['/System/Library/Fonts', '/Library/Fonts', join(homedir(), 'Library', 'Fonts')]
+  return [
+    '/usr/share/fonts',
+    '/usr/local/share/fonts',
+    join(XDG_DATA_HOME, 'fonts'),
+    join(homedir(), '.fonts'),
+  ]
+}
+
+/** The fonts in these folders. Reads one file at a time, so that the journal's writes never queue behind them. */
+export async function* fontsIn(folders: readonly string[]): AsyncGenerator<FontFile> {
+  for (const folder of folders) {
+    const names = await readdir(folder, { recursive: true }).catch(() => [])
+    // The "last resort" of macOS claims every letter, and draws a box for each.
+    for (const name of names.filter(name => /(?<!LastResort)\.(ttf|otf|ttc|otc)$/i.test(name)).sort()) {
+      const font = await readFontFile(join(folder, name))
+      if (font) yield font
+    }
+  }
+}
+
+/** The fonts that may have `letter`, with those first that look most like ours in this weight. */
+export function fontsFor(letter: string, weight: number, fonts: readonly FontFile[]): FontFile[] {
+  const codePoints = Array.from(letter.replace(/\p{DI}/gu, ''), part => part.codePointAt(0) ?? 0)
+  return fonts
+    .filter(font => codePoints.every(codePoint => mayHave(font, codePoint)))
+    .sort((one, other) => unlikeness(one, weight) - unlikeness(other, weight))
+}
+
+/** The files of the plain fonts that Linux, Windows and macOS have for the world's scripts. */
+const plainFonts = /^(NotoSans|segoeui|msyh|YuGoth|malgun|Nirmala|Leela|ebrima|Hiragino|AppleSDGothic)/i
+const unlikeFonts = /serif|mono|condensed|narrow|unifont/i
+
+function unlikeness({ path, weight, isSlanted }: FontFile, wanted: number): number {
+  const name = basename(path)
+  const style = isSlanted || unlikeFonts.test(name) ? 2 : plainFonts.test(name) ? 0 : 1
+  return style * 1_000 + Math.abs((weight ?? wanted) - wanted)
+}

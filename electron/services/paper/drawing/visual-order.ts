@@ -1,0 +1,31 @@
+import { directionOf, runsLeftwards } from './words'
+
+/** One sign for each code point: `R` runs leftwards, `L` rightwards, `N` is a digit, `.` may stand inside a number. */
+function kindsOf(letters: readonly string[]): string {
+  let kinds = ''
+  for (const letter of letters)
+    if (runsLeftwards(letter)) kinds += 'R'
+    else if (/\p{M}|\p{Lm}|\p{Join_C}/u.test(letter)) kinds += kinds.at(-1) ?? ' '
+    else
+      kinds += /\p{L}/u.test(letter) ? 'L' : /\p{N}/u.test(letter) ? 'N' : /[.,:/-]/.test(letter) ? '.' : ' '
+  return kinds
+}
+
+/**
+ * The code points of a line in the order in which they stand on the paper. A PDF holds them so, and its readers turn
+ * Hebrew and Arabic back. These are the main rules of Unicode's bidirectional algorithm.
+ */
+export function fromLeftToRight(text: string): string[] {
+  const letters = [...text]
+  const kinds = kindsOf(letters)
+  const turn = (from: number, length: number) =>
+    letters.splice(from, length, ...letters.slice(from, from + length).reverse())
+  const leftwards = directionOf(text) === 'rtl' ? /.+/g : /R([^L]*[RN])?/g
+  for (const run of kinds.matchAll(leftwards)) {
+    // Numbers and words of other scripts keep their order inside the run, so they are turned twice.
+    for (const kept of run[0].matchAll(/L([^R]*[LN])?|N(\.?N)*/g))
+      turn(run.index + kept.index, kept[0].length)
+    turn(run.index, run[0].length)
+  }
+  return letters
+}

@@ -1,25 +1,47 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Page } from '@playwright/test'
+import { keysOf, type Scanner, type ScannerKey } from '#shared/testing/scanner'
 
-/** Between two characters of a barcode scanner, in seconds. */
-const gapSeconds = 0.012
+/** Between two keys of a barcode scanner. */
+const gapMs = 3
+/** No hand presses a key sooner after the beep. */
+const beepMs = 60
 
 /**
- * Types a code and Enter as a barcode scanner does. Sends all keys at once, each with its own timestamp: on a busy
- * machine, awaiting each key would be so slow that the page would take the scanner for a person.
+ * Types a code as a barcode scanner does; unless told otherwise, with Enter after it. Sends all keys at once, each with
+ * its own timestamp: on a busy machine, awaiting each key would be so slow that the page would take it for a person's.
  */
-export async function scan(page: Page, code: string): Promise<void> {
+export async function scan(
+  page: Page,
+  code: string,
+  scanner: Scanner & { end?: string } = {},
+): Promise<void> {
   const session = await page.context().newCDPSession(page)
-  const begun = Date.now() / 1_000
-  const characters = [...code].map(character => ({ key: character, text: character }))
-  const enter = { key: 'Enter', code: 'Enter', text: '\r', windowsVirtualKeyCode: 13 }
+  const keys = keysOf(code + (scanner.end ?? '\r'), scanner)
+  const begun = Date.now()
   await Promise.all(
-    [...characters, enter].flatMap(({ text, ...key }, place) => {
-      const timestamp = begun + place * gapSeconds
+    keys.flatMap((key, place) => {
+      const { text, ...event } = { ...eventOf(key), timestamp: (begun + place * gapMs) / 1_000 }
       return [
-        session.send('Input.dispatchKeyEvent', { type: 'keyDown', ...key, text, timestamp }),
-        session.send('Input.dispatchKeyEvent', { type: 'keyUp', ...key, timestamp }),
+        session.send('Input.dispatchKeyEvent', { type: 'keyDown', ...event, text }),
+        session.send('Input.dispatchKeyEvent', { type: 'keyUp', ...event }),
       ]
     }),
   )
   await session.detach()
+  await delay(Math.max(0, begun + keys.length * gapMs + beepMs - Date.now()))
+}
+
+/** Chromium submits a form and moves the focus by these numbers. */
+const keyCodes: Record<string, number> = { Enter: 13, Tab: 9 }
+
+function eventOf({ key, code, shiftKey, ctrlKey, altKey }: ScannerKey) {
+  const isTyped = key.length === 1 && ctrlKey === altKey
+  return {
+    key,
+    code,
+    text: key === 'Enter' ? '\r' : isTyped ? key : '',
+    windowsVirtualKeyCode: keyCodes[key] ?? 0,
+    modifiers: Number(altKey) + 2 * Number(ctrlKey) + 8 * Number(shiftKey),
+  }
 }

@@ -1,3 +1,4 @@
+import { testTicketCode } from '#shared/contract/paper'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
@@ -17,7 +18,7 @@ test('a scan from any screen opens its order: while a sale goes on, while somebo
 
   await test.step('from the counter, with a ticket in the basket, which is still there afterwards', async () => {
     await page.keyboard.press('F2')
-    await scan(page, number)
+    await scan(page, number, { computer: 'german' })
     await expect(opened).toBeVisible()
     await goTo('Counter')
     await counter.expectTotal('€8.00')
@@ -28,7 +29,7 @@ test('a scan from any screen opens its order: while a sale goes on, while somebo
     const search = page.getByRole('combobox', { name: 'Search events' })
     await search.focus()
     await page.keyboard.type('night')
-    await scan(page, number)
+    await scan(page, `]Q1${number}`, { computer: 'swiss', end: '\t' })
     await expect(opened).toBeVisible()
   })
 
@@ -36,7 +37,7 @@ test('a scan from any screen opens its order: while a sale goes on, while somebo
     const orders = new OrdersPage(page)
     await goTo('Orders')
     await expect(orders.search).toBeFocused()
-    await scan(page, number)
+    await scan(page, number, { computer: 'russian', capsLock: 'letters', end: '\r\n' })
     await expect(opened).toBeVisible()
     await scan(page, number)
     await expect(opened).toBeVisible()
@@ -46,8 +47,40 @@ test('a scan from any screen opens its order: while a sale goes on, while somebo
     await goTo('Manage')
     await page.getByRole('link', { name: 'Vouchers', exact: true }).click()
     await page.getByLabel('Name', { exact: true }).fill('Half a name')
-    await scan(page, number)
+    await scan(page, number, { computer: 'french', setTo: 'french', end: '' })
     await expect(opened).toBeVisible()
+  })
+
+  await test.step('a gift card goes into the fields that ask for one, as it is printed', async () => {
+    const german = { computer: 'german', end: '\t' } as const
+    await goTo('Manage')
+    await page.getByRole('link', { name: 'Gift cards', exact: true }).click()
+    await expect(page.getByLabel('Code', { exact: true })).toBeVisible()
+    // The test ticket teaches the page how this scanner is set.
+    await scan(page, testTicketCode, german)
+    await expect(page.getByRole('alert')).toContainText('The scanner works')
+    await page.getByLabel('Code', { exact: true }).focus()
+    await scan(page, ']C0LAZY2468', german)
+    await expect(page.getByLabel('Code', { exact: true })).toHaveValue('LAZY2468')
+    await page.getByLabel('Amount').fill('5')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('cell', { name: 'LAZY2468' })).toBeVisible()
+
+    await goTo('Counter')
+    await page.keyboard.press('F1')
+    await counter.expectTotal('€16.00')
+    await scan(page, 'LAZY2468', { computer: 'german', setTo: 'german' })
+    await expect(page.getByRole('alert')).toContainText('This gift card has €5.00 left')
+    await page.keyboard.press('g')
+    const field = page.getByLabel('Gift card code')
+    await expect(field).toBeFocused()
+    await scan(page, '4006381333931', german)
+    await expect(page.getByRole('alert')).toContainText('barcode of a product')
+    await expect(field).toHaveValue('')
+    await scan(page, 'LAZY2468', german)
+    await expect(counter.tender).toContainText('€11.00')
+    await page.keyboard.press('Escape')
+    await counter.empty()
   })
 
   await test.step('from the admins’ pages', async () => {
@@ -68,13 +101,13 @@ test('a scan that opens nothing types nothing and sells nothing, in a sale and i
   // A scan adds no digits to a typed count or to typed cash.
   await page.keyboard.press('2')
   await scan(page, '9781234567873')
-  await expect(page.getByRole('alert')).toContainText('The code 9781234567873 is not known here')
+  await expect(page.getByRole('alert')).toContainText('9781234567873 is the barcode of a product')
   await page.keyboard.press('F1')
   await counter.expectTotal('€32.00')
   await page.keyboard.press('Shift+F1')
   await page.keyboard.type('50')
   await scan(page, '9781234567897')
-  await expect(page.getByRole('alert')).toContainText('The code 9781234567897 is not known here')
+  await expect(page.getByRole('alert')).toContainText('9781234567897 is the barcode of a product')
   await expect(counter.lastSale).toBeHidden()
   await counter.expectTotal('€16.00')
 
@@ -82,8 +115,13 @@ test('a scan that opens nothing types nothing and sells nothing, in a sale and i
   await search.focus()
   await page.keyboard.type('night')
   await scan(page, '9781234567880')
-  await expect(page.getByRole('alert')).toContainText('The code 9781234567880 is not known here')
+  await expect(page.getByRole('alert')).toContainText('9781234567880 is the barcode of a product')
+  await scan(page, 'T01-0', { computer: 'greek', end: '\t' })
+  await expect(page.getByRole('alert')).toContainText('Only a part of the code arrived')
+  await scan(page, 'T01-000001\rT01-000002')
+  await expect(page.getByRole('alert')).toContainText('Several codes arrived at once')
   await expect(search).toHaveValue('night')
+  await expect(search).toBeFocused()
 
   await page.evaluate('document.activeElement?.blur()')
   await page.keyboard.press('Enter')

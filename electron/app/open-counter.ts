@@ -7,6 +7,7 @@ import { createHalls } from '../services/halls'
 import { createMoves } from '../services/moves'
 import { createOrders, readOrder } from '../services/orders'
 import { createPaper } from '../services/paper'
+import { isSignedIn } from '../services/paper/code/ticket-keys'
 import { createSelling } from '../services/selling'
 import { holdLimits } from '../services/selling/baskets/hold-limits'
 import { changeLimits } from '../services/selling/changes/change-limits'
@@ -64,7 +65,7 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
     halls: createHalls(terminal),
     moves: running.add(createMoves({ ...terminal, buyers: customers, planCapacity })),
     orders: createOrders({ ...terminal, buyers: customers, limits }),
-    codes: createCodes({ connection, book }),
+    codes: createCodes({ connection, book, isSigned: text => isSignedIn(replica.state, text) }),
     users: createUsers({ connection, replica, book, clock }),
     pins: createPins({ connection, book }),
     approvals: createApprovals(clock),

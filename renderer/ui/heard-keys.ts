@@ -34,11 +34,19 @@ export function hearKeys(as: KeyListener, hear: HearKey): () => void {
   }
 }
 
+const withdrawn = new WeakSet<Event>()
+
+/** These keys were a scanner's. A listener that has kept them for later does not replay them. */
+export function withdraw(events: readonly KeyboardEvent[]): void {
+  for (const event of events) withdrawn.add(event)
+}
+
 /**
  * Replays a key that `by` had taken, at the current focus: the listeners after `by` get it, and then the screen. The
  * browser's default action is emulated.
  */
 export function pressAgain(event: KeyboardEvent, by: KeyListener): void {
+  if (withdrawn.has(event)) return
   const again = new KeyboardEvent('keydown', event)
   heardBy.set(again, order.indexOf(by) + 1)
   // Looked up twice: a listener may move the focus to the field that the key belongs in.

@@ -42,6 +42,14 @@ export const voucherSettings = z.strictObject({
 })
 export type VoucherSettings = z.infer<typeof voucherSettings>
 
+/** `reading` is the text that was sent; `code` is how the house spells it. */
+const knownCode = z.looseObject({
+  kind: z.enum(['ticket', 'gift', 'voucher']),
+  reading: z.string(),
+  code: z.string(),
+})
+export type KnownCode = z.infer<typeof knownCode>
+
 /** One sorted page of the codes that begin with `startsWith`. For the next page, pass the last code as `after`. */
 const partOfList = z.strictObject({
   startsWith: z.string().max(120).default(''),
@@ -59,6 +67,10 @@ export const codesContract = {
     .input(z.strictObject({ code: nameId }))
     .output(voucher)
     .errors(refusing('NOT_FOUND')),
+  /** A scanner's keys can be read in several ways. Answers with the first reading that the house knows. */
+  recognise: reads('cashier')
+    .input(z.strictObject({ readings: z.array(z.string().max(400)).max(4) }))
+    .output(z.looseObject({ known: knownCode.optional() })),
 
   vouchers: reads('manager')
     .input(partOfList)

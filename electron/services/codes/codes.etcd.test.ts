@@ -14,6 +14,7 @@ let cluster: TestCluster
 let connection: Connection
 let codes: Codes
 const manager = { username: 'mira', name: 'Mira', role: 'manager' as const }
+const isSigned = () => false
 const half = { name: 'Half', discount: { kind: 'percentage' as const, basisPoints: 5_000 } }
 /** A voucher that is made, or changed from what was `seen` of it. */
 const said = (code: string, wanted: VoucherSettings, seen?: VoucherSettings) => ({
@@ -29,7 +30,7 @@ beforeAll(async () => {
 beforeEach(() => {
   connection = cluster.connection()
   const book = createBook({ connection, terminalId: 'T01', clock: systemClock })
-  codes = createCodes({ connection, book })
+  codes = createCodes({ connection, book, isSigned })
 })
 
 it('issues a gift card once, and writes down who did', async () => {
@@ -54,7 +55,7 @@ it('issues one card, and sets a voucher once, however often the same step is ask
   await Promise.all([codes.issueGift(manager, gift), codes.issueGift(manager, gift)])
   // At another till, after the answer of this one was lost.
   const book = createBook({ connection, terminalId: 'T02', clock: systemClock })
-  const other = createCodes({ connection, book })
+  const other = createCodes({ connection, book, isSigned })
   expect(await other.issueGift(manager, gift)).toMatchObject({ code: 'G2', balanceMinor: 50_00 })
   const first = said('ONCE', half)
   await codes.setVoucher(manager, first)

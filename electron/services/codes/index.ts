@@ -7,6 +7,7 @@ import { type Decoded, keyspace, prefixEnd } from '../../keyspace'
 import { withChangedFields } from '../changed-fields'
 import { type EditOptions, editRecord, found } from '../edit-record'
 import { allCodes, type CodeKind, storedCode } from '../stored-code'
+import { type RecogniseOptions, recognise } from './recognise'
 
 /**
  * Vouchers and gift cards, as a manager makes them. Selling spends them. A step sent again with its `operationId` is
@@ -14,7 +15,7 @@ import { allCodes, type CodeKind, storedCode } from '../stored-code'
  */
 export type Codes = Service<'codes'>
 
-export function createCodes(options: EditOptions): Codes {
+export function createCodes(options: EditOptions & RecogniseOptions): Codes {
   const { connection } = options
   /** Lists one page of codes. Unreadable records are skipped and left to the admin. */
   const listed = async <T>(
@@ -60,6 +61,8 @@ export function createCodes(options: EditOptions): Codes {
       if (!kv) throw new Refusal('NOT_FOUND', { what: 'voucher', id: code })
       return { code, ...keyspace.voucher.read(kv) }
     },
+
+    recognise: async ({ readings }) => ({ known: await recognise(options, readings) }),
 
     async issueGift(by, { operationId, code, amountMinor, currency }) {
       const edit = { kind: keyspace.gift, key: keyspace.gift.key(code), by, what: code, operationId }

@@ -1,92 +1,124 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { createBursts, longestGapMs } from './bursts'
+import { keysOf, type ScannerKey } from '#shared/testing/scanner'
+import { createBursts, type Verdict } from './bursts'
 
 /**
- * Types `keys` with these gaps before each. `typed` is what reaches the screen, in order. A silence longer than the
- * longest gap is reported, as the page's timer would do.
+ * Presses `keys` with these gaps before each. `typed` is what reaches the screen, in order; `scans` has the codes of
+ * each scan. A long silence is reported, as the page's timer would do.
  */
-function hear(keys: readonly string[], gapsMs: readonly number[]) {
+function hear(keys: readonly ScannerKey[], gapsMs: readonly number[] | number) {
   const bursts = createBursts()
   const typed: string[] = []
-  const scans: string[] = []
-  let kept: string[] = []
-  let at = 0
-  const note = ({ release, scan }: { release: number; scan?: string }) => {
-    typed.push(...kept.slice(0, release))
-    kept = kept.slice(release)
-    if (scan === undefined) return
-    scans.push(scan)
-    kept = []
+  const scans: string[][] = []
+  const waiting: string[] = []
+  const settle = (verdict: Verdict | undefined) => {
+    if (verdict === 'typed') typed.push(...waiting)
+    else if (verdict) scans.push(verdict.codes.map(code => code.map(({ key }) => key).join('')))
+    if (verdict) waiting.length = 0
   }
+  let timeStamp = 0
   for (const [n, key] of keys.entries()) {
-    const gapMs = gapsMs[n] ?? 0
-    if (n > 0 && gapMs > longestGapMs) note(bursts.quiet())
-    at += gapMs
-    const heard = bursts.press(key, at)
-    note(heard)
-    if (!heard.isTaken) typed.push(key)
-    else if (heard.scan === undefined) kept.push(key)
+    const gapMs = typeof gapsMs === 'number' ? gapsMs : (gapsMs[n] ?? 0)
+    if (gapMs > bursts.patienceMs()) settle(bursts.quiet())
+    timeStamp += gapMs
+    const { verdict, waits } = bursts.press({ ...key, metaKey: false, repeat: false, timeStamp })
+    settle(verdict)
+    ;(waits ? waiting : typed).push(key.key)
   }
-  note(bursts.quiet())
+  settle(bursts.quiet())
   return { typed, scans }
 }
 
-const code = [...'T01-000123']
+const code = 'T01-000123'
+const heard = { typed: [], scans: [[code]] }
 const even = (count: number, gapMs: number) => Array<number>(count).fill(gapMs)
+const named = (key: string, more?: Partial<ScannerKey>) => ({
+  key,
+  code: key,
+  shiftKey: false,
+  ctrlKey: false,
+  altKey: false,
+  ...more,
+})
 
 describe('a scanner', () => {
   it('at 5 to 30 ms a character is heard as one code, and neither its digits nor its Enter reach the sale', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 5, max: 30 }), { minLength: 11, maxLength: 11 }), gapsMs => {
-        expect(hear([...code, 'Enter'], gapsMs)).toEqual({ typed: [], scans: ['T01-000123'] })
+        expect(hear(keysOf(`${code}\r`), gapsMs)).toEqual(heard)
       }),
     )
   })
 
+  it.each(['\r', '\t', '\n', '\r\n', '\r\r', '\t\r', ''])(
+    'may end with %j, of which nothing is left',
+    end => {
+      expect(hear(keysOf(code + end), 10)).toEqual(heard)
+    },
+  )
+
+  it('may send its line feed as the arrow down', () => {
+    expect(hear([...keysOf(`${code}\r`), named('ArrowDown')], 10)).toEqual(heard)
+  })
+
   it('is heard right behind typed digits, which stay typed', () => {
     const gaps = [0, 110, 90, ...even(10, 12)]
-    expect(hear(['5', '0', ...code, 'Enter'], gaps)).toEqual({ typed: ['5', '0'], scans: ['T01-000123'] })
+    expect(hear(keysOf(`50${code}\r`), gaps)).toEqual({ ...heard, typed: ['5', '0'] })
   })
 
-  it('is heard without Enter, when it is silent again', () => {
-    expect(hear(code, even(10, 20))).toEqual({ typed: [], scans: ['T01-000123'] })
-    // An Enter that comes later is the cashier's.
-    expect(hear([...code, 'Enter'], [...even(10, 20), 400]).typed).toEqual(['Enter'])
+  it('leaves an Enter that comes later to the cashier', () => {
+    expect(hear(keysOf(`${code}\r`), [...even(10, 20), 400]).typed).toEqual(['Enter'])
+    expect(hear(keysOf(`${code}\r\r`), [...even(11, 20), 60]).typed).toEqual(['Enter'])
   })
 
-  it('types capital letters with Shift, which is no character of its own', () => {
-    expect(hear(['Shift', 'T', '0', '1', '-', '0', '0', '0', '7', 'Enter'], even(10, 8)).scans).toEqual([
-      'T01-0007',
-    ])
+  it('may stall in the middle of a code', () => {
+    expect(hear(keysOf(`${code}\r`), [...even(6, 10), 150, ...even(4, 10)])).toEqual(heard)
   })
 
-  it('may scan twice in a row', () => {
-    expect(hear([...code, 'Enter', ...code, 'Enter'], even(22, 10)).scans).toHaveLength(2)
+  it('presses Shift and AltGr, which do not end its code', () => {
+    const keys = [
+      named('Control', { ctrlKey: true }),
+      ...keysOf(`]Q1${code}\r`, { setTo: 'german', computer: 'german' }),
+    ]
+    expect(hear(keys.toSpliced(4, 0, named('Shift')), 8).scans).toEqual([[`]Q1${code}`]])
+  })
+
+  it('separates a product’s fields with a control key, which is no shortcut then', () => {
+    expect(hear(keysOf('10ABC123\x1d17261231\r'), 8)).toEqual({ typed: [], scans: [['10ABC12317261231']] })
+  })
+
+  it.each(['T01-0\r', 'T01\r', 'T01-0'])('that sends only %j sells nothing with it', part => {
+    expect(hear(keysOf(part), 10)).toEqual({ typed: [], scans: [[part.trim()]] })
+  })
+
+  it('makes one scan of codes that come at once, and two of codes that come one after the other', () => {
+    const keys = keysOf(`${code}\rT01-000124\r`)
+    expect(hear(keys, 10).scans).toEqual([[code, 'T01-000124']])
+    expect(hear(keys, [...even(11, 10), 300, ...even(10, 10)]).scans).toEqual([[code], ['T01-000124']])
   })
 })
 
 describe('a person', () => {
   it('at fifteen keys a second is never a scan, however even or uneven', () => {
-    const key = fc.constantFrom(...'0123456789.,')
+    const key = fc.constantFrom(...'0123456789.,AB')
     // Fifteen a second on average, each up to 40 % early or late.
     const gap = fc.integer({ min: 40, max: 94 })
     fc.assert(
       fc.property(fc.array(fc.tuple(key, gap), { minLength: 1, maxLength: 40 }), presses => {
-        const keys = [...presses.map(([own]) => own), 'Enter']
-        const { typed, scans } = hear(keys, [...presses.map(([, gapMs]) => gapMs), 67])
-        expect(scans).toEqual([])
-        expect(typed).toEqual(keys)
+        const keys = keysOf(`${presses.map(([own]) => own).join('')}\r`)
+        const gaps = [...presses.map(([, gapMs]) => gapMs), 67]
+        expect(hear(keys, gaps)).toEqual({ typed: keys.map(own => own.key), scans: [] })
       }),
     )
   })
 
   it('who hits a few keys at once typed them, in that order', () => {
-    expect(hear(['4', '3', 'F2'], even(3, 3))).toEqual({ typed: ['4', '3', 'F2'], scans: [] })
-    expect(hear(['5', '0', 'Enter'], even(3, 2))).toEqual({ typed: ['5', '0', 'Enter'], scans: [] })
+    expect(hear([...keysOf('43'), named('F2')], 3)).toEqual({ typed: ['4', '3', 'F2'], scans: [] })
+    expect(hear(keysOf('500\r'), 2)).toEqual({ typed: ['5', '0', '0', 'Enter'], scans: [] })
   })
 
-  it('presses a button with Space at once', () => {
-    expect(createBursts().press(' ', 0)).toEqual({ release: 0, isTaken: false })
+  it.each([...keysOf(' \t\r\n'), named('1', { altKey: true })])('presses $code without waiting', key => {
+    expect(createBursts().press({ ...key, metaKey: false, repeat: false, timeStamp: 0 }).waits).toBe(false)
   })
 })

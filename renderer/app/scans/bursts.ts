@@ -1,64 +1,82 @@
-/* Distinguishes a barcode scanner, which acts as a keyboard, from a person. The caller passes times in milliseconds. */
+/* Distinguishes a barcode scanner, which acts as a keyboard, from a person. */
+import { roleOf, type Stroke } from './strokes'
 
 /** A scanner's next character comes within this time; a person's seldom, and never many in a row. */
-export const longestGapMs = 40
-/** The mean gap of a scan is at most this: scanners take 5–30 ms a character, fifteen keys a second are 67 ms. */
+const longestGapMs = 40
+/** Once a scan has clearly begun, it may stall for this long, as wireless scanners do. */
+const longestStallMs = 200
+/** The mean gap of a scan is at most this: scanners take up to 30 ms a character, fifteen keys a second are 67 ms. */
 const longestMeanGapMs = 34
-/** No code is shorter; two or three keys may well be hit together. */
-const shortestCode = 6
-/** The shortest code that is accepted without a final Enter. */
-const shortestWithoutEnter = 8
+/** The fewest characters of a code, with and without Enter or Tab after them. A person may hit a few keys together. */
+const shortest = { ended: 6, open: 8 }
 
-/** What a key turns out to be. */
-export interface Heard {
-  /** How many held-back keys, oldest first, turned out to be typed by a person. */
-  release: number
-  /** The key itself is kept back, or belongs to a scan. */
-  isTaken: boolean
-  /** A whole code. */
-  scan?: string
+export interface Scan {
+  /** The keys of each code. Some scanners send every code that they see, one right after the other. */
+  codes: Stroke[][]
+  /** Whether Enter or Tab followed a code. */
+  isEnded: boolean
 }
+
+/** What the keys since the last verdict were. */
+export type Verdict = Scan | 'typed'
 
 export interface Bursts {
-  /** A key went down. `key` as the browser names it: a character, `Enter`, `F1`. */
-  press(key: string, at: number): Heard
-  /** Nothing came for `longestGapMs`. */
-  quiet(): Heard
+  /**
+   * A key went down.
+   * @returns the verdict on the keys before it, if they are over; and whether this key waits for the next verdict
+   */
+  press(stroke: Stroke): { verdict: Verdict | undefined; waits: boolean }
+  /** How long after the last key the burst is over. */
+  patienceMs(): number
+  /** Nothing came for `patienceMs`. */
+  quiet(): Verdict | undefined
 }
 
-const modifiers = new Set(['Shift', 'CapsLock', 'Alt', 'AltGraph', 'Control', 'Meta', 'Dead'])
-
 export function createBursts(): Bursts {
-  let characters: { key: string; at: number }[] = []
+  let codes: Stroke[][] = []
+  let open: Stroke[] = []
+  let lastAt = Number.NEGATIVE_INFINITY
 
-  /** Reports the held-back keys as a scan, or releases them. */
-  const end = (shortest: number): Omit<Heard, 'isTaken'> => {
-    const kept = characters
-    characters = []
-    const [first, last] = [kept[0], kept.at(-1)]
-    const meanGapMs = first && last ? (last.at - first.at) / Math.max(1, kept.length - 1) : 0
-    const isScan = kept.length >= shortest && meanGapMs <= longestMeanGapMs
-    return isScan ? { release: 0, scan: kept.map(({ key }) => key).join('') } : { release: kept.length }
+  const patienceMs = () => (isCode(open, shortest.open) ? longestStallMs : longestGapMs)
+
+  function quiet(): Verdict | undefined {
+    const isEnded = codes.length > 0
+    const all = open.length > 0 ? [...codes, open] : codes
+    const isScan = isEnded || isCode(open, shortest.open)
+    codes = []
+    open = []
+    if (all.length === 0) return undefined
+    return isScan ? { codes: all, isEnded } : 'typed'
+  }
+
+  /** Adds the key to the burst, if a scanner could have sent it now. */
+  function take(stroke: Stroke): boolean {
+    const role = roleOf(stroke)
+    const isScanning = codes.length > 0 || isCode(open, shortest.ended)
+    // A space presses buttons, so it never begins a code.
+    if (role === 'character' && (stroke.key !== ' ' || open.length > 0)) open.push(stroke)
+    else if (role === 'other' || !isScanning) return false
+    else if (role === 'end' && open.length > 0) codes.push(open.splice(0))
+    lastAt = stroke.timeStamp
+    return true
   }
 
   return {
-    press(key, at) {
-      if (modifiers.has(key)) return { release: 0, isTaken: false }
-      const last = characters.at(-1)
-      const isNext = last !== undefined && at - last.at <= longestGapMs
-      if (key.length === 1) {
-        const before = isNext ? { release: 0 } : end(shortestWithoutEnter)
-        // A space presses buttons, so it never begins a code.
-        if (key === ' ' && characters.length === 0) return { ...before, isTaken: false }
-        characters.push({ key, at })
-        return { ...before, isTaken: true }
-      }
-      if (key === 'Enter' && isNext) {
-        const heard = end(shortestCode)
-        return { ...heard, isTaken: heard.scan !== undefined }
-      }
-      return { ...end(shortestWithoutEnter), isTaken: false }
+    press(stroke) {
+      if (roleOf(stroke) === 'modifier') return { verdict: undefined, waits: false }
+      const verdict = stroke.timeStamp - lastAt > patienceMs() ? quiet() : undefined
+      const waits = take(stroke)
+      return { verdict: verdict ?? (waits ? undefined : quiet()), waits }
     },
-    quiet: () => ({ ...end(shortestWithoutEnter), isTaken: false }),
+    patienceMs,
+    quiet,
   }
+}
+
+/** Whether enough keys came fast enough. Nobody hits keys together while reaching for Shift, so then half will do. */
+function isCode(strokes: readonly Stroke[], fewest: number): boolean {
+  const start = strokes.slice(0, shortest.open)
+  if (start.length < (start.some(({ shiftKey }) => shiftKey) ? fewest / 2 : fewest)) return false
+  const tookMs = (start.at(-1)?.timeStamp ?? 0) - (start[0]?.timeStamp ?? 0)
+  return tookMs / (start.length - 1) <= longestMeanGapMs
 }

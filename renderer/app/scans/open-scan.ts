@@ -1,23 +1,47 @@
 import { terminal } from '../../transport'
-import { foundOrderPath, ordersFoundPath } from '../../ui/paths'
-import { appText } from '../../ui/text'
+import { foundOrderPath } from '../../ui/paths'
+import { appText, formatMoney } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
+import type { Scan } from './bursts'
+import { fill } from './fields'
+import { guess, type Recognised, recognise } from './recognise'
 
 /** Where a scanned code leads, or the sentence for one that leads nowhere. */
-export type Opened = { path: string } | { says: string }
+type Opened = { path: string } | { says: string }
 
 /** How much of a code a message shows: a signed code is long, and its beginning identifies it. */
 const toldCharacters = 24
+const told = (code: string) => (code.length > toldCharacters ? `${code.slice(0, toldCharacters)}…` : code)
 
-/** Looks up what a code belongs to: the order of a ticket or a receipt. */
-export async function openScan(code: string): Promise<Opened> {
-  const told = code.length > toldCharacters ? `${code.slice(0, toldCharacters)}…` : code
+/** Gives a scan to the focused field, if that asks for it; otherwise looks up what it belongs to. */
+export async function openScan(scan: Scan): Promise<Opened | 'filled'> {
   try {
-    const { rows, next } = await terminal.orders.find({ of: { by: 'text', text: code } })
-    const [row, another] = rows
-    if (!row) return { says: appText.scans.opensNothing(told) }
-    return { path: another || next ? ordersFoundPath(code) : foundOrderPath(row, code) }
+    const recognised = await recognise(scan)
+    return (await fill(recognised)) ? 'filled' : await open(recognised)
   } catch (failure) {
-    return { says: appText.scans.failed(told, failureSentence(failure).what) }
+    return { says: appText.scans.failed(told(guess(scan).code), failureSentence(failure).what) }
+  }
+}
+
+async function open({ is, code }: Recognised): Promise<Opened> {
+  const text = appText.scans
+  switch (is) {
+    case 'order': {
+      const [row] = (await terminal.orders.find({ of: { by: 'text', text: code } })).rows
+      return row ? { path: foundOrderPath(row, code) } : { says: text.opensNothing(told(code)) }
+    }
+    case 'gift': {
+      const { balanceMinor, currency } = await terminal.codes.gift({ code })
+      return { says: text.gift(formatMoney(balanceMinor, currency)) }
+    }
+    case 'voucher':
+    case 'product':
+      return { says: text[is](told(code)) }
+    case 'test':
+    case 'part':
+    case 'several':
+      return { says: text[is] }
+    default:
+      return { says: text.opensNothing(told(code)) }
   }
 }

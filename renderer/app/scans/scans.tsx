@@ -19,11 +19,12 @@ export function Scans() {
   const [, navigate] = useLocation()
   const [said, setSaid] = useState<string>()
   const scans = useRef(0)
-  useScans(code => {
+  useScans(heard => {
     setSaid(undefined)
     const scan = ++scans.current
     const { hash } = window.location
-    const isOpened = openScan(code).then(opened => {
+    const isOpened = openScan(heard).then(opened => {
+      if (opened === 'filled') return true
       // Do not navigate if the user has scanned another code or gone elsewhere meanwhile.
       if (scans.current !== scan || window.location.hash !== hash) return false
       if ('path' in opened) navigate(opened.path)

@@ -24,6 +24,14 @@ export const appText: Catalogue['appText'] = {
   scans: {
     opensNothing: code =>
       `Der Code ${code} ist hier unbekannt. Scannen Sie ein Ticket oder einen Beleg dieses Hauses, oder suchen Sie den Auftrag mit Strg+K.`,
+    part: 'Nur ein Teil des Codes kam an. Scannen Sie ihn noch einmal.',
+    several: 'Mehrere Codes kamen auf einmal an. Decken Sie die anderen ab, und scannen Sie einen.',
+    product: code => `${code} ist der Strichcode einer Ware. Scannen Sie ein Ticket oder einen Beleg.`,
+    gift: sum =>
+      `Auf dieser Geschenkkarte sind noch ${sum}. Zum Bezahlen drücken Sie im Verkauf G und scannen sie erneut.`,
+    voucher: code =>
+      `${code} ist ein Gutschein. Zum Einlösen drücken Sie im Verkauf V und scannen ihn erneut.`,
+    test: 'Das ist das Testticket. Der Scanner funktioniert.',
     failed: (code, what) => `Der Code ${code} ließ sich nicht nachschlagen. ${what}`,
     tookLong: 'Die Seite hat zu lange gebraucht.',
     keysForgotten: 'Die Tasten seitdem blieben ohne Wirkung.',

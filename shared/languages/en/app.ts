@@ -23,6 +23,13 @@ export const appText = {
   scans: {
     opensNothing: (code: string) =>
       `The code ${code} is not known here. Scan a ticket or receipt from this venue, or find the order with Ctrl+K.`,
+    part: 'Only a part of the code arrived. Scan it again.',
+    several: 'Several codes arrived at once. Cover the others, and scan one.',
+    product: (code: string) => `${code} is the barcode of a product. Scan a ticket or a receipt.`,
+    gift: (sum: string) =>
+      `This gift card has ${sum} left. To pay with it, press G in a sale and scan it again.`,
+    voucher: (code: string) => `${code} is a voucher. To use it, press V in a sale and scan it again.`,
+    test: 'This is the test ticket. The scanner works.',
     failed: (code: string, what: string) => `The code ${code} could not be looked up. ${what}`,
     tookLong: 'The screen took too long to open.',
     keysForgotten: 'Keys pressed since then did nothing.',

@@ -4,6 +4,13 @@ import type { Actor } from '../../book'
 import { type Clock, instantOf } from '../../clock'
 import { type EditOptions, found } from '../../edit-record'
 import { editTill } from '../../till-record'
+import { verifyTicket } from './signature'
+
+/** Whether one of the house's terminals signed exactly this text, even with a key that was revoked since. */
+export function isSignedIn({ terminals }: ReplicaState, text: string): boolean {
+  const { outcome } = verifyTicket(text, terminalId => terminals.get(terminalId)?.ticketKeys ?? [])
+  return outcome === 'genuine' || outcome === 'ask' || outcome === 'revoked'
+}
 
 /** Every terminal's ticket keys, as this terminal knows them; the newest key of each first. */
 export function ticketKeysOf(state: ReplicaState, ownId: string): TicketKeysOf[] {

@@ -12,13 +12,15 @@ import { closeTool } from './basket-tool'
 export function LineForm(props: {
   label: string
   hint?: string
+  /** A scanned voucher or gift card is entered here. */
+  takesCodes?: boolean
   action: ReactNode
   busy: boolean
   problem: string | undefined
   onType?(): void
   onSubmit(text: string): void
 }) {
-  const { label, hint, action, busy, problem, onType, onSubmit } = props
+  const { label, hint, takesCodes, action, busy, problem, onType, onSubmit } = props
   const [text, setText] = useState('')
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => field.current?.focus(), [])
@@ -35,7 +37,8 @@ export function LineForm(props: {
           <input
             ref={field}
             value={text}
-            data-takes-scans
+            data-takes-scans={takesCodes ? 'known-code' : undefined}
+            data-scan-enters
             autoComplete="off"
             spellCheck={false}
             aria-invalid={problem !== undefined || undefined}

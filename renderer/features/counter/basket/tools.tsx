@@ -97,6 +97,7 @@ function VoucherForm() {
     <LineForm
       label={basketText.voucherCode}
       hint={basketText.voucherHint}
+      takesCodes
       action={basketText.apply}
       busy={busy}
       problem={problem ?? (state.status === 'failed' ? failureSentence(state.failure).what : undefined)}

@@ -208,7 +208,8 @@ function GiftCode(props: {
           <input
             ref={field}
             value={code}
-            data-takes-scans
+            data-takes-scans="known-code"
+            data-scan-enters
             autoComplete="off"
             spellCheck={false}
             onChange={event => {

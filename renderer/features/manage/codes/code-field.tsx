@@ -18,6 +18,7 @@ export function CodeField(props: {
         {...field}
         disabled={disabled}
         name="code"
+        data-takes-scans="any-code"
         label={codesText.code}
         hint={disabled ? undefined : codesText.codeHint}
         autoComplete="off"

@@ -28,6 +28,7 @@ export function ListCard(props: {
             placeholder={codesText.find}
             value={startsWith}
             onValue={onFind}
+            data-takes-scans="known-code"
             spellCheck={false}
             className="font-mono placeholder:font-sans"
           />

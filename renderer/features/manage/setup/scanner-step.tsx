@@ -6,24 +6,28 @@ import { TextField } from '../../../ui/field'
 import { setupText } from '../../../ui/text/later'
 
 const text = setupText.scanner
+type Heard = keyof typeof text.heard
 
 /** The code's first word is the same on every Latin keyboard. */
-function verdictOn(code: string): keyof typeof text.heard {
-  if (code === testTicketCode) return 'right'
+function verdictOn(code: string): Heard {
+  if (code.toUpperCase() === testTicketCode) return 'right'
   return code.toUpperCase().includes(testTicketCode.split('-')[0] ?? '') ? 'layout' : 'other'
 }
 
 export function ScannerStep() {
   const [typed, setTyped] = useState('')
-  const [verdict, setVerdict] = useState<keyof typeof text.heard>()
+  const [verdict, setVerdict] = useState<Heard>()
+  const conclude = (heard: Heard) => {
+    setVerdict(heard)
+    setTyped('')
+  }
   return (
     <Card title={setupText.steps.scanner}>
       <form
         className="grid gap-3 p-4"
         onSubmit={event => {
           event.preventDefault()
-          if (typed !== '') setVerdict(verdictOn(typed))
-          setTyped('')
+          if (typed !== '') conclude(verdictOn(typed))
         }}
       >
         <TextField
@@ -32,7 +36,14 @@ export function ScannerStep() {
           value={typed}
           onValue={setTyped}
           autoComplete="off"
-          data-takes-scans
+          onKeyDown={event => {
+            // After a scan, the page presses Enter itself. A real one ends keys that were too slow for a scan.
+            if (event.key !== 'Enter' || !event.isTrusted || typed === '') return
+            event.preventDefault()
+            conclude('slow')
+          }}
+          data-takes-scans="test"
+          data-scan-enters
         />
         {verdict && (
           <Callout tone={verdict === 'right' ? 'ok' : 'warn'} title={text.heard[verdict].what}>

@@ -139,7 +139,7 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
         <TextField
           label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
           hint={way === 'gift' ? ordersText.codeMissing : undefined}
-          data-takes-scans
+          data-takes-scans={way === 'gift' ? 'known-code' : 'any-code'}
           maxLength={80}
           size="touch"
           value={reference}

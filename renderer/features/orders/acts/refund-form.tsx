@@ -120,6 +120,7 @@ export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll
         <TextField
           label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
           hint={way === 'gift' ? ordersText.codeMissing : undefined}
+          data-takes-scans="any-code"
           maxLength={80}
           size="touch"
           value={reference}

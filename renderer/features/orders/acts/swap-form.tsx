@@ -131,13 +131,15 @@ function FindOther({ mineId, onFound }: { mineId: string; onFound(order: Order |
     <div className="grid grid-cols-[minmax(0,1fr)_auto] items-start gap-1.5">
       <TextField
         label={ordersText.swapWith}
-        data-takes-scans
+        data-takes-scans="order"
+        data-scan-enters
         size="touch"
         maxLength={400}
         value={text}
         onValue={value => {
           setText(value)
           setProblem(undefined)
+          setFoundFor(undefined)
         }}
         onKeyDown={onKeyDown}
         error={problem ?? failed}

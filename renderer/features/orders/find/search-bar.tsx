@@ -8,7 +8,7 @@ import { foundOrderPath } from '../../../ui/paths'
 import { ordersText } from '../../../ui/text'
 import { refresh, search, settled, useFinding } from './finding'
 
-/** The field for typing or scanning an order search. `/` focuses it from anywhere on the screen. */
+/** The field for an order search. `/` focuses it from anywhere on the screen. */
 export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; autoFocus?: boolean }) {
   const text = useFinding(state => state.text)
   const [, navigate] = useLocation()
@@ -48,7 +48,6 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
         ref={input}
         aria-label={ordersText.search}
         placeholder={ordersText.searchHint}
-        data-takes-scans
         autoComplete="off"
         spellCheck={false}
         value={text}

@@ -20,7 +20,7 @@ export const setupText: Catalogue['setupText'] = {
   },
   scanner: {
     field: 'Hier klicken, dann das Testticket scannen',
-    hint: 'Der Scanner muss als Tastatur arbeiten und am Ende Enter senden.',
+    hint: 'Der Scanner muss als Tastatur arbeiten. Die meisten tun das ab Werk.',
     heard: {
       right: {
         what: 'Der Scanner funktioniert',
@@ -28,7 +28,11 @@ export const setupText: Catalogue['setupText'] = {
       },
       layout: {
         what: 'Der Scanner tippt falsche Zeichen',
-        next: 'Stellen Sie ihn auf die Tastaturbelegung dieses Computers ein, und schalten Sie die Feststelltaste aus.',
+        next: 'Setzen Sie ihn mit dem Code aus seiner Anleitung zurück, oder stellen Sie ihn auf die Tastaturbelegung dieses Computers ein.',
+      },
+      slow: {
+        what: 'Die Tasten kamen zu langsam für einen Scanner',
+        next: 'Falls Sie gescannt haben: Schalten Sie seine Pause zwischen den Zeichen aus. Der Code dafür steht in seiner Anleitung.',
       },
       other: {
         what: 'Ein Code kam an, aber nicht der des Testtickets',

@@ -19,12 +19,16 @@ export const setupText = {
   },
   scanner: {
     field: 'Click here, then scan the test ticket',
-    hint: 'The scanner must work as a keyboard, and send Enter at the end.',
+    hint: 'The scanner must work as a keyboard. Most do as they are delivered.',
     heard: {
       right: { what: 'The scanner works', next: 'A scanned ticket opens its order on any screen.' },
       layout: {
         what: 'The scanner types wrong characters',
-        next: 'Set it to this computer’s keyboard layout, and turn Caps Lock off.',
+        next: 'Reset it with the code in its manual, or set it to this computer’s keyboard layout.',
+      },
+      slow: {
+        what: 'The keys came too slowly for a scanner',
+        next: 'If you scanned, turn off the scanner’s delay between characters. Its manual has a code for that.',
       },
       other: {
         what: 'A code arrived, but not the test ticket’s',

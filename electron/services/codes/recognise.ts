@@ -1,0 +1,26 @@
+import type { KnownCode } from '#shared/contract/codes'
+import { nameId } from '#shared/domain/ids'
+import type { Connection } from '../../cluster/model'
+import { keyspace } from '../../keyspace'
+import { storedCode } from '../stored-code'
+
+export interface RecogniseOptions {
+  connection: Connection
+  /** Whether a text is a ticket's code, exactly as one of the house's terminals signed it. */
+  isSigned(text: string): boolean
+}
+
+/** The first reading of a scan that is a ticket, a gift card or a voucher of this house. */
+export async function recognise(
+  { connection, isSigned }: RecogniseOptions,
+  readings: readonly string[],
+): Promise<KnownCode | undefined> {
+  const ticket = readings.find(isSigned)
+  if (ticket !== undefined) return { kind: 'ticket', reading: ticket, code: ticket }
+  for (const reading of readings.filter(text => nameId.safeParse(text).success))
+    for (const kind of ['gift', 'voucher'] as const) {
+      const code = await storedCode(connection, keyspace[kind], reading)
+      if (await connection.get(keyspace[kind].key(code))) return { kind, reading, code }
+    }
+  return undefined
+}

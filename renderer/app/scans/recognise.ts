@@ -1,0 +1,45 @@
+import { terminal } from '../../transport'
+import type { Scan } from './bursts'
+import { bestOf, longestCode, type Shape } from './shapes'
+import { readingsOf, type Way } from './strokes'
+
+/** What was scanned: a gift card or voucher of this house, or else what it looks like. */
+export interface Recognised {
+  is: Shape | 'gift' | 'voucher'
+  code: string
+}
+
+const storageName = 'ticketcd.scanner'
+
+/** The readings of a scan's first code. The way in which the scanner was last seen to work comes first. */
+const readingsIn = ({ codes: [strokes = []] }: Scan) =>
+  readingsOf(strokes, (localStorage.getItem(storageName) ?? undefined) as Way | undefined)
+
+/** What a scan looks like, without asking the terminal. */
+export function guess(scan: Scan): Recognised {
+  const { shape, text } = bestOf(readingsIn(scan))
+  return { is: isSeveral(scan) ? 'several' : shape, code: text }
+}
+
+/**
+ * Asks the terminal which reading it knows. The look alone cannot tell: with Y and Z exchanged, a ticket's code or a
+ * gift card's still looks right.
+ */
+export async function recognise(scan: Scan): Promise<Recognised> {
+  if (isSeveral(scan)) return guess(scan)
+  const readings = readingsIn(scan)
+  const isClear = readings.filter(reading => bestOf([reading]).shape === 'order').length === 1
+  const texts = readings.map(({ text }) => text.slice(0, longestCode))
+  const known = isClear ? undefined : (await terminal.codes.recognise({ readings: texts })).known
+  const { shape, text } = bestOf(readings)
+  const proven = known?.reading ?? (shape === 'order' || shape === 'test' ? text : undefined)
+  const way = readings.find(reading => reading.text === proven)?.way
+  // Remembered for codes that nobody knows yet, such as a new gift card's.
+  if (way && readings.length > 1) localStorage.setItem(storageName, way)
+  if (!known) return { is: shape, code: text }
+  return { is: known.kind === 'ticket' ? 'order' : known.kind, code: known.code }
+}
+
+/** A code that the scanner has read twice is one code. */
+const isSeveral = ({ codes }: Scan) =>
+  new Set(codes.map(strokes => strokes.map(({ key }) => key).join(''))).size > 1

@@ -1,0 +1,97 @@
+/** A barcode scanner on a computer with some keyboard layout, as the keys that a page hears. */
+
+const positions = [
+  ...['Backquote', ...[...'1234567890'].map(digit => `Digit${digit}`), 'Minus', 'Equal'],
+  ...[...[...'QWERTYUIOP'].map(letter => `Key${letter}`), 'BracketLeft', 'BracketRight', 'Backslash'],
+  ...[...[...'ASDFGHJKL'].map(letter => `Key${letter}`), 'Semicolon', 'Quote'],
+  ...[...[...'ZXCVBNM'].map(letter => `Key${letter}`), 'Comma', 'Period', 'Slash'],
+]
+
+const dead = '◌'
+
+/** What each position types, alone and with Shift, as libxkbcommon reports it. */
+const layouts = {
+  us: ["`1234567890-=qwertyuiop[]\\asdfghjkl;'zxcvbnm,./", '~!@#$%^&*()_+QWERTYUIOP{}|ASDFGHJKL:"ZXCVBNM<>?'],
+  german: [
+    '◌1234567890ß◌qwertzuiopü+#asdfghjklöäyxcvbnm,.-',
+    `°!"§$%&/()=?◌QWERTZUIOPÜ*'ASDFGHJKLÖÄYXCVBNM;:_`,
+  ],
+  swiss: [
+    "§1234567890'◌qwertzuiopü◌$asdfghjklöäyxcvbnm,.-",
+    '°+"*ç%&/()=?◌QWERTZUIOPè!£ASDFGHJKLéàYXCVBNM;:_',
+  ],
+  french: [
+    `²&é"'(-è_çà)=azertyuiop◌$*qsdfghjklmùwxcvbn,;:!`,
+    '~1234567890°+AZERTYUIOP◌£µQSDFGHJKLM%WXCVBN?./§',
+  ],
+  czech: [
+    ';+ěščřžýáíé=◌qwertzuiopú)◌asdfghjklů§yxcvbnm,.-',
+    `◌1234567890%◌QWERTZUIOP/('ASDFGHJKL"!YXCVBNM?:_`,
+  ],
+  turkish: [
+    '"1234567890*-qwertyuıopğü,asdfghjklşizxcvbnmöç.',
+    "é!'^+%&/()=?_QWERTYUIOPĞÜ;ASDFGHJKLŞİZXCVBNMÖÇ:",
+  ],
+  dvorak: [
+    "`1234567890[]',.pyfgcrl/=\\aoeuidhtns-;qjkxbmwvz",
+    '~!@#$%^&*(){}"<>PYFGCRL?+|AOEUIDHTNS_:QJKXBMWVZ',
+  ],
+  russian: [
+    'ё1234567890-=йцукенгшщзхъ\\фывапролджэячсмитьбю.',
+    'Ё!"№;%:?*()_+ЙЦУКЕНГШЩЗХЪ/ФЫВАПРОЛДЖЭЯЧСМИТЬБЮ,',
+  ],
+  greek: [
+    "`1234567890-=;ςερτυθιοπ[]\\ασδφγηξκλ◌'ζχψωβνμ,./",
+    '~!@#$%^&*()_+:ΣΕΡΤΥΘΙΟΠ{}|ΑΣΔΦΓΗΞΚΛ◌"ΖΧΨΩΒΝΜ<>?',
+  ],
+} as const
+
+export type Layout = keyof typeof layouts
+export const layoutNames = Object.keys(layouts) as Layout[]
+
+export interface Scanner {
+  /** The computer's layout. */
+  computer?: Layout
+  /** The layout that the scanner is set to. They are delivered with `us`. */
+  setTo?: Layout
+  /** Caps Lock is on. In German and French Windows it shifts the `digits` row as well. */
+  capsLock?: 'letters' | 'digits'
+}
+
+export interface ScannerKey {
+  key: string
+  code: string
+  shiftKey: boolean
+  ctrlKey: boolean
+  altKey: boolean
+}
+
+const plain = { shiftKey: false, ctrlKey: false, altKey: false }
+const controls: Record<string, ScannerKey> = {
+  '\r': { ...plain, key: 'Enter', code: 'Enter' },
+  '\t': { ...plain, key: 'Tab', code: 'Tab' },
+  '\n': { ...plain, key: 'j', code: 'KeyJ', ctrlKey: true },
+  '\x1d': { ...plain, key: ']', code: 'BracketRight', ctrlKey: true },
+  ' ': { ...plain, key: ' ', code: 'Space' },
+}
+
+/** The keys for `text`, which includes what the scanner puts before and after a code: `]Q1T01-000001\r\n`. */
+export function keysOf(
+  text: string,
+  { computer = 'us', setTo = 'us', capsLock }: Scanner = {},
+): ScannerKey[] {
+  return [...text].map(character => {
+    const control = controls[character]
+    if (control) return control
+    const shiftKey = !layouts[setTo][0].includes(character)
+    const at = layouts[setTo][shiftKey ? 1 : 0].indexOf(character)
+    const code = positions[at]
+    // A sign that neither row has is typed with AltGr.
+    if (!code) return { ...plain, key: character, code: 'Digit9', ctrlKey: true, altKey: true }
+    const isLocked =
+      capsLock &&
+      (code.startsWith('Digit') ? capsLock === 'digits' : /\p{L}/u.test(layouts[computer][0].charAt(at)))
+    const key = layouts[computer][shiftKey === Boolean(isLocked) ? 0 : 1].charAt(at)
+    return { ...plain, key: key === dead ? 'Dead' : key, code, shiftKey }
+  })
+}

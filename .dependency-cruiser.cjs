@@ -96,6 +96,8 @@ const mayImport = {
     'electron/cluster',
     'electron/data-folder',
     'electron/demo',
+    // Commands read their flags as the hosts do.
+    'electron/hosting/options.ts',
     'electron/keyspace',
     // The two commands that serve developers.
     'electron/lab/bench/index.ts',

@@ -12,7 +12,7 @@ import { handOutPorts } from './desktop/page-ports'
 import { systemSecrets } from './desktop/secrets'
 import { keepUserDataIn } from './desktop/user-data'
 import { openWindow, type WindowOptions } from './desktop/window'
-import { type Flags, parseFlags } from './hosting/flags'
+import { answerTo, type Flags, parseFlags } from './hosting/flags'
 import { type Launch, launch } from './hosting/launch'
 import { pageFiles } from './hosting/page-files'
 import { noLog } from './logging'
@@ -109,12 +109,20 @@ app.once('will-quit', event => {
     .catch(tell)
     .finally(() => app.exit(exitCode))
 })
-try {
-  const flags = parseFlags(process.argv.slice(1), 'ignored')
+
+function start(args: readonly string[]): void {
+  const flags = parseFlags(args, 'ignored')
   keepUserDataIn(flags.dataDir)
   // If another instance has the lock, that instance opens a new window.
   if (!app.requestSingleInstanceLock()) app.quit()
   else run(flags).catch(error => fail(startFailure(flags.dataDir, error)))
+}
+
+try {
+  const args = process.argv.slice(1)
+  const answer = answerTo(args)
+  if (answer === undefined) start(args)
+  else process.stdout.write(`${answer}\n`, () => app.exit(0))
 } catch (error) {
   fail(error)
 }

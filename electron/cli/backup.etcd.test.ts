@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { claimDataFolder, keptIn } from '../data-folder'
 import { houseForEachTest } from '../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../testing/terminal'
-import { answerOf } from './testing'
+import { answerOf, documentedKeys } from './testing'
 
 const house = houseForEachTest()
 
@@ -43,6 +43,8 @@ it('brings back what was sold until the backup, and what was there before when i
   expect(first.said.revision).toBeLessThanOrEqual((await house.keys.range('', '\0')).revision)
   const restored = await restore()
   expect(restored).toMatchObject({ status: 0, said: first.said })
+  expect(Object.keys(first.said)).toEqual(documentedKeys('backup'))
+  expect(Object.keys(restored.said)).toEqual(documentedKeys('restore'))
   expect(restored.err.join()).not.toContain('kept in')
 
   await keptIn(dataDir).terminalId.write('T07')

@@ -5,7 +5,7 @@ import { defaultCacheDir } from '../data-folder'
 import { reportLines } from './audit/report'
 import { withCluster } from './cluster-access'
 import type { Command } from './command'
-import { fileOf } from './file-argument'
+import { checkTarget, fileOf } from './file-argument'
 
 /** `cli backup FILE`: saves the whole cluster to one file and verifies that file. */
 export const backupCommand: Command = {
@@ -20,6 +20,7 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
   async run(invocation) {
     const { flags, io } = invocation
     const path = fileOf('backup', invocation)
+    checkTarget(path)
     return withCluster(invocation, async (connection, log) => {
       const bytes = await saveSnapshot(connection, path)
       io.err(`Wrote ${(bytes / 1e6).toFixed(1)} MB. Restoring it to a temporary cluster, to verify it`)

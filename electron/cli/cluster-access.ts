@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import pino from 'pino'
@@ -21,12 +22,17 @@ import { CommandFailure, type Invocation } from './command'
 /** How long to wait for a starting application to publish its cluster's endpoints. */
 const startingMs = 60_000
 
+export interface Access extends Pick<Invocation, 'flags' | 'io'> {
+  /** The command adds data, so it may begin a new data folder. Any other would answer for an empty house. */
+  makesFolder?: boolean
+}
+
 /**
  * Runs `work` on the cluster that the flags select: the given or saved endpoints, the running application's cluster, or
  * the data folder's own. The last is started for `work` and stopped afterwards.
  */
 export async function withCluster<T>(
-  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
+  { flags, io, makesFolder = false }: Access,
   work: (connection: Connection, log: Log) => Promise<T>,
 ): Promise<T> {
   const { endpoints, dataDir } = flags
@@ -44,6 +50,10 @@ export async function withCluster<T>(
     }
   }
   if (endpoints.length > 0) return onCluster(endpoints)
+  if (!makesFolder && !existsSync(dataDir))
+    throw new CommandFailure(
+      `The data folder ${dataDir} does not exist. Name the till's folder with --data-dir.`,
+    )
 
   const running = await readRunning(dataDir)
   const saved = (await readAccess(dataDir))?.endpoints

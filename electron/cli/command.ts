@@ -1,5 +1,5 @@
-import type { ParseArgsConfig } from 'node:util'
 import type { ClusterAccess } from '../cluster/access/model'
+import type { Options, Values } from '../hosting/options'
 
 /** Which cluster a command works on, and how it answers. */
 export interface CommonFlags extends ClusterAccess {
@@ -13,7 +13,7 @@ export interface CommonFlags extends ClusterAccess {
 export interface Invocation {
   flags: CommonFlags
   /** The command's own flags, as they were given. */
-  values: Readonly<Record<string, string | boolean | undefined>>
+  values: Values
   positionals: readonly string[]
   io: Io
   /** Aborted by the first Ctrl+C. The command should then clean up and return. */
@@ -31,7 +31,7 @@ export interface Command {
   usage: string
   /** The rest of its help: what it does, then its flags. */
   help: string
-  options: NonNullable<ParseArgsConfig['options']>
+  options: Options
   /** @returns the exit status; 0 only if the command succeeded */
   run(invocation: Invocation): Promise<number>
 }

@@ -36,7 +36,22 @@ describe('query', () => {
     const one = await ask({ prefix: 'user:', limit: 1 })
     expect(keysOf(one.out)).toEqual(['user:mira'])
     expect(one.err).toEqual(['There are more than these 1: use a higher "limit".'])
-    expect(await ask({ get: 'user:nobody-else' })).toEqual({ status: 0, out: [], err: [] })
+  })
+
+  it('says that it found nothing, and ends with 3 only for a script that asks for it', async () => {
+    const { ask } = await filled()
+    const nothing = { out: [], err: ['No key matches.'] }
+    expect(await ask({ get: 'user:nobody-else' })).toEqual({ status: 0, ...nothing })
+    expect(await ask({ get: 'user:nobody-else' }, '--fail-if-empty')).toEqual({ status: 3, ...nothing })
+    expect(await ask({ get: 'user:mira' }, '--fail-if-empty')).toMatchObject({ status: 0, err: [] })
+  })
+
+  it('says that a revision lies in the future', async () => {
+    const { ask, revision } = await filled()
+    expect(await ask({ get: 'user:mira', revision: revision + 1e9 })).toMatchObject({
+      status: 1,
+      err: ['The cluster has not reached that revision yet.'],
+    })
   })
 
   it('answers with one JSON value when asked to', async () => {

@@ -2,18 +2,23 @@ import { keyspaceQuery } from '#shared/contract/admin'
 import { queryKeyspace } from '../services/admin/query'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'
+import { foundHelp, foundOptions, statusOfFound } from './found'
 
 /** `cli query JSON`: prints keys and values, now or at a revision. Password hashes are never shown. */
 export const queryCommand: Command = {
-  usage: 'JSON',
+  usage: 'JSON [--fail-if-empty]',
   help: `Prints the keys that match JSON, one JSON value per line; with --json, one value with all of them.
 
   {"get":"event:salt-road-1"}             one key
   {"prefix":"order:","limit":20}          every key with this prefix, at most 1000 by default
   {"range":["claim:a","claim:b"]}         from the first key up to the second, not including it
 
-Each may name an earlier "revision". Keys are written without the namespace.`,
-  options: {},
+Each may name an earlier "revision". Keys are written without the namespace.
+
+${foundHelp}
+
+With --json the last line is {"revision","rows":[{"key","value","createRevision","modRevision"}],"more"}.`,
+  options: foundOptions,
 
   async run(invocation) {
     const { flags, io, positionals } = invocation
@@ -22,7 +27,7 @@ Each may name an earlier "revision". Keys are written without the namespace.`,
     if (flags.json) io.out(JSON.stringify(answer))
     else for (const row of answer.rows) io.out(JSON.stringify(row))
     if (answer.more) io.err(`There are more than these ${answer.rows.length}: use a higher "limit".`)
-    return 0
+    return statusOfFound(answer.rows, 'No key matches.', invocation)
   },
 }
 
@@ -39,10 +44,17 @@ function parseQuestion(positionals: readonly string[]) {
     })
   }
   const parsed = keyspaceQuery.safeParse(json)
+  if (parsed.success && 'range' in parsed.data) checkOrder(parsed.data.range)
   if (parsed.success) return parsed.data
   throw new CommandFailure(
     `${text} is not a query. Use {"get":KEY}, {"prefix":KEY,"limit":N} or {"range":[FROM,TO],"limit":N}, ` +
       'N at most 10000, each with an optional "revision".',
     2,
   )
+}
+
+function checkOrder([from, to]: readonly [string, string]) {
+  // For etcd, a range that ends with a zero byte has no end.
+  if (to > '\0' && Buffer.compare(Buffer.from(from), Buffer.from(to)) > 0)
+    throw new CommandFailure(`The range is reversed: "${from}" comes after "${to}".`, 2)
 }

@@ -1,14 +1,19 @@
-import { z } from 'zod'
-import { reportFilter } from '#shared/contract/reports'
+import { type ReportFilter, reportFilter } from '#shared/contract/reports'
+import { usualDayStart } from '#shared/domain/business-day'
 import { type ReportName, reportNames, reports } from '#shared/domain/reports'
 import { booksText } from '#shared/languages/en/index'
+import type { Connection } from '../cluster/model'
+import { houseDays } from '../warehouse/house-days'
 import { readNow } from '../warehouse/read-now'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
+import { foundHelp, foundOptions, statusOfFound } from './found'
+
+const dayMs = 86_400_000
 
 /** `cli report NAME`: prints a report's rows for other programs to read. */
 export const reportCommand: Command = {
-  usage: 'NAME [--from DAY --until DAY] [--event ID] [--type NAME] [--currency CODE]',
+  usage: 'NAME [--from DAY --until DAY] [--event ID] [--type NAME] [--currency CODE] [--fail-if-empty]',
   help: `Reads the cluster and prints the rows of a report, one JSON object per line; with --json, one value with all rows and
 their revision. Amounts are in the currency's smallest unit.
 
@@ -16,8 +21,15 @@ ${reportNames.map(name => `  ${name.padEnd(16)}${booksText.reports[name].questio
 
   --from, --until    first and last business day, such as 2026-11-20 (default: first sale to today)
   --event, --type    one event by its id; one event type
-  --currency         default: the one with the highest sales`,
+  --currency         default: the one with the highest sales
+${foundHelp}
+
+A business day ends at ${usualDayStart} the next morning by the house's clock, unless the house has set another hour: a sale at
+one in the morning belongs to the day before.
+
+With --json the last line is {"report","revision","currency","rows":[…]}.`,
   options: {
+    ...foundOptions,
     from: { type: 'string' },
     until: { type: 'string' },
     event: { type: 'string' },
@@ -27,10 +39,17 @@ ${reportNames.map(name => `  ${name.padEnd(16)}${booksText.reports[name].questio
 
   async run(invocation) {
     const { flags, io } = invocation
-    const { name, filter } = parse(invocation)
-    const page = await withCluster(invocation, (connection, log) =>
-      readNow(connection, { names: [name], filter }, log),
-    )
+    const name = nameOf(invocation)
+    const given = givenFilter(invocation)
+    const { filter, page } = await withCluster(invocation, async (connection, log) => {
+      const filter = { from: '1970-01-01', until: await today(connection), ...given }
+      if (filter.from > filter.until)
+        throw new CommandFailure(
+          `--from ${filter.from} is after today's business day, ${filter.until}. Add --until.`,
+          2,
+        )
+      return { filter, page: await readNow(connection, { names: [name], filter }, log) }
+    })
     const columns = Object.keys(reports[name])
     const rows = (page.reports[0]?.rows ?? []).map(row =>
       Object.fromEntries(columns.map((column, at) => [column, row[at]])),
@@ -38,22 +57,43 @@ ${reportNames.map(name => `  ${name.padEnd(16)}${booksText.reports[name].questio
     const { revision, currency } = page
     if (flags.json) io.out(JSON.stringify({ report: name, revision, currency, rows }))
     else for (const row of rows) io.out(JSON.stringify(row))
-    return 0
+    const days = `${given.from ? `from ${filter.from} ` : ''}until ${filter.until}`
+    const sentence = `Nothing was found for the business days ${days}. Sales after midnight belong to the day before.`
+    return statusOfFound(rows, sentence, invocation)
   },
 }
 
-function parse({ positionals, values }: Invocation) {
-  const [asked, ...more] = positionals
+function nameOf({ positionals: [asked, ...more] }: Invocation): ReportName {
   const name = reportNames.find(own => own === asked)
   if (name === undefined || more.length > 0)
     throw new CommandFailure(`report takes one name: ${reportNames.join(', ')}.`, 2)
-  const parsed = reportFilter.safeParse({
-    from: values.from ?? '1970-01-01',
-    until: values.until ?? new Date().toISOString().slice(0, 10),
-    ...(values.event !== undefined && { eventId: values.event }),
-    ...(values.type !== undefined && { eventType: values.type }),
-    ...(values.currency !== undefined && { currency: values.currency }),
-  })
-  if (!parsed.success) throw new CommandFailure(`report: ${z.prettifyError(parsed.error)}`, 2)
-  return { name: name satisfies ReportName, filter: parsed.data }
+  return name
+}
+
+/** The flag that gives each field of the filter, and what it takes. */
+const filterFlags = [
+  ['from', 'from', 'a day such as 2026-11-20'],
+  ['until', 'until', 'a day such as 2026-11-20'],
+  ['eventId', 'event', 'an event’s id, such as salt-road-1'],
+  ['eventType', 'type', 'an event type, such as Concert'],
+  ['currency', 'currency', 'a code such as EUR'],
+] as const
+
+function givenFilter({ values }: Invocation): Partial<ReportFilter> {
+  const given: Partial<ReportFilter> = {}
+  for (const [field, flag, takes] of filterFlags) {
+    if (values[flag] === undefined) continue
+    const { data } = reportFilter.shape[field].safeParse(values[flag])
+    if (data === undefined) throw new CommandFailure(`--${flag} takes ${takes}, not "${values[flag]}".`, 2)
+    given[field] = data
+  }
+  const { from, until } = given
+  if (from && until && from > until) throw new CommandFailure(`--from ${from} is after --until ${until}.`, 2)
+  return given
+}
+
+/** The house's business day. In Auckland's morning it is a day ahead of the date in UTC. */
+async function today(connection: Connection): Promise<string> {
+  const { momentOf } = await houseDays(connection)
+  return new Date(momentOf(Date.now()).day * dayMs).toISOString().slice(0, 10)
 }

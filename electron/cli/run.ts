@@ -1,4 +1,3 @@
-import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { version } from '../../package.json'
 import { accessHelp, accessOptions, givenAccess } from '../cluster/access/given'
 import { AccessFailure } from '../cluster/access/model'
@@ -7,6 +6,7 @@ import { LocalClusterFailure } from '../cluster/local/failure'
 import { ClusterFailure } from '../cluster/model'
 import { DataFolderFailure } from '../data-folder/failure'
 import { defaultDataDir } from '../data-folder/locations'
+import { FlagFailure, type Options, readOptions, type Values } from '../hosting/options'
 import { cliCommand } from '../installation'
 import { type Command, CommandFailure, type CommonFlags, type Io } from './command'
 
@@ -60,8 +60,7 @@ const commonOptions = {
   ...accessOptions,
   'data-dir': { type: 'string' },
   json: { type: 'boolean' },
-  help: { type: 'boolean', short: 'h' },
-} satisfies ParseArgsConfig['options']
+} satisfies Options
 
 const commonHelp = `On every command:
   --data-dir DIR     the data folder (default: the application's). Without --endpoints its cluster is used, and
@@ -69,7 +68,9 @@ const commonHelp = `On every command:
   --json             the last line of the output is one JSON value
   --help             shows this help
   --version          prints the version
-${accessHelp}`
+${accessHelp}
+
+Exit status: 0 done; 1 it could not be done, or a check failed; 2 asked wrongly.`
 
 /** Runs `args` as typed after `npm run cli --`. @returns the exit status. */
 export async function runCli(
@@ -98,40 +99,43 @@ async function dispatch(
     io.out(version)
     return 0
   }
-  const [name, ...rest] = args
-  if (name === undefined || name === 'help' || name.startsWith('-')) {
+  const isHelp = helpWords.includes(args[0] ?? '')
+  const [name, ...rest] = isHelp ? args.slice(1) : args
+  if (name === undefined || (isHelp && name.startsWith('-'))) {
     io.out(overview(commands))
-    return name === undefined ? 2 : 0
+    return isHelp ? 0 : 2
   }
-  const entry = Object.hasOwn(commands, name) ? commands[name] : undefined
-  if (!entry)
-    throw new CommandFailure(
-      `There is no command "${name}". The commands are ${Object.keys(commands).join(', ')}.`,
-      2,
-    )
-  const command = await entry.load()
-  const { values, positionals } = parse(rest, { ...commonOptions, ...command.options }, name)
-  if (values.help) {
-    io.out(`${cliCommand()} ${name} ${command.usage}\n\n${command.help}\n\n${commonHelp}`)
+  const command = await commandNamed(name, commands)
+  if (isHelp || rest.includes('--help') || rest.includes('-h')) {
+    io.out(`${`${cliCommand()} ${name} ${command.usage}`.trim()}\n\n${command.help}\n\n${commonHelp}`)
     return 0
   }
+  const { values, positionals } = parse(rest, { ...commonOptions, ...command.options }, name)
   return command.run({ flags: commonFlags(values), values, positionals, io, signal })
+}
+
+const helpWords = ['help', '--help', '-h']
+
+function commandNamed(name: string, commands: Commands): Promise<Command> {
+  const entry = Object.hasOwn(commands, name) ? commands[name] : undefined
+  if (entry) return entry.load()
+  const problem = name.startsWith('-')
+    ? `A command comes first, not "${name}"`
+    : `There is no command "${name}"`
+  throw new CommandFailure(`${problem}. The commands are ${Object.keys(commands).join(', ')}.`, 2)
 }
 
 function overview(commands: Commands): string {
   const lines = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(14)}${summary}`)
-  return `${cliCommand()} COMMAND …\n\n${lines.join('\n')}\n\n${commonHelp}`
+  return `${cliCommand()} COMMAND …\n\n${lines.join('\n')}\n\nFor one command: ${cliCommand()} help COMMAND\n\n${commonHelp}`
 }
 
-type Values = Record<string, string | boolean | undefined>
-
-function parse(args: string[], options: NonNullable<ParseArgsConfig['options']>, name: string) {
+function parse(args: string[], options: Options, name: string) {
   try {
-    const { values, positionals } = parseArgs({ args, options, allowPositionals: true, strict: true })
-    return { values: values as Values, positionals }
+    return readOptions(args, options)
   } catch (error) {
-    const [sentence] = error instanceof Error ? error.message.split('. ') : []
-    throw new CommandFailure(`${sentence}. See: ${cliCommand()} ${name} --help`, 2, { cause: error })
+    if (!(error instanceof FlagFailure)) throw error
+    throw new CommandFailure(`${error.message} See: ${cliCommand()} ${name} --help`, 2, { cause: error })
   }
 }
 
@@ -154,6 +158,8 @@ function asFailure(error: unknown): CommandFailure | undefined {
   if (!(error instanceof ClusterFailure)) return undefined
   if (error.reason === 'compacted')
     return new CommandFailure('That revision is too old: the cluster no longer keeps it.')
+  if (error.message.includes('future revision'))
+    return new CommandFailure('The cluster has not reached that revision yet.')
   return new CommandFailure(
     error.kind === 'refused'
       ? `The cluster refused: ${error.message}.`

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { checkoutCommands } from './checkout-commands'
 import { runCli } from './run'
 
@@ -14,4 +15,12 @@ export async function answerOf(args: readonly string[], stop = new AbortControll
   const err: string[] = []
   const io = { out: (line: string) => void out.push(line), err: (line: string) => void err.push(line) }
   return { status: await runCli(args, io, stop.signal, checkoutCommands), out, err }
+}
+
+export const manual = () => readFileSync(new URL('../../docs/RUNNING.md', import.meta.url), 'utf8')
+
+/** The outermost keys of the JSON line that the manual promises for a command. */
+export function documentedKeys(command: string): string[] {
+  const [, line = ''] = new RegExp(`^\\| \`${command}\` \\| \`\\{(.*?)\\}\``, 'm').exec(manual()) ?? []
+  return line.replace(/:(\[[^\]]*\]|\{[^}]*\})/g, '').match(/\w+/g) ?? []
 }

@@ -48,13 +48,15 @@ describe('the command line', () => {
   it.each([
     [['--headles'], "Unknown option '--headles'."],
     [['till'], "Unexpected argument 'till'."],
-    [['--data-dir'], "Option '--data-dir <value>' argument missing."],
-    [['--port', '-1'], /--port/],
+    [['--data-dir'], '--data-dir needs a value.'],
+    [['--data-dir', ''], '--data-dir needs a value.'],
+    [['--data-dir', '--demo'], '--data-dir needs a value.'],
+    [['--port', '-1'], '--port takes a number up to 65535, not "-1".'],
     [['--port', '65536'], '--port takes a number up to 65535, not "65536".'],
     [['--port', '1e3'], '--port takes a number up to 65535, not "1e3".'],
     [['--port='], '--port takes a number up to 65535, not "".'],
     [['--nodes', '2'], '--nodes takes 1, 3 or 5, not "2".'],
-    [['--headless=yes'], /--headless/],
+    [['--headless=yes'], '--headless takes no value.'],
   ])('answers %j with one sentence', (args, sentence) => {
     const failure = (() => {
       try {

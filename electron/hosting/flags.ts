@@ -1,9 +1,12 @@
 import { resolve } from 'node:path'
-import { parseArgs } from 'node:util'
+import { version } from '../../package.json'
 import { accessHelp, accessOptions, givenAccess } from '../cluster/access/given'
 import type { ClusterAccess } from '../cluster/access/model'
 import { defaultDataDir } from '../data-folder'
 import { cliCommand, startCommand } from '../installation'
+import { FlagFailure, readOptions } from './options'
+
+export { FlagFailure }
 
 /** What the person who starts the application may choose. */
 export interface Flags {
@@ -18,11 +21,6 @@ export interface Flags {
   nodes: 1 | 3 | 5
 }
 
-/** An invalid command line. The message is for the user. */
-export class FlagFailure extends Error {
-  override readonly name = 'FlagFailure'
-}
-
 export const USAGE = `${startCommand()} [flags]
   --headless         no window: prints {"url","endpoints"} and runs until it is ended
   --data-dir DIR     where this terminal keeps its data
@@ -30,10 +28,17 @@ export const USAGE = `${startCommand()} [flags]
   --demo             fills an empty cluster with the demonstration house
   --nodes N          nodes of the embedded cluster: 1, 3 or 5; 3 unless told
   --version          prints the version
+  --help             shows this help
 
 ${accessHelp}
 
 For audit, backup, restore, report, query and other commands: ${cliCommand()} help`
+
+/** The answer to `--version` or `--help`. A host that has one prints it and starts nothing. */
+export function answerTo(args: readonly string[]): string | undefined {
+  if (args.includes('--version')) return version
+  return args.includes('--help') ? USAGE : undefined
+}
 
 /**
  * @param args the command line after the program and its script
@@ -41,14 +46,17 @@ For audit, backup, restore, report, query and other commands: ${cliCommand()} he
  * @throws FlagFailure, or AccessFailure when a file that a flag names cannot be used
  */
 export function parseFlags(args: readonly string[], others: 'refused' | 'ignored' = 'refused'): Flags {
-  const values = others === 'refused' ? parsed(args) : parsed(args.filter(isOurs), true)
+  const { values, positionals } = readOptions(others === 'refused' ? args : args.filter(isOurs), OPTIONS)
+  if (others === 'refused' && positionals.length > 0)
+    throw new FlagFailure(`Unexpected argument '${positionals[0]}'.`)
+  const dataDir = values['data-dir']
   return {
-    headless: values.headless,
-    dataDir: values['data-dir'] === undefined ? defaultDataDir() : resolve(values['data-dir']),
-    port: portOf(values.port),
+    headless: values.headless === true,
+    dataDir: typeof dataDir === 'string' ? resolve(dataDir) : defaultDataDir(),
+    port: portOf(String(values.port)),
     cluster: givenAccess(values),
-    demo: values.demo,
-    nodes: nodesOf(values.nodes),
+    demo: values.demo === true,
+    nodes: nodesOf(String(values.nodes)),
   }
 }
 
@@ -65,15 +73,6 @@ const OPTIONS = {
 function isOurs(arg: string): boolean {
   const name = /^--([^=]+)/.exec(arg)?.[1]
   return name === undefined ? !arg.startsWith('-') : name in OPTIONS
-}
-
-function parsed(args: readonly string[], allowPositionals = false) {
-  try {
-    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals }).values
-  } catch (error) {
-    // Node's message says which flag; its first sentence is enough.
-    throw new FlagFailure(`${(error as Error).message.split(/\.\s/)[0]?.replace(/\.?$/, '.')}`)
-  }
 }
 
 function portOf(text: string): number {

@@ -1,8 +1,9 @@
 import { handOver } from './child.mjs'
 import { ensurePackages } from './install.mjs'
-import { runScript } from './project.mjs'
+import { runScript, toldVersion } from './project.mjs'
 
 await runScript(async () => {
+  if (toldVersion()) return
   await ensurePackages()
   process.exitCode = await handOver(process.execPath, [
     '--import',

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -10,6 +11,13 @@ export const inProject = (...parts) => join(root, ...parts)
 /** Prints a message for the user on stderr, because stdout belongs to the program that is started. */
 export function say(sentence) {
   process.stderr.write(`${sentence}\n`)
+}
+
+/** Answers `--version`, for which nothing needs to be installed or built. @returns whether it was asked */
+export function toldVersion() {
+  if (!process.argv.includes('--version')) return false
+  process.stdout.write(`${JSON.parse(readFileSync(inProject('package.json'), 'utf8')).version}\n`)
+  return true
 }
 
 /** A failure whose message is all that the person needs. */

@@ -3,7 +3,7 @@ import { ensureBuilt } from './build.mjs'
 import { handOver } from './child.mjs'
 import { ensurePackages } from './install.mjs'
 import { isRunning } from './lock.mjs'
-import { inProject, runScript, say } from './project.mjs'
+import { inProject, runScript, say, toldVersion } from './project.mjs'
 import { findElectron } from './runtime.mjs'
 
 /** The exit status of a program that lacks a shared library. */
@@ -24,11 +24,12 @@ function endWithParent() {
 }
 
 await runScript(async () => {
+  if (toldVersion()) return
   if (process.env.npm_lifecycle_event) endWithParent()
   await ensurePackages()
   await ensureBuilt()
   const args = process.argv.slice(2)
-  const needsNoWindow = ['--headless', '--help', '--version'].some(flag => args.includes(flag))
+  const needsNoWindow = ['--headless', '--help'].some(flag => args.includes(flag))
   const electron = needsNoWindow ? undefined : await findElectron()
   if (electron) {
     const status = await handOver(electron.command, [

@@ -37,6 +37,11 @@ describe('npm start on a fresh clone', () => {
     expect(stderr).toMatch(/Installing packages\..*npm talks.*Building\..*the builder talks/s)
   })
 
+  it('tells its version without installing anything', async () => {
+    clone.write('package.json', '{ "type": "module", "version": "1.2.3" }')
+    expect(await clone.start(['--version'])).toMatchObject({ status: 0, stdout: '1.2.3\n', stderr: '' })
+  })
+
   it('installs and builds once for two that start at the same time', async () => {
     const outcomes = await Promise.all([clone.start(['--headless']), clone.start(['--headless'])])
     expect(outcomes.map(({ status }) => status)).toEqual([0, 0])

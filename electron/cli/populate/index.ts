@@ -7,6 +7,7 @@ import { keyspace } from '../../keyspace'
 import { hashPassword } from '../../services/users/passwords'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure, type Invocation } from '../command'
+import { whyNot } from '../file-argument'
 import { showProgress } from '../progress'
 import { extendLists } from './lists'
 import { createPopulation } from './population'
@@ -37,7 +38,9 @@ example with Ctrl+C, run it again with the same settings to continue.
   --currency CODE  --time-zone ZONE       (EUR, Europe/Lisbon)
   --password TEXT                         everybody's password (populate); they share one hash, so use it only for trying things out
   --config FILE                           all of this as JSON, {"events":200,"adminProbability":0.01,"types":["Talk"]};
-                                          flags take precedence`,
+                                          flags take precedence
+
+With --json the last line is {"keys","seconds","keysPerSecond"}.`,
   options: {
     config: { type: 'string' },
     ...Object.fromEntries(settingNames.map(name => [flagOf(name), { type: 'string' as const }])),
@@ -52,7 +55,9 @@ example with Ctrl+C, run it again with the same settings to continue.
       ...settingsFromFlags(invocation.values),
     }
     completeSettings(said, dayOf(Date.now()))
-    return withCluster(invocation, connection => populate(connection, said, invocation))
+    return withCluster({ ...invocation, makesFolder: true }, connection =>
+      populate(connection, said, invocation),
+    )
   },
 }
 
@@ -137,7 +142,7 @@ async function readSettings(file: string): Promise<Record<string, unknown>> {
   try {
     json = JSON.parse(await readFile(file, 'utf8'))
   } catch (error) {
-    const problem = error instanceof SyntaxError ? 'is not JSON' : 'cannot be read'
+    const problem = error instanceof SyntaxError ? 'is not JSON' : `cannot be read: ${whyNot(error)}`
     throw new CommandFailure(`The settings file ${file} ${problem}.`, 2, { cause: error })
   }
   if (typeof json !== 'object' || json === null || Array.isArray(json))

@@ -31,18 +31,18 @@ describe('settings', () => {
 
   it.each([
     [{ event: 3 }, /^populate has no setting event\. It knows events, users/],
-    [{ events: 1.5 }, /^events is wrong: /],
-    [{ events: Number.NaN }, /^events is wrong: /],
-    [{ adminProbability: 1.1 }, /^adminProbability is wrong: /],
-    [{ types: [] }, /^types is wrong: /],
-    [{ ticketTypes: ['pink', 'dark blue'] }, /^ticketTypes is wrong: /],
-    [{ currency: 'euro' }, /^currency is wrong: /],
-    [{ timeZone: 'Europe/Atlantis' }, /^timeZone is wrong: is not an IANA time zone/],
-    [{ password: 'short' }, /^password is wrong: /],
-    [{ from: '2026-11-21' }, /from \(2026-11-21\) is not before to \(2026-11-20\)/],
-    [{ to: 'tomorrow' }, /^to is wrong: /],
-    [{ priceMin: 10, priceMax: 5 }, /priceMin is above priceMax/],
-    [{ ticketsMin: 10, ticketsMax: 5 }, /ticketsMin is above ticketsMax/],
+    [{ events: 1.5 }, /^--events takes an? /],
+    [{ events: Number.NaN }, /^--events takes an? /],
+    [{ adminProbability: 1.1 }, /^--admin-probability takes an? /],
+    [{ types: [] }, /^--types takes an? /],
+    [{ ticketTypes: ['pink', 'dark blue'] }, /^--ticket-types takes an? /],
+    [{ currency: 'euro' }, /^--currency takes an? /],
+    [{ timeZone: 'Europe/Atlantis' }, /^--time-zone takes a time zone such as/],
+    [{ password: 'short' }, /^--password takes 8 to 200 characters\.$/],
+    [{ from: '2026-11-21' }, /--from 2026-11-21 is not before --to 2026-11-20/],
+    [{ to: 'tomorrow' }, /^--to takes an? /],
+    [{ priceMin: 10, priceMax: 5 }, /--price-min is above --price-max/],
+    [{ ticketsMin: 10, ticketsMax: 5 }, /--tickets-min is above --tickets-max/],
     [{ events: 0 }, /purchases need events/],
   ])('%o are refused in a sentence', (said, sentence) => {
     expect(refusalOf(said).message).toMatch(sentence)
@@ -50,6 +50,6 @@ describe('settings', () => {
   })
 
   it('take no empty text for the number zero', () => {
-    expect(refusalOf(settingsFromFlags({ users: '' })).message).toMatch(/^users is wrong/)
+    expect(refusalOf(settingsFromFlags({ users: '' })).message).toMatch(/^--users takes an? /)
   })
 })

@@ -4,16 +4,26 @@ import { isTimeZone } from '#shared/domain/local-time'
 import { currency } from '#shared/domain/money'
 import { CommandFailure } from '../command'
 
-const probability = z.number().min(0).max(1)
-const count = z.number().int().min(0).max(100_000_000)
-const day = z.iso.date()
-const names = z.array(z.string().min(1).max(60)).min(1).max(1_000)
+/* Each setting describes what it takes, for the sentence that refuses anything else. */
+const number = (least: number, most: number) =>
+  z.number().min(least).max(most).describe(`a number from ${least} to ${most}`)
+const whole = (least: number, most: number) =>
+  number(least, most).int().describe(`a whole number from ${least} to ${most}`)
+const probability = number(0, 1)
+const count = whole(0, 100_000_000)
+const day = z.iso.date().describe('a day such as 2026-11-20')
+const names = z
+  .array(z.string().min(1).max(60))
+  .min(1)
+  .max(1_000)
+  .describe('a list of names of up to 60 characters')
+const ids = z.array(id).min(1).max(20).describe('a list of up to 20 names of letters, digits and hyphens')
 
 const fields = {
   events: count.default(200),
   users: count.default(1_000),
   purchases: count.default(2_000),
-  seed: z.number().int().min(0).max(2_147_483_647).default(1),
+  seed: whole(0, 2_147_483_647).default(1),
   adminProbability: probability.default(0.01),
   favouriteProbability: probability.default(0.2),
   notificationProbability: probability.default(0.2),
@@ -21,16 +31,20 @@ const fields = {
   seatedProbability: probability.default(0.1),
   locations: names.optional(),
   types: names.default(['Comedy', 'Concert', 'Dance', 'Family', 'Film', 'Talk', 'Theatre']),
-  ticketTypes: z.array(id).min(1).max(20).default(['pink', 'blue', 'green', 'red']),
-  priceMin: z.number().min(0).max(1_000_000).default(8),
-  priceMax: z.number().min(0).max(1_000_000).default(90),
-  ticketsMin: z.number().int().min(1).max(100_000).default(50),
-  ticketsMax: z.number().int().min(1).max(100_000).default(400),
+  ticketTypes: ids.default(['pink', 'blue', 'green', 'red']),
+  priceMin: number(0, 1_000_000).default(8),
+  priceMax: number(0, 1_000_000).default(90),
+  ticketsMin: whole(1, 100_000).default(50),
+  ticketsMax: whole(1, 100_000).default(400),
   from: day.optional(),
   to: day.optional(),
-  currency: currency.default('EUR'),
-  timeZone: z.string().refine(isTimeZone, 'is not an IANA time zone').default('Europe/Lisbon'),
-  password: z.string().min(8).max(200).default('populate'),
+  currency: currency.describe('a code such as EUR').default('EUR'),
+  timeZone: z
+    .string()
+    .refine(isTimeZone)
+    .describe('a time zone such as Europe/Lisbon')
+    .default('Europe/Lisbon'),
+  password: z.string().min(8).max(200).describe('8 to 200 characters').default('populate'),
 }
 
 const given = z.strictObject(fields)
@@ -59,8 +73,8 @@ export function settingsFromFlags(
     if (typeof text !== 'string') continue
     if (words.has(name)) said[name] = text
     else if (lists.has(name)) said[name] = text.split(',').map(item => item.trim())
-    // An empty text would be the number 0.
-    else said[name] = text.trim() === '' ? text : Number(text)
+    // What is no number stays text, to be quoted in the refusal. An empty text would be the number 0.
+    else said[name] = text.trim() === '' || Number.isNaN(Number(text)) ? text : Number(text)
   }
   return said
 }
@@ -71,23 +85,25 @@ export function settingsFromFlags(
  */
 export function completeSettings(said: Record<string, unknown>, today: string): Settings {
   const parsed = given.safeParse(said)
-  if (!parsed.success) throw new CommandFailure(problemOf(parsed.error), 2)
+  if (!parsed.success) throw new CommandFailure(problemOf(parsed.error, said), 2)
   const { to = today, from = daysBefore(to, 90), ...rest } = parsed.data
   const settings = { ...rest, from, to }
   const wrong =
-    (from >= to && `from (${from}) is not before to (${to})`) ||
-    (rest.priceMin > rest.priceMax && 'priceMin is above priceMax') ||
-    (rest.ticketsMin > rest.ticketsMax && 'ticketsMin is above ticketsMax') ||
+    (from >= to && `--from ${from} is not before --to ${to}`) ||
+    (rest.priceMin > rest.priceMax && '--price-min is above --price-max') ||
+    (rest.ticketsMin > rest.ticketsMax && '--tickets-min is above --tickets-max') ||
     (rest.purchases > 0 && rest.events === 0 && 'purchases need events')
   if (wrong) throw new CommandFailure(`These settings do not fit together: ${wrong}.`, 2)
   return settings
 }
 
-function problemOf(error: z.ZodError): string {
+function problemOf(error: z.ZodError, said: Record<string, unknown>): string {
   const [issue] = error.issues
   if (issue?.code === 'unrecognized_keys')
     return `populate has no setting ${issue.keys.join(', ')}. It knows ${settingNames.join(', ')}.`
-  return `${String(issue?.path[0])} is wrong: ${issue?.message}.`
+  const name = issue?.path[0] as SettingName
+  const refused = name === 'password' ? '' : `, not "${said[name]}"`
+  return `--${flagOf(name)} takes ${fields[name].unwrap().description}${refused}.`
 }
 
 function daysBefore(date: string, days: number): string {

@@ -5,6 +5,7 @@ import { csvOf } from '#shared/hall/files/own/write-csv'
 import { pretixJsonOf } from '#shared/hall/files/pretix/write-pretix'
 import { type HallPlan, seatsIn } from '#shared/hall/plan'
 import { CommandFailure } from '../../command'
+import { checkTarget, whyNot } from '../../file-argument'
 import type { Kind } from '../kind'
 import { type House, named, namesOf, withHouse } from './house'
 
@@ -23,13 +24,13 @@ With --json the last line is {"kind":"plan","hallId","layoutId","version","seats
   async run(id, path, invocation) {
     const write = writers[extname(path).toLowerCase()]
     if (!write) throw new CommandFailure('FILE must end in .csv, or in .json for pretix.', 2)
+    checkTarget(path)
     return withHouse(invocation, async house => {
       const { hall, layout, version } = versionNamed(house.halls.list.state().halls, id)
       const found = { hallId: hall.hallId, layoutId: layout.layoutId, version }
       const plan = await house.planOf(found)
       await writeFile(path, write(plan, hall.name, house)).catch(cause => {
-        const why = cause.code === 'ENOENT' ? 'its folder does not exist' : cause.message
-        throw new CommandFailure(`${path} cannot be written: ${why}.`, 1, { cause })
+        throw new CommandFailure(`${path} cannot be written: ${whyNot(cause)}.`, 1, { cause })
       })
       return {
         lines: [`Wrote version ${version} of ${hall.name}, ${layout.name} to ${path}.`],

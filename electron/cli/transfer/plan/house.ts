@@ -12,8 +12,8 @@ import { createReplica, settingOf, venueOf } from '../../../replica'
 import { systemClock } from '../../../services/clock'
 import { createHalls, type Halls } from '../../../services/halls'
 import { withinLevel } from '../../../services/house-level'
-import { withCluster } from '../../cluster-access'
-import { CommandFailure, type Invocation } from '../../command'
+import { type Access, withCluster } from '../../cluster-access'
+import { CommandFailure } from '../../command'
 import { commandBook, trailId } from '../../trail'
 
 export interface House {
@@ -26,7 +26,7 @@ export interface House {
 }
 
 /** Runs `work` with the halls' service, as a till does. @throws CommandFailure in place of a refusal */
-export function withHouse<T>(invocation: Invocation, work: (house: House) => Promise<T>): Promise<T> {
+export function withHouse<T>(invocation: Access, work: (house: House) => Promise<T>): Promise<T> {
   return withCluster(invocation, async (connection, log) => {
     // A replica would wait for ever for a cluster that does not answer.
     await connection.get('venue:')

@@ -8,6 +8,7 @@ import { bytesAtMost, UnreadableFile } from '#shared/hall/files/unreadable'
 import { placesOf } from '#shared/hall/plan'
 import { planFilesText as text } from '#shared/languages/en/halls/files'
 import { CommandFailure } from '../../command'
+import { whyNot } from '../../file-argument'
 import type { Imported, Kind } from '../kind'
 import { type PlanFlags, planFlags, planOptions } from './flags'
 import { type House, withHouse } from './house'
@@ -41,7 +42,9 @@ With --json the last line is {"kind":"plan","read","written","rejected","seats",
         return reportOf(trial, obstacles, { sentence: 'Nothing was written.', written: 0 })
       }
       const hall = flags.hall ?? (file.name?.trim() || parse(path).name).slice(0, 80)
-      return await withHouse(invocation, house => importInto(house, file, { ...flags, hall }))
+      return await withHouse({ ...invocation, makesFolder: true }, house =>
+        importInto(house, file, { ...flags, hall }),
+      )
     } catch (error) {
       if (error instanceof CommandFailure && error.exitStatus === 1) return refusedReport(error.message)
       if (!(error instanceof UnreadableFile)) throw error
@@ -60,9 +63,7 @@ async function contentOf(path: string): Promise<Uint8Array> {
     return await upTo(bytesAtMost)
   } catch (cause) {
     if (cause instanceof UnreadableFile) throw cause
-    const { code, message } = cause as NodeJS.ErrnoException
-    const why = { ENOENT: 'it does not exist', EISDIR: 'it is a folder' }[String(code)] ?? message
-    throw new CommandFailure(`${path} cannot be read: ${why}.`, 1, { cause })
+    throw new CommandFailure(`${path} cannot be read: ${whyNot(cause)}.`, 1, { cause })
   }
 }
 

@@ -1,0 +1,34 @@
+import { type ParseArgsConfig, parseArgs } from 'node:util'
+
+export type Options = NonNullable<ParseArgsConfig['options']>
+
+/** Flags by their names, without the dashes. */
+export type Values = Readonly<Record<string, string | boolean | undefined>>
+
+/** An invalid command line. The message is for the user. */
+export class FlagFailure extends Error {
+  override readonly name = 'FlagFailure'
+}
+
+/** Whether a word after a flag is the next flag. `-1` is a value, which the flag's reader refuses in its own words. */
+const isFlag = (word: string) => /^-[^\d.]/.test(word)
+
+/** Splits a command line into flags and other words. @throws FlagFailure for an unknown flag, or one that is misused */
+export function readOptions(
+  args: readonly string[],
+  options: Options,
+): { values: Values; positionals: string[] } {
+  const { values, positionals, tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true })
+  for (const token of tokens) {
+    if (token.kind !== 'option') continue
+    const { name, rawName, value, inlineValue, index } = token
+    const type = Object.hasOwn(options, name) ? options[name]?.type : undefined
+    if (!type) throw new FlagFailure(`Unknown option '${args[index]?.split('=')[0]}'.`)
+    if (type === 'boolean' && value !== undefined) throw new FlagFailure(`${rawName} takes no value.`)
+    if (type === 'string' && (value === undefined || (!inlineValue && isFlag(value))))
+      throw new FlagFailure(`${rawName} needs a value.`)
+  }
+  // A script's unset variable would name the folder that it runs in.
+  if (values['data-dir'] === '') throw new FlagFailure('--data-dir needs a value.')
+  return { values: values as Values, positionals }
+}

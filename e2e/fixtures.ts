@@ -1,5 +1,6 @@
 import { type Browser, test as base } from '@playwright/test'
-import { launchBrowser, startBrowserTill } from './drivers/browser-host'
+import { launchLightBrowser, startBrowserTill } from './drivers/browser-host'
+import { eveningShiftMs } from './drivers/clock'
 import { startDesktopTill } from './drivers/desktop'
 import { atHandSpeed } from './drivers/hand-speed'
 import { type Till, type TillOptions, temporaryDataDir } from './drivers/till'
@@ -24,7 +25,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   engine: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the fixtures a function needs off this pattern.
     async ({}, use, { project }) => {
-      const engine = project.metadata.host === 'browser' ? await launchBrowser() : undefined
+      const engine = project.metadata.host === 'browser' ? await launchLightBrowser() : undefined
       await use(engine)
       await engine?.close()
     },
@@ -37,7 +38,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
           ? { dataDir: options.dataDir, remove: async () => {} }
           : await temporaryDataDir()
         const till = engine
-          ? await startBrowserTill(engine, folder.dataDir, options)
+          ? await startBrowserTill(engine, folder.dataDir, { clockShiftMs: eveningShiftMs, ...options })
           : await startDesktopTill(folder.dataDir, options)
         const openWindow: Till['openWindow'] = async window => atHandSpeed(await till.openWindow(window))
         return { ...till, openWindow, remove: folder.remove }

@@ -1,6 +1,9 @@
 import { AxeBuilder } from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 
+/** The rules whose outcome depends on colours. A theme changes nothing else. */
+const colourRules = ['color-contrast', 'link-in-text-block']
+
 /**
  * Expects the page to pass all axe rules, in both themes.
  *
@@ -13,14 +16,18 @@ export async function expectAccessible(page: Page): Promise<void> {
     // The page's script applies the theme a moment after the system's theme changes.
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
     await coloursArrived(page)
-    const { violations } = await new AxeBuilder({ page })
-      .setLegacyMode()
-      .options({ resultTypes: ['violations'] })
-      .analyze()
+    const axe = (await axeIn(page)).setLegacyMode().options({ resultTypes: ['violations'] })
+    const { violations } = await (colorScheme === 'light' ? axe : axe.withRules(colourRules)).analyze()
     expect(
       violations.map(({ id, nodes }) => ({ colorScheme, id, where: nodes.map(node => node.html) })),
     ).toEqual([])
   }
+}
+
+/** Sends axe's script only to a page that lacks it: compiling its megabyte takes longer than a check. */
+async function axeIn(page: Page): Promise<AxeBuilder> {
+  const isThere = await page.evaluate(() => 'axe' in window)
+  return new AxeBuilder({ page, ...(isThere && { axeSource: ';' }) })
 }
 
 /** Waits for colour transitions (a theme change, a button being enabled): colours in between do not count. */

@@ -4,11 +4,12 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { type Browser, chromium } from '@playwright/test'
+import { nodeOptionsFor, shiftClock } from './clock'
 import { flagsOf, type Till, type TillOptions } from './till'
 
 const ownScript = join(import.meta.dirname, '..', '..', 'out', 'main', 'host.js')
-const fixedClock = new URL('fixed-clock.mjs', import.meta.url).href
 const installed = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome']
+const headlessShell = '/usr/bin/chromium-headless-shell'
 
 /** Chromium loads pages of its own for each window, such as its address bar's. They cost nearly as much as ours. */
 const offForSpeed = [
@@ -41,8 +42,16 @@ const offByPlaywright = [
 ]
 
 /** Launches the system's Chromium, or Playwright's download if none is installed. */
-export function launchBrowser(): Promise<Browser> {
-  const executablePath = process.env.TICKETCD_BROWSER ?? installed.find(path => existsSync(path))
+export const launchBrowser = (): Promise<Browser> => launchFirstOf(installed)
+
+/**
+ * Like `launchBrowser`, but prefers Chromium's headless shell: the same engine without a browser's own windows, which
+ * opens a page for two thirds of the work. Measurements use the whole browser, as people do.
+ */
+export const launchLightBrowser = (): Promise<Browser> => launchFirstOf([headlessShell, ...installed])
+
+function launchFirstOf(programs: string[]): Promise<Browser> {
+  const executablePath = process.env.TICKETCD_BROWSER ?? programs.find(path => existsSync(path))
   return chromium.launch({
     ...(executablePath && { executablePath }),
     // Chromium refuses its sandbox to root.
@@ -63,12 +72,16 @@ export async function startBrowserTill(
   options: TillOptions,
 ): Promise<Till> {
   const { now, isAttended = false, hostScript = ownScript } = options
-  const clock = now === undefined ? [] : ['--import', fixedClock]
+  const shiftMs = now === undefined ? options.clockShiftMs : Date.parse(now) - Date.now()
   const headless = isAttended ? [] : ['--headless']
-  const child = spawn(process.execPath, [...clock, hostScript, ...headless, ...flagsOf(dataDir, options)], {
+  const child = spawn(process.execPath, [hostScript, ...headless, ...flagsOf(dataDir, options)], {
     stdio: ['ignore', 'pipe', 'pipe'],
     // Without a display the host prints the page's address and opens no window.
-    env: { ...process.env, TICKETCD_E2E_NOW: now, ...(isAttended && { DISPLAY: '', WAYLAND_DISPLAY: '' }) },
+    env: {
+      ...process.env,
+      ...(shiftMs && { NODE_OPTIONS: nodeOptionsFor(shiftMs) }),
+      ...(isAttended && { DISPLAY: '', WAYLAND_DISPLAY: '' }),
+    },
   })
   const { url, endpoints } = await announced(child)
   const ended = once(child, 'exit')
@@ -81,6 +94,7 @@ export async function startBrowserTill(
       const context = await browser.newContext({ viewport, locale: 'en-GB', ...window })
       const page = await context.newPage()
       if (now !== undefined) await page.clock.setFixedTime(now)
+      else if (shiftMs) await context.addInitScript(shiftClock, shiftMs)
       await page.goto(url)
       return page
     },

@@ -34,6 +34,8 @@ export interface TillOptions {
   isAttended?: boolean
   /** Browser host only: the till's wall clock starts at this instant, and its windows' clocks are fixed at it. */
   now?: string
+  /** Browser host only: added to the clocks of the till and its windows, unless `now` is given. */
+  clockShiftMs?: number
   /** The browser host's built script, to start a different build. */
   hostScript?: string | undefined
 }

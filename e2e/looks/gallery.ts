@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
 import { build, preview } from 'vite'
 import { pageConfig } from '../../electron.vite.config'
-import { launchBrowser } from '../drivers/browser-host'
+import { launchLightBrowser } from '../drivers/browser-host'
 
 interface Gallery {
   page: Page
@@ -35,7 +35,7 @@ export const test = base.extend<object, { gallery: Gallery }>({
         ...config,
         preview: { host: '127.0.0.1', port: 0, headers: { 'Cache-Control': 'max-age=3600' } },
       })
-      const browser = await launchBrowser()
+      const browser = await launchLightBrowser()
       const page = await browser.newPage({ reducedMotion: 'reduce', timezoneId: 'UTC' })
       const errors: string[] = []
       page.on('pageerror', ({ message }) => errors.push(message))

@@ -12,8 +12,6 @@ import { SignInPage } from '../pages/sign-in-page'
 await ensureBuilt()
 const { dataDir, remove } = await temporaryDataDir()
 const browser = await launchBrowser()
-// The till's other processes, such as the reports', need its clock too.
-process.env.NODE_OPTIONS = `--import ${new URL('../drivers/fixed-clock.mjs', import.meta.url)}`
 const till = await startBrowserTill(browser, dataDir, { demo: true, now: recordedAt })
 try {
   await new SignInPage(await till.openWindow()).ready()

@@ -1,8 +1,9 @@
 import { expect, type Locator, type Page } from '@playwright/test'
+import { tillsNow } from '../drivers/clock'
 
 /** The value of a date-and-time field for `days` days from now. */
 export const inDays = (days: number, time: string) => {
-  const day = new Date(Date.now() + days * 86_400_000)
+  const day = new Date(tillsNow() + days * 86_400_000)
   return `${day.toISOString().slice(0, 10)}T${time}`
 }
 

@@ -2,6 +2,7 @@ import type { Order } from '#shared/domain/order'
 import type { Connection } from '../../electron/cluster/model'
 import { auditPart } from '../../electron/keyspace/audit-chain'
 import { keyspace, prefixEnd } from '../../electron/keyspace/index'
+import { eveningShiftMs } from '../drivers/clock'
 
 /** The cluster's data about one till at one moment. */
 export interface Books {
@@ -22,7 +23,7 @@ export type ReadBooks = (eventId: string | undefined) => Promise<Books>
 
 /** Opens a till's books. Ignores everything written before this call. */
 export async function openBooks(cluster: Connection, terminalId: string): Promise<ReadBooks> {
-  const since = idAt(Date.now())
+  const since = idAt(Date.now() + eveningShiftMs)
   const ledger = await cluster.get(keyspace.ledger.key(terminalId))
   const firstRecord = auditPart((ledger ? keyspace.ledger.read(ledger).lastAudit : 0) + 1)
   const baskets = keyspace.basket.prefix(terminalId)

@@ -9,7 +9,6 @@ export interface EveningOptions extends HouseOptions {
   seed: number
   /** No new walk starts after this time. */
   lastsMs: number
-  kills?: boolean
   /** Runs this one walk instead of random walks. */
   only?: { show: string; presses: readonly Press[] } | undefined
   say(line: string): void

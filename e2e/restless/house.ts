@@ -2,10 +2,11 @@ import { cp } from 'node:fs/promises'
 import { type Browser, expect } from '@playwright/test'
 import type { Connection } from '../../electron/cluster/model'
 import { startBrowserTill } from '../drivers/browser-host'
+import { eveningShiftMs } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { nodePids } from '../drivers/nodes'
 import { setPin } from '../drivers/supervisor'
-import { type Till, temporaryDataDir } from '../drivers/till'
+import { type Till, type TillOptions, temporaryDataDir } from '../drivers/till'
 import { openCounter } from '../pages/counter-page'
 import { openBooks } from './books'
 import { supervisorPin } from './habits'
@@ -15,6 +16,8 @@ import { type Broken, type Counter, walk } from './walk'
 export interface HouseOptions {
   browser: Browser
   tills: 1 | 2
+  /** Whether nodes die during the walks. Only then does the house need three. */
+  kills?: boolean
   /** The browser host's built script, to start a different build. */
   hostScript?: string | undefined
 }
@@ -23,20 +26,22 @@ export interface HouseOptions {
  * Prepares the demonstration house so that every walk starts from the same state. Some faults show only while certain
  * seats are free, so the same keys would not reproduce them after earlier walks have sold those seats.
  */
-export async function prepareHouse({ browser, tills, hostScript }: HouseOptions) {
+export async function prepareHouse({ browser, tills, kills, hostScript }: HouseOptions) {
+  const start = (dataDir: string, options?: TillOptions) =>
+    startBrowserTill(browser, dataDir, { hostScript, clockShiftMs: eveningShiftMs, ...options })
   const [own, other, untouched] = await Promise.all([
     temporaryDataDir(),
     temporaryDataDir(),
     temporaryDataDir(),
   ])
-  const founder = await startBrowserTill(browser, own.dataDir, { demo: true, hostScript })
+  const founder = await start(own.dataDir, { demo: true, nodes: kills ? 3 : 1 })
   await setPin(founder, supervisorPin).finally(founder.stop)
   await cp(own.dataDir, untouched.dataDir, { recursive: true })
   return {
     async walk(show: string, presses: readonly Press[]): Promise<Broken | undefined> {
       await Promise.all([own.remove(), other.remove()])
       await cp(untouched.dataDir, own.dataDir, { recursive: true })
-      const first = await startBrowserTill(browser, own.dataDir, { hostScript })
+      const first = await start(own.dataDir)
       const { endpoints } = first
       const started = [first]
       const cluster = connectTo(endpoints)
@@ -48,7 +53,7 @@ export async function prepareHouse({ browser, tills, hostScript }: HouseOptions)
         diedAt = performance.now()
       }
       try {
-        if (tills > 1) started.push(await startBrowserTill(browser, other.dataDir, { endpoints, hostScript }))
+        if (tills > 1) started.push(await start(other.dataDir, { endpoints }))
         counters = await Promise.all(started.map(till => counterAt(till, show, cluster)))
         return await walk({ counters, killNode, shakenAt: () => diedAt }, presses)
       } finally {

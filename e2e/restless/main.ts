@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { launchBrowser } from '../drivers/browser-host'
+import { launchLightBrowser } from '../drivers/browser-host'
 import { type Evening, restlessEvening } from './evening'
 import { buildWith, faults } from './faults'
 import { pressesOf } from './press'
@@ -28,7 +28,7 @@ const tell = (line: string) => process.stdout.write(`${line}\n`)
 const seed = Number(values.seed)
 
 async function evening(hostScript?: string): Promise<Evening> {
-  const browser = await launchBrowser()
+  const browser = await launchLightBrowser()
   try {
     return await restlessEvening({
       browser,

@@ -42,6 +42,9 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await expect(page.getByText('Balcony bar')).toBeVisible()
   await page.getByRole('button', { name: `Give ${id} a new certificate` }).click()
   await expect(page.getByText(/certificate until/)).toBeVisible()
+  // While a code is open, this computer keeps listening, however late the other till asks why it was cut off.
+  await page.getByRole('button', { name: 'Create a code' }).click()
+  const another = (await page.getByRole('status', { name: 'Code' }).textContent()) ?? ''
   await page.getByRole('button', { name: `Shut out ${id}…` }).click()
   await expectAccessible(page)
   await page.getByRole('button', { name: `Shut out ${id}`, exact: true }).click()
@@ -49,8 +52,6 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await expect(other.getByText('Selling is stopped: an admin shut this till out')).toBeVisible()
   await expectAccessible(other)
 
-  await page.getByRole('button', { name: 'Create a code' }).click()
-  const another = (await page.getByRole('status', { name: 'Code' }).textContent()) ?? ''
   await other.getByRole('button', { name: 'Enter a code' }).click()
   await expect(other.getByText('An admin shut this till out.')).toBeVisible()
   await expectAccessible(other)

@@ -1,11 +1,12 @@
 import { put } from '../../electron/cluster/txn/index'
 import { keyspace } from '../../electron/keyspace/index'
+import { tillsNow } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
 
 const event = 'Night Freight' // an adult is €16, a child €8
-const yesterday = () => new Date(Date.now() - 86_400_000).toISOString()
-const tomorrow = () => new Date(Date.now() + 86_400_000).toISOString()
+const yesterday = () => new Date(tillsNow() - 86_400_000).toISOString()
+const tomorrow = () => new Date(tillsNow() + 86_400_000).toISOString()
 
 test('a voucher takes a share, a sum, or all above a set price off; one that may not be used says why', async ({
   counter,

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
+import { expectDocumentTab } from '../drivers/document-tab'
 import { expect, test } from '../fixtures'
 import { OrdersPage } from '../pages/orders-page'
 
@@ -26,11 +27,7 @@ test('a customer wants the tickets by e-mail: one key opens them as a document',
   for (const key of ['F1', 'F1', 'Enter']) await page.keyboard.press(key)
   const number = await counter.orderNumber()
   await expect(page.getByRole('status', { name: 'Printing' })).toContainText('No printer at this till')
-  const tab = page.waitForEvent('popup')
-  await page.keyboard.press('d')
-  const opened = await tab
-  await opened.waitForURL(/^blob:/)
-  await opened.close()
+  await expectDocumentTab(page, () => page.keyboard.press('d'))
 
   await withoutTabs(page)
   expect(await downloadedBy(page, () => page.keyboard.press('d'))).toEqual({

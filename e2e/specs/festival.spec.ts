@@ -1,3 +1,4 @@
+import { tillsNow } from '../drivers/clock'
 import { editEvent } from '../drivers/edit-event'
 import { expect, test } from '../fixtures'
 import { inDays, ManagePage } from '../pages/manage-page'
@@ -38,7 +39,7 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
 
   const edit = await editEvent(till, counter.page)
   try {
-    await edit.event(event => ({ ...event, start: new Date(Date.now() - 2 * 86_400_000).toISOString() }))
+    await edit.event(event => ({ ...event, start: new Date(tillsNow() - 2 * 86_400_000).toISOString() }))
     await counter.page.reload()
     await counter.openEvent(name)
     for (const key of ['F2', 'Enter']) await counter.page.keyboard.press(key)

@@ -5,6 +5,7 @@ import { defaultNamespace } from '../../electron/keyspace/index'
 import { publishPlan } from '../../electron/testing/halls'
 import { putOnSale, saleOf } from '../../electron/testing/moving'
 import { startTerminal } from '../../electron/testing/terminal'
+import { tillsClock, tillsNow } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
 import { scan } from '../drivers/scanner'
@@ -21,7 +22,10 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('manager')
   const connection = () => connectTo(till.endpoints)
-  await using other = await startTerminal({ connection }, { id: 'T09', namespace: defaultNamespace })
+  await using other = await startTerminal(
+    { connection },
+    { id: 'T09', namespace: defaultNamespace, clock: tillsClock },
+  )
   const usual = await publishPlan(other.halls, gridPlan(hall))
   for (const eventId of ['first', 'second', 'third']) await putOnSale(other, eventId, usual)
   await other.caughtUp()
@@ -30,7 +34,7 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
   for (let slot = 2; slot < 40; slot += 2) await sell(slot, slot + 1)
   await publishPlan(other.halls, gridPlan({ ...hall, change: withoutTwoRows }))
   const hands = countKeys(page)
-  const issuedAt = new Date().toISOString()
+  const issuedAt = new Date(tillsNow()).toISOString()
   const atHome = {
     eventId: 'first',
     areaId: 's1',

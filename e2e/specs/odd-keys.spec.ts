@@ -1,3 +1,4 @@
+import { tillsNow } from '../drivers/clock'
 import { editEvent } from '../drivers/edit-event'
 import { expect, test } from '../fixtures'
 import type { CounterPage } from '../pages/counter-page'
@@ -232,7 +233,7 @@ test('for a performance that has begun the counter says so before the first tick
   await counter.openEvent('The Salt Road')
   const { page } = counter
   const edited = await editEvent(till, page)
-  await edited.event(own => ({ ...own, start: new Date(Date.now() - 25 * 60_000).toISOString() }))
+  await edited.event(own => ({ ...own, start: new Date(tillsNow() - 25 * 60_000).toISOString() }))
   const line = page.getByRole('status').filter({ hasText: 'Began at' })
   await expect(line).toContainText('min ago')
   // The usual key still sells after the event has begun.

@@ -2,6 +2,7 @@ import type { PlanSeat } from '#shared/hall/plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { allowOwnHalls, sellOwnHall } from '../../electron/testing/own-hall'
 import { startTerminal } from '../../electron/testing/terminal'
+import { tillsClock } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
@@ -20,7 +21,7 @@ const prices = [
 test('the counter sells a house’s own hall: parties, groups, restricted views, held-back seats and a new plan', async ({
   startTill,
 }) => {
-  const till = await startTill({ demo: true })
+  const till = await startTill({ demo: true, nodes: 1 })
   const counter = await openCounter(till, 'manager')
   const { page, basket, notice } = counter
   const press = async (...keys: string[]) => {
@@ -30,7 +31,7 @@ test('the counter sells a house’s own hall: parties, groups, restricted views,
   await allowOwnHalls(keys)
   await using office = await startTerminal(
     { connection: () => keys },
-    { id: 'T90', namespace: keys.namespace },
+    { id: 'T90', namespace: keys.namespace, clock: tillsClock },
   )
   await sellOwnHall(office, plan(6), prices)
   await counter.search('a gala')

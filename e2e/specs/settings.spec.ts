@@ -1,5 +1,6 @@
 import { startFakePrinter } from '../../electron/testing/fake-printer/index'
 import { expectAccessible } from '../drivers/accessible'
+import { expectDocumentTab } from '../drivers/document-tab'
 import { expect, test } from '../fixtures'
 import { CounterPage } from '../pages/counter-page'
 import { SettingsPage } from '../pages/settings-page'
@@ -94,7 +95,5 @@ test('a stolen till’s ticket key is revoked, and this till signs nothing until
   await keys.getByRole('button', { name: 'Create a new key' }).click()
   await expect(keys.getByText('in use')).toBeVisible()
   await page.getByRole('link', { name: 'Counter' }).click()
-  const tab = page.waitForEvent('popup')
-  await page.getByRole('button', { name: 'Tickets as PDF' }).click()
-  await (await tab).waitForURL(/^blob:/)
+  await expectDocumentTab(page, () => page.getByRole('button', { name: 'Tickets as PDF' }).click())
 })

@@ -1,6 +1,7 @@
 import { keyspace } from '../../electron/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
 import { brokenLine } from '../drivers/broken-line'
+import { tillsNow } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
 import { raceForSeat } from '../drivers/seat-race'
@@ -129,7 +130,7 @@ test('a cashier is told that the clocks of two tills differ, and which till was 
   test.slow()
   const first = await startTill({ demo: true, nodes: 1 })
   await new SignInPage(await first.openWindow()).ready()
-  const now = new Date(Date.now() + 3_600_000).toISOString()
+  const now = new Date(tillsNow() + 3_600_000).toISOString()
   const second = await openCounter(await startTill({ endpoints: first.endpoints, now }))
   await expect(second.page.getByText('The clocks of this till and T01 differ by 60 min')).toBeVisible()
   await expectAccessible(second.page)

@@ -25,6 +25,18 @@ export async function ensureChromium() {
   return findChromium() ?? ((await installDebian('chromium')) ? findChromium() : undefined)
 }
 
+/**
+ * Finds Chromium's headless shell, in which the end-to-end tests run faster. As root on Debian, installs it.
+ *
+ * @returns {Promise<string | undefined>} undefined if there is none, or if another browser is named
+ */
+export async function ensureHeadlessShell() {
+  const name = 'chromium-headless-shell'
+  if (process.env.TICKETCD_BROWSER) return undefined
+  if (!findProgram([name]) && mayInstall()) await installDebian(name)
+  return findProgram([name])
+}
+
 /** Finds or installs the virtual display that Electron needs on a machine without a display. */
 export async function ensureVirtualDisplay() {
   return (
@@ -44,10 +56,12 @@ function findProgram(candidates) {
   return candidates.flatMap(name => folders.map(folder => join(folder, name))).find(existsSync)
 }
 
+const onDebian = existsSync('/etc/debian_version')
+const mayInstall = () => onDebian && process.getuid() === 0
+
 async function installDebian(...packages) {
   const command = `apt-get install --no-install-recommends ${packages.join(' ')}`
-  const onDebian = existsSync('/etc/debian_version')
-  if (!onDebian || process.getuid() !== 0) {
+  if (!mayInstall()) {
     const how = onDebian ? `sudo ${command}` : 'Install it'
     say(`${packages[0]} is missing. ${how}, then run this again.`)
     return false

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { ensureChromium } from './chromium.mjs'
+import { ensureChromium, ensureHeadlessShell } from './chromium.mjs'
 
 let folder
 let said
@@ -51,6 +51,16 @@ describe.skipIf(process.platform !== 'linux')('the browser of the end-to-end tes
     expect(said.mock.lastCall?.[0]).toBe(
       'apt-get install --no-install-recommends chromium failed: E: no space left\n',
     )
+  })
+
+  it('is the headless shell where there is one, unless another is named', async () => {
+    vi.spyOn(process, 'getuid').mockReturnValue(1000)
+    expect(await ensureHeadlessShell()).toBeUndefined()
+    expect(said).not.toHaveBeenCalled()
+    writeProgram('chromium-headless-shell')
+    expect(await ensureHeadlessShell()).toBe(join(folder, 'chromium-headless-shell'))
+    vi.stubEnv('TICKETCD_BROWSER', '/opt/browser')
+    expect(await ensureHeadlessShell()).toBeUndefined()
   })
 
   it('is asked for with the one command that installs it, where we may not', async () => {

@@ -2,7 +2,7 @@
 import { ensureBuilt } from './build.mjs'
 import { checkSteps } from './check-steps.mjs'
 import { capture } from './child.mjs'
-import { ensureChromium, ensureVirtualDisplay } from './chromium.mjs'
+import { ensureChromium, ensureHeadlessShell, ensureVirtualDisplay } from './chromium.mjs'
 import { ensurePackages } from './install.mjs'
 import { inProject, runScript, say } from './project.mjs'
 import { installedElectron } from './runtime.mjs'
@@ -40,7 +40,8 @@ async function runEverything(note) {
   note(await runStep(vitestStep('sales under faults', 'campaign', env)))
   note(await attempt('build', ensureBuilt))
   note(await runStep(vitestStep('tests of what was built', 'built', env)))
-  note(await runStep(endToEndTests(env, launcher)))
+  const browser = (await ensureHeadlessShell()) ?? env.TICKETCD_BROWSER
+  note(await runStep(endToEndTests({ ...env, TICKETCD_BROWSER: browser }, launcher)))
 }
 
 const lacksDisplay = () =>

@@ -35,13 +35,12 @@ test('the drawer’s pulse is at the printer within a second of Enter, and the t
     const enterAt = performance.now()
     await page.keyboard.press('Enter')
     await printer.printed(2 * sale)
-    waits.push(printer.lastBeginAt - enterAt)
+    waits.push(printer.lastKickAt - enterAt)
     await expect(printing(counter)).toContainText('2 tickets printed')
   }
   expect(printer.kicks).toBe(12)
-  for (const bytes of printer.beginnings) expect([...bytes].slice(0, 3)).toEqual([0x1b, 0x70, 0])
   const [fastest, middle, slowest] = [0, 6, 11].map(n => Math.round(waits.sort((a, b) => a - b)[n] ?? 0))
-  process.stdout.write(`Enter to the printer's first byte, 12 sales: ${fastest}, ${middle}, ${slowest} ms\n`)
+  process.stdout.write(`Enter to the drawer's pulse, 12 sales: ${fastest}, ${middle}, ${slowest} ms\n`)
   expect(slowest).toBeLessThan(1_000)
 })
 

@@ -5,7 +5,7 @@ import type { PrinterSettings } from '#shared/domain/printer'
 import { keyspace } from '../keyspace'
 import { verifyTicket } from '../services/paper/code/signature'
 import { startApp, type TestApp } from './app'
-import { type FakePrinter, type Sheet, startFakePrinter } from './fake-printer'
+import { type FakePrinter, type Make, type Sheet, startFakePrinter } from './fake-printer'
 import { openSmallHouse, smallHouse } from './house'
 import { cash, newSale, seats } from './terminal'
 import { workerCluster } from './worker-cluster'
@@ -31,11 +31,14 @@ export interface PrintingTill extends AsyncDisposable {
 }
 
 /** A terminal of a house that is on sale, with an admin signed in and a printer that prints tickets by itself. */
-export async function startPrintingTill(more: Partial<PrinterSettings> = {}): Promise<PrintingTill> {
+export async function startPrintingTill(
+  more: Partial<PrinterSettings> = {},
+  make: Make = {},
+): Promise<PrintingTill> {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   await openSmallHouse(cluster.connection(namespace), 600)
-  const printer = await startFakePrinter()
+  const printer = await startFakePrinter(make)
   const app = await startApp(cluster, { namespace })
   const page = app.page()
   await page.session.setUp({ ...admin, operationId: newId() })

@@ -6,7 +6,17 @@ import { refusing } from '../errors/refusals'
 import { feedOf, reads, resume, writes, writesStep } from './procedure'
 
 /** What keeps a printer from printing. */
-const problem = z.enum(['off', 'slow', 'out-of-paper', 'cover-open', 'fault', 'no-order', 'key-revoked'])
+const problem = z.enum([
+  'off',
+  'slow',
+  'out-of-paper',
+  'cover-open',
+  'fault',
+  'no-printer',
+  'unconfirmed',
+  'no-order',
+  'key-revoked',
+])
 
 /**
  * A print job of an order: tickets first, then the receipt. `printed` pieces are certainly out, and up to `sent` may
@@ -29,22 +39,20 @@ export type PaperJob = z.infer<typeof job>
 
 const printerView = z.looseObject({
   /** `none`: this terminal has no printer; `unknown`: the printer has not been queried since the terminal started. */
-  state: z.enum([
-    'none',
-    'unknown',
-    'ready',
-    'off',
-    'slow',
-    'out-of-paper',
-    'cover-open',
-    'fault',
-    'no-order',
-    'key-revoked',
-  ]),
+  state: z.enum(['none', 'unknown', 'ready', ...problem.options]),
   paperLow: z.boolean(),
+  /** As the printer has named itself. */
+  model: z.string().optional(),
   settings: printerSettings.optional(),
 })
 export type PrinterView = z.infer<typeof printerView>
+
+/**
+ * `opened`: a printer that answers got the pulse, and carries it out at once. `unconfirmed`: the pulse was sent, but the
+ * printer tells nothing. `shut`: no pulse was sent, and none will follow.
+ */
+const drawerOutcome = z.enum(['opened', 'unconfirmed', 'shut'])
+export type DrawerOutcome = z.infer<typeof drawerOutcome>
 
 const desk = z.looseObject({ printer: printerView, jobs: z.array(job) })
 export type PaperDesk = z.infer<typeof desk>
@@ -54,6 +62,7 @@ const places = z.array(place).min(1).max(2_000)
 const printer = z.strictObject({
   address: z.union(printerAddress.options.map(option => option.strict())),
   widthMm: printerSettings.shape.widthMm,
+  columns: printerSettings.shape.columns,
   printsTickets: z.boolean(),
   printsReceipt: z.boolean(),
   opensDrawer: z.boolean(),
@@ -172,7 +181,7 @@ export const paperContract = {
   /** Opens the drawer without a sale, after recording the request in the audit trail. */
   openDrawer: writes('cashier')
     .input(z.strictObject({ operationId: id, reason: z.string().trim().min(1).max(300) }))
-    .output(z.looseObject({ opened: z.boolean() }))
+    .output(z.looseObject({ opened: z.boolean(), outcome: drawerOutcome }))
     .errors(refusing('NO_PRINTER')),
   /** Sets this terminal's printer and what it prints automatically; `null` removes the printer. */
   setPrinter: writes('manager')

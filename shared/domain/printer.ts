@@ -26,6 +26,8 @@ export const printerSettings = z.looseObject({
   address: printerAddress,
   /** The paper's width. */
   widthMm: z.union([z.literal(58), z.literal(80)]),
+  /** The letters in a line of 80 mm. Absent: as the printer's model has them, or 48 if it does not tell. */
+  columns: z.union([z.literal(42), z.literal(48)]).optional(),
   printsTickets: z.boolean(),
   printsReceipt: z.boolean(),
   /** The drawer is connected to the printer, and opens when cash is taken or given back. */

@@ -34,6 +34,10 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'a search among 100,000 customers, letter by letter, beside a plain scan of their names',
     load: async () => (await import('./search')).benchSearch,
   },
+  printer: {
+    summary: 'a till whose printer waits for paper, beside the same till at rest',
+    load: async () => (await import('./printer')).benchPrinter,
+  },
   move: {
     summary: 'moving a performance with 500 sold seats to another plan, beside the same transactions',
     load: async () => (await import('./halls')).benchMove,

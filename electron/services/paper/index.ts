@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
-import type { PaperDesk, PrinterView } from '#shared/contract/paper'
+import type { DrawerOutcome, PaperDesk, PrinterView } from '#shared/contract/paper'
 import type { Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
 import { newId } from '#shared/domain/ids'
@@ -18,9 +18,9 @@ import { openTerminalKey } from './code/terminal-key'
 import { revokeTicketKey, ticketKeysOf } from './code/ticket-keys'
 import { type Documents, documentsOf } from './documents'
 import { loadCanvas } from './drawing/canvas'
-import { openPrintJournal, type StoredJob } from './journal'
+import { openPrintJournal, piecesOf, type StoredJob } from './journal'
 import { createSettings } from './settings'
-import { createSpool } from './spool'
+import { createSpool, type Spool } from './spool'
 import { linesAt, stepPaper } from './step-paper'
 
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
@@ -54,8 +54,8 @@ export interface PaperOptions extends TerminalParts {
   readOrder(orderId: string): Promise<Order>
 }
 
-/** How many recent sales and steps are remembered, so that one without a print job opens the drawer only once. */
-const rememberedDrawers = 1_000
+/** How many requests to open the drawer are remembered, so that a repeated one gets the first one's answer. */
+const rememberedDrawers = 100
 
 /** Opens the print journal and the printer's settings. The cashier is asked about an earlier run's unfinished jobs. */
 export async function createPaper(options: PaperOptions): Promise<Paper> {
@@ -72,17 +72,12 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     log,
     onChange: publish,
     settings: () => settings.current,
-    render: async (job, piece, order) =>
-      documents.piece(job, piece, order ?? (await readOrder(job.orderId)), settings.current?.widthMm ?? 80),
+    render: async (job, piece, width, order) =>
+      documents.piece(job, piece, order ?? (await readOrder(job.orderId)), width),
   })
-  const printer = (): PrinterView => ({
-    state: spool.printer,
-    paperLow: spool.paperLow,
-    ...(settings.current && { settings: settings.current }),
-  })
-  const now = (): PaperDesk => ({ printer: printer(), jobs: spool.jobs() })
+  const now = (): PaperDesk => ({ printer: spool.printer(), jobs: spool.jobs() })
   const desk = new Feed<PaperDesk, PaperDesk>(() => ({ epoch, revision: changes, value: now() }))
-  const opened = new Set<string>()
+  const drawers = new Map<string, Promise<DrawerOutcome>>()
 
   const requirePrinter = (): PrinterSettings => {
     if (!settings.current) throw new Refusal('NO_PRINTER', {})
@@ -102,9 +97,9 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       jobId: `${order.orderId}.sale`,
       receipt: printsReceipt,
     })
-  const printTest = (render: () => Promise<Uint8Array>) =>
+  const printTest = (piece: Parameters<Spool['slip']>[0]) =>
     void spool
-      .once(render)
+      .slip(piece)
       .catch((error: unknown) =>
         log.error({ 'event.action': 'print-failed', err: error }, 'could not print a test page'),
       )
@@ -118,18 +113,13 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   ) => {
     const printing = settings.current
     const { jobId, movesCash } = papers
-    if (!printing || journal.jobs.has(jobId) || opened.has(jobId)) return
-    opened.add(jobId)
-    for (const oldest of opened) {
-      if (opened.size <= rememberedDrawers) break
-      opened.delete(oldest)
-    }
+    if (!printing || journal.jobs.has(jobId)) return
     const lines = printing.printsTickets ? papers.lines.filter(line => !isPrinted(order, line)) : []
     const job = jobOf(options, order, lines, { jobId, receipt: printing.printsReceipt && papers.receipt })
     const kick = printing.opensDrawer && movesCash
-    const isEmpty = job.places.length === 0 && !job.receipt
-    const work = isEmpty ? kick && spool.kick() : spool.add(job, { kick, order })
-    Promise.resolve(work).catch((error: unknown) => notPrinted(order, error))
+    // A job without paper is recorded too, so that its drawer stays shut when the sale is repeated after a restart.
+    if (kick || piecesOf(job) > 0)
+      spool.add(job, { kick, order }).catch((error: unknown) => notPrinted(order, error))
   }
   const sold = (order: Order) => {
     if (!hasValidTickets(order)) return
@@ -166,7 +156,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       const printing = settings.current
       if (!printing || !hasValidTickets(order)) return
       const job = saleOf(order, printing)
-      if (!journal.jobs.has(job.jobId)) await spool.ask(job)
+      if (piecesOf(job) > 0 && !journal.jobs.has(job.jobId)) await spool.ask(job)
     },
     async print({ orderId, what, places }) {
       requirePrinter()
@@ -191,17 +181,16 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     dismiss: ({ jobId }) => spool.dismiss(jobId),
     async look() {
       await spool.look()
-      return printer()
+      return spool.printer()
     },
     testPage() {
-      const { widthMm } = requirePrinter()
-      printTest(() => documents.testPage(widthMm))
+      requirePrinter()
+      printTest(documents.testPage)
     },
     async testTicket() {
-      const widthMm = settings.current?.widthMm
-      const bytes = await documents.testTicket(instantOf(clock), widthMm)
-      if (!widthMm) return { base64: Buffer.from(bytes).toString('base64') }
-      printTest(async () => bytes)
+      const at = instantOf(clock)
+      if (!settings.current) return { base64: Buffer.from(await documents.testTicket(at)).toString('base64') }
+      printTest(width => documents.testTicket(at, width))
       return {}
     },
     async openDrawer(by, { operationId, reason }) {
@@ -217,13 +206,16 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
           detail: { reason },
         },
       })
-      return { opened: repeated === true || (await spool.kick()) }
+      if (!repeated) drawers.set(operationId, spool.openDrawer())
+      for (const oldest of [...drawers.keys()].slice(0, -rememberedDrawers)) drawers.delete(oldest)
+      const outcome = (await drawers.get(operationId)) ?? 'unconfirmed'
+      return { opened: outcome === 'opened', outcome }
     },
     async setPrinter(by, step) {
       await settings.set(by, step)
       if (settings.current) void loadCanvas().catch(() => {})
       publish()
-      return printer()
+      return spool.printer()
     },
     ticketKeys: async () => ({ terminals: ticketKeysOf(replica.state, options.terminalId) }),
     revokeTicketKey: (by, step) => revokeTicketKey(options, by, step),

@@ -37,15 +37,14 @@ describe('after a sale', () => {
     expect(desk.jobs[0]).toMatchObject({ number: order.number, tickets: 2, printed: 2 })
   })
 
-  it('kicks the drawer with the first byte, within a second of the sale', async () => {
+  it('kicks the drawer within a second of the sale', async () => {
     await using till = await startPrintingTill({ printsReceipt: true })
     const sale = newSale()
     await till.page.selling.hold({ ...sale, wanted: seats(0) })
     const enterAt = performance.now()
     await till.page.selling.commit({ ...sale, payments: cash(seatMinor, 50_00) })
     await till.printer.printed(2)
-    expect([...(till.printer.beginnings.at(-1) ?? [])].slice(0, 3)).toEqual([0x1b, 0x70, 0])
-    expect(till.printer.lastBeginAt - enterAt).toBeLessThan(1_000)
+    expect(till.printer.lastKickAt - enterAt).toBeLessThan(1_000)
     const [, receipt] = till.printer.sheets
     expect(receipt?.lines.join('\n')).toMatch(/Cash +€50\.00\nChange +€10\.00/)
     expect(till.printer.kicks).toBe(1)
@@ -162,7 +161,7 @@ describe('a printer', () => {
     await till.printer.printed(1)
     expect(till.printer.sheets[0]?.lines.join()).toContain('Printer test')
     const reason = 'Change for the bar'
-    expect(await till.page.paper.openDrawer({ operationId: newId(), reason })).toEqual({ opened: true })
+    expect(await till.page.paper.openDrawer({ operationId: newId(), reason })).toMatchObject({ opened: true })
     await till.printer.kicked(1)
     const { rows } = await till.page.admin.query({ prefix: 'audit:' })
     const trail = JSON.stringify(rows)

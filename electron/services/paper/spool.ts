@@ -1,31 +1,36 @@
-import type { PaperJob, PrinterView } from '#shared/contract/paper'
+import type { DrawerOutcome, PaperJob, PrinterView } from '#shared/contract/paper'
 import type { Order } from '#shared/domain/order'
 import type { PrinterSettings } from '#shared/domain/printer'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import type { Log } from '../../logging/log'
 import { isDone, type JobRecord, type PrintJournal, piecesOf, type StoredJob } from './journal'
-import { PrinterOff } from './printer/line'
-import { askPrinter, printOn } from './printer/print'
+import { createPrinter, type Printer, PrinterFailure, type PrintJob } from './printer'
+import { needsModel, type WidthMm, widthOf } from './roll/width'
 
-/** Renders a piece of a job. Empty if the piece should no longer be printed. */
-export type Render = (job: StoredJob, piece: number, order?: Order) => Promise<Uint8Array>
+/** Renders one piece of paper for the printer's width. Empty if the piece should no longer be printed. */
+type Piece = (width: WidthMm) => Promise<Uint8Array>
 
 /** What waits to be printed at this terminal, and what became of it. */
 export interface Spool {
-  readonly printer: PrinterView['state']
-  readonly paperLow: boolean
+  printer(): PrinterView
   /** The jobs that are not done, and the last ones that are; the newest first. */
   jobs(): PaperJob[]
-  /** Prints a new job. Pass the current `order` if it is known. Resolves when the job is on disk. */
+  /**
+   * Prints a new job, which may have no paper at all. With `kick` the drawer opens first, and never again for this job.
+   * Pass the current `order` if it is known. Resolves when the job is on disk.
+   */
   add(job: StoredJob, how: { kick: boolean; order?: Order }): Promise<void>
   /** Adds a job that is printed only when the cashier confirms it. */
   ask(job: StoredJob): Promise<void>
-  /** Opens the drawer. Returns false if the printer is unreachable. */
-  kick(): Promise<boolean>
+  /** Opens the drawer now or never, whatever waits to be printed. */
+  openDrawer(): Promise<DrawerOutcome>
   /** Queries the printer's status, unless a job is running and already reports it. */
   look(): Promise<void>
-  /** Prints a piece without recording it in the journal. */
-  once(piece: () => Promise<Uint8Array>): Promise<void>
+  /**
+   * Prints a piece that belongs to no order, in its turn. The journal does not record it, so it is never offered again.
+   * @returns whether it came out
+   */
+  slip(piece: Piece): Promise<boolean>
   /** Prints the job's unconfirmed pieces. @throws Refusal `NOT_FOUND` */
   retry(jobId: string): Promise<void>
   /** Drops the rest of the job. @throws Refusal `NOT_FOUND` */
@@ -45,80 +50,115 @@ interface Work {
 export function createSpool(options: {
   journal: PrintJournal
   settings(): PrinterSettings | undefined
-  render: Render
+  render(job: StoredJob, piece: number, width: WidthMm, order?: Order): Promise<Uint8Array>
   log: Log
   onChange(): void
 }): Spool {
   const { journal, settings, render, log, onChange } = options
   const works = new Map<string, Work>()
   const closing = new AbortController()
-  let printer: PrinterView['state'] = 'unknown'
-  let paperLow = false
+  let attached: { at: string; printer: Printer; state: PrinterView['state'] } | undefined
   /** Jobs run one at a time. Given two at once, the printer would take only one, or mix them. */
-  let last: Promise<void> = Promise.resolve()
+  let last: Promise<unknown> = Promise.resolve()
   let queued = 0
+  /** Why a slip waits. A slip is not shown, so the jobs behind it show its reason. */
+  let slipDelay: PaperJob['problem']
 
   // Unfinished jobs of an earlier run are never printed automatically: the cashier decides.
   for (const record of journal.jobs.values())
     if (!isDone(record))
       works.set(record.job.jobId, { state: record.sent > record.printed ? 'unsure' : 'failed' })
 
-  const became = (state: PrinterView['state']) => {
-    printer = state
+  /** The printer that the settings name now. What is known of it ends when its address changes. */
+  const current = () => {
+    const printing = settings()
+    if (!printing) return undefined
+    const at = JSON.stringify(printing.address)
+    if (attached?.at !== at) attached = { at, printer: createPrinter(printing.address), state: 'unknown' }
+    return Object.assign(attached, { printing })
+  }
+  type Attached = NonNullable<ReturnType<typeof current>>
+
+  const became = (on: Attached, state: PrinterView['state']) => {
+    if (on.state === state) return
+    on.state = state
     onChange()
   }
 
-  const inTurn = (work: () => Promise<void>): Promise<void> => {
+  const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
     queued++
-    last = last.then(work).finally(() => {
-      queued--
-    })
-    return last
+    const done = last.then(work).finally(() => queued--)
+    last = done.catch(() => {})
+    return done
   }
 
-  const run = async (record: JobRecord, kick: boolean, order?: Order): Promise<void> => {
+  const print = async (
+    on: Attached,
+    pieces: readonly Piece[],
+    hooks: Pick<PrintJob, 'signal' | 'sending' | 'printed' | 'delayed'>,
+  ) => {
+    try {
+      await on.printer.print({
+        ...hooks,
+        pieces: pieces.map(piece => model => piece(widthOf(on.printing, model))),
+        needsModel: needsModel(on.printing),
+        delayed(delay) {
+          hooks.delayed(delay)
+          became(on, delay ?? 'ready')
+        },
+      })
+    } catch (error) {
+      if (error instanceof PrinterFailure) became(on, error.problem)
+      throw error
+    }
+  }
+
+  const run = async (record: JobRecord, order?: Order): Promise<void> => {
     const { job } = record
     const work = works.get(job.jobId)
-    const printing = settings()
+    const on = current()
     if (work?.state !== 'waiting') return
-    if (!printing || closing.signal.aborted) return end(record, work, 'failed')
+    if (!on || closing.signal.aborted) return end(record, work, 'failed')
     work.state = 'printing'
     work.cancel = new AbortController()
     onChange()
     const from = record.printed
     const left = piecesOf(job) - from
-    const pieces = Array.from({ length: left }, (_, n) => () => render(job, from + n, order))
-    const hooks = {
-      sending: (n: number) => journal.sent(job.jobId, from + n + 1),
-      printed(count: number) {
-        if (from + count <= record.printed) return
-        journal.confirmed(job.jobId, from + count)
-        onChange()
-      },
-      news(news: { problem?: NonNullable<PaperJob['problem']>; paperLow: boolean }) {
-        paperLow = news.paperLow
-        if (news.problem) work.problem = news.problem
-        else delete work.problem
-        became((news.problem as PrinterView['state'] | undefined) ?? 'ready')
-      },
-    }
+    const pieces = Array.from(
+      { length: left },
+      (_, n): Piece =>
+        width =>
+          render(job, from + n, width, order),
+    )
     try {
-      const signal = AbortSignal.any([closing.signal, work.cancel.signal])
-      await printOn(printing.address, { kick, pieces }, hooks, signal)
+      await print(on, pieces, {
+        signal: AbortSignal.any([closing.signal, work.cancel.signal]),
+        // A retry must not make the journal forget pieces that an earlier try has sent.
+        sending: n => journal.sent(job.jobId, Math.max(record.sent, from + n + 1)),
+        printed(count) {
+          if (from + count <= record.printed) return
+          journal.confirmed(job.jobId, from + count)
+          onChange()
+        },
+        delayed(delay) {
+          if (work.problem === delay) return
+          work.problem = delay
+          onChange()
+        },
+      })
       delete work.problem
       work.state = 'printed'
       const done = [...works].filter(([, { state }]) => state === 'printed')
       for (const [jobId] of done.slice(0, -doneShown)) works.delete(jobId)
-      became('ready')
+      onChange()
     } catch (error) {
       failed(error, record, work)
     }
   }
 
   const failed = (error: unknown, record: JobRecord, work: Work) => {
-    if (error instanceof PrinterOff) {
-      work.problem = 'off'
-      printer = 'off'
+    if (error instanceof PrinterFailure) {
+      work.problem = error.problem
     } else if (isRefusal(error, 'TICKET_KEY_REVOKED')) {
       work.problem = 'key-revoked'
     } else if (!work.cancel?.signal.aborted && !closing.signal.aborted) {
@@ -152,40 +192,28 @@ export function createSpool(options: {
     return { record, work }
   }
 
-  const kick = async (): Promise<boolean> => {
-    const printing = settings()
-    if (!printing) return false
-    const hooks = { sending: async () => {}, printed: () => {}, news: () => {} }
-    try {
-      await printOn(printing.address, { kick: true, pieces: [] }, hooks, closing.signal)
-      return true
-    } catch {
-      return false
-    }
-  }
+  const openDrawer = async () => (await current()?.printer.openDrawer()) ?? 'shut'
 
   return {
-    get printer() {
-      return settings() ? printer : 'none'
-    },
-    get paperLow() {
-      return paperLow
+    printer() {
+      const on = current()
+      if (!on) return { state: 'none', paperLow: false }
+      const { paperLow, model } = on.printer
+      return { state: on.state, paperLow, settings: on.printing, ...(model && { model }) }
     },
     jobs() {
       return [...works].reverse().flatMap(([jobId, { state, problem }]) => {
         const record = journal.jobs.get(jobId)
-        return record ? viewOf(record, state, problem) : []
+        return record ? viewOf(record, state, state === 'waiting' ? slipDelay : problem) : []
       })
     },
-    async add(job, { kick: kicks, order }) {
+    async add(job, { kick, order }) {
       await written(job)
       const record = journal.jobs.get(job.jobId)
-      if (!record) return
+      if (kick) void openDrawer()
+      if (!record || isDone(record)) return
       works.set(job.jobId, { state: 'waiting' })
-      // Skip the queue: behind another job, the drawer might have to wait for a new roll.
-      const aside = kicks && queued > 0
-      if (aside) void kick()
-      void inTurn(() => run(record, kicks && !aside, order))
+      void inTurn(() => run(record, order))
       onChange()
     },
     async ask(job) {
@@ -193,40 +221,38 @@ export function createSpool(options: {
       works.set(job.jobId, { state: 'failed' })
       onChange()
     },
-    kick,
+    openDrawer,
     async look() {
-      if (queued > 0) return
-      await inTurn(async () => {
-        const printing = settings()
-        if (!printing) return
-        try {
-          const status = await askPrinter(printing.address)
-          paperLow = status?.paperLow ?? false
-          became(status?.problem ?? 'ready')
-        } catch (error) {
-          if (!(error instanceof PrinterOff)) throw error
-          became('off')
-        }
-      })
+      const on = current()
+      if (!on || queued > 0) return
+      try {
+        on.state = (await inTurn(on.printer.look)) ?? 'ready'
+      } catch (error) {
+        if (!(error instanceof PrinterFailure)) throw error
+        on.state = error.problem
+      }
+      onChange()
     },
-    once: piece =>
+    slip: piece =>
       inTurn(async () => {
-        const printing = settings()
-        if (!printing) return
-        const hooks = {
-          sending: async () => {},
-          printed: () => {},
-          news: (news: { problem?: PaperJob['problem']; paperLow: boolean }) => {
-            paperLow = news.paperLow
-            became((news.problem as PrinterView['state'] | undefined) ?? 'ready')
-          },
-        }
+        const on = current()
+        if (!on) return false
         try {
-          await printOn(printing.address, { kick: false, pieces: [piece] }, hooks, closing.signal)
-          became('ready')
+          await print(on, [piece], {
+            signal: closing.signal,
+            delayed(delay) {
+              if (slipDelay === delay) return
+              slipDelay = delay
+              onChange()
+            },
+          })
+          return true
         } catch (error) {
-          if (error instanceof PrinterOff) became('off')
-          else if (!closing.signal.aborted) throw error
+          if (error instanceof PrinterFailure || closing.signal.aborted) return false
+          throw error
+        } finally {
+          slipDelay = undefined
+          onChange()
         }
       }),
     async retry(jobId) {
@@ -235,7 +261,7 @@ export function createSpool(options: {
       work.state = 'waiting'
       delete work.problem
       onChange()
-      void inTurn(() => run(record, false))
+      void inTurn(() => run(record))
     },
     async dismiss(jobId) {
       const { work } = known(jobId)

@@ -8,9 +8,26 @@ export type Command =
   | { does: 'picture'; columns: number; rows: number; dots: Uint8Array }
   | { does: 'cut' | 'kick' | 'reset' }
   | { does: 'tell'; status: number }
-  | { does: 'tell-when-printed' }
+  | { does: 'tell-when-printed' | 'tell-model' }
 
-/** Decodes an ESC/POS stream. An unknown command is an error, because a real printer would print rubbish. */
+/**
+ * Finds the real-time commands DLE EOT and DLE DC4 as a printer does: when they arrive, and wherever they stand, even
+ * inside a picture.
+ */
+export function createRealTimeDecoder(): { take(bytes: Uint8Array): Command[] } {
+  let last = ''
+  return {
+    take: bytes =>
+      [...bytes].flatMap((byte): Command[] => {
+        last = last.slice(-4) + String.fromCharCode(byte)
+        if (last.slice(-3, -1) === '\x10\x04' && byte >= 1 && byte <= 4)
+          return [{ does: 'tell', status: byte }]
+        return last.startsWith('\x10\x14\x01\x00') && byte >= 1 && byte <= 8 ? [{ does: 'kick' }] : []
+      }),
+  }
+}
+
+/** Decodes the commands that wait for their turn. An unknown command is an error, because a real printer would print rubbish. */
 export function createDecoder(): { take(bytes: Uint8Array): Command[] } {
   let left: number[] = []
   let code = ''
@@ -23,7 +40,10 @@ export function createDecoder(): { take(bytes: Uint8Array): Command[] } {
     const style = (length: number, more: Omit<Extract<Command, { does: 'style' }>, 'does'>) =>
       has(length) ? { length, command: { does: 'style' as const, ...more } } : undefined
     if (a === 0x0a) return { length: 1, command: { does: 'feed' } }
-    if (a === 0x10) return has(3) ? { length: 3, command: { does: 'tell', status: c ?? 0 } } : undefined
+    if (a === 0x10) {
+      const length = b === 0x14 ? 5 : 3
+      return has(length) ? { length } : undefined
+    }
     if (a === 0x1c) return has(2) ? { length: 2 } : undefined
     if (a === 0x1b) {
       if (b === undefined) return undefined
@@ -44,6 +64,7 @@ export function createDecoder(): { take(bytes: Uint8Array): Command[] } {
       if (letter === 'B') return style(3, { invert: c === 1 })
       if (letter === 'V') return has(3) ? { length: 3, command: { does: 'cut' } } : undefined
       if (letter === 'r') return has(3) ? { length: 3, command: { does: 'tell-when-printed' } } : undefined
+      if (letter === 'I') return has(3) ? { length: 3, command: { does: 'tell-model' } } : undefined
       if (letter === '(' && c === 0x6b) return codePart(d, e)
       if (letter === 'v') return pictureAt()
     }

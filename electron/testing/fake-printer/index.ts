@@ -1,12 +1,39 @@
-import { once } from 'node:events'
-import { createServer, type Socket } from 'node:net'
-import { createDecoder } from './decode'
+import { type Command, createDecoder, createRealTimeDecoder } from './decode'
 import { createPaper, type Sheet } from './paper'
+import { openPort } from './port'
+import { automaticStatus, paperStatus, realTimeStatus, type Sensors } from './status'
 
 export type { Sheet } from './paper'
 
-/** How the printer behaves from now on. */
-export type Mood = 'well' | 'off' | 'out-of-paper' | 'cover-open' | 'mute' | 'stuck' | 'stuck-after-one'
+/**
+ * How the printer behaves from now on. `off` hangs up and loses its buffer. `out-of-paper` and `cover-open` carry out
+ * only real-time commands, and keep the rest until the printer is well again. `mute` prints and never answers.
+ * `garbled` answers with rubbish. `stuck` prints and confirms no paper; `stuck-after-one` confirms one piece.
+ */
+export type Mood =
+  | 'well'
+  | 'paper-low'
+  | 'off'
+  | 'out-of-paper'
+  | 'cover-open'
+  | 'mute'
+  | 'garbled'
+  | 'stuck'
+  | 'stuck-after-one'
+
+/** What kind of printer it is. */
+export interface Make {
+  /** 576 for 48 columns (the default), 512 for 42. */
+  dots?: number
+  /** Its answer to GS I 67. Empty: it gives none. */
+  model?: string
+  /** It reports by itself when the drawer opens and when it stops or goes on, with XOFF and XON in between. */
+  hasAutomaticStatus?: boolean
+  /** It does not know DLE EOT and DLE DC4, or GS r. */
+  lacks?: readonly ('real-time' | 'marks')[]
+  /** It takes nothing more from the network once so many commands wait in its buffer. */
+  bufferCommands?: number
+}
 
 export interface FakePrinter extends AsyncDisposable {
   readonly port: number
@@ -14,16 +41,14 @@ export interface FakePrinter extends AsyncDisposable {
   readonly sheets: Sheet[]
   /** How often the drawer was kicked. */
   readonly kicks: number
-  /** The first bytes of every connection. */
-  readonly beginnings: Uint8Array[]
-  /** When the first byte of the last connection came, on the monotonic clock. */
-  readonly lastBeginAt: number
-  /**
-   * `off` hangs up and stops answering. `out-of-paper` and `cover-open` buffer jobs until the printer is well again.
-   * `mute` prints and never answers. `stuck` prints everything and never confirms it; `stuck-after-one` confirms once.
-   */
+  /** When the drawer was last kicked, on the monotonic clock. */
+  readonly lastKickAt: number
+  /** When each status question came, on the monotonic clock. */
+  readonly askedAt: number[]
   become(mood: Mood): Promise<void>
-  /** Resolves once the printer has had `count` status requests in total. */
+  /** Takes on `mood` after so many more pieces of paper, at the first letters of the next one. */
+  becomeAfter(pieces: number, mood: Mood): void
+  /** Resolves once the printer has had `count` status questions in total. */
   asked(count: number): Promise<void>
   /** Settles when nobody is connected to it. */
   hungUp(): Promise<void>
@@ -33,114 +58,110 @@ export interface FakePrinter extends AsyncDisposable {
   printed(count: number): Promise<void>
 }
 
-/** A fake roll printer on a loopback port: it renders its paper as images, and answers like a real printer. */
-export async function startFakePrinter(dots = 576): Promise<FakePrinter> {
-  let mood: Mood = 'well'
-  let kicks = 0
-  let asked = 0
-  let said = 0
-  let lastBeginAt = 0
-  const sheets: Sheet[] = []
-  const beginnings: Uint8Array[] = []
-  const sockets = new Set<Socket>()
-  const waiting: (() => void)[] = []
-  const paper = createPaper(dots)
-  let kept: (() => void)[] = []
-  const isStopped = () => mood === 'out-of-paper' || mood === 'cover-open'
+const [xon, xoff] = [0x11, 0x13]
+const rubbish = [0x00, 0x12, 0xfe, 0x41, 0x9c, 0x00]
 
-  const server = createServer(socket => {
-    sockets.add(socket)
-    const decoder = createDecoder()
-    let isFirst = true
-    const print = (command: ReturnType<typeof decoder.take>[number]) => {
-      if (command.does === 'tell-when-printed') {
-        if (mood === 'mute' || mood === 'stuck' || (mood === 'stuck-after-one' && said > 0)) return
-        said++
-        socket.write(Uint8Array.of(0))
-        return
-      }
-      if (command.does === 'kick') kicks++
-      const sheet = paper.take(command)
-      if (sheet) sheets.push(sheet)
-      for (const wake of waiting.splice(0)) wake()
-    }
-    socket.on('data', bytes => {
-      if (isFirst) {
-        beginnings.push(Uint8Array.from(bytes))
-        lastBeginAt = performance.now()
-      }
-      isFirst = false
-      for (const command of decoder.take(bytes)) {
-        // A printer answers this at once, whatever it is doing.
-        if (command.does === 'tell') {
-          asked++
-          for (const wake of waiting.splice(0)) wake()
-          if (mood !== 'mute') socket.write(Uint8Array.of(statusByte(mood, command.status)))
-        } else if (isStopped()) kept.push(() => print(command))
-        else print(command)
-      }
-    })
-    socket.on('error', () => {})
-    socket.on('close', () => {
-      sockets.delete(socket)
-      for (const wake of waiting.splice(0)) wake()
-    })
+/** A roll printer on a loopback port that behaves as Epson's manuals say, and renders its paper as images. */
+export async function startFakePrinter(make: Make = {}): Promise<FakePrinter> {
+  const { dots = 576, model = 'TM-T20II', lacks = [], bufferCommands = Number.POSITIVE_INFINITY } = make
+  const sheets: Sheet[] = []
+  const askedAt: number[] = []
+  const kickedAt: number[] = []
+  const waiting: (() => void)[] = []
+  const switchedOn = () => ({
+    decoder: createDecoder(),
+    realTime: createRealTimeDecoder(),
+    paper: createPaper(dots),
+    buffer: [] as Command[],
   })
-  const listen = async (port: number) => {
-    server.listen(port, '127.0.0.1')
-    await once(server, 'listening')
+  let memory = switchedOn()
+  let mood: Mood = 'well'
+  let sheetsBeforeMood = 0
+  let coming: { atSheets: number; mood: Mood } | undefined
+
+  const sensors = (): Sensors => ({
+    isOutOfPaper: mood === 'out-of-paper',
+    isCoverOpen: mood === 'cover-open',
+    isPaperLow: mood === 'paper-low',
+  })
+  const isOnLine = () => !['off', 'out-of-paper', 'cover-open'].includes(mood)
+  const isStuck = () =>
+    mood.startsWith('stuck') && sheets.length > sheetsBeforeMood + (mood === 'stuck' ? 0 : 1)
+  const answer = (...bytes: number[]) =>
+    mood !== 'mute' && port.say(...(mood === 'garbled' ? rubbish : bytes))
+  const report = () => {
+    if (!make.hasAutomaticStatus) return
+    const [first = 0, ...rest] = automaticStatus(sensors())
+    for (const packet of [[first, xoff], ...rest.map(byte => [byte]), [xon]]) answer(...packet)
   }
-  const stop = async () => {
-    for (const socket of sockets) socket.destroy()
-    if (!server.listening) return
-    server.close()
-    await once(server, 'close')
+
+  const carryOut = (command: Command) => {
+    if (command.does === 'kick') {
+      kickedAt.push(performance.now())
+      report()
+    } else if (command.does === 'tell') answer(realTimeStatus(command.status, sensors()))
+    else if (command.does === 'tell-model' && model) answer(0x5f, ...Buffer.from(model), 0)
+    else if (command.does === 'tell-when-printed' && !lacks.includes('marks') && !isStuck())
+      answer(paperStatus(sensors()))
+    const sheet = memory.paper.take(command)
+    if (sheet) sheets.push(sheet)
   }
-  await listen(0)
-  const address = server.address()
-  const port = typeof address === 'object' && address ? address.port : 0
+  const work = () => {
+    while (isOnLine()) {
+      const command = memory.buffer.shift()
+      if (!command) break
+      carryOut(command)
+      if (command.does === 'text' && coming?.atSheets === sheets.length) void become(coming.mood)
+    }
+    port.setFull(memory.buffer.length >= bufferCommands)
+    wake()
+  }
+  const take = (packet: Uint8Array) => {
+    for (const command of memory.realTime.take(packet)) {
+      if (command.does === 'tell') askedAt.push(performance.now())
+      if (!lacks.includes('real-time')) carryOut(command)
+    }
+    memory.buffer.push(...memory.decoder.take(packet))
+    work()
+  }
+  const become = async (next: Mood) => {
+    mood = next
+    sheetsBeforeMood = sheets.length
+    coming = undefined
+    if (mood === 'off') {
+      memory = switchedOn()
+      return port.switchOff()
+    }
+    report()
+    await port.switchOn()
+    work()
+  }
+  const wake = () => {
+    for (const resolve of waiting.splice(0)) resolve()
+  }
+  const until = async (isSo: () => boolean) => {
+    while (!isSo()) await new Promise<void>(resolve => waiting.push(resolve))
+  }
+  const port = await openPort({ packet: take, hangUp: wake })
 
   return {
-    port,
+    port: port.number,
     sheets,
-    beginnings,
+    askedAt,
     get kicks() {
-      return kicks
+      return kickedAt.length
     },
-    get lastBeginAt() {
-      return lastBeginAt
+    get lastKickAt() {
+      return kickedAt.at(-1) ?? 0
     },
-    async become(next) {
-      mood = next
-      said = 0
-      if (mood === 'off') {
-        kept = []
-        await stop()
-        return
-      }
-      if (!server.listening) await listen(port)
-      if (!isStopped()) for (const print of kept.splice(0)) print()
+    become,
+    becomeAfter(pieces, next) {
+      coming = { atSheets: sheets.length + pieces, mood: next }
     },
-    async asked(count) {
-      while (asked < count) await new Promise<void>(resolve => waiting.push(resolve))
-    },
-    async hungUp() {
-      while (sockets.size > 0) await new Promise<void>(resolve => waiting.push(resolve))
-    },
-    async kicked(count) {
-      while (kicks < count) await new Promise<void>(resolve => waiting.push(resolve))
-    },
-    async printed(count) {
-      while (sheets.length < count) await new Promise<void>(resolve => waiting.push(resolve))
-    },
-    [Symbol.asyncDispose]: stop,
+    asked: count => until(() => askedAt.length >= count),
+    hungUp: () => until(() => port.connections === 0),
+    kicked: count => until(() => kickedAt.length >= count),
+    printed: count => until(() => sheets.length >= count),
+    [Symbol.asyncDispose]: port.switchOff,
   }
-}
-
-/** The answer to DLE EOT, as Epson's printers give it. */
-function statusByte(mood: Mood, asked: number): number {
-  if (asked === 2 && mood === 'out-of-paper') return 0x12 | 0x20
-  if (asked === 2 && mood === 'cover-open') return 0x12 | 0x04
-  if (asked === 4 && mood === 'out-of-paper') return 0x12 | 0x60
-  return 0x12
 }

@@ -11,6 +11,8 @@ export interface Sheet {
   code: string | undefined
   /** How many lines were sent as images. */
   pictures: number
+  /** No line, picture or code was wider than the paper. */
+  fits: boolean
   /** The paper, as it looks. */
   png: Buffer
 }
@@ -31,6 +33,7 @@ export function createPaper(dots: number) {
   let lines: string[] = []
   let line: { text: string; size: number; bold: boolean; invert: boolean; x: number }[] = []
   let pictures = 0
+  let widest = 0
   let letters: (byte: number) => string | undefined = boxes
   let style = { size: 1, bold: false, invert: false, align: 0 }
   const plain = { ...style }
@@ -41,6 +44,7 @@ export function createPaper(dots: number) {
     line = []
     if (pieces.length > 0) lines.push(pieces.map(({ text }) => text).join(''))
     const width = pieces.reduce((sum, { text, size }) => sum + text.length * size * letterWidth, 0)
+    widest = Math.max(widest, width)
     const height = Math.max(1, ...pieces.map(({ size }) => size)) * lineHeight
     drawn.push({
       height,
@@ -62,6 +66,7 @@ export function createPaper(dots: number) {
 
   const code = (text: string, module: number) => {
     const rows = encodeQR(text, 'raw', { ecc: 'medium', border: 4 })
+    widest = Math.max(widest, rows.length * module)
     const { align } = style
     drawn.push({
       height: rows.length * module,
@@ -76,6 +81,7 @@ export function createPaper(dots: number) {
 
   const picture = ({ columns, rows, dots: bits }: Extract<Command, { does: 'picture' }>) => {
     pictures++
+    widest = Math.max(widest, columns * 8)
     drawn.push({
       height: rows,
       draw(sheet, y) {
@@ -87,22 +93,43 @@ export function createPaper(dots: number) {
     })
   }
 
-  /** What was printed since the last cut. */
-  const sheet = (): Sheet => {
-    const height = drawn.reduce((sum, part) => sum + part.height, 2 * margin)
+  const render = (parts: typeof drawn) => {
+    const height = parts.reduce((sum, part) => sum + part.height, 2 * margin)
     const canvas = createCanvas(dots + 2 * margin, height)
     const context = canvas.getContext('2d')
     context.fillStyle = '#ffffff'
     context.fillRect(0, 0, canvas.width, height)
     context.fillStyle = '#141414'
     let y = margin
-    for (const part of drawn) {
+    for (const part of parts) {
       part.draw(context, y)
       y += part.height
     }
-    const { data } = context.getImageData(0, 0, canvas.width, height)
-    const read = jsQR(new Uint8ClampedArray(data), canvas.width, height)
-    const cut = { lines, code: read?.data, pictures, png: canvas.toBuffer('image/png') }
+    return context
+  }
+
+  /** What was printed since the last cut. Its picture is drawn only when somebody looks at it. */
+  const sheet = (): Sheet => {
+    const parts = drawn
+    const cut = {
+      lines,
+      pictures,
+      fits: widest <= dots,
+      get code() {
+        const context = render(parts)
+        const { data, width, height } = context.getImageData(
+          0,
+          0,
+          context.canvas.width,
+          context.canvas.height,
+        )
+        return jsQR(new Uint8ClampedArray(data), width, height)?.data
+      },
+      get png() {
+        return render(parts).canvas.toBuffer('image/png')
+      },
+    }
+    widest = 0
     drawn = []
     lines = []
     pictures = 0

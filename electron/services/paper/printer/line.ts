@@ -1,98 +1,89 @@
+import { once } from 'node:events'
 import { constants } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { connect } from 'node:net'
+import { setTimeout as pause } from 'node:timers/promises'
 import type { PrinterAddress } from '#shared/domain/printer'
 
 /** An open connection to a printer. */
 export interface Line {
-  /** Settles when the bytes have left this computer. */
-  send(bytes: Uint8Array): Promise<void>
   /** Whether anything can come back: a device file is only written. */
-  readonly answers: boolean
-  /** Calls `listener` with each byte from the printer. */
-  onByte(listener: (byte: number) => void): void
-  /** Rejects when the line breaks; never resolves. */
-  readonly broken: Promise<never>
-  /** Settles when everything that was sent was taken. */
+  readonly isTwoWay: boolean
+  /** Sends `bytes` whole, behind everything sent before. Resolves when they have left this computer. */
+  send(bytes: Uint8Array): Promise<void>
+  /** Hangs up behind what was sent. */
   close(): Promise<void>
-  /** Hangs up at once. */
-  destroy(): void
 }
 
-/** Nobody answers at the printer's address: it is off, or the cable is out. */
-export class PrinterOff extends Error {
-  override readonly name = 'PrinterOff'
+export interface LineListener {
+  heard(packet: Uint8Array): void
+  broke(failure: PrinterFailure): void
+}
+
+/**
+ * `off`: nobody is at the printer's address, or the printer hung up. `no-printer`: what answers there is no receipt
+ * printer. `unconfirmed`: the printer got a whole job, and stopped confirming it.
+ */
+export class PrinterFailure extends Error {
+  override readonly name = 'PrinterFailure'
+  readonly problem: 'off' | 'no-printer' | 'unconfirmed'
+
+  constructor(problem: PrinterFailure['problem'], cause?: unknown) {
+    super(`the printer failed: ${problem}`, { cause })
+    this.problem = problem
+  }
 }
 
 /** A printer on the local network answers within milliseconds. */
 const connectWithinMs = 3_000
-const hangUpWithinMs = 2_000
+/** How long the next connection waits for the printer to close the last one. */
+const closeWithinMs = 300
+/** A connection that the printer does not close is dropped after this long. */
+const dropAfterMs = 2_000
 
-/** @throws PrinterOff */
-export function openLine(address: PrinterAddress): Promise<Line> {
-  return address.kind === 'network' ? networkLine(address) : deviceLine(address)
-}
-
-function networkLine({ host, port }: Extract<PrinterAddress, { kind: 'network' }>): Promise<Line> {
-  return new Promise((resolve, reject) => {
-    const socket = connect({ host, port, noDelay: true })
-    const refuse = (cause: unknown) => {
-      socket.destroy()
-      reject(new PrinterOff(`no printer at ${host}:${port}`, { cause }))
-    }
-    socket.setTimeout(connectWithinMs, () => refuse(new Error('no answer')))
-    socket.once('error', refuse)
-    socket.once('connect', () => {
-      socket.setTimeout(0)
-      socket.setKeepAlive(true, 5_000)
-      socket.off('error', refuse)
-      const broken = new Promise<never>((_, breakOff) => {
-        const over = (cause?: unknown) => breakOff(new PrinterOff('the printer hung up', { cause }))
-        socket.once('error', over)
-        socket.once('close', () => over())
-      })
-      broken.catch(() => {})
-      resolve({
-        answers: true,
-        broken,
-        send: bytes =>
-          Promise.race([
-            new Promise<void>((sent, failed) => {
-              socket.write(bytes, error => (error ? failed(new PrinterOff(error.message)) : sent()))
-            }),
-            broken,
-          ]),
-        onByte: listener =>
-          socket.on('data', data => {
-            for (const byte of data) listener(byte)
-          }),
-        close: () =>
-          new Promise(done => {
-            // Drop the connection if the printer does not close its side.
-            socket.setTimeout(hangUpWithinMs, () => socket.destroy())
-            socket.resume()
-            socket.end(() => done())
-          }),
-        destroy: () => void socket.destroy(),
-      })
-    })
-  })
-}
-
-async function deviceLine({ path }: Extract<PrinterAddress, { kind: 'device' }>): Promise<Line> {
-  // Open without creating: an unplugged printer's device must not be replaced by a plain file.
-  const file = await open(path, constants.O_WRONLY).catch((cause: unknown) => {
-    throw new PrinterOff(`no printer at ${path}`, { cause })
-  })
-  const send = async (bytes: Uint8Array) => {
-    for (let at = 0; at < bytes.length; ) {
-      const { bytesWritten } = await file.write(bytes, at).catch((cause: unknown) => {
-        throw new PrinterOff(`the printer at ${path} is gone`, { cause })
-      })
-      at += bytesWritten
-    }
+/** @throws PrinterFailure */
+export async function openLine(address: PrinterAddress, listener: LineListener): Promise<Line> {
+  try {
+    return await (address.kind === 'network' ? networkLine(address, listener) : deviceLine(address.path))
+  } catch (cause) {
+    throw new PrinterFailure('off', cause)
   }
-  const close = () => file.close().catch(() => {})
-  const silent = { answers: false, onByte: () => {} }
-  return { ...silent, send, close, broken: new Promise(() => {}), destroy: () => void close() }
+}
+
+async function networkLine(
+  { host, port }: { host: string; port: number },
+  listener: LineListener,
+): Promise<Line> {
+  const socket = connect({ host, port, noDelay: true, timeout: connectWithinMs })
+  socket.on('timeout', () => socket.destroy(new Error('no answer')))
+  await once(socket, 'connect')
+  socket.setTimeout(0).setKeepAlive(true, 5_000)
+  socket.on('data', listener.heard)
+  socket.on('error', cause => listener.broke(new PrinterFailure('off', cause)))
+  socket.on('close', () => listener.broke(new PrinterFailure('off')))
+  const closed = new Promise<void>(resolve => socket.once('close', () => resolve()))
+  return {
+    isTwoWay: true,
+    send: bytes =>
+      new Promise((sent, failed) => socket.write(bytes, error => (error ? failed(error) : sent()))),
+    close() {
+      socket.setTimeout(dropAfterMs).end()
+      return Promise.race([closed, pause(closeWithinMs)])
+    },
+  }
+}
+
+async function deviceLine(path: string): Promise<Line> {
+  // Open without creating: an unplugged printer's device must not be replaced by a plain file.
+  const file = await open(path, constants.O_WRONLY)
+  // One write after another, so that the drawer's pulse never lands inside a picture.
+  let written = Promise.resolve()
+  return {
+    isTwoWay: false,
+    send(bytes) {
+      written = written.then(() => file.writeFile(bytes))
+      return written
+    },
+    close: () => Promise.race([written.finally(() => file.close()).catch(() => {}), pause(closeWithinMs)]),
+  }
 }

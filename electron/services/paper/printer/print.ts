@@ -1,182 +1,100 @@
-import { setTimeout as pause } from 'node:timers/promises'
-import type { PrinterAddress } from '#shared/domain/printer'
-import { drawerKick } from '../roll/papers'
-import { type Line, openLine } from './line'
-import { askPrinted, askStatus, isPrintedByte, isStatusByte, type PrinterStatus, statusOf } from './status'
+import type { PrinterStatus } from './answers'
+import { type Asking, askEveryMs } from './asking'
+import type { Conversation } from './conversation'
+import { PrinterFailure } from './line'
 
-/** A printer's status during a job. */
-export type PrinterNews =
-  | PrinterStatus
-  /** The printer accepted a piece but has not confirmed printing it. */
-  | { problem: 'slow'; paperLow: boolean }
+/** Why a job waits. `slow`: the printer gives no reason, and confirms nothing. */
+export type Delay = NonNullable<PrinterStatus['problem']> | 'slow'
 
-export interface PrintHooks {
+export interface PrintJob {
+  /** Each renders one piece of paper, for the printer's model as far as it is known. */
+  pieces: readonly ((model: string | undefined) => Promise<Uint8Array>)[]
+  /** The pieces depend on the model, so the printer is asked for it. */
+  needsModel: boolean
+  signal: AbortSignal
   /** Called before the first byte of a piece leaves. A piece must not be sent unless this has recorded it. */
-  sending(piece: number): Promise<void>
+  sending?(piece: number): Promise<void>
   /** So many pieces are out of the printer, as far as can be known. */
-  printed(pieces: number): void
-  news(news: PrinterNews): void
+  printed?(pieces: number): void
+  /** Called with the reason while the job waits, and without one when it goes on. */
+  delayed(delay: Delay | undefined): void
 }
 
-/** How long to wait for a printer's first answer. A silent printer gets the job without status checks. */
-const firstWordMs = 700
-/** How often a printer that does not print is asked why. */
-const askAgainMs = 1_000
-/** A printer that confirms no piece for this long is reported as slow. */
-const slowAfterMs = 3_000
+/** How long a printer may confirm nothing, without giving a reason. */
+export const usualPatience = {
+  /** Then it is called slow. */
+  slowMs: 3_000,
+  /** Then it gets the rest of its job anyway, and the next job begins. */
+  giveUpMs: 10_000,
+  /** The same for a printer that fell silent during the job. It may be waiting for paper with a full buffer. */
+  silentMs: 120_000,
+}
+export type Patience = typeof usualPatience
+
 /** How many pieces may be unconfirmed at once. Only these are in doubt after a failure. */
 const onTheWay = 2
+/** How long a silent printer is given to hang up or to protest, as a web server does after its first line. */
+const protestMs = 300
 
 /**
- * Prints pieces of paper one after another on the printer at `address`. The drawer's kick is sent first. Waits for a
- * printer that answers, even during a roll change. If the printer never answers, sent pieces count as printed.
- * @throws PrinterOff when it is not there, or hangs up; the signal's reason when that aborts
+ * Prints the pieces of a job one after another, and waits for the printer during a roll change. A piece is out when
+ * the printer confirms its mark. If it confirms no marks, it must report no problem afterwards; if it says nothing at
+ * all, it must take the bytes.
+ * @throws PrinterFailure; the signal's reason when that aborts
  */
-export async function printOn(
-  address: PrinterAddress,
-  job: { kick: boolean; pieces: readonly (() => Promise<Uint8Array>)[] },
-  hooks: PrintHooks,
-  signal: AbortSignal,
-): Promise<void> {
-  const line = await openLine(address)
-  const hangUp = () => line.destroy()
-  signal.addEventListener('abort', hangUp, { once: true })
-  try {
-    signal.throwIfAborted()
-    if (job.kick) await line.send(drawerKick)
-    if (job.pieces.length > 0) await printPieces(line, job.pieces, hooks, signal)
-    await line.close()
-    hooks.printed(job.pieces.length)
-  } catch (error) {
-    line.destroy()
-    throw signal.aborted ? signal.reason : error
-  } finally {
-    signal.removeEventListener('abort', hangUp)
-  }
-}
-
-/**
- * Queries the status of the printer at `address`.
- * @returns undefined if the printer is reachable but does not answer
- * @throws PrinterOff
- */
-export async function askPrinter(address: PrinterAddress): Promise<PrinterStatus | undefined> {
-  const line = await openLine(address)
-  try {
-    return line.answers ? await answerOf(listen(line)) : undefined
-  } finally {
-    line.destroy()
-  }
-}
-
-async function printPieces(
-  line: Line,
-  pieces: readonly (() => Promise<Uint8Array>)[],
-  hooks: PrintHooks,
-  signal: AbortSignal,
-): Promise<void> {
-  const printer = listen(line)
-  const answers = line.answers && (await untilWell(printer, hooks, signal))
+export async function printOn(talk: Conversation, asking: Asking, job: PrintJob, patience: Patience) {
+  const { known } = talk
+  const { signal } = job
+  await getReady(talk, asking, job)
+  const markedBefore = talk.marked
   let sent = 0
-  for (const piece of pieces) {
-    const bytes = await piece()
-    await hooks.sending(sent)
-    sent++
-    await line.send(answers ? Buffer.concat([bytes, askPrinted]) : bytes)
-    if (answers) await untilPrinted(printer, sent - onTheWay + 1, hooks, signal)
-    hooks.printed(answers ? printer.printed : 0)
-  }
-  if (answers) await untilPrinted(printer, sent, hooks, signal)
-}
+  let presumed = 0
+  const out = () => Math.max(presumed, talk.confirmed - markedBefore)
 
-/** What a printer has said. */
-interface Heard {
-  printed: number
-  status: PrinterStatus | undefined
-  /** Requests the status; the answer is stored in `status`. */
-  ask(): Promise<void>
-  /** Resolves at the printer's next answer, or after `ms`. */
-  word(ms: number): Promise<void>
-}
-
-function listen(line: Line): Heard {
-  let wake = () => {}
-  let offline: number | undefined
-  const heard: Heard = {
-    printed: 0,
-    status: undefined,
-    ask() {
-      offline = undefined
-      return line.send(askStatus)
-    },
-    word: ms =>
-      Promise.race([
-        new Promise<void>(resolve => {
-          wake = resolve
-        }),
-        pause(ms),
-        line.broken,
-      ]),
-  }
-  line.onByte(byte => {
-    if (isPrintedByte(byte)) heard.printed++
-    else if (isStatusByte(byte)) {
-      if (offline === undefined) offline = byte
-      else {
-        heard.status = statusOf(offline, byte)
-        offline = undefined
-      }
+  /** Waits until so many pieces are out. @returns false when the patience has run out */
+  const untilOut = async (pieces: number): Promise<boolean> => {
+    let since = performance.now()
+    while (out() < pieces && (known.confirms || known.tellsStatus)) {
+      const before = out()
+      const hasMoved = await talk.until(() => out() > before, askEveryMs, signal)
+      const status = hasMoved ? {} : await asking.next(talk, signal)
+      if (status && !status.problem && !known.confirms) presumed = sent
+      if (status?.problem || out() > before) since = performance.now()
+      const waitedMs = performance.now() - since
+      job.printed?.(out())
+      job.delayed(status?.problem ?? (waitedMs >= patience.slowMs ? 'slow' : undefined))
+      if (waitedMs >= (!status && talk.hasAnswered ? patience.silentMs : patience.giveUpMs)) return false
     }
-    wake()
-  })
-  return heard
-}
-
-/** The printer's status; undefined if it does not answer. */
-async function answerOf(printer: Heard): Promise<PrinterStatus | undefined> {
-  printer.status = undefined
-  await printer.ask()
-  const giveUpAt = performance.now() + firstWordMs
-  const left = () => giveUpAt - performance.now()
-  while (printer.status === undefined && left() > 0) await printer.word(left())
-  return printer.status
-}
-
-/** Waits until the printer has paper and is closed. @returns whether it answers at all */
-async function untilWell(printer: Heard, hooks: PrintHooks, signal: AbortSignal): Promise<boolean> {
-  for (;;) {
-    signal.throwIfAborted()
-    const status = await answerOf(printer)
-    if (!status) return false
-    hooks.news(status)
-    if (!status.problem) return true
-    await pause(askAgainMs, undefined, { signal })
+    return true
   }
-}
 
-/** Waits until this many pieces are printed, and reports the printer's problems meanwhile. */
-async function untilPrinted(
-  printer: Heard,
-  pieces: number,
-  hooks: PrintHooks,
-  signal: AbortSignal,
-): Promise<void> {
-  let since = performance.now()
-  while (printer.printed < pieces) {
-    signal.throwIfAborted()
-    const before = printer.printed
-    await printer.word(askAgainMs)
-    if (printer.printed > before) {
-      since = performance.now()
-      hooks.printed(printer.printed)
-      hooks.news({ paperLow: printer.status?.paperLow ?? false })
-      continue
+  let keepsUp = true
+  try {
+    for (const piece of job.pieces) {
+      const bytes = await piece(known.model)
+      await talk.pause(0, signal)
+      await job.sending?.(sent)
+      sent++
+      await talk.sendMarked(bytes, signal)
+      keepsUp &&= await untilOut(sent - onTheWay + 1)
     }
-    if (performance.now() - since < askAgainMs) continue
-    await printer.ask()
-    const { status } = printer
-    if (status?.problem) hooks.news(status)
-    else if (performance.now() - since >= slowAfterMs)
-      hooks.news({ problem: 'slow', paperLow: status?.paperLow ?? false })
+    if (talk.isTwoWay && !known.confirms && !known.tellsStatus) await talk.pause(protestMs, signal)
+    if (!(keepsUp && (await untilOut(sent))) && out() < sent) throw new PrinterFailure('unconfirmed')
+    presumed = sent
+  } finally {
+    job.printed?.(out())
   }
+}
+
+/** Waits until the printer has paper and is closed. At its first job, finds out what it can do. */
+async function getReady(talk: Conversation, asking: Asking, job: PrintJob): Promise<void> {
+  let status = await asking.recent(talk)
+  while (status?.problem) {
+    job.delayed(status.problem)
+    status = await asking.next(talk, job.signal)
+  }
+  job.delayed(undefined)
+  if (talk.known.confirms === undefined) await talk.tryMark()
+  const hasAnswered = talk.known.confirms || talk.known.tellsStatus
+  if (job.needsModel && hasAnswered && talk.known.model === undefined) await talk.askModel()
 }

@@ -1,22 +1,187 @@
+import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { createServer as createWebServer } from 'node:http'
+import { type AddressInfo, connect, createServer, type Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { printerSettings } from '#shared/domain/printer'
-import { PrinterOff } from './line'
-import { printOn } from './print'
-import { isPrintedByte, isStatusByte, statusOf } from './status'
+import { type FakePrinter, type Make, startFakePrinter } from '../../../testing/fake-printer'
+import { createPrinter, type Printer } from '.'
+import { drawerPulse } from './commands'
+import { type Delay, usualPatience } from './print'
 
-it('tells what a printer says of itself', () => {
-  expect(statusOf(0x12, 0x12)).toEqual({ paperLow: false })
-  expect(statusOf(0x12, 0x1e)).toEqual({ paperLow: true })
-  expect(statusOf(0x32, 0x72)).toEqual({ problem: 'out-of-paper', paperLow: false })
-  expect(statusOf(0x16, 0x12)).toEqual({ problem: 'cover-open', paperLow: false })
-  expect(statusOf(0x52, 0x12)).toEqual({ problem: 'fault', paperLow: false })
-  for (const byte of [0x12, 0x16, 0x32, 0x72, 0x1e])
-    expect([isStatusByte(byte), isPrintedByte(byte)]).toEqual([true, false])
-  for (const byte of [0x00, 0x0c]) expect([isStatusByte(byte), isPrintedByte(byte)]).toEqual([false, true])
+const at = (port: number) => ({ kind: 'network' as const, host: '127.0.0.1', port })
+const soon = { timeout: 15_000, interval: 20 }
+
+async function start(make: Make = {}, patience = usualPatience) {
+  const fake = await startFakePrinter(make)
+  return {
+    fake,
+    printer: createPrinter(at(fake.port), patience),
+    [Symbol.asyncDispose]: fake[Symbol.asyncDispose],
+  }
+}
+
+/** Starts a job with one piece of paper for each letter. `done` resolves with the failure, if there is one. */
+function print(printer: Printer, letters: string) {
+  const seen = { sent: 0, printed: 0, delay: undefined as Delay | undefined }
+  const done = printer
+    .print({
+      pieces: [...letters].map(letter => async () => Buffer.from(`${letter}\n\u001dV\u0001`)),
+      needsModel: false,
+      signal: new AbortController().signal,
+      sending: async () => void seen.sent++,
+      printed: printed => Object.assign(seen, { printed }),
+      delayed: delay => Object.assign(seen, { delay }),
+    })
+    .catch(({ problem }: { problem: string }) => problem)
+  return { seen, done }
+}
+
+const paperOf = ({ sheets }: FakePrinter) => sheets.flatMap(({ lines }) => lines).join('')
+const gapsMs = ({ askedAt }: FakePrinter) => askedAt.slice(1).map((time, n) => time - (askedAt[n] ?? 0))
+
+// Time is the subject of these tests: a printer is asked once a second. So they wait side by side.
+describe.concurrent('a printer', () => {
+  it.for([false, true])(
+    'with paper for one of three has printed one, and opens the drawer at once (automatic status: %s)',
+    async (hasAutomaticStatus, { expect }) => {
+      await using own = await start({ hasAutomaticStatus })
+      const { fake, printer } = own
+      fake.becomeAfter(1, 'out-of-paper')
+      const { seen, done } = print(printer, 'ABC')
+      await expect.poll(() => seen.delay, soon).toBe('out-of-paper')
+      expect([await printer.openDrawer(), await printer.openDrawer()]).toEqual(['opened', 'opened'])
+      await fake.kicked(2)
+      await fake.asked(fake.askedAt.length + 1)
+      expect(seen).toEqual({ sent: 3, printed: 1, delay: 'out-of-paper' })
+      await fake.become('well')
+      expect(await done).toBeUndefined()
+      expect([paperOf(fake), seen.printed, fake.kicks]).toEqual(['ABC', 3, 2])
+    },
+  )
+
+  it('is asked once a second over jobs, drawer and looks, and no job waits for that', async () => {
+    await using own = await start()
+    const { fake, printer } = own
+    for (const letter of 'ABCDEFGHIJ') await Promise.all([printer.openDrawer(), print(printer, letter).done])
+    expect(fake.askedAt.length).toBeLessThan(10)
+    await printer.look()
+    await printer.look()
+    // A busy machine may hand the printer one question late, so this counts over all of them.
+    expect(gapsMs(fake).reduce((sum, gap) => sum + gap) / gapsMs(fake).length).toBeGreaterThan(900)
+    expect([paperOf(fake), fake.kicks]).toEqual(['ABCDEFGHIJ', 10])
+  })
+
+  it.for<[Make['lacks'] & {}, string]>([
+    [['marks'], 'opened'],
+    [['real-time'], 'unconfirmed'],
+    [['marks', 'real-time'], 'unconfirmed'],
+  ])('that lacks %j gets every job whole, and its drawer opens', async ([lacks, outcome], { expect }) => {
+    await using own = await start({ lacks })
+    const { fake, printer } = own
+    expect(await printer.openDrawer()).toBe(outcome)
+    for (const letters of ['ABC', 'D']) {
+      const { seen, done } = print(printer, letters)
+      expect([await done, seen.printed]).toEqual([undefined, letters.length])
+    }
+    await fake.printed(4)
+    expect([paperOf(fake), fake.kicks]).toEqual(['ABCD', 1])
+  })
+
+  it('without marks is still waited for when its paper ends', async ({ expect }) => {
+    await using own = await start({ lacks: ['marks'] })
+    own.fake.becomeAfter(1, 'out-of-paper')
+    const { seen, done } = print(own.printer, 'ABC')
+    await expect.poll(() => seen, soon).toEqual({ sent: 2, printed: 0, delay: 'out-of-paper' })
+    await own.fake.become('well')
+    expect([await done, paperOf(own.fake)]).toEqual([undefined, 'ABC'])
+  })
+
+  it('that stops confirming gets the rest of its job, which is in doubt, and then the next job', async () => {
+    await using own = await start({}, { ...usualPatience, giveUpMs: 1_000 })
+    await own.fake.become('stuck-after-one')
+    const { seen, done } = print(own.printer, 'ABCDE')
+    expect(await done).toBe('unconfirmed')
+    expect(seen).toMatchObject({ sent: 5, printed: 1 })
+    expect([await print(own.printer, 'F').done, paperOf(own.fake)]).toEqual([undefined, 'ABCDEF'])
+  })
+
+  it('whose buffer is full leaves the drawer shut, says so, and does not open it later', async () => {
+    await using own = await start({ bufferCommands: 1 })
+    const { fake, printer } = own
+    fake.becomeAfter(0, 'out-of-paper')
+    const { seen, done } = print(printer, 'A')
+    await once(AbortSignal.timeout(2_000), 'abort')
+    expect([await printer.openDrawer(), seen.printed]).toEqual(['shut', 0])
+    await fake.become('well')
+    expect([await done, paperOf(fake), fake.kicks]).toEqual([undefined, 'A', 0])
+  })
+
+  it('that serves another computer leaves the drawer shut, and prints the job afterwards', async () => {
+    await using own = await start()
+    const { fake, printer } = own
+    await print(printer, 'A').done
+    await fake.hungUp()
+    const other = connect(at(fake.port))
+    await once(other, 'connect')
+    await once(AbortSignal.timeout(1_200), 'abort')
+    const { seen, done } = print(printer, 'B')
+    expect([await printer.openDrawer(), seen.printed]).toEqual(['shut', 0])
+    other.end()
+    expect([await done, paperOf(fake), fake.kicks]).toEqual([undefined, 'AB', 0])
+  })
+
+  it.for<Make>([{}, { lacks: ['marks'] }])('tells that its paper is low: %j', async (make, { expect }) => {
+    await using own = await start(make)
+    await own.fake.become('paper-low')
+    expect([await own.printer.look(), own.printer.paperLow]).toEqual([undefined, true])
+  })
+
+  it.for<[Make, number]>([
+    [{}, 1],
+    [{ lacks: ['marks', 'real-time'] }, 0],
+  ])('that is switched off in its second ticket fails the job: %j', async ([make, printed], { expect }) => {
+    await using own = await start(make)
+    own.fake.becomeAfter(1, 'off')
+    const { seen, done } = print(own.printer, 'ABC')
+    expect([await done, paperOf(own.fake), seen.printed]).toEqual(['off', 'A', printed])
+    expect(await own.printer.openDrawer()).toBe('shut')
+  })
+
+  it('that answers with rubbish gets no paper, and none of the rubbish confirms a piece', async () => {
+    await using own = await start()
+    const { fake, printer } = own
+    fake.becomeAfter(0, 'garbled')
+    const midway = print(printer, 'A')
+    expect([await midway.done, midway.seen]).toMatchObject(['no-printer', { sent: 1, printed: 0 }])
+    const next = print(printer, 'B')
+    expect([await next.done, next.seen.sent, paperOf(fake)]).toEqual(['no-printer', 0, 'A'])
+  })
+
+  const answersAfterALine = () =>
+    createServer(socket =>
+      socket
+        .on('error', () => {})
+        .on('data', data => data.includes('\n') && socket.end('HTTP/1.1 400\r\n\r\n')),
+    )
+  it.for<[string, () => Server]>([
+    ['at once', () => createWebServer()],
+    ['after the first line', answersAfterALine],
+  ])('is not a web server that answers %s', async ([, serve], { expect }) => {
+    const server = serve()
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    try {
+      const printer = createPrinter(at((server.address() as AddressInfo).port))
+      const { seen, done } = print(printer, 'A')
+      expect([await done, seen.printed]).toEqual(['no-printer', 0])
+      expect(await printer.openDrawer()).not.toBe('opened')
+    } finally {
+      server.close()
+    }
+  })
 })
 
 it('names no file but a printer’s as a device', () => {
@@ -28,25 +193,15 @@ it('names no file but a printer’s as a device', () => {
 
 it('writes to a device file that is there, and makes none where there is none', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-device-'))
-  const printed: number[] = []
-  const sent: number[] = []
-  const hooks = {
-    sending: async (piece: number) => void sent.push(piece),
-    printed: (pieces: number) => void printed.push(pieces),
-    news: () => {},
-  }
-  const pieces = [async () => Uint8Array.of(65), async () => Uint8Array.of(66)]
-  const { signal } = new AbortController()
   try {
     const path = join(folder, 'lp0')
-    const job = { kick: true, pieces }
-    await expect(printOn({ kind: 'device', path }, job, hooks, signal)).rejects.toBeInstanceOf(PrinterOff)
-    expect(existsSync(path)).toBe(false)
+    const printer = createPrinter({ kind: 'device', path })
+    expect([await print(printer, 'A').done, existsSync(path)]).toEqual(['off', false])
     await writeFile(path, '')
-    await printOn({ kind: 'device', path }, job, hooks, signal)
-    expect([...(await readFile(path))]).toEqual([0x1b, 0x70, 0, 50, 250, 65, 66])
-    expect(sent).toEqual([0, 1])
-    expect(printed.at(-1)).toBe(2)
+    const drawer = printer.openDrawer()
+    const { seen, done } = print(printer, 'A')
+    expect([await drawer, await done, seen.printed]).toEqual(['unconfirmed', undefined, 1])
+    expect([...(await readFile(path))]).toEqual([...drawerPulse.inTurn, 65, 0x0a, 0x1d, 0x56, 1])
   } finally {
     await rm(folder, { recursive: true, force: true })
   }

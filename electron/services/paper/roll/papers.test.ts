@@ -1,13 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { allEnglish } from '#shared/domain/house-languages'
 import type { Order, TicketLine } from '#shared/domain/order'
-import { createDecoder } from '../../../testing/fake-printer/decode'
+import { createDecoder, createRealTimeDecoder } from '../../../testing/fake-printer/decode'
 import { createPaper } from '../../../testing/fake-printer/paper'
 import { createSigner, newPrivateKey, verifyTicket } from '../code/signature'
 import { receiptPaper } from '../documents/bill'
 import { ticketPaper } from '../documents/ticket'
 import { rollBill, rollTest, rollTicket } from './papers'
-import { rollWidth, type WidthMm } from './roll'
+import { withoutRealTimeCommands } from './real-time'
+import { rollWidth, type WidthMm } from './width'
 
 const signer = createSigner('T03', newPrivateKey())
 const keysOf = () => [{ publicKey: signer.publicKey }]
@@ -54,17 +55,27 @@ const order: Order = {
 const ticket = (more: Partial<TicketLine> = {}) =>
   ticketPaper(order, line(more), { house, event: {}, signer })
 
-/** What comes out of a printer that gets these bytes. */
+/** What comes out of a printer that gets these bytes. It must fit, and hide no real-time command. */
 function printed(bytes: Uint8Array, widthMm: WidthMm) {
   const paper = createPaper(rollWidth[widthMm].dots)
   const [sheet, ...more] = createDecoder()
     .take(bytes)
     .flatMap(command => paper.take(command) ?? [])
   if (!sheet || more.length > 0) throw new Error(`cut ${more.length} times too often, or never`)
+  expect(sheet.fits).toBe(true)
+  expect(createRealTimeDecoder().take(bytes)).toEqual([])
   return sheet
 }
 
-describe.each([58, 80] as const)('on a roll of %i mm', width => {
+it('dots that spell a real-time command get one more dot', () => {
+  const dots = Uint8Array.of(0x10, 0x10, 0x14, 1, 0, 1, 0x10, 0x04, 2, 0x10, 0x05, 2, 0x10)
+  expect(createRealTimeDecoder().take(dots)).toHaveLength(2)
+  expect([...withoutRealTimeCommands(dots)]).toEqual([
+    0x10, 0x18, 0x14, 1, 0, 1, 0x18, 4, 2, 0x18, 5, 2, 0x10,
+  ])
+})
+
+describe.each([58, 80, '80/42'] as const)('on a roll of %s mm', width => {
   it('a ticket says its seat in large letters, and its code verifies', async () => {
     const sheet = printed(await rollTicket(ticket(), width), width)
     const all = sheet.lines.join('\n')

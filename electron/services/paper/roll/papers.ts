@@ -2,10 +2,8 @@ import type { BillPaper } from '../documents/bill'
 import type { PaperHouse } from '../documents/house'
 import type { TicketPaper } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
-import { createRoll, rollWidth, type WidthMm } from './roll'
-
-/** The drawer's pulse: 100 ms on its first pin. Sent before anything else. */
-export const drawerKick = Uint8Array.from([0x1b, 0x70, 0, 50, 250])
+import { createRoll } from './roll'
+import { rollWidth, type WidthMm } from './width'
 
 /** A ticket for the roll, its seat in the largest letters. */
 export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<Uint8Array> {
@@ -91,7 +89,7 @@ export async function rollTest(house: PaperHouse, widthMm: WidthMm): Promise<Uin
   await roll.text(house.name, { bold: true, align: 'center' })
   await roll.text(text.test.title, { size: 2, bold: true, align: 'center' }, 2)
   roll.rule()
-  await roll.text(text.test.width(widthMm, rollWidth[widthMm].columns), {}, 2)
+  await roll.text(text.test.width(rollWidth[widthMm].paperMm, rollWidth[widthMm].columns), {}, 2)
   await roll.text(text.test.letters, {}, 2)
   await roll.text(text.test.pictures)
   roll.code(text.test.title)

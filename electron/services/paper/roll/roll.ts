@@ -2,16 +2,10 @@ import ReceiptPrinterEncoder, { type ImageInput } from '@point-of-sale/receipt-p
 import { loadCanvas } from '../drawing/canvas'
 import { createPen } from '../drawing/pen'
 import { fitted, plain, wrapped } from '../drawing/words'
+import { withoutRealTimeCommands } from './real-time'
+import { rollWidth, type WidthMm } from './width'
 
-export type WidthMm = 58 | 80
-
-/**
- * What fits across the paper: letters of the printer's own font, and its dots (8 to the millimetre, margins left out).
- */
-export const rollWidth = {
-  58: { columns: 32, dots: 384, codeModule: 6 },
-  80: { columns: 48, dots: 576, codeModule: 7 },
-} satisfies Record<WidthMm, { columns: number; dots: number; codeModule: number }>
+export type { WidthMm }
 
 export interface RollStyle {
   /** How many times as large as the printer's own letters. */
@@ -182,7 +176,7 @@ export function createRoll(widthMm: WidthMm): Roll {
     code(text, module = codeModule) {
       encoder.align('center').qrcode(text, { model: 2, size: module, errorlevel: 'm' }).align('left')
     },
-    cut: () => encoder.cut('partial').encode(),
+    cut: () => withoutRealTimeCommands(encoder.cut('partial').encode()),
   }
   return roll
 }

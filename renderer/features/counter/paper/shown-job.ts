@@ -2,7 +2,7 @@ import type { PaperJob } from '#shared/contract/paper'
 
 /** Whether somebody has to do something about a job. */
 export const needsHelp = ({ state, problem }: PaperJob): boolean =>
-  state === 'unsure' || state === 'failed' || (state === 'printing' && problem !== undefined)
+  state === 'unsure' || state === 'failed' || (state !== 'printed' && problem !== undefined)
 
 /** Whether the cashier can retry the job now. A job in progress continues by itself. */
 export const mayPrint = ({ state }: PaperJob): boolean => state === 'unsure' || state === 'failed'

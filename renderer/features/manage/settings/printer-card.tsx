@@ -20,14 +20,21 @@ const text = settingsText.printer
 const { problems: say } = settingsText
 const usualPort = '9100'
 const kinds = (['none', 'network', 'device'] as const).map(value => ({ value, label: text.kinds[value] }))
-const widths = (['80', '58'] as const).map(value => ({ value, label: text.widths[value] }))
+/** What each choice of paper stores. Plain 80 mm leaves the columns to the printer's model. */
+const papers = {
+  '80': { widthMm: 80 },
+  '80/48': { widthMm: 80, columns: 48 },
+  '80/42': { widthMm: 80, columns: 42 },
+  '58': { widthMm: 58 },
+} as const
+const widths = (['80', '80/48', '80/42', '58'] as const).map(value => ({ value, label: text.widths[value] }))
 
 interface PrinterDraft {
   kind: 'none' | 'network' | 'device'
   host: string
   port: string
   path: string
-  width: '58' | '80'
+  width: keyof typeof papers
   printsTickets: boolean
   printsReceipt: boolean
   opensDrawer: boolean
@@ -37,6 +44,7 @@ function draftOf(settings: PrinterSettings | undefined): PrinterDraft {
   const {
     address,
     widthMm = 80,
+    columns,
     printsTickets = true,
     printsReceipt = false,
     opensDrawer = true,
@@ -46,7 +54,7 @@ function draftOf(settings: PrinterSettings | undefined): PrinterDraft {
     host: address?.kind === 'network' ? address.host : '',
     port: address?.kind === 'network' ? String(address.port) : usualPort,
     path: address?.kind === 'device' ? address.path : '',
-    width: widthMm === 58 ? '58' : '80',
+    width: widthMm === 58 ? '58' : columns ? `80/${columns}` : '80',
     printsTickets,
     printsReceipt,
     opensDrawer,
@@ -63,7 +71,7 @@ function printerFrom(draft: PrinterDraft) {
     printsTickets,
     printsReceipt,
     opensDrawer,
-    widthMm: width === '58' ? (58 as const) : (80 as const),
+    ...papers[width],
   }
 }
 
@@ -117,12 +125,19 @@ export function PrinterCard() {
           {draft.kind === 'none' ? (
             <span />
           ) : (
-            <Select
-              label={text.width}
-              value={draft.width}
-              options={widths}
-              onValue={width => set({ width })}
-            />
+            <div className="grid content-start gap-1">
+              <Select
+                label={text.width}
+                value={draft.width}
+                options={widths}
+                onValue={width => set({ width })}
+              />
+              {draft.width === '80' && (
+                <p className="text-ink-soft text-meta">
+                  {now.model ? text.model(now.model) : text.widthHint}
+                </p>
+              )}
+            </div>
           )}
           {draft.kind === 'network' && (
             <>

@@ -19,8 +19,8 @@ async function printTicket(): Promise<string | undefined> {
 }
 
 async function openDrawer(): Promise<string> {
-  const { opened } = await terminal.paper.openDrawer({ operationId: newId(), reason: text.reason })
-  return opened ? text.opened : text.notOpened
+  const { outcome } = await terminal.paper.openDrawer({ operationId: newId(), reason: text.reason })
+  return outcome === 'shut' ? text.notOpened : text.opened
 }
 
 export function PrinterStep() {

@@ -9,6 +9,7 @@ const namesOne = ({ names = [] }: ReadinessFinding) => names.length === 1
 
 const printerStates: Record<string, string> = {
   off: 'Der Drucker ist aus oder nicht angeschlossen',
+  'no-printer': 'Unter der Adresse des Druckers antwortet kein Bondrucker',
   'out-of-paper': 'Der Drucker hat kein Papier',
   'cover-open': 'Der Deckel des Druckers ist offen',
   'paper-low': 'Das Papier des Druckers geht zur Neige',

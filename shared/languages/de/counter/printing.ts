@@ -13,6 +13,9 @@ const problems = {
   'out-of-paper': 'Der Drucker hat kein Papier. Legen Sie eine Rolle ein: Er druckt von selbst weiter.',
   'cover-open': 'Der Deckel des Druckers ist offen. Schließen Sie ihn: Er druckt von selbst weiter.',
   fault: 'Der Drucker meldet eine Störung.',
+  'no-printer':
+    'Unter der Adresse des Druckers antwortet kein Bondrucker. Lassen Sie die Einstellungen prüfen.',
+  unconfirmed: 'Der Drucker hat den Druck nicht bestätigt.',
   'no-order': 'Der Auftrag lässt sich gerade nicht lesen.',
   'key-revoked':
     'Der Ticketschlüssel dieser Kasse wurde widerrufen. Ein Admin erstellt in den Einstellungen einen neuen; drucken Sie dann.',
@@ -45,10 +48,12 @@ export const printingText: Catalogue['printingText'] = {
     return `${counted(sent - printed, 'Ausdruck', 'Ausdrucke')} von ${number} vielleicht schon gedruckt`
   },
   detail: ({ state, problem, sent, printed }) => {
-    if (state === 'unsure')
-      return printed > 0
+    const why = state === 'printed' || !problem ? undefined : problems[problem]
+    if (state !== 'unsure') return why
+    const check =
+      printed > 0
         ? `Sicher gedruckt: ${printed}, vielleicht bis zu ${sent}. Sehen Sie zuerst am Drucker nach.`
         : 'Sehen Sie am Drucker nach: Drucken Sie nur, wenn nichts herauskam.'
-    return state === 'printed' || !problem ? undefined : problems[problem]
+    return why ? `${why} ${check}` : check
   },
 }

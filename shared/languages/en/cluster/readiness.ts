@@ -18,6 +18,7 @@ const namesOne = ({ names = [] }: ReadinessFinding) => names.length === 1
 
 const printerStates: Record<string, string> = {
   off: 'The printer is off, or its cable is out',
+  'no-printer': 'What answers at the printer’s address is not a receipt printer',
   'out-of-paper': 'The printer has no paper',
   'cover-open': 'The printer’s cover is open',
   'paper-low': 'The printer is almost out of paper',

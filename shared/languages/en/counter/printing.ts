@@ -14,6 +14,9 @@ const problems: Record<NonNullable<PaperJob['problem']>, string> = {
   'out-of-paper': 'The printer is out of paper. Put in a new roll: it continues by itself.',
   'cover-open': 'The printer’s cover is open. Close it: it continues by itself.',
   fault: 'The printer reports a fault.',
+  'no-printer':
+    'What answers at the printer’s address is not a receipt printer. A manager checks it in Settings.',
+  unconfirmed: 'The printer did not confirm what it printed.',
   'no-order': 'Its order cannot be read right now.',
   'key-revoked': 'This till’s ticket key was revoked. An admin creates a new one in Settings; then print.',
 }
@@ -57,10 +60,12 @@ export const printingText = {
     return `${asked} of ${number} may already be printed`
   },
   detail: ({ state, problem, sent, printed }: PaperJob): string | undefined => {
-    if (state === 'unsure')
-      return printed > 0
+    const why = state === 'printed' || !problem ? undefined : problems[problem]
+    if (state !== 'unsure') return why
+    const check =
+      printed > 0
         ? `${printed} certainly came out, up to ${sent} may have. Check the printer first.`
         : 'Check the printer: print only if nothing came out.'
-    return state === 'printed' || !problem ? undefined : problems[problem]
+    return why ? `${why} ${check}` : check
   },
 }

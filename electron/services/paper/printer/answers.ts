@@ -1,0 +1,62 @@
+import type { Question } from './commands'
+
+/** What a printer says in answer to one of our commands. `rubbish`: no receipt printer says this. */
+export type Answer =
+  | { is: 'status'; byte: number }
+  | { is: 'confirmation'; paperLow: boolean }
+  | { is: 'model'; name: string }
+  | { is: 'rubbish' }
+
+/** The answer to a status question. */
+export interface PrinterStatus {
+  /** Why the printer does not print. */
+  problem?: 'out-of-paper' | 'cover-open' | 'fault'
+  /** Whether the roll is nearly at its end. Only the question about the paper tells. */
+  paperLow?: boolean
+}
+
+// The fixed bits of a message's first byte tell its kind. Source: Epson's ESC/POS reference.
+const isFlowControl = (byte: number) => byte === 0x11 || byte === 0x13
+const isStatus = (byte: number) => (byte & 0x93) === 0x12
+const beginsAutomaticStatus = (byte: number) => (byte & 0x93) === 0x10
+/** A confirmation looks just like each of the last three bytes of an automatic status. */
+const isPlain = (byte: number) => (byte & 0x90) === 0
+const modelHeader = 0x5f
+/** These begin a block that ends with NUL, such as the notice that the printer was switched on. */
+const blockHeaders = [0x35, 0x37, 0x3b, 0x3d, modelHeader]
+const longestBlock = 84
+
+/**
+ * Makes a reader for the bytes of one connection, however they are split into packets. It drops what a printer says
+ * by itself: automatic status messages, notices, and XON and XOFF, which may stand inside another message.
+ */
+export function createAnswerReader(): (packet: Uint8Array) => Answer[] {
+  let begun: number[] = []
+  return packet =>
+    [...packet].flatMap(byte => {
+      if (isFlowControl(byte)) return []
+      begun.push(byte)
+      const answers = answersIn(begun)
+      if (answers) begun = []
+      return answers ?? []
+    })
+}
+
+/** @returns undefined while the message is not complete */
+function answersIn([first = 0, ...rest]: readonly number[]): Answer[] | undefined {
+  if (isStatus(first)) return [{ is: 'status', byte: first }]
+  if (isPlain(first)) return [{ is: 'confirmation', paperLow: (first & 0x03) !== 0 }]
+  if (beginsAutomaticStatus(first) && rest.every(isPlain)) return rest.length < 3 ? undefined : []
+  if (!blockHeaders.includes(first) || rest.length > longestBlock) return [{ is: 'rubbish' }]
+  if (rest.at(-1) !== 0) return undefined
+  return first === modelHeader ? [{ is: 'model', name: String.fromCharCode(...rest.slice(0, -1)) }] : []
+}
+
+/** What `byte` means as the answer to `question`. */
+export function statusOf(question: Question, byte: number): PrinterStatus {
+  if (question === 'paper')
+    return { paperLow: (byte & 0x0c) !== 0, ...((byte & 0x60) !== 0 && { problem: 'out-of-paper' }) }
+  if (byte & 0x20) return { problem: 'out-of-paper' }
+  if (byte & 0x04) return { problem: 'cover-open' }
+  return byte & 0x40 ? { problem: 'fault' } : {}
+}

@@ -1,0 +1,95 @@
+import type { DrawerOutcome } from '#shared/contract/paper'
+import type { PrinterAddress } from '#shared/domain/printer'
+import type { PrinterStatus } from './answers'
+import { createAsking } from './asking'
+import { drawerPulse } from './commands'
+import { Conversation, type Known } from './conversation'
+import { PrinterFailure } from './line'
+import { type PrintJob, printOn, usualPatience } from './print'
+
+export { PrinterFailure } from './line'
+export type { PrintJob } from './print'
+
+/**
+ * The roll printer at one address. It serves one connection at a time, so whatever happens at the same time shares one.
+ * The connection is closed in between, because another till may use the printer too.
+ */
+export interface Printer {
+  readonly model: string | undefined
+  readonly paperLow: boolean
+  /** Prints a job. The caller runs one job at a time. @throws PrinterFailure; the reason of the job's signal */
+  print(job: PrintJob): Promise<void>
+  /** Opens the drawer now, ahead of any job. */
+  openDrawer(): Promise<DrawerOutcome>
+  /** Asks the printer, between two jobs, what keeps it from printing. @throws PrinterFailure */
+  look(): Promise<PrinterStatus['problem']>
+}
+
+export function createPrinter(address: PrinterAddress, patience = usualPatience): Printer {
+  const asking = createAsking()
+  let known: Known = {}
+  let shared: Promise<Conversation> | undefined
+  let users = 0
+  let closed = Promise.resolve()
+
+  const connected = async <T>(work: (talk: Conversation) => Promise<T>): Promise<T> => {
+    shared ??= closed.then(() => Conversation.open(address, known))
+    const opening = shared
+    users++
+    try {
+      return await work(await opening)
+    } catch (error) {
+      // Another printer may stand here by the next try.
+      if (error instanceof PrinterFailure) {
+        known = {}
+        asking.forget()
+      }
+      throw error
+    } finally {
+      if (--users === 0) {
+        shared = undefined
+        closed = opening.then(talk => talk.close()).catch(() => {})
+      }
+    }
+  }
+
+  // A pulse that cannot be carried out now is not sent: it would open the drawer later, with nobody beside it.
+  const pulse = async (talk: Conversation): Promise<DrawerOutcome> => {
+    if ((await asking.recent(talk)) || (talk.known.tellsStatus && (await asking.next(talk)))) {
+      await talk.send(drawerPulse.atOnce)
+      return 'opened'
+    }
+    if (talk.known.tellsStatus) return 'shut'
+    const { confirmed } = talk
+    const isMoving = () => !talk.known.confirms || confirmed === talk.marked || talk.confirmed > confirmed
+    if (!(await talk.until(isMoving, patience.slowMs))) return 'shut'
+    await talk.send(drawerPulse.inTurn)
+    return 'unconfirmed'
+  }
+
+  const look = async (talk: Conversation) => {
+    const status = await asking.next(talk)
+    if (!status || status.problem) return status?.problem
+    if (talk.known.confirms !== false) await talk.tryMark()
+    if (talk.known.confirms) return undefined
+    const paper = await asking.next(talk, undefined, 'paper')
+    talk.known.paperLow = paper?.paperLow ?? false
+    return paper?.problem
+  }
+
+  return {
+    get model() {
+      return known.model || undefined
+    },
+    get paperLow() {
+      return known.paperLow ?? false
+    },
+    print: job => connected(talk => printOn(talk, asking, job, patience)),
+    look: () => connected(look),
+    openDrawer: () =>
+      connected(pulse).catch((error: unknown) => {
+        if (error instanceof PrinterFailure) return 'shut'
+        throw error
+      }),
+  }
+}

@@ -1,0 +1,22 @@
+import type { PrinterSettings } from '#shared/domain/printer'
+
+/** What fits across the paper: letters of the printer's own font, and its dots without the margins. */
+export const rollWidth = {
+  58: { paperMm: 58, columns: 32, dots: 384, codeModule: 6 },
+  80: { paperMm: 80, columns: 48, dots: 576, codeModule: 7 },
+  '80/42': { paperMm: 80, columns: 42, dots: 512, codeModule: 6 },
+}
+
+/** The paper's width. `80/42` is 80 mm in a printer with larger dots, which has only 42 columns. */
+export type WidthMm = keyof typeof rollWidth
+
+/** Epson's printers with 180 dots to the inch, where most others have 203. */
+const with42Columns = /^TM-(T88|T70)/
+
+/** Whether the settings leave the columns to the printer's model. */
+export const needsModel = ({ widthMm, columns }: PrinterSettings) => widthMm === 80 && columns === undefined
+
+export function widthOf({ widthMm, columns }: PrinterSettings, model = ''): WidthMm {
+  const has42 = columns === undefined ? with42Columns.test(model) : columns === 42
+  return widthMm === 80 && has42 ? '80/42' : widthMm
+}

@@ -4,7 +4,7 @@ import { roleOf, type Stroke } from './strokes'
 /** A scanner's next character comes within this time; a person's seldom, and never many in a row. */
 const longestGapMs = 40
 /** Once a scan has clearly begun, it may stall for this long, as wireless scanners do. */
-const longestStallMs = 200
+export const longestStallMs = 200
 /** The mean gap of a scan is at most this: scanners take up to 30 ms a character, fifteen keys a second are 67 ms. */
 const longestMeanGapMs = 34
 /** The fewest characters of a code, with and without Enter or Tab after them. A person may hit a few keys together. */

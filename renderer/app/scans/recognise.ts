@@ -28,9 +28,8 @@ export function guess(scan: Scan): Recognised {
 export async function recognise(scan: Scan): Promise<Recognised> {
   if (isSeveral(scan)) return guess(scan)
   const readings = readingsIn(scan)
-  const isClear = readings.filter(reading => bestOf([reading]).shape === 'order').length === 1
   const texts = readings.map(({ text }) => text.slice(0, longestCode))
-  const known = isClear ? undefined : (await terminal.codes.recognise({ readings: texts })).known
+  const { known } = await terminal.codes.recognise({ readings: texts })
   const { shape, text } = bestOf(readings)
   const proven = known?.reading ?? (shape === 'order' || shape === 'test' ? text : undefined)
   const way = readings.find(reading => reading.text === proven)?.way

@@ -39,6 +39,8 @@ it.each(scanners)('%o is understood, with and without the kind of code before it
   for (const prefix of ['', ']Q1', ']C0', ']E0', ']d2']) {
     for (const [text, shape] of [
       ['T01-R000167', 'order'],
+      ['F01-000001', 'order'],
+      ['P1-3-000001', 'order'],
       [testTicketCode, 'test'],
     ] as const)
       expect(bestOf(read(prefix + text, scanner))).toMatchObject({ text, shape })
@@ -66,6 +68,7 @@ describe.each<Layout>(['us', 'german', 'french', 'russian'])('on a %s computer',
     ['product', 'a bottle', ']E04006381333931'],
     ['product', 'a small bottle, whose digits could be an order’s', '00000017'],
     ['code', 'digits with a wrong check digit', '4006381333932'],
+    ['code', 'a gift card that ends like a number', 'GIFT26-000123'],
     ['text', 'a web address', 'https://example.org/?a=1'],
   ])('sees %s in %s', (shape, _, text) => {
     expect(bestOf(read(text, { computer })).shape).toBe(shape)

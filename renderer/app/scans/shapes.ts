@@ -3,8 +3,10 @@ import { id } from '#shared/domain/ids'
 import { scannedTicket } from '#shared/domain/ticket-code'
 import type { Reading } from './strokes'
 
+/** `T01`; the demonstration has `F01`, and `populate` makes `P1-3`. */
+const terminalId = String.raw`(?:[A-Z]\d{2,}|P\d+-\d+)`
 /** The number of an order, a receipt or an invoice, with all its digits. Half of `T01-000123` must not open order 1. */
-const number = String.raw`T\d{2,}-[RI]?\d{6,}`
+const number = String.raw`${terminalId}-[RI]?\d{6,}`
 const matches = (pattern: string) => (text: string) => new RegExp(pattern, 'i').test(text)
 
 /** No ticket's code is longer. */
@@ -15,10 +17,10 @@ const shapes = {
   order: (text: string) => matches(`^${number}$`)(text) || scannedTicket(text) !== undefined,
   test: (text: string) => text.toUpperCase() === testTicketCode,
   several: (text: string) =>
-    matches(`^${number}\\D|\\w${number}$`)(text) ||
+    matches(`^${number}[\\]A-Z]|\\w{8}${number}$`)(text) ||
     [...text.slice(0, longestCode)].some((_, end) => scannedTicket(text.slice(0, end))),
   /** The beginning or the end of a number, or a piece of a ticket's code. */
-  part: matches(String.raw`^(T\d{2,}(-[RI]?\d{0,5})?|\d{0,2}-[RI]?\d{6}|[A-Z2-7]{32,})$`),
+  part: matches(String.raw`^([A-Z]\d{2,3}(-[RI]?\d{0,5})?|\d{0,2}-[RI]?\d{6}|[A-Z2-7]{32,})$`),
   product: isProductNumber,
   /** It could be a voucher or a gift card. */
   code: (text: string) => id.safeParse(text).success,

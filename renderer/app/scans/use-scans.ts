@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { hearKeys, pressAgain, withdraw } from '../../ui/heard-keys'
-import { createBursts, type Scan, type Verdict } from './bursts'
+import { createBursts, longestStallMs, type Scan, type Verdict } from './bursts'
 import { type Field, focusedField, remember, takesScans } from './fields'
 import { guess } from './recognise'
 import { roleOf } from './strokes'
@@ -48,9 +48,12 @@ function listen(onScan: OnScan): () => void {
     if (!waits) return false
     waiting ??= begin(focusedField())
     waiting.keys.push(event)
+    const goesOn = waiting.field !== undefined && roleOf(event) === 'character'
+    // A busy computer delivers keys late. Nobody waits for one that has gone on, so the next one's timestamp may decide.
+    const waitMs = goesOn ? longestStallMs : bursts.patienceMs()
     clearTimeout(timer)
-    timer = setTimeout(() => settle(bursts.quiet()), bursts.patienceMs() + 5)
-    return !waiting.field || roleOf(event) !== 'character'
+    timer = setTimeout(() => settle(bursts.quiet()), waitMs + 5)
+    return !goesOn
   })
   return () => {
     clearTimeout(timer)

@@ -1,24 +1,35 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { build } from 'vite'
+import { afterAll, beforeAll, describe, it } from 'vitest'
+import { readOrDrawCluster } from './cluster-file'
 
-let dataDir: string
-beforeEach(() => {
-  dataDir = mkdtempSync(join(tmpdir(), 'cut-short-'))
+const home = mkdtempSync(join(tmpdir(), 'cut-short-'))
+const built = join(home, 'built')
+const root = join(import.meta.dirname, '../../..')
+
+// The process and its supervisor start thirteen times. A bundle starts in a fraction of the time that their sources take.
+beforeAll(async () => {
+  const input = ['electron/testing/resizing-process.ts', 'electron/cluster/local/supervisor.ts']
+  const output = { entryFileNames: '[name].js', chunkFileNames: '[name].js' }
+  const options = { ssr: true, target: 'node20.19', outDir: built, rollupOptions: { input, output } }
+  await build({ root, configFile: false, logLevel: 'error', build: options })
+  writeFileSync(join(built, 'package.json'), '{"type":"module"}')
+  symlinkSync(join(root, 'node_modules'), join(built, 'node_modules'), 'junction')
 })
-afterEach(() => rmSync(dataDir, { recursive: true, force: true, maxRetries: 20 }))
+afterAll(() => rmSync(home, { recursive: true, force: true, maxRetries: 20 }))
 
 /**
  * Starts the cluster in a child process, sells, and resizes it. If `step` is given, everything is killed after it.
  * @returns what the process found at its start, and how it ended
  */
-async function resize(size: number, step = '') {
-  const script = join(import.meta.dirname, '../../testing/resizing-process.ts')
-  const child = spawn(process.execPath, ['--import', 'tsx', script, dataDir, String(size), step], {
+async function resizeIn(dataDir: string, size: number, step = '') {
+  const script = join(built, 'resizing-process.js')
+  const child = spawn(process.execPath, [script, dataDir, String(size), step], {
     stdio: ['ignore', 'pipe', 'inherit'],
     timeout: 60_000,
   })
@@ -29,10 +40,13 @@ async function resize(size: number, step = '') {
 const killed = { endedBy: 'SIGKILL' }
 const finished = { endedBy: null }
 
-describe('a cluster that is killed while it changes its size', () => {
+// Side by side, because each mostly waits: etcd changes its members only when all were in touch for five seconds.
+describe.concurrent('a cluster that is killed while it changes its size', () => {
   it('starts again wherever its growth was cut short, has what was sold, and grows when asked again', {
     timeout: 120_000,
-  }, async () => {
+  }, async ({ expect }) => {
+    const dataDir = mkdtempSync(join(home, 'growing-'))
+    const resize = resizeIn.bind(undefined, dataDir)
     // The leftovers of a node whose removal was interrupted at the very end.
     const data = join(dataDir, 'etcd', 'node-2', 'data', 'member', 'snap')
     mkdirSync(data, { recursive: true })
@@ -49,13 +63,16 @@ describe('a cluster that is killed while it changes its size', () => {
 
   it('starts again wherever its shrinking was cut short, has what was sold, and shrinks when asked again', {
     timeout: 120_000,
-  }, async () => {
-    expect(await resize(3)).toEqual({ nodes: 1, voters: 1, sales: 0, ...finished })
-    expect(await resize(1, 'moveLeader')).toEqual({ nodes: 3, voters: 3, sales: 1, ...killed })
-    expect(await resize(1, 'remove')).toEqual({ nodes: 3, voters: 3, sales: 2, ...killed })
-    expect(await resize(1, 'dropNode')).toEqual({ nodes: 3, voters: 2, sales: 3, ...killed })
-    expect(await resize(1, 'remove')).toEqual({ nodes: 2, voters: 2, sales: 4, ...killed })
-    expect(await resize(1)).toEqual({ nodes: 2, voters: 1, sales: 5, ...finished })
-    expect(await resize(1)).toEqual({ nodes: 1, voters: 1, sales: 6, ...finished })
+  }, async ({ expect }) => {
+    const dataDir = mkdtempSync(join(home, 'shrinking-'))
+    const resize = resizeIn.bind(undefined, dataDir)
+    await readOrDrawCluster(dataDir, 3)
+
+    expect(await resize(1, 'moveLeader')).toEqual({ nodes: 3, voters: 3, sales: 0, ...killed })
+    expect(await resize(1, 'remove')).toEqual({ nodes: 3, voters: 3, sales: 1, ...killed })
+    expect(await resize(1, 'dropNode')).toEqual({ nodes: 3, voters: 2, sales: 2, ...killed })
+    expect(await resize(1, 'remove')).toEqual({ nodes: 2, voters: 2, sales: 3, ...killed })
+    expect(await resize(1)).toEqual({ nodes: 2, voters: 1, sales: 4, ...finished })
+    expect(await resize(1)).toEqual({ nodes: 1, voters: 1, sales: 5, ...finished })
   })
 })

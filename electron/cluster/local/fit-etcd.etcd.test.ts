@@ -12,7 +12,7 @@ import { type EtcdBinary, type LocalClusterOptions, obtainEtcd, startLocalCluste
 import { readOrDrawCluster } from './cluster-file'
 import { versionOfData } from './data-version'
 import { inspectEtcd } from './obtain/binary'
-import { writeEtcd, writeScript } from './obtain/stand-ins'
+import { serveReleases, writeEtcd, writeScript } from './obtain/stand-ins'
 import { minorOf } from './obtain/versions'
 
 let home: string
@@ -92,9 +92,10 @@ describe.skipIf(process.platform === 'win32')('an etcd that is older than the da
 
   it('is passed over for one that fits, even for one with known faults', async () => {
     const cacheDir = freshFolder()
+    await using mirror = await serveReleases((_path, response) => response.writeHead(404).end())
     const environment = {
       ETCD_BIN: writeEtcd(join(freshFolder(), 'etcd'), '3.5.30'),
-      TICKETCD_ETCD_MIRROR: 'http://127.0.0.1:9',
+      TICKETCD_ETCD_MIRROR: mirror.url,
       PATH: freshFolder(),
     }
     const obtain = (data: string) => obtainEtcd({ cacheDir, data, environment, log })

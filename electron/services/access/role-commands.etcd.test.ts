@@ -53,6 +53,8 @@ it('sells as the user that the shown commands make, who reaches the keys of that
     await till.page.selling.hold({ ...sale, wanted: seats(0) })
     const { order } = await till.page.selling.commit({ ...sale, payments: cash(40_00) })
     expect(order.status).toBe('sold')
+    // This user may sell and nothing else, so the till offers no backups.
+    for await (const state of await till.page.backups.state()) if (state.isForbidden) break
   }
 
   const neighbour = connect({ ...reach, namespace: "King's Head/", seed: '', log: quietLog })

@@ -193,7 +193,7 @@ describe('tasks with the cluster', () => {
     using open = openPanel(cluster)
     await untilKnown(open, 1)
     const folder = await mkdtemp(join(tmpdir(), 'other-computer-'))
-    const { path } = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })
+    const { path, version } = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })
     const add = async (peerUrl: string) => {
       await open.panel.begin(by, { task: 'add-member', peerUrl })
       await vi.waitFor(() => expect(open.panel.state().task?.step?.command).toBeDefined(), 20_000)
@@ -203,6 +203,7 @@ describe('tasks with the cluster', () => {
     await vi.waitFor(() => expect(open.panel.state().task?.phase).toBe('failed'), 10_000)
     expect(await open.connection.care.members()).toHaveLength(1)
     await add('http://127.0.0.9:2380')
+    expect(open.panel.state().task?.step?.version).toBe(version)
     const [, ...args] = open.panel.state().task?.step?.command?.split(/[\s\\]+/) ?? []
     const other = spawn(path, args, { cwd: folder, stdio: 'ignore' })
     try {

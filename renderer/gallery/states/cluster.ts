@@ -60,6 +60,13 @@ export const clusterStates: Record<string, State> = {
     change: loseQuorum,
     shows: ({ healthText }) => healthText.canSell.noQuorum(1, 3, 2),
   },
+  'health/users': {
+    path: '/cluster/health',
+    change: ({ answers }) => {
+      for (const node of answers['cluster.health'].nodes) node.findings = [{ is: 'users-read-too-much' }]
+    },
+    shows: ({ findingText }) => findingText['users-read-too-much'].next,
+  },
   'backups/full': { path: '/cluster/backups', shows: ({ backupsText }) => backupsText.list.restore },
   'backups/failing': {
     path: '/cluster/backups',

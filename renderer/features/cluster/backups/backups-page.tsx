@@ -40,10 +40,12 @@ export function BackupsPage() {
             {isForMissing && missing}
             <LastBackup now={now} />
             {!isForMissing && missing}
-            <BackupList
-              {...now}
-              onRestore={now.runBy === 'inviting-till' ? undefined : ({ name }) => setChosenName(name)}
-            />
+            {(isFolderShown || now.backups.length > 0) && (
+              <BackupList
+                {...now}
+                onRestore={now.runBy === 'inviting-till' ? undefined : ({ name }) => setChosenName(name)}
+              />
+            )}
           </div>
           {chosen && !now.task ? (
             now.runBy === 'this-till' ? (

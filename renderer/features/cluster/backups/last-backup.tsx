@@ -39,7 +39,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
                     lastVerified.terminalId,
                   )
                 : text.neverMore}{' '}
-              {nextAt ? text.next(when(nextAt)) : text.notHere}
+              {nextAt ? text.next(when(nextAt)) : !isForbidden && text.notHere}
             </p>
           </div>
           {!isForbidden && (

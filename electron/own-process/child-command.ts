@@ -5,13 +5,16 @@ import { pathToFileURL } from 'node:url'
 
 /**
  * The arguments that make the application's runtime run the script `name` as a child process. In a build, the script is
- * a file beside the entry or above its chunks; from source it runs through tsx.
+ * a file beside the entry or above its chunks; from source it runs through tsx. `npm test` names a fresh build's folder
+ * in `TICKETCD_TEST_SCRIPTS`, because tsx takes four times as long to start a script.
  * @param source the folder of the script's source
  */
 export function childCommand(name: string, source: string): string[] {
   const here = import.meta.dirname
   const built = [join(here, `${name}.js`), join(here, '..', `${name}.js`)].find(existsSync)
   if (built !== undefined) return [built]
+  const { TICKETCD_TEST_SCRIPTS: scripts } = process.env
+  if (scripts) return [join(scripts, `${name}.js`)]
   const loader = pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href
   return ['--import', loader, join(source, `${name}.ts`)]
 }

@@ -32,7 +32,9 @@ export async function openReportingHouse(): Promise<ReportingHouse> {
     log: quietLog,
     onState: () => {},
   })
-  const today = new Date().toISOString().slice(0, 10)
+  const today = () => new Date().toISOString().slice(0, 10)
+  // Midnight may pass while a test file runs.
+  const openedOn = today()
   return {
     till,
     async caughtUp() {
@@ -40,7 +42,7 @@ export async function openReportingHouse(): Promise<ReportingHouse> {
       await loader.reached(revision)
     },
     async read(name, filter) {
-      const rows = await readReport(store, name, { from: today, until: today, ...filter })
+      const rows = await readReport(store, name, { from: openedOn, until: today(), ...filter })
       const columns = Object.keys(reports[name])
       return rows.map(row => Object.fromEntries(columns.map((column, at) => [column, row[at]])))
     },

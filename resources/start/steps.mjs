@@ -81,6 +81,17 @@ export async function runSideBySide(steps, onOutcome) {
   return outcomes
 }
 
+/**
+ * Runs steps one after another at the lowest priority, so that they do not slow what runs beside them.
+ *
+ * @param {readonly Step[]} steps none with a time limit
+ * @param {(outcome: Outcome) => void} onOutcome
+ */
+export async function runWhenIdle(steps, onOutcome) {
+  const launcher = process.platform === 'win32' ? [] : ['nice', '-n', '19']
+  for (const step of steps) onOutcome(await runStep({ ...step, launcher }))
+}
+
 /** A step that fails without a failed test, such as one that crashes, counts as a failure too. */
 function count(step, status) {
   if (!step.report) return { passed: status === 0 ? 1 : 0, failed: status === 0 ? 0 : 1, skipped: 0 }

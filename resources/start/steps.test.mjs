@@ -7,6 +7,7 @@ import {
   playwrightReport,
   runSideBySide,
   runStep,
+  runWhenIdle,
   total,
   vitestReport,
 } from './steps.mjs'
@@ -79,6 +80,13 @@ describe('many steps', () => {
     const outcomes = await runSideBySide(steps, ({ name }) => seen.push(name))
     expect(seen.sort()).toEqual(['bad', 'good', 'tests'])
     expect(total(outcomes)).toEqual({ passed: 4, failed: 2, skipped: 1 })
+  })
+
+  it.skipIf(process.platform === 'win32')('can give way to everything else', async () => {
+    const said = []
+    const step = script('waits', 'process.stdout.write(String(os.getPriority()))')
+    await runWhenIdle([step, step], ({ output }) => said.push(output))
+    expect(said).toEqual(['19', '19'])
   })
 })
 

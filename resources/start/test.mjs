@@ -1,12 +1,13 @@
 /** Runs everything for continuous integration. The last line on stdout is `N passed, N failed, N skipped`. */
+import { availableParallelism } from 'node:os'
 import { ensureBuilt } from './build.mjs'
-import { checkSteps } from './check-steps.mjs'
+import { sourceChecks, unitTests } from './check-steps.mjs'
 import { capture } from './child.mjs'
 import { ensureChromium, ensureHeadlessShell, ensureVirtualDisplay } from './chromium.mjs'
 import { ensurePackages } from './install.mjs'
 import { inProject, runScript, say } from './project.mjs'
 import { installedElectron } from './runtime.mjs'
-import { describe, playwrightReport, runSideBySide, runStep, total, vitestReport } from './steps.mjs'
+import { describe, playwrightReport, runStep, runWhenIdle, total, vitestReport } from './steps.mjs'
 
 await runScript(async () => {
   const outcomes = []
@@ -35,10 +36,15 @@ async function runEverything(note) {
     const display = async () => launcher.push(await need(ensureVirtualDisplay, 'no Xvfb'), '--auto-servernum')
     note(await attempt('display for Electron', display))
   }
-  await runSideBySide(checkSteps, note)
-  note(await runStep(vitestStep('tests with etcd', 'etcd', env)))
-  note(await runStep(vitestStep('sales under faults', 'campaign', env)))
   note(await attempt('build', ensureBuilt))
+  note(await runStep({ ...unitTests, args: [...unitTests.args, `--maxWorkers=${availableParallelism()}`] }))
+  const withScripts = { ...env, TICKETCD_TEST_SCRIPTS: inProject('out', 'main') }
+  // The tests with etcd often wait, and the checks of the sources use that time.
+  await Promise.all([
+    runStep(vitestStep('tests with etcd', 'etcd', withScripts)).then(note),
+    runWhenIdle(sourceChecks, note),
+  ])
+  note(await runStep(vitestStep('sales under faults', 'campaign', env)))
   note(await runStep(vitestStep('tests of what was built', 'built', env)))
   const browser = (await ensureHeadlessShell()) ?? env.TICKETCD_BROWSER
   note(await runStep(endToEndTests({ ...env, TICKETCD_BROWSER: browser }, launcher)))

@@ -44,7 +44,7 @@ test('the drawer’s pulse is at the printer within a second of Enter, and the t
   expect(slowest).toBeLessThan(1_000)
 })
 
-test('a printer that is off, out of paper or slow says so, holds no sale up, and one key prints what is left', async ({
+test('a printer that is off, garbled, out of paper or slow says so, holds no sale up, and one key prints what is left', async ({
   startTill,
 }) => {
   test.slow()
@@ -63,6 +63,9 @@ test('a printer that is off, out of paper or slow says so, holds no sale up, and
   await printer.become('off')
   await sell()
   await expect(line).toContainText('The printer is off or not connected.')
+  await printer.become('garbled')
+  await page.keyboard.press('Control+p')
+  await expect(line).toContainText('What answers at the printer’s address is not a receipt printer.')
   await printer.become('well')
   await page.keyboard.press('Control+p')
   await expect(line).toContainText('1 ticket printed')

@@ -10,7 +10,7 @@ import { admin, jobIs, sellSeats, settingsFor, until } from '../../testing/print
 import { pairsOf } from './flags'
 import { percentile } from './latencies'
 
-const turnMs = 4_000
+const turnMs = 5_500
 
 /**
  * `cli bench printer`: the share of a core that a till uses while its printer waits for paper in the middle of a job,

@@ -14,13 +14,14 @@ import { instantOf } from '../clock'
 import type { DoneStep } from '../done-step'
 import type { Kept } from '../kept'
 import type { TerminalParts } from '../uses'
+import type { Piece } from './attached'
 import { openTerminalKey } from './code/terminal-key'
 import { revokeTicketKey, ticketKeysOf } from './code/ticket-keys'
 import { type Documents, documentsOf } from './documents'
 import { loadCanvas } from './drawing/canvas'
 import { openPrintJournal, piecesOf, type StoredJob } from './journal'
 import { createSettings } from './settings'
-import { createSpool, type Spool } from './spool'
+import { createSpool } from './spool'
 import { linesAt, stepPaper } from './step-paper'
 
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
@@ -97,7 +98,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       jobId: `${order.orderId}.sale`,
       receipt: printsReceipt,
     })
-  const printTest = (piece: Parameters<Spool['slip']>[0]) =>
+  const printTest = (piece: Piece) =>
     void spool
       .slip(piece)
       .catch((error: unknown) =>

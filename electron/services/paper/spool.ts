@@ -3,12 +3,10 @@ import type { Order } from '#shared/domain/order'
 import type { PrinterSettings } from '#shared/domain/printer'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import type { Log } from '../../logging/log'
+import { attachPrinter, type Piece } from './attached'
 import { isDone, type JobRecord, type PrintJournal, piecesOf, type StoredJob } from './journal'
-import { createPrinter, type Printer, PrinterFailure, type PrintJob } from './printer'
-import { needsModel, type WidthMm, widthOf } from './roll/width'
-
-/** Renders one piece of paper for the printer's width. Empty if the piece should no longer be printed. */
-type Piece = (width: WidthMm) => Promise<Uint8Array>
+import { PrinterFailure } from './printer'
+import type { WidthMm } from './roll/width'
 
 /** What waits to be printed at this terminal, and what became of it. */
 export interface Spool {
@@ -57,7 +55,7 @@ export function createSpool(options: {
   const { journal, settings, render, log, onChange } = options
   const works = new Map<string, Work>()
   const closing = new AbortController()
-  let attached: { at: string; printer: Printer; state: PrinterView['state'] } | undefined
+  const printer = attachPrinter(settings, onChange)
   /** Jobs run one at a time. Given two at once, the printer would take only one, or mix them. */
   let last: Promise<unknown> = Promise.resolve()
   let queued = 0
@@ -69,22 +67,6 @@ export function createSpool(options: {
     if (!isDone(record))
       works.set(record.job.jobId, { state: record.sent > record.printed ? 'unsure' : 'failed' })
 
-  /** The printer that the settings name now. What is known of it ends when its address changes. */
-  const current = () => {
-    const printing = settings()
-    if (!printing) return undefined
-    const at = JSON.stringify(printing.address)
-    if (attached?.at !== at) attached = { at, printer: createPrinter(printing.address), state: 'unknown' }
-    return Object.assign(attached, { printing })
-  }
-  type Attached = NonNullable<ReturnType<typeof current>>
-
-  const became = (on: Attached, state: PrinterView['state']) => {
-    if (on.state === state) return
-    on.state = state
-    onChange()
-  }
-
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
     queued++
     const done = last.then(work).finally(() => queued--)
@@ -92,33 +74,11 @@ export function createSpool(options: {
     return done
   }
 
-  const print = async (
-    on: Attached,
-    pieces: readonly Piece[],
-    hooks: Pick<PrintJob, 'signal' | 'sending' | 'printed' | 'delayed'>,
-  ) => {
-    try {
-      await on.printer.print({
-        ...hooks,
-        pieces: pieces.map(piece => model => piece(widthOf(on.printing, model))),
-        needsModel: needsModel(on.printing),
-        delayed(delay) {
-          hooks.delayed(delay)
-          became(on, delay ?? 'ready')
-        },
-      })
-    } catch (error) {
-      if (error instanceof PrinterFailure) became(on, error.problem)
-      throw error
-    }
-  }
-
   const run = async (record: JobRecord, order?: Order): Promise<void> => {
     const { job } = record
     const work = works.get(job.jobId)
-    const on = current()
     if (work?.state !== 'waiting') return
-    if (!on || closing.signal.aborted) return end(record, work, 'failed')
+    if (!settings() || closing.signal.aborted) return end(record, work, 'failed')
     work.state = 'printing'
     work.cancel = new AbortController()
     onChange()
@@ -131,7 +91,7 @@ export function createSpool(options: {
           render(job, from + n, width, order),
     )
     try {
-      await print(on, pieces, {
+      await printer.print(pieces, {
         signal: AbortSignal.any([closing.signal, work.cancel.signal]),
         // A retry must not make the journal forget pieces that an earlier try has sent.
         sending: n => journal.sent(job.jobId, Math.max(record.sent, from + n + 1)),
@@ -192,15 +152,9 @@ export function createSpool(options: {
     return { record, work }
   }
 
-  const openDrawer = async () => (await current()?.printer.openDrawer()) ?? 'shut'
-
   return {
-    printer() {
-      const on = current()
-      if (!on) return { state: 'none', paperLow: false }
-      const { paperLow, model } = on.printer
-      return { state: on.state, paperLow, settings: on.printing, ...(model && { model }) }
-    },
+    printer: printer.view,
+    openDrawer: printer.openDrawer,
     jobs() {
       return [...works].reverse().flatMap(([jobId, { state, problem }]) => {
         const record = journal.jobs.get(jobId)
@@ -210,7 +164,7 @@ export function createSpool(options: {
     async add(job, { kick, order }) {
       await written(job)
       const record = journal.jobs.get(job.jobId)
-      if (kick) void openDrawer()
+      if (kick) void printer.openDrawer()
       if (!record || isDone(record)) return
       works.set(job.jobId, { state: 'waiting' })
       void inTurn(() => run(record, order))
@@ -221,24 +175,13 @@ export function createSpool(options: {
       works.set(job.jobId, { state: 'failed' })
       onChange()
     },
-    openDrawer,
     async look() {
-      const on = current()
-      if (!on || queued > 0) return
-      try {
-        on.state = (await inTurn(on.printer.look)) ?? 'ready'
-      } catch (error) {
-        if (!(error instanceof PrinterFailure)) throw error
-        on.state = error.problem
-      }
-      onChange()
+      if (queued === 0) await inTurn(printer.look)
     },
     slip: piece =>
       inTurn(async () => {
-        const on = current()
-        if (!on) return false
         try {
-          await print(on, [piece], {
+          await printer.print([piece], {
             signal: closing.signal,
             delayed(delay) {
               if (slipDelay === delay) return

@@ -23,6 +23,8 @@ export class Conversation {
   marked = 0
   confirmed = 0
   hasAnswered = false
+  /** How many commands or pieces the printer has not taken yet. */
+  unsent = 0
   /** Why the connection is of no more use. Every method that waits throws it. */
   failure: PrinterFailure | undefined
   readonly known: Known
@@ -120,8 +122,10 @@ export class Conversation {
 
   #post(bytes: Uint8Array, onLeft?: () => void): void {
     if (this.failure) return
+    this.unsent++
     this.#line.send(bytes).then(
       () => {
+        this.unsent--
         onLeft?.()
         this.#wake()
       },

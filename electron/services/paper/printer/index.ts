@@ -61,7 +61,8 @@ export function createPrinter(address: PrinterAddress, patience = usualPatience)
     }
     if (talk.known.tellsStatus) return 'shut'
     const { confirmed } = talk
-    const isMoving = () => !talk.known.confirms || confirmed === talk.marked || talk.confirmed > confirmed
+    const isMoving = () =>
+      talk.known.confirms ? confirmed === talk.marked || talk.confirmed > confirmed : talk.unsent === 0
     if (!(await talk.until(isMoving, patience.slowMs))) return 'shut'
     await talk.send(drawerPulse.inTurn)
     return 'unconfirmed'

@@ -1,6 +1,7 @@
+import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, open, readFile, rm, writeFile } from 'node:fs/promises'
 import { createServer as createWebServer } from 'node:http'
 import { type AddressInfo, connect, createServer, type Server } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -206,3 +207,26 @@ it('writes to a device file that is there, and makes none where there is none', 
     await rm(folder, { recursive: true, force: true })
   }
 })
+
+it.skipIf(process.platform === 'win32')(
+  'sends no pulse to a device file that has stopped taking bytes',
+  async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'box-office-device-'))
+    const path = join(folder, 'lp0')
+    execFileSync('mkfifo', [path])
+    const printer = createPrinter({ kind: 'device', path }, { ...usualPatience, slowMs: 100 })
+    const paper = Buffer.alloc(4_000_000, 'A')
+    const { signal } = new AbortController()
+    const done = printer.print({ pieces: [async () => paper], needsModel: false, signal, delayed() {} })
+    const device = await open(path)
+    try {
+      await device.read(Buffer.alloc(1))
+      expect(await printer.openDrawer()).toBe('shut')
+      expect((await device.readFile()).length).toBe(paper.length - 1)
+      await done
+    } finally {
+      await device.close()
+      await rm(folder, { recursive: true, force: true })
+    }
+  },
+)

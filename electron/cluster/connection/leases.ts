@@ -16,7 +16,11 @@ export function leasesOver(hosts: Hosts): Connection['leases'] {
       return (await hosts.write(send, options?.deadlineMs ?? write)).ID
     },
     async renew(leaseId, options) {
-      const send = (host: Host, call: CallOptions) => renewOnce(host, leaseId, call)
+      const send = (host: Host, call: CallOptions) =>
+        renewOnce(host, leaseId, call).catch(async (error: unknown) => {
+          if (/invalid auth token/.test(String(error))) await signInAgain(host, call)
+          throw error
+        })
       const secondsLeft = Number((await hosts.read(send, options?.deadlineMs ?? read)).TTL)
       if (secondsLeft <= 0) throw new ClusterFailure('refused', `Lease ${leaseId} is over`, 'lease-not-found')
       return secondsLeft
@@ -32,6 +36,11 @@ export function leasesOver(hosts: Hosts): Connection['leases'] {
       return Number((await hosts.read(send, options?.deadlineMs ?? read)).TTL)
     },
   }
+}
+
+/** etcd3 replaces an expired token only when a plain call fails with it, never for a stream. Any read will do. */
+async function signInAgain(host: Host, call: CallOptions): Promise<void> {
+  await host.calls.kv.range({ key: Buffer.from([0]), serializable: true }, call).catch(() => {})
 }
 
 /** etcd renews leases only over a stream. This stream carries a single request and its answer. */

@@ -78,14 +78,17 @@ it.concurrent.each(['kept', 'signed'] as const)(
     const credentials = { username: 'till', password: 'secret' }
     const connection = connect({ endpoints: [node.endpoint], namespace, credentials, seed: 'T01', log })
     const { saw, close } = follow(connection)
-    const leaseId = await connection.leases.grant(30)
+    // A connection whose first call with the old token is a renewal.
+    const idle = connect({ endpoints: [node.endpoint], namespace, credentials, seed: 'T02', log })
+    const leaseId = await idle.leases.grant(30)
     await write(connection, 'event:1')
     await saw('event:1')
     // Real time must pass here: an unused token expires after a few seconds.
     await pause(3_000)
     await write(connection, 'event:2')
     await saw('event:2')
-    expect(await connection.leases.renew(leaseId)).toBe(30)
+    expect(await idle.leases.renew(leaseId)).toBe(30)
+    idle.close()
 
     await users.forbid('till', namespace)
     await expect(write(connection, 'event:3')).rejects.toMatchObject({

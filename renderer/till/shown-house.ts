@@ -31,7 +31,7 @@ export const shownHouse: Pick<
     const wish = wishOf(wanted)
     if (!house || wish?.eventId !== house.event.eventId) return []
     const { elsewhere } = await import('./rules/elsewhere')
-    return elsewhere({ house, offers: offersOf(house, Date.now()) }, wish, own)
+    return elsewhere({ house, offers: offersOf(house, Date.now(), timeZoneNow()) }, wish, own)
   },
 }
 

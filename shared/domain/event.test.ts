@@ -58,3 +58,11 @@ it('lists and sells a festival on its second day, but no pass for its first', ()
   expect([isListed(event, secondDay), isListed(festival, secondDay)]).toEqual([false, true])
   expect([passFor('2026-12-01'), passFor('2026-12-02')]).toEqual(['ended', undefined])
 })
+
+it.each([
+  ['25', '2026-10-24T22:00:00Z', '2026-10-25T23:00:00Z'],
+  ['23', '2026-03-28T23:00:00Z', '2026-03-29T22:00:00Z'],
+])('sells a pass until midnight on a day of %s hours', (_, day, midnight) => {
+  const whyNot = (nowMs: number) => whyNotOnSale(event, { ...type, validOn: [day] }, nowMs, 'Europe/Berlin')
+  expect([whyNot(Date.parse(midnight) - 1), whyNot(Date.parse(midnight))]).toEqual([undefined, 'ended'])
+})

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { id, nameId } from './ids'
+import { dayLater } from './local-time'
 import { amountMinor, currency } from './money'
 
 export const instant = z.iso.datetime()
@@ -155,18 +156,22 @@ type Timed = Pick<Event, 'start' | 'end' | 'salesUntil'>
 export const salesEndMs = ({ start, end, salesUntil = end }: Timed): number =>
   salesUntil ? Date.parse(salesUntil) : Date.parse(start) + salesAfterStartMs
 
-/** Why `type` of `event` cannot be sold at `nowMs` (epoch milliseconds), or undefined when it can. */
+/**
+ * Why `type` of `event` cannot be sold at `nowMs` (epoch milliseconds), or undefined when it can.
+ * @param timeZone the house's, in which a pass's day may have 23 or 25 hours
+ */
 export function whyNotOnSale(
   event: Event,
   type: TicketType,
   nowMs: number,
+  timeZone = 'UTC',
 ): 'cancelled' | 'closed' | 'not-yet' | 'ended' | undefined {
   if (event.status === 'cancelled') return 'cancelled'
   if (event.status !== 'on-sale' || type.state === 'closed') return 'closed'
   const from = [event.salesFrom, type.salesFrom].filter(at => at !== undefined)
   if (from.some(at => Date.parse(at) > nowMs)) return 'not-yet'
   if (salesEndMs(event) <= nowMs || (type.salesUntil && Date.parse(type.salesUntil) <= nowMs)) return 'ended'
-  const isOver = (day: string) => Date.parse(day) + 86_400_000 <= nowMs
+  const isOver = (day: string) => dayLater(Date.parse(day), timeZone) <= nowMs
   return type.validOn?.length && type.validOn.every(isOver) ? 'ended' : undefined
 }
 

@@ -15,6 +15,12 @@ export function instantAt(local: string, timeZone: string): number | undefined {
   return [before, after].find(instant => localAt(instant, timeZone) === local) ?? before
 }
 
+/** When clocks in `timeZone` show the time of `start` on the next day. */
+export function dayLater(start: number, timeZone: string): number {
+  const next = new Date(Date.parse(`${localAt(start, timeZone)}Z`) + dayMs).toISOString().slice(0, 16)
+  return instantAt(next, timeZone) ?? start + dayMs
+}
+
 /** Whether clocks in `timeZone` skip `local` when they go forward. */
 export function isSkipped(local: string, timeZone: string): boolean {
   const instant = instantAt(local, timeZone)

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { type HouseFacts, type PlannedHouse, useHouse } from '../../stores/house'
+import { timeZoneNow } from '../../stores/terminal'
 import { chosenOffer, type Offer, offersOf, type PriceKey, priceKeys } from '../../till/rules/offers'
 import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
@@ -20,7 +21,7 @@ export interface Choice<H extends HouseFacts = PlannedHouse> {
 const lookEveryMs = 10_000
 
 function choiceOf(house: PlannedHouse, ticketType: string | undefined, nowMs: number): Choice {
-  const offers = offersOf(house, nowMs)
+  const offers = offersOf(house, nowMs, timeZoneNow())
   const chosen = chosenOffer(offers, ticketType)
   return { house, offers, chosen, keys: priceKeys(offers, house.priceTypes) }
 }
@@ -45,7 +46,10 @@ export function useChoice(house: HouseFacts): Choice<HouseFacts> {
   const ticketType = useDesk(state => state.ticketType)
   const now = useNow(lookEveryMs)
   const { event, ticketTypes } = house
-  const offers = useMemo(() => offersOf({ event, ticketTypes }, now), [event, ticketTypes, now])
+  const offers = useMemo(
+    () => offersOf({ event, ticketTypes }, now, timeZoneNow()),
+    [event, ticketTypes, now],
+  )
   const chosen = chosenOffer(offers, ticketType)
   return { house, offers, chosen, keys: priceKeys(offers, house.priceTypes) }
 }

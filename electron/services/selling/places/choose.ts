@@ -18,6 +18,7 @@ import {
   type ReplicaState,
   stateOf,
   type Versioned,
+  venueOf,
 } from '../../../replica'
 import { bestPlaces } from './best'
 import { freeToAll } from './free-to-all'
@@ -69,7 +70,7 @@ export function choose(
   // Wishes for the best seats go last, and choose from what the other wishes leave.
   for (const want of [...wanted].sort((a, b) => Number(a.pick === 'best') - Number(b.pick === 'best'))) {
     const { house, event, type } = find(state, want)
-    const reason = whyNotOnSale(event, type.value, options.nowMs)
+    const reason = whyNotOnSale(event, type.value, options.nowMs, venueOf(state)?.timeZone)
     if (reason) throw new Refusal('NOT_ON_SALE', { name: `${event.name}, ${type.value.name}`, reason })
     ticketTypes.set(keyspace.ticketType.key(event.eventId, type.value.type), type)
     currencies.add(event.currency)

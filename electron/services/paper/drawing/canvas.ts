@@ -4,7 +4,7 @@ import { createFallback, type Fallback } from './fallback'
 import type { FontFile } from './font-file'
 import { cssFont, isSimple, registerOwnFonts } from './own-fonts'
 import { fontFolders, fontsIn } from './system-fonts'
-import { directionOf } from './words'
+import { directionOf, plain } from './words'
 
 /** What is drawn on: a page of a PDF or a picture. */
 export type Sheet = ReturnType<PDFDocument['beginPage']>
@@ -18,20 +18,32 @@ export interface Font {
   spacing?: number
 }
 
-/** The first paper waits this long for the system's fonts, and is then drawn with those found so far. */
-const searchMs = 3_000
+/** If a folder of fonts hangs, papers wait this long, and are then drawn with the fonts found so far. */
+const searchMs = 30_000
 
-let loading: Promise<CanvasLibrary> | undefined
-/** Set before anybody has a sheet, because sheets come from the library. */
-let loaded: { library: CanvasLibrary; fallback: Fallback }
-
-/** Loads the drawing library and our fonts, and looks for the system's: once, on first use. */
-export function loadCanvas(): Promise<CanvasLibrary> {
-  loading ??= load()
-  return loading
+interface Loaded {
+  library: CanvasLibrary
+  fallback: Fallback
+  /** Resolves when the system's fonts are known. */
+  searched: Promise<void>
 }
 
-async function load(): Promise<CanvasLibrary> {
+let loading: Promise<Loaded> | undefined
+/** Set before anybody has a sheet, because sheets come from the library. */
+let loaded: Loaded
+
+/**
+ * Loads the drawing library and our fonts, and looks for the system's: once, on first use.
+ * @param words all that will be written, where it is known: simple words do not wait for the system's fonts
+ */
+export async function loadCanvas(words?: string): Promise<CanvasLibrary> {
+  loading ??= load()
+  loaded = await loading
+  if (words === undefined || !isSimple(plain(words))) await loaded.searched
+  return loaded.library
+}
+
+async function load(): Promise<Loaded> {
   // Otherwise the library opens every font of the system as it loads, and no sale is answered meanwhile.
   process.env.DISABLE_SYSTEM_FONTS_LOAD = '1'
   const library = await import('@napi-rs/canvas')
@@ -40,9 +52,8 @@ async function load(): Promise<CanvasLibrary> {
   const search = async () => {
     for await (const font of fontsIn(fontFolders())) fonts.push(font)
   }
-  await Promise.race([search(), delay(searchMs, undefined, { ref: false })])
-  loaded = { library, fallback: createFallback(library, fonts) }
-  return library
+  const searched = Promise.race([search(), delay(searchMs, undefined, { ref: false })])
+  return { library, fallback: createFallback(library, fonts), searched }
 }
 
 /** Sets a sheet up to write `text` from its left end. @returns the text to write, with a box for each missing letter */

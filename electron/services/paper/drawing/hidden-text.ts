@@ -14,20 +14,25 @@ const lettersInFont = 255
 const codeOf = (n: number) => `<${((n % lettersInFont) + 1).toString(16).padStart(2, '0')}>`
 const fontOf = (n: number) => `/Hidden${Math.floor(n / lettersInFont)}`
 
-/** Adds the fonts that these texts need to a PDF. */
+/** Adds the fonts that these texts and a blank need to a PDF. */
 export async function addHiddenText(objects: PdfObjects, texts: readonly string[]): Promise<HiddenText> {
-  const letters = [...new Set(texts.join(''))]
+  const letters = [...new Set(` ${texts.join('')}`)]
   let fonts = ''
   for (let from = 0; from < letters.length; from += lettersInFont)
     fonts += `${fontOf(from)} ${await addFont(objects, letters.slice(from, from + lettersInFont))} `
   return {
     fonts,
     write(text, size, width) {
-      const shown = fromLeftToRight(text)
-        .map(letter => letters.indexOf(letter))
-        .map(n => `${fontOf(n)} ${size.toFixed(2)} Tf ${codeOf(n)} Tj`)
+      const shown = fromLeftToRight(text).map(letter => letters.indexOf(letter))
+      const runs: { font: string; codes: string }[] = []
+      for (const n of shown) {
+        const last = runs.at(-1)
+        if (last?.font === fontOf(n)) last.codes += codeOf(n)
+        else runs.push({ font: fontOf(n), codes: codeOf(n) })
+      }
+      const operators = runs.map(({ font, codes }) => `${font} ${size.toFixed(2)} Tf [${codes}] TJ`)
       const percent = (100 * width) / ((shown.length * size) / 2)
-      return `q BT ${percent.toFixed(2)} Tz 1 0 0 -1 0 0 Tm ${shown.join(' ')} ET Q`
+      return `q BT ${percent.toFixed(2)} Tz 1 0 0 -1 0 0 Tm ${operators.join(' ')} ET Q`
     },
   }
 }

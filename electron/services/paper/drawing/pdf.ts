@@ -15,7 +15,7 @@ const ticketsOnSheet = 3
  * and read out.
  */
 export async function ticketsPdf(papers: readonly TicketPaper[], sheets = false): Promise<Buffer> {
-  const { PDFDocument } = await loadCanvas()
+  const { PDFDocument } = await loadCanvas(JSON.stringify(papers))
   const [first] = papers
   const title = first ? `${first.eventName.slice(0, 200)} · ${first.orderNumber}` : ''
   const document = new PDFDocument({ title, author: first?.house.name ?? '', creator: 'TickETCD Box Office' })
@@ -40,7 +40,7 @@ export async function ticketsPdf(papers: readonly TicketPaper[], sheets = false)
 
 /** A receipt or an invoice on A4. */
 export async function billPdf(paper: BillPaper): Promise<Buffer> {
-  const { PDFDocument } = await loadCanvas()
+  const { PDFDocument } = await loadCanvas(JSON.stringify(paper))
   const title = `${paper.title} ${paper.number}`
   const document = new PDFDocument({ title, author: paper.house.name, creator: 'TickETCD Box Office' })
   const shaped = createShapedLines()

@@ -1,5 +1,5 @@
 import type { Font, Sheet } from './canvas'
-import { addHiddenText } from './hidden-text'
+import { addHiddenText, type HiddenText } from './hidden-text'
 import { outlineOf } from './outline'
 import { objectsOf, type PdfObjects, packed, unpacked } from './pdf-objects'
 
@@ -37,7 +37,7 @@ export function createShapedLines(): ShapedLines {
       sheet.fillRect(0, 0, number, markHeight)
       sheet.restore()
     },
-    writeInto: async pdf => (lines.size === 0 ? pdf : replaceMarks(objectsOf(pdf), [...lines.values()])),
+    writeInto: pdf => replaceMarks(objectsOf(pdf), [...lines.values()]),
   }
 }
 
@@ -62,9 +62,19 @@ async function replaceMarks(objects: PdfObjects, lines: readonly Line[]): Promis
     if (!page.startsWith('<</Type /Page\n')) continue
     const contentId = Number(/\/Contents (\d+)/.exec(page)?.[1])
     const content = await unpacked(bodies.get(contentId) ?? '')
-    bodies.set(contentId, await packed(content.replace(marks, (_, number) => operators[number - 1] ?? '')))
+    const written = content.replace(marks, (_, number) => operators[number - 1] ?? '')
+    bodies.set(contentId, await packed(`${blankAcross(page, hidden)}\n${written}`))
     // Every page has fonts, for its order's number. None has pictures, which would be among its `XObject` too.
     bodies.set(id, page.replace('/Font <<', `/XObject ${allForms}\n/Font <<${hidden.fonts}`))
   }
   return objects.toBuffer()
+}
+
+/**
+ * A hidden blank along the foot of a page. Chromium's reader takes a page whose text covers more of its height than of
+ * its width for vertical writing, and would copy each letter as a line of its own.
+ */
+function blankAcross(page: string, hidden: HiddenText): string {
+  const width = Number(/\/MediaBox \[0 0 ([\d.]+)/.exec(page)?.[1])
+  return `q 1 0 0 -1 0 2 cm ${hidden.write(' ', 2, width)} Q`
 }

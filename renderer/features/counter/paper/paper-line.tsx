@@ -85,7 +85,7 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
         {isSeveral && (
           <p className="truncate text-ink-soft">{together.map(({ number }) => number).join(', ')}</p>
         )}
-        {detail && <p className="text-ink-soft">{detail}</p>}
+        {detail && <p className="whitespace-pre-line text-ink-soft">{detail}</p>}
         {others > 0 && <p className="text-ink-soft">{printingText.others(others)}</p>}
       </div>
       <div className="flex w-full gap-2 pt-2 pl-6">

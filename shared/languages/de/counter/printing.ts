@@ -13,8 +13,7 @@ const problems = {
   'out-of-paper': 'Der Drucker hat kein Papier. Legen Sie eine Rolle ein: Er druckt von selbst weiter.',
   'cover-open': 'Der Deckel des Druckers ist offen. Schließen Sie ihn: Er druckt von selbst weiter.',
   fault: 'Der Drucker meldet eine Störung.',
-  'no-printer':
-    'Unter der Adresse des Druckers antwortet kein Bondrucker. Lassen Sie die Einstellungen prüfen.',
+  'no-printer': 'Unter der Adresse des Druckers antwortet kein Bondrucker. Lassen Sie die Adresse prüfen.',
   unconfirmed: 'Der Drucker hat den Druck nicht bestätigt.',
   'no-order': 'Der Auftrag lässt sich gerade nicht lesen.',
   'key-revoked':
@@ -54,6 +53,6 @@ export const printingText: Catalogue['printingText'] = {
       printed > 0
         ? `Sicher gedruckt: ${printed}, vielleicht bis zu ${sent}. Sehen Sie zuerst am Drucker nach.`
         : 'Sehen Sie am Drucker nach: Drucken Sie nur, wenn nichts herauskam.'
-    return why ? `${why} ${check}` : check
+    return why ? `${why}\n${check}` : check
   },
 }

@@ -14,8 +14,7 @@ const problems: Record<NonNullable<PaperJob['problem']>, string> = {
   'out-of-paper': 'The printer is out of paper. Put in a new roll: it continues by itself.',
   'cover-open': 'The printer’s cover is open. Close it: it continues by itself.',
   fault: 'The printer reports a fault.',
-  'no-printer':
-    'What answers at the printer’s address is not a receipt printer. A manager checks it in Settings.',
+  'no-printer': 'What answers at the printer’s address is not a receipt printer. Have the address checked.',
   unconfirmed: 'The printer did not confirm what it printed.',
   'no-order': 'Its order cannot be read right now.',
   'key-revoked': 'This till’s ticket key was revoked. An admin creates a new one in Settings; then print.',
@@ -66,6 +65,6 @@ export const printingText = {
       printed > 0
         ? `${printed} certainly came out, up to ${sent} may have. Check the printer first.`
         : 'Check the printer: print only if nothing came out.'
-    return why ? `${why} ${check}` : check
+    return why ? `${why}\n${check}` : check
   },
 }

@@ -24,7 +24,7 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
     return withCluster(invocation, async (connection, log) => {
       const bytes = await saveSnapshot(connection, path)
       io.err(`Wrote ${(bytes / 1e6).toFixed(1)} MB. Restoring it to a temporary cluster, to verify it`)
-      const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log, onProgress: io.err })
+      const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), data: path, log, onProgress: io.err })
       const { namespace, credentials } = connection.access
       const checked = await checkBackup({ path, binary, namespace, credentials }, log)
       const { revision, keys, violations } = checked

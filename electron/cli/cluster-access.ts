@@ -68,7 +68,7 @@ export async function withCluster<T>(
   if (claim.outcome === 'taken') return onRunning(await foundSoon(dataDir))
   try {
     const onProgress = (sentence: string) => io.err(sentence)
-    const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log, onProgress })
+    const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), data: dataDir, log, onProgress })
     if (binary.belowFloor)
       io.err(`etcd ${binary.version} is no longer supported: use it only for demonstrations.`)
     io.err(`Starting the cluster of ${dataDir} temporarily`)

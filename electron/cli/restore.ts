@@ -69,7 +69,7 @@ async function prepare(
       `The application is running on ${dataDir}. Restore the backup on its Backups page, or close it first.`,
     )
   try {
-    const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log, onProgress: io.err })
+    const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), data: path, log, onProgress: io.err })
     io.err('Restoring it to a temporary cluster first, to verify it')
     const checked = await checkBackup({ path, binary, namespace, credentials }, log)
     io.err('Restoring it to this data folder')

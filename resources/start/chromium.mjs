@@ -45,6 +45,11 @@ export async function ensureVirtualDisplay() {
   )
 }
 
+/** As root on Debian, installs the reader of PDFs. Without it, the tests that copy a document's text are skipped. */
+export async function ensurePdfReader() {
+  if (!findProgram(['pdftotext'])) await installDebian('poppler-utils')
+}
+
 function findChromium() {
   const named = process.env.TICKETCD_BROWSER
   if (named) return named

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os'
 import { ensureBuilt } from './build.mjs'
 import { sourceChecks, unitTests } from './check-steps.mjs'
 import { capture } from './child.mjs'
-import { ensureChromium, ensureHeadlessShell, ensureVirtualDisplay } from './chromium.mjs'
+import { ensureChromium, ensureHeadlessShell, ensurePdfReader, ensureVirtualDisplay } from './chromium.mjs'
 import { ensurePackages } from './install.mjs'
 import { inProject, runScript, say } from './project.mjs'
 import { installedElectron } from './runtime.mjs'
@@ -30,6 +30,7 @@ async function runEverything(note) {
   note(
     await attempt('browser', async () => (env.TICKETCD_BROWSER = await need(ensureChromium, 'no Chromium'))),
   )
+  await ensurePdfReader()
   if (!installedElectron()) {
     say("Electron's runtime is not on this machine: its end-to-end tests are skipped.")
   } else if (lacksDisplay()) {

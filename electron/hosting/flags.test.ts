@@ -1,7 +1,8 @@
 import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { version } from '../../package.json'
 import { defaultDataDir } from '../data-folder'
-import { FlagFailure, parseFlags } from './flags'
+import { answerTo, FlagFailure, parseFlags, USAGE } from './flags'
 
 describe('the command line', () => {
   it('needs nothing', () => {
@@ -71,4 +72,10 @@ describe('the command line', () => {
     else expect(message).toMatch(sentence)
     expect(message).toMatch(/^[^\n]+\.$/)
   })
+})
+
+it('answers --version and --help whatever stands beside them, and nothing else', () => {
+  expect(answerTo(['--nodes', '2', '--version'])).toBe(version)
+  expect(answerTo(['--frob', '--help'])).toBe(USAGE)
+  expect(answerTo(['--demo'])).toBeUndefined()
 })

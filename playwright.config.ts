@@ -13,7 +13,7 @@ export default defineConfig({
   testDir: './e2e',
   testMatch: '**/*.spec.ts',
   outputDir: './test-results',
-  // Each worker starts three etcd processes and a Chromium, and spends half its time typing at human speed.
+  // Each worker keeps about one processor busy with its till, its etcd and its Chromium.
   workers: 2,
   timeout: 60_000,
   expect: {

@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config'
+import { LongestFirst } from './electron/testing/longest-first'
 
 /**
  * Tests that start processes, cut connections and wait for elections get one retry on CI, whose machines are shared.
@@ -17,6 +18,7 @@ const campaign = 'electron/lab/campaign/**/*.etcd.test.ts'
 
 export default defineConfig({
   test: {
+    sequence: { sequencer: LongestFirst },
     projects: [
       {
         test: {
@@ -38,7 +40,7 @@ export default defineConfig({
           globalSetup: 'electron/testing/clusters-folder.ts',
           setupFiles: 'electron/testing/etcd-file.ts',
           // These tests mostly wait for a lease, a deadline or a process.
-          maxWorkers: 3,
+          maxWorkers: 4,
           sequence: { groupOrder: 1 },
           // A watch delivers a change in milliseconds, but can take seconds on a busy machine.
           expect: { poll: { timeout: 15_000 } },

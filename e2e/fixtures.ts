@@ -17,6 +17,8 @@ interface TestFixtures {
 interface WorkerFixtures {
   engine: Browser | undefined
   launch(options: TillOptions): Promise<Till & { remove(): Promise<void> }>
+  /** The nodes of `till`. A spec that needs more says `test.use({ nodes: 3 })`, and gets a worker of its own. */
+  nodes: 1 | 3
   /** A till with the demonstration house on an embedded cluster of its own, shared by the specs of a worker. */
   till: Till
 }
@@ -46,9 +48,10 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     },
     { scope: 'worker' },
   ],
+  nodes: [1, { scope: 'worker', option: true }],
   till: [
-    async ({ launch }, use) => {
-      const till = await launch({ demo: true })
+    async ({ launch, nodes }, use) => {
+      const till = await launch({ demo: true, nodes })
       const first = await till.openWindow()
       await new SignInPage(first).ready()
       await first.close()

@@ -1,8 +1,8 @@
 import { expect, test } from '../fixtures'
 import { restlessEvening } from './evening'
 
-/** No walk begins later than this, so that both tests together walk for less than three minutes. */
-const lastsMs = 40_000
+/** No walk begins later than this, so that both tests together walk for about two minutes. */
+const lastsMs = 30_000
 
 for (const { name, seed, tills } of [
   { name: 'the same walks as ever, at one till', seed: 18, tills: 1 as const },

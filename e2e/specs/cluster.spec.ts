@@ -4,6 +4,8 @@ import { nodePids } from '../drivers/nodes'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
+test.use({ nodes: 3 })
+
 test('an admin fails a node to see that selling goes on, and reads for how long it paused', async ({
   till,
 }) => {

@@ -10,6 +10,7 @@ const retry = process.env.CI ? 1 : 0
 /**
  * A test file's suffix or folder decides its project:
  * - `unit` needs only Node.
+ * - `alone` is the same, for a file that needs a process which no other test has used.
  * - `etcd` runs against real etcd processes, one single-node cluster per worker (electron/testing/worker-cluster.ts).
  * - `campaign` also uses real etcd. It runs alone, because a campaign gets too little done on a busy machine.
  * - `built` builds the application, then starts that build.
@@ -24,12 +25,13 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['{shared,electron,renderer,resources,e2e}/**/*.test.{ts,tsx,mjs}'],
-          exclude: ['**/*.{etcd,built}.test.ts', '**/node_modules/**'],
+          exclude: ['**/*.{etcd,built,alone}.test.ts', '**/node_modules/**'],
           // A process for each of eighty small files takes longer than all their tests.
           isolate: false,
           testTimeout: 30_000,
         },
       },
+      { test: { name: 'alone', include: ['electron/**/*.alone.test.ts'], testTimeout: 30_000 } },
       {
         test: {
           name: 'etcd',

@@ -6,7 +6,10 @@ import { documentFolders } from './document-folders'
 
 it('removes at its start the tickets that a shutdown left, but not those of another till that runs', () => {
   const temporary = mkdtempSync(join(tmpdir(), 'box-office-temporary-'))
-  onTestFinished(() => rmSync(temporary, { recursive: true }))
+  onTestFinished(() => {
+    vi.unstubAllEnvs()
+    rmSync(temporary, { recursive: true })
+  })
   for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, temporary)
   const [own, others] = [documentFolders('till').add(), documentFolders('other-till').add()]
   writeFileSync(join(own, 'tickets-T01-000007.pdf'), '%PDF-')

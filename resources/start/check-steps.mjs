@@ -9,7 +9,8 @@ export const unitTests = {
   name: 'unit tests',
   args: [
     program('vitest/vitest.mjs'),
-    ...['run', '--project', 'unit', '--reporter=dot', '--reporter=json', `--outputFile.json=${unit.path}`],
+    ...['run', '--project', 'unit', '--project', 'alone'],
+    ...['--reporter=dot', '--reporter=json', `--outputFile.json=${unit.path}`],
   ],
   report: unit,
 }

@@ -1,10 +1,10 @@
 import type { DrawerOutcome, PrinterView } from '#shared/contract/paper'
 import type { PrinterSettings } from '#shared/domain/printer'
 import { createPrinter, type Printer, PrinterFailure, type PrintJob } from './printer'
-import { needsModel, type WidthMm, widthOf } from './roll/width'
+import { needsModel, type RollWidth, widthOf } from './roll/width'
 
 /** Renders one piece of paper for the printer's width. Empty if the piece should no longer be printed. */
-export type Piece = (width: WidthMm) => Promise<Uint8Array>
+export type Piece = (width: RollWidth) => Promise<Uint8Array>
 
 /** The printer that the till's settings name now, and its last known state. A new address is a new printer. */
 export interface Attached {

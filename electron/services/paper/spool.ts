@@ -6,7 +6,7 @@ import type { Log } from '../../logging/log'
 import { attachPrinter, type Piece } from './attached'
 import { isDone, type JobRecord, type PrintJournal, piecesOf, type StoredJob } from './journal'
 import { PrinterFailure } from './printer'
-import type { WidthMm } from './roll/width'
+import type { RollWidth } from './roll/width'
 
 /** What waits to be printed at this terminal, and what became of it. */
 export interface Spool {
@@ -48,7 +48,7 @@ interface Work {
 export function createSpool(options: {
   journal: PrintJournal
   settings(): PrinterSettings | undefined
-  render(job: StoredJob, piece: number, width: WidthMm, order?: Order): Promise<Uint8Array>
+  render(job: StoredJob, piece: number, width: RollWidth, order?: Order): Promise<Uint8Array>
   log: Log
   onChange(): void
 }): Spool {

@@ -12,7 +12,7 @@ import type { Signer } from '../code/signature'
 import { billPdf, ticketsPdf } from '../drawing/pdf'
 import type { StoredJob } from '../journal'
 import { rollBill, rollTest, rollTicket } from '../roll/papers'
-import type { WidthMm } from '../roll/roll'
+import type { RollWidth } from '../roll/roll'
 import { invoicePaper, receiptPaper } from './bill'
 import { paperHouse } from './house'
 import { type TicketPaper, testTicketPaper, ticketPaper } from './ticket'
@@ -22,10 +22,10 @@ export interface Documents extends Service<'paper', 'sheets'> {
   /** The tickets of an order that are asked for. @throws Refusal `NOT_ITS_TICKETS`, `ORDER_IS` unless it is sold */
   ticketsOf(order: Order, places?: readonly Place[]): TicketLine[]
   /** Renders one piece of a job for the roll. Empty if the ticket has since been given back or reissued. */
-  piece(job: StoredJob, piece: number, order: Order, widthMm: WidthMm): Promise<Uint8Array>
-  testPage(widthMm: WidthMm): Promise<Uint8Array>
+  piece(job: StoredJob, piece: number, order: Order, width: RollWidth): Promise<Uint8Array>
+  testPage(width: RollWidth): Promise<Uint8Array>
   /** A ticket that admits nobody, for a roll of this width or else as PDF. */
-  testTicket(now: string, widthMm?: WidthMm): Promise<Uint8Array>
+  testTicket(now: string, width?: RollWidth): Promise<Uint8Array>
   /** @throws Refusal `NOT_FOUND` for a missing invoice, and as `ticketsOf` */
   pdf(what: {
     orderId: string
@@ -67,19 +67,19 @@ export function documentsOf(options: {
   }
   return {
     ticketsOf,
-    async piece({ places }, piece, order, widthMm) {
+    async piece({ places }, piece, order, width) {
       const place = places[piece]
-      if (!place) return rollBill(receiptPaper(withEventsNow(replica.state, order), houseOf(order)), widthMm)
+      if (!place) return rollBill(receiptPaper(withEventsNow(replica.state, order), houseOf(order)), width)
       const line = keptLines(order).find(
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
-      return line ? rollTicket(ticketOf(order, line), widthMm) : new Uint8Array()
+      return line ? rollTicket(ticketOf(order, line), width) : new Uint8Array()
     },
-    testTicket(now, widthMm) {
+    testTicket(now, width) {
       const paper = testTicketPaper(paperHouse(replica.state), now)
-      return widthMm ? rollTicket(paper, widthMm) : ticketsPdf([paper])
+      return width ? rollTicket(paper, width) : ticketsPdf([paper])
     },
-    testPage: widthMm => rollTest(paperHouse(replica.state), widthMm),
+    testPage: width => rollTest(paperHouse(replica.state), width),
     async sheets({ orders }) {
       const papers: TicketPaper[] = []
       for (const { orderId, places } of orders) {

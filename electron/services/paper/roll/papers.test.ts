@@ -8,7 +8,7 @@ import { receiptPaper } from '../documents/bill'
 import { ticketPaper } from '../documents/ticket'
 import { rollBill, rollTest, rollTicket } from './papers'
 import { withoutRealTimeCommands } from './real-time'
-import { rollWidth, type WidthMm } from './width'
+import { type RollWidth, rollWidth } from './width'
 
 const signer = createSigner('T03', newPrivateKey())
 const keysOf = () => [{ publicKey: signer.publicKey }]
@@ -56,7 +56,7 @@ const ticket = (more: Partial<TicketLine> = {}) =>
   ticketPaper(order, line(more), { house, event: {}, signer })
 
 /** What comes out of a printer that gets these bytes. It must fit, and hide no real-time command. */
-function printed(bytes: Uint8Array, widthMm: WidthMm) {
+function printed(bytes: Uint8Array, widthMm: RollWidth) {
   const paper = createPaper(rollWidth[widthMm].dots)
   const [sheet, ...more] = createDecoder()
     .take(bytes)

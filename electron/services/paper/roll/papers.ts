@@ -3,18 +3,18 @@ import type { PaperHouse } from '../documents/house'
 import type { TicketPaper } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import { createRoll } from './roll'
-import { rollWidth, type WidthMm } from './width'
+import { type RollWidth, rollWidth } from './width'
 
 /** A ticket for the roll, its seat in the largest letters. */
-export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<Uint8Array> {
+export async function rollTicket(paper: TicketPaper, width: RollWidth): Promise<Uint8Array> {
   const { text, forDoor } = wordingOf(paper.house)
-  const roll = createRoll(widthMm)
+  const roll = createRoll(width)
   const { house, seat, areaName, placeLabel, issue } = paper
   await roll.banner(house.name.toUpperCase())
   roll.space()
   if (paper.byline) await roll.text(paper.byline, { align: 'center' })
   roll.space()
-  const isLong = paper.eventName.length > rollWidth[widthMm].columns
+  const isLong = paper.eventName.length > rollWidth[width].columns
   await roll.text(paper.eventName, { size: isLong ? 1 : 2, bold: true, align: 'center' }, 6)
   roll.space()
   await roll.text(paper.date, { bold: true, align: 'center' })
@@ -28,7 +28,7 @@ export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<
     await roll.fields(
       { name: forDoor('row').toUpperCase(), value: seat.row },
       { name: forDoor('seat').toUpperCase(), value: seat.seat },
-      largest(seat, widthMm),
+      largest(seat, width),
     )
   }
   if (paper.door)
@@ -47,14 +47,14 @@ export async function rollTicket(paper: TicketPaper, widthMm: WidthMm): Promise<
 }
 
 /** The largest size at which row and seat each fit half the width. A seat is never shortened. */
-function largest({ row, seat }: { row: string; seat: string }, widthMm: WidthMm): 1 | 2 | 3 | 4 {
-  const half = rollWidth[widthMm].columns / 2
+function largest({ row, seat }: { row: string; seat: string }, width: RollWidth): 1 | 2 | 3 | 4 {
+  const half = rollWidth[width].columns / 2
   return ([4, 3, 2] as const).find(size => Math.max(row.length, seat.length) * size < half) ?? 1
 }
 
 /** A receipt or an invoice for the roll. */
-export async function rollBill(paper: BillPaper, widthMm: WidthMm): Promise<Uint8Array> {
-  const roll = createRoll(widthMm)
+export async function rollBill(paper: BillPaper, width: RollWidth): Promise<Uint8Array> {
+  const roll = createRoll(width)
   const { house, title, number, facts, items } = paper
   await roll.text(house.name, { bold: true, size: 2, align: 'center' }, 2)
   if (house.address) await roll.text(house.address, { align: 'center' }, 2)
@@ -83,13 +83,13 @@ export async function rollBill(paper: BillPaper, widthMm: WidthMm): Promise<Uint
 }
 
 /** The test page with which a manager checks a printer's setup. */
-export async function rollTest(house: PaperHouse, widthMm: WidthMm): Promise<Uint8Array> {
+export async function rollTest(house: PaperHouse, width: RollWidth): Promise<Uint8Array> {
   const { text } = wordingOf(house)
-  const roll = createRoll(widthMm)
+  const roll = createRoll(width)
   await roll.text(house.name, { bold: true, align: 'center' })
   await roll.text(text.test.title, { size: 2, bold: true, align: 'center' }, 2)
   roll.rule()
-  await roll.text(text.test.width(rollWidth[widthMm].paperMm, rollWidth[widthMm].columns), {}, 2)
+  await roll.text(text.test.width(rollWidth[width].paperMm, rollWidth[width].columns), {}, 2)
   await roll.text(text.test.letters, {}, 2)
   await roll.text(text.test.pictures)
   roll.code(text.test.title)

@@ -3,9 +3,9 @@ import { loadCanvas } from '../drawing/canvas'
 import { createPen } from '../drawing/pen'
 import { fitted, plain, wrapped } from '../drawing/words'
 import { withoutRealTimeCommands } from './real-time'
-import { rollWidth, type WidthMm } from './width'
+import { type RollWidth, rollWidth } from './width'
 
-export type { WidthMm }
+export type { RollWidth }
 
 export interface RollStyle {
   /** How many times as large as the printer's own letters. */
@@ -52,8 +52,8 @@ export interface Roll {
   cut(): Uint8Array
 }
 
-export function createRoll(widthMm: WidthMm): Roll {
-  const { columns, dots, codeModule } = rollWidth[widthMm]
+export function createRoll(width: RollWidth): Roll {
+  const { columns, dots, codeModule } = rollWidth[width]
   const encoder = new ReceiptPrinterEncoder({
     language: 'esc-pos',
     columns,

@@ -8,7 +8,7 @@ export const rollWidth = {
 }
 
 /** The paper's width. `80/42` is 80 mm in a printer with larger dots, which has only 42 columns. */
-export type WidthMm = keyof typeof rollWidth
+export type RollWidth = keyof typeof rollWidth
 
 /** Epson's printers with 180 dots to the inch, where most others have 203. */
 const with42Columns = /^TM-(T88|T70)/
@@ -16,7 +16,7 @@ const with42Columns = /^TM-(T88|T70)/
 /** Whether the settings leave the columns to the printer's model. */
 export const needsModel = ({ widthMm, columns }: PrinterSettings) => widthMm === 80 && columns === undefined
 
-export function widthOf({ widthMm, columns }: PrinterSettings, model = ''): WidthMm {
+export function widthOf({ widthMm, columns }: PrinterSettings, model = ''): RollWidth {
   const has42 = columns === undefined ? with42Columns.test(model) : columns === 42
   return widthMm === 80 && has42 ? '80/42' : widthMm
 }

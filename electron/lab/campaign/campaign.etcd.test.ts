@@ -22,7 +22,7 @@ const short = {
 const shortMs = 240_000
 
 /** The last release but one in docs/FORMATS.md. */
-const releaseBefore = '253d51b'
+const releaseBefore = 'ac4e0e4'
 
 async function toldRun(seed: number): Promise<CampaignResult> {
   const beside = hasCommit(releaseBefore) ? releaseBefore : undefined

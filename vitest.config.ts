@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config'
-import { LongestFirst } from './electron/testing/longest-first'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 /**
  * Tests that start processes, cut connections and wait for elections get one retry on CI, whose machines are shared.
@@ -16,6 +16,17 @@ const retry = process.env.CI ? 1 : 0
  * - `built` builds the application, then starts that build.
  */
 const campaign = 'electron/lab/campaign/**/*.etcd.test.ts'
+
+/** Small files that run long. On a fresh checkout, vitest would run the largest files first and these last. */
+const long = /(cut-short|cluster-went-back|released-folders|packed)\.(etcd|built)\.test\.ts$/
+
+/** Begins with the long files, so that no worker finishes one of them while the others are idle. */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification) => (long.test(moduleId) ? 0 : 1)
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
+  }
+}
 
 export default defineConfig({
   test: {

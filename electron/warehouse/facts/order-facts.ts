@@ -3,8 +3,8 @@ import type { Order, OrderStep } from '#shared/domain/order'
 import { paymentMethod } from '#shared/domain/order'
 import { dueBackMinor, keptLines, nameOn } from '#shared/domain/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/domain/order-states'
+import { flowsOf, payingStep, type TicketFlow } from '#shared/domain/ticket-flows'
 import type { OrderRow, PaymentRow, ReservationRow, TicketRow } from '../schema/tables'
-import { type Movement, movementsOf, payingStep } from './movements'
 
 /** An order's rows in the warehouse. */
 export interface OrderFacts {
@@ -26,7 +26,7 @@ export function factsOf(order: Order, momentOf: MomentOf): OrderFacts {
   const kept = keptLines(order)
   return {
     order: orderRow(order, kept.length, momentOf),
-    tickets: isRevenue ? movementsOf(order).map(movement => ticketRow(order, movement, momentOf)) : [],
+    tickets: isRevenue ? flowsOf(order).map(movement => ticketRow(order, movement, momentOf)) : [],
     payments: isRevenue ? paymentRows(order, momentOf) : [],
     reservations: (!isRevenue && stateOf(order).keepsPlacesAs === 'reservation' ? kept : []).map(line => ({
       order_id: order.orderId,
@@ -66,7 +66,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
   }
 }
 
-function ticketRow(order: Order, movement: Movement, momentOf: MomentOf): TicketRow {
+function ticketRow(order: Order, movement: TicketFlow, momentOf: MomentOf): TicketRow {
   const { kind, line, quantity, worth, dueMinor = 0, at, operationId } = movement
   const when = momentOf(Date.parse(at))
   const step = stepOf(order, operationId)

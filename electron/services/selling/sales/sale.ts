@@ -4,12 +4,12 @@ import { owedMinor, type Priced } from '#shared/domain/order-rules'
 import { compsIn } from '#shared/domain/yes'
 import { houseCharges } from '../../../replica'
 import { instantOf } from '../../clock'
+import { houseClockMs } from '../../house-clock'
 import type { TerminalParts } from '../../uses'
 import type { OpenBaskets } from '../baskets/open-baskets'
 import { giftsSpent } from '../changes/gifts'
 import type { Journal } from '../journal'
 import { type Approved, approvalOf } from '../seller'
-import { houseClockMs } from '../time/house-clock'
 import { actionOf, type Making, type Sale } from './order-transactions'
 
 export interface SalesOptions extends TerminalParts {

@@ -7,7 +7,7 @@ import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, type TestTerminal } from '../../../testing/terminal'
 import { systemClock } from '../../clock'
-import { slowestClockMs } from './house-clock'
+import { slowestClockMs } from '../../house-clock'
 
 const { eventId, hall } = smallHouse
 const by = { username: 'ines' }

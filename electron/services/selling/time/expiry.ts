@@ -1,9 +1,9 @@
 import { isListed } from '#shared/domain/event'
 import { isRefusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../../../cluster/model'
+import { slowestClockMs } from '../../house-clock'
 import type { Uses } from '../../uses'
 import type { Blocks } from '../blocks'
-import { slowestClockMs } from './house-clock'
 import type { Overdue } from './overdue'
 
 /**

@@ -4,10 +4,10 @@ import { isSamePlace } from '#shared/domain/order-rules'
 import { isRefusal, type Refusal } from '#shared/errors/refusals'
 import { keyspace } from '../../../keyspace'
 import { placeAt, type Replica } from '../../../replica'
+import { slowestClockMs } from '../../house-clock'
 import type { Uses } from '../../uses'
 import type { OrderChanges } from '../changes'
 import type { Seller } from '../seller'
-import { slowestClockMs } from './house-clock'
 
 /** A reservation whose time is over. It can still be picked up: its places are kept until a till needs them. */
 export type OverdueOrder = Order & { reservedUntil: string }

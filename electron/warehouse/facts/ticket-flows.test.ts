@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { charged } from '#shared/domain/charges'
 import type { Order, TicketLine } from '#shared/domain/order'
 import { capturedMinor, keptLines, leftMinor, owedMinor, refundableMinor } from '#shared/domain/order-rules'
+import { flowsOf } from '#shared/domain/ticket-flows'
+import { sum } from '#shared/domain/worth'
 import type { Connection } from '../../cluster/model'
 import type { OpenBasket, OpenBaskets } from '../../services/selling/baskets/open-baskets'
 import { cancelledEventPlan } from '../../services/selling/changes/cancelled-events'
@@ -10,9 +12,7 @@ import { exchangePlan } from '../../services/selling/changes/exchanges'
 import { placeOf, refundPlan, voidPlan } from '../../services/selling/changes/refunds'
 import { paidBackPlan } from '../../services/selling/changes/reservations'
 import type { PlanStep } from '../../services/selling/changes/step-plan'
-import { movementsOf } from './movements'
 import { factsOf } from './order-facts'
-import { sum } from './worth'
 
 const by = { username: 'ana', name: 'Ana', role: 'manager' as const }
 /** No step here touches a gift card or another order. */
@@ -154,12 +154,12 @@ const discountSpreadAnew: [Sale, Step[]] = [
 ]
 
 const momentOf = (at: number) => ({ at, day: Math.floor(at / 86_400_000), weekday: 1, hour: 12 })
-const paidMinor = (order: Order) => sum(movementsOf(order).map(({ worth }) => worth.paidMinor))
+const paidMinor = (order: Order) => sum(flowsOf(order).map(({ worth }) => worth.paidMinor))
 
 describe('the movements of an order', () => {
   it('say what each ticket cost after discounts, with its fee and the tax in it', () => {
     const lines = [line(1, 30_00), line(2, 10_00), line(3, 0)]
-    const [first, second, free] = movementsOf(soldOrder({ lines, discountMinor: 4_00, feeMinor: 1_00 }))
+    const [first, second, free] = flowsOf(soldOrder({ lines, discountMinor: 4_00, feeMinor: 1_00 }))
     expect(first?.worth).toEqual({
       priceMinor: 30_00,
       discountMinor: 3_00,
@@ -175,7 +175,7 @@ describe('the movements of an order', () => {
     const order = soldOrder({ lines: [line(1, 20_00), line(2, 20_00)], feeMinor: 1_50 })
     const refunded = await refund(order, 4, order.lines.slice(0, 1))
     expect(
-      movementsOf(refunded).map(({ kind, quantity, at, worth }) => [kind, quantity, at, worth.paidMinor]),
+      flowsOf(refunded).map(({ kind, quantity, at, worth }) => [kind, quantity, at, worth.paidMinor]),
     ).toEqual([
       ['sale', 1, soldAt, 21_50],
       ['sale', 1, soldAt, 21_50],
@@ -188,7 +188,7 @@ describe('the movements of an order', () => {
     const first = await exchange(order, 2, order.lines.slice(0, 1), [line(9, 35_00)])
     const twice = await exchange(first, 3, first.lines.slice(-1), [line(1, 5_00)])
     expect(
-      movementsOf(twice).map(({ kind, quantity, line: own, worth }) => [
+      flowsOf(twice).map(({ kind, quantity, line: own, worth }) => [
         kind,
         quantity,
         own.slot,
@@ -207,13 +207,13 @@ describe('the movements of an order', () => {
   it('take the tickets of a cancelled event back at once, and the money on the day it is paid', async () => {
     const order = soldOrder({ lines: [line(1, 20_00)] })
     const cancelled = await cancel(order, 5)
-    expect(movementsOf(cancelled).at(-1)).toMatchObject({
+    expect(flowsOf(cancelled).at(-1)).toMatchObject({
       quantity: -1,
       dueMinor: -20_00,
       worth: { paidMinor: -20_00 },
     })
     const paid = await afterStep(cancelled, 9, paidBackPlan(by))
-    expect(movementsOf(paid).slice(1)).toMatchObject([
+    expect(flowsOf(paid).slice(1)).toMatchObject([
       { quantity: -1, at: '2026-12-05T12:00:00Z', dueMinor: -20_00, worth: { paidMinor: -20_00 } },
       { quantity: 0, at: '2026-12-09T12:00:00Z', dueMinor: 20_00, worth: { paidMinor: 0 } },
     ])
@@ -222,7 +222,7 @@ describe('the movements of an order', () => {
   it('say nothing of money that was not taken: a reservation, an order at the device, one that was let go', () => {
     const order = soldOrder({ lines: [line(1, 20_00)] })
     for (const status of ['reserved', 'paying', 'released'] as const)
-      expect(movementsOf({ ...order, status })).toEqual([])
+      expect(flowsOf({ ...order, status })).toEqual([])
   })
 
   it('add up to what was taken less what was given back, whatever happened to the order', async () => {

@@ -1,11 +1,11 @@
-import { isAction } from '#shared/contract/actions'
-import type { Exchange, Order, Refund, TicketLine } from '#shared/domain/order'
-import { isSamePlace, taxIn } from '#shared/domain/order-rules'
-import { countsAsRevenue } from '#shared/domain/order-states'
+import { isAction } from '../contract/actions'
+import type { Exchange, Order, Refund, TicketLine } from './order'
+import { isSamePlace, taxIn } from './order-rules'
+import { countsAsRevenue } from './order-states'
 import { givingBack, negative, nothing, sum, type Worth, worthOf } from './worth'
 
 /** Some of an order's tickets that came or went at one moment. */
-export interface Movement {
+export interface TicketFlow {
   kind: 'sale' | 'refund' | 'exchange'
   line: TicketLine
   quantity: 1 | -1 | 0
@@ -24,11 +24,11 @@ interface Had {
 }
 
 /**
- * All movements into and out of a sold order, oldest first. An order stores its current state, so earlier states are
- * found by undoing its exchanges, the last first. The amounts of all movements add up to the money taken, less the
+ * All flows into and out of a sold order, oldest first. An order stores its current state, so earlier states are
+ * found by undoing its exchanges, the last first. The amounts of all flows add up to the money taken, less the
  * money given back or due back.
  */
-export function movementsOf(order: Order): Movement[] {
+export function flowsOf(order: Order): TicketFlow[] {
   if (!countsAsRevenue(order)) return []
   const { first, taken } = beforeExchanges(order)
   const exchanges = order.exchanges ?? []
@@ -36,7 +36,7 @@ export function movementsOf(order: Order): Movement[] {
   const worths = worthOf(order, first, firstMinor, exchanges.length === 0 ? order.discounts : undefined)
   const had: Had[] = first.map((line, n) => ({ line, worth: worths[n] ?? nothing }))
   const soldAt = order.settledAt ?? order.startedAt
-  const movements: Movement[] = had.map(({ line, worth }) => ({
+  const flows: TicketFlow[] = had.map(({ line, worth }) => ({
     kind: 'sale',
     line,
     quantity: 1,
@@ -50,20 +50,20 @@ export function movementsOf(order: Order): Movement[] {
     })),
     ...refundsByStep(order).map(([id, parts]) => ({ id, move: () => refunded(order, had, parts) })),
   ].sort((one, other) => order.operations.indexOf(one.id) - order.operations.indexOf(other.id))
-  for (const { move } of steps) movements.push(...move())
+  for (const { move } of steps) flows.push(...move())
   const [tax] = order.taxes
-  return tax?.isOfTotal ? withTaxOfTotal(movements, tax.basisPoints ?? 0) : movements
+  return tax?.isOfTotal ? withTaxOfTotal(flows, tax.basisPoints ?? 0) : flows
 }
 
-/** Each movement carries the change it makes to the tax on the order's total, so they add up to the receipt's tax. */
-function withTaxOfTotal(movements: readonly Movement[], basisPoints: number): Movement[] {
+/** Each flow carries the change it makes to the tax on the order's total, so they add up to the receipt's tax. */
+function withTaxOfTotal(flows: readonly TicketFlow[], basisPoints: number): TicketFlow[] {
   let keptMinor = 0
-  return movements.map(movement => {
+  return flows.map(flow => {
     const beforeMinor = taxIn(keptMinor, basisPoints)
-    keptMinor += movement.worth.paidMinor
+    keptMinor += flow.worth.paidMinor
     return {
-      ...movement,
-      worth: { ...movement.worth, taxMinor: taxIn(keptMinor, basisPoints) - beforeMinor },
+      ...flow,
+      worth: { ...flow.worth, taxMinor: taxIn(keptMinor, basisPoints) - beforeMinor },
     }
   })
 }
@@ -97,7 +97,7 @@ function exchanged(
   had: Had[],
   { from, differenceMinor, at, operationId }: Exchange,
   to: readonly TicketLine[],
-): Movement[] {
+): TicketFlow[] {
   const gone = from.flatMap(line => takeOut(had, line))
   const goneMinor = sum(gone.map(({ worth }) => worth.paidMinor))
   const worths = worthOf(order, to, goneMinor + differenceMinor)
@@ -111,19 +111,26 @@ function exchanged(
 }
 
 /**
- * The movements of one step's refunds, which may use several methods. Money due back stops being the house's at this
+ * The flows of one step's refunds, which may use several methods. Money due back stops being the house's at this
  * step, and leaves the drawer at the later step that pays it.
  */
-function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Movement[] {
+function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): TicketFlow[] {
   const back = parts.flatMap(part => part.lines).flatMap(place => takeOut(had, place))
   const giveBack = givingBack(back.map(({ worth }) => worth))
   return parts.flatMap(({ amountMinor, status, at, dueSince, lines, operationId }) => {
     const amounts = giveBack(amountMinor)
     const quantity = lines.length > 0 ? -1 : 0
     return back
-      .flatMap(({ line }, n): Movement[] => {
+      .flatMap(({ line }, n): TicketFlow[] => {
         const worth = amounts[n] ?? nothing
-        const returned: Movement = { kind: 'refund', operationId, at: dueSince ?? at, line, worth, quantity }
+        const returned: TicketFlow = {
+          kind: 'refund',
+          operationId,
+          at: dueSince ?? at,
+          line,
+          worth,
+          quantity,
+        }
         const owed = { ...returned, dueMinor: worth.paidMinor }
         if (dueSince === undefined) return [status === 'due' ? owed : returned]
         const paying = payingStep(steps, at) ?? operationId

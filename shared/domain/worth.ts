@@ -1,5 +1,5 @@
-import type { Order, TicketLine } from '#shared/domain/order'
-import { feesOf, paidPricesMinor, spreadMinor, taxesOf } from '#shared/domain/order-rules'
+import type { Order, TicketLine } from './order'
+import { feesOf, paidPricesMinor, spreadMinor, taxesOf } from './order-rules'
 
 /** The breakdown of a ticket's price. `paidMinor` is always `priceMinor - discountMinor + feeMinor`, tax included. */
 export interface Worth {

@@ -61,6 +61,6 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
   await unlessAborted(replica.ready, signal)
   running.atEnd(stayEnrolled({ ...own, folder: dataFolder }))
   const guarded = withinLevel(connection, replica)
-  const book = createBook({ connection: guarded, terminalId, clock })
+  const book = createBook({ connection: guarded, terminalId, clock, version: options.version })
   return { terminalId, connection: guarded, replica, book, clock, log, ownDir }
 }

@@ -1,6 +1,7 @@
 import { keptIn } from '../data-folder'
 import { createCodes } from '../services/codes'
 import { createCustomers } from '../services/customers'
+import { createDrawers } from '../services/drawers'
 import { createEvents } from '../services/events'
 import { planCapacity } from '../services/events/capacity'
 import { createHalls } from '../services/halls'
@@ -32,10 +33,14 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
     ...changeLimits(replica),
     freeToAll: freeToAll(replica.state),
   })
+  const { ticketKey, provisionalCounts } = keptIn(dataDir)
+  const pins = createPins({ connection, book })
+  const drawers = await createDrawers({ ...terminal, witnesses: pins, provisionalCounts })
+  running.atEnd(drawers.stop)
+  const { isCounted } = drawers
   const selling = running.add(
-    await createSelling({ ...terminal, dataDir, holdTtlMs: () => limits().holdTtlMs }),
+    await createSelling({ ...terminal, dataDir, isCounted, holdTtlMs: () => limits().holdTtlMs }),
   )
-  const { ticketKey } = keptIn(dataDir)
   const paper = running.add(
     await untilReached(
       () =>
@@ -61,13 +66,14 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
     paper,
     customers,
     selling,
+    drawers,
     events: running.add(createEvents({ ...terminal, refundEvent: selling.refundEvent })),
     halls: createHalls(terminal),
     moves: running.add(createMoves({ ...terminal, buyers: customers, planCapacity })),
     orders: createOrders({ ...terminal, buyers: customers, limits }),
     codes: createCodes({ connection, book, isSigned: text => isSignedIn(replica.state, text) }),
     users: createUsers({ connection, replica, book, clock }),
-    pins: createPins({ connection, book }),
+    pins,
     approvals: createApprovals(clock),
     settings: createSettings({ ...terminal, inForce: limits }),
   }

@@ -1,4 +1,5 @@
 import { hostname } from 'node:os'
+import { version } from '../../package.json'
 import type { Connection } from '../cluster/model'
 import { type Actor, type Book, createBook } from '../services/book'
 import { systemClock } from '../services/clock'
@@ -7,7 +8,7 @@ import { systemClock } from '../services/clock'
 export const trailId = 'CLI'
 
 export const commandBook = (connection: Connection): Book =>
-  createBook({ connection, terminalId: trailId, clock: systemClock })
+  createBook({ connection, terminalId: trailId, clock: systemClock, version })
 
 /** Nobody signs in to a command, so the audit trail names the computer. */
 export const commandActor = (): Actor => ({ username: hostname() })

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { z } from 'zod'
 import { clusterEvent } from '#shared/contract/cluster'
+import { provisionalCount } from '#shared/contract/drawers'
 import { proofResult } from '#shared/contract/proof'
 import { id, newId } from '#shared/domain/ids'
 import { invitedRecord } from '../cluster/gateway/invited-record'
@@ -63,6 +64,8 @@ export function keptIn(dataDir: string) {
         z.looseObject({ events: z.array(clusterEvent), aliveAt: z.string(), isClosed: z.boolean() }),
       ),
     ),
+    /** Counts of drawers that wait for the cluster. */
+    provisionalCounts: keptValue(join(dataDir, 'counts.json'), 'counts', z.array(provisionalCount)),
     /** What the last proof found. */
     proof: keptValue(join(dataDir, 'proof.json'), 'result', proofResult),
     /** The last summary that this terminal wrote, and where. Its day is counted from 1970-01-01. */

@@ -40,6 +40,8 @@ export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly s
 type Json = Record<string, unknown>
 
 export interface Format<Value> {
+  /** The release that brought the kind, from 0.9.0 on. Its values say so, and older tills then leave them alone. */
+  since?: string
   /**
    * The highest `v` that this release knows (default 1): the level that introduced the kind's current shape. A value
    * with a higher `v` is read if its shape fits, and never overwritten.
@@ -106,7 +108,7 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
 /** The `v` that a stored text begins with; NaN where it begins otherwise. */
 export const versionOf = (text: string): number => Number(/^\{"v":(\d+),/.exec(text)?.[1])
 
-function encodeJson(newest: Json, { version = 1, downgrade }: Format<never>): string {
+function encodeJson(newest: Json, { version = 1, downgrade, since }: Format<never>): string {
   let json = newest
   let v = version
   for (; v > Number(newest.v ?? 1); v--) {
@@ -114,7 +116,7 @@ function encodeJson(newest: Json, { version = 1, downgrade }: Format<never>): st
     if (!older) break
     json = older
   }
-  return JSON.stringify(Object.assign({ v }, json, { v }))
+  return JSON.stringify(Object.assign({ v, since }, json, { v }))
 }
 
 function decodeText<S extends z.ZodType>(

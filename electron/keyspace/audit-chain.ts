@@ -26,7 +26,7 @@ export function numbersOf({ lastOrder, lastReceipt, lastInvoice }: Ledger): Audi
  * The hash that closes a record: SHA-256, in hex, of the hash before it and the record's own fields as JSON with
  * sorted names. Change, drop or reorder a record and every later hash stops fitting.
  */
-export function chainHash(record: Omit<AuditRecord, 'hash'>): string {
+export function chainHash(record: object): string {
   const { v: _version, hash: _hash, ...fields } = record as Record<string, unknown>
   return hashOf('sha256', canonical(fields))
 }

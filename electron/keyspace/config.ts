@@ -5,6 +5,7 @@ import { instant, priceKind } from '#shared/domain/event'
 import { houseLanguages } from '#shared/domain/house-languages'
 import { id } from '#shared/domain/ids'
 import { currency } from '#shared/domain/money'
+import { drawerRules } from '#shared/drawer/shift'
 import { type Aggregate, aggregate, type Format } from './aggregate'
 
 const names = z.array(z.string().min(1).max(120))
@@ -74,6 +75,8 @@ export const config = {
         .optional(),
     }),
   ),
+  /** Absent in a house that has updated, until a manager sets it. */
+  drawers: setting('drawers', drawerRules.loose(), { since: '0.9.0' }),
   /**
    * Present only in demonstration data, which is made from `seed` and `asOf`. The sign-in screen may show the passwords
    * of `users`. They are written last, so an empty list means that loading is unfinished.

@@ -1,12 +1,14 @@
 import type { Aggregate, Problem } from './aggregate'
 import { config } from './config'
+import { closing, drawer, movement, series } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
 import { basket, checkin, claim, gift, ledger, order, voucher } from './inventory'
 import { email, favourite, inbox, notification, purchase, user } from './people'
-import { audit, lost, presence, proof, shift, shown, step, task, terminal } from './terminals'
+import { audit, lost, presence, proof, shown, step, task, terminal } from './terminals'
 
 export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
 export { claimTextsOf } from './claim-texts'
+export { closingHash, closingKey, drawerKey, movementKey, type Series, seriesKey } from './drawers'
 export { planKey } from './house'
 export {
   type Claim,
@@ -51,7 +53,10 @@ export const keyspace = {
   notification,
   inbox,
   ledger,
-  shift,
+  drawer,
+  movement,
+  closing,
+  series,
   checkin,
   terminal,
   presence,

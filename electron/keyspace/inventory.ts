@@ -5,6 +5,7 @@ import { instant } from '#shared/domain/event'
 import { id, nameId } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
 import { place, order as settledOrder } from '#shared/domain/order'
+import { shiftMark } from '#shared/domain/shift-mark'
 import { basketEnd } from '#shared/errors/refusals'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
@@ -145,6 +146,10 @@ export const ledger = aggregate(
     forgotten: z.string().optional(),
     /** Orders that wait for a card payment on this terminal's device; see `openCard`. */
     asked: z.array(id).optional(),
+    /** The shift whose tray is in this terminal. Whoever takes the tray out, at whichever terminal, removes it. */
+    shift: shiftMark.optional(),
+    /** The turnover of all its postings, by currency. */
+    running: z.record(currency, z.number().int()).optional(),
   }),
   risesWithHouse,
 )

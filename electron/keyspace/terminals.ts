@@ -4,9 +4,9 @@ import { cardDeviceKind } from '#shared/domain/card-device'
 import { instant } from '#shared/domain/event'
 import { id, nameId } from '#shared/domain/ids'
 import { lostSale } from '#shared/domain/lost-sale'
-import { amountMinor } from '#shared/domain/money'
 import { printerSettings } from '#shared/domain/printer'
 import { summaryFolder } from '#shared/domain/summaries'
+import { posting } from '#shared/drawer/posting'
 import { aggregate } from './aggregate'
 import { shortOrder, storedOrder } from './inventory'
 import { risesWithHouse } from './level'
@@ -105,20 +105,6 @@ export const shown = aggregate(
 )
 export type StoredShown = ReturnType<typeof shown.read>
 
-export const shift = aggregate(
-  'shift',
-  ['terminalId', 'shiftId'],
-  z.looseObject({
-    shiftId: id,
-    terminalId: id,
-    seller: nameId,
-    openedAt: instant,
-    closedAt: instant.optional(),
-    floatMinor: amountMinor,
-    countedMinor: amountMinor.optional(),
-  }),
-)
-
 /**
  * A sale or step that the cluster has forgotten and a terminal's journal remembers. A lost order is stored under the
  * terminal that made it, and can be brought back. For a lost step, `order` is the order's state after that step.
@@ -151,6 +137,10 @@ export const audit = aggregate(
     numbers: z
       .looseObject({ order: z.number(), receipt: z.number(), invoice: z.number().optional() })
       .optional(),
+    /** What a sale, or a step on an order, did to the books. */
+    posting: posting.optional(),
+    /** The version of the application that wrote the record. */
+    version: z.string().optional(),
     previousHash: z.string(),
     hash: z.string(),
   }),

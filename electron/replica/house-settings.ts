@@ -1,4 +1,5 @@
 import type { Charges } from '#shared/domain/charges'
+import { type DrawerRules, usualRules } from '#shared/drawer/shift'
 import { keyspace, levels } from '../keyspace'
 import type { ReplicaState } from './state'
 
@@ -16,3 +17,13 @@ export function houseCharges(state: Settings): Charges {
 }
 
 export const houseLevel = (state: Settings): number => settingOf(state, 'level')?.level ?? levels.first
+
+export const drawerRulesOf = (state: Settings): DrawerRules => settingOf(state, 'drawers') ?? usualRules
+
+/** The currency of new events and shifts: the one in the settings, else that of an event. */
+export function houseCurrency(state: Pick<ReplicaState, 'settings' | 'houses'>): string {
+  const set = settingOf(state, 'venue')?.currency
+  if (set) return set
+  for (const { event } of state.houses.values()) if (event) return event.value.currency
+  return 'EUR'
+}

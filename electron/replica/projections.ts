@@ -1,4 +1,5 @@
 import { type ClaimState, slotState } from '#shared/domain/occupancy'
+import type { Drawer } from '#shared/drawer/shift'
 import type { Change, KeyValue } from '../cluster/model'
 import {
   type Claim,
@@ -43,6 +44,7 @@ export const keptKinds = [
   keyspace.user,
   keyspace.presence,
   keyspace.terminal,
+  keyspace.drawer,
   keyspace.lost,
 ].map(kind => kind.prefix())
 keptKinds.push('config:')
@@ -233,6 +235,13 @@ const projections: Partial<Record<string, Projection>> = {
     (s, [terminalId = '']) => ({ map: s.terminals, at: terminalId }),
     value => value as StoredTerminal,
     touchWelcome,
+  ),
+  [keyspace.drawer.name]: record(
+    (s, _, key) => ({ map: s.drawers, at: key }),
+    value => value as Drawer,
+    (_state, _parts, touched) => {
+      touched.drawers = true
+    },
   ),
   [keyspace.lost.name]: record(
     (s, _, key) => ({ map: s.lostSales, at: key }),

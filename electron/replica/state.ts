@@ -2,6 +2,7 @@ import type { UnreadableValue } from '#shared/contract/admin'
 import type { UserSummary } from '#shared/contract/users'
 import type { Area, Event, TicketType } from '#shared/domain/event'
 import type { Section, Venue } from '#shared/domain/venue'
+import type { Drawer } from '#shared/drawer/shift'
 import type { Hall, PlanVersion } from '#shared/hall/halls'
 import type { StoredBasket, StoredLostSale, StoredPresence, StoredTerminal } from '../keyspace'
 import type { BasketEndDetail } from './basket-ends'
@@ -70,6 +71,8 @@ export interface ReplicaState {
   presences: Map<string, Pick<StoredPresence, 'clock' | 'beat' | 'runsNodes' | 'version' | 'level'>>
   /** What is kept of every terminal that was ever enrolled, by its id. */
   terminals: Map<string, StoredTerminal>
+  /** By key. */
+  drawers: Map<string, Drawer>
   /** What tills sold and a restored cluster has forgotten, by key. */
   lostSales: Map<string, StoredLostSale>
   unreadable: Map<string, UnreadableValue>
@@ -92,6 +95,7 @@ export function emptyState(): ReplicaState {
     settings: new Map(),
     presences: new Map(),
     terminals: new Map(),
+    drawers: new Map(),
     lostSales: new Map(),
     unreadable: new Map(),
   }
@@ -120,6 +124,7 @@ export interface Touched {
   welcome: boolean
   /** Whether a hall, or a version of one of its layouts, changed. */
   halls: boolean
+  drawers: boolean
   lostSales: boolean
   unreadable: boolean
 }
@@ -137,6 +142,7 @@ export function nothingTouched(): Touched {
     proofs: new Map(),
     welcome: false,
     halls: false,
+    drawers: false,
     lostSales: false,
     unreadable: false,
   }

@@ -2,6 +2,7 @@ import type { Released } from '#shared/contract/selling'
 import { readOrder } from '../services/orders'
 import { signedInAs } from './base'
 import type { Passed } from './pass-on'
+import { statesOf } from './states'
 
 /*
  * What is done at a counter. A procedure that is not named here goes to the service's method of its name. These feeds
@@ -65,6 +66,11 @@ export const orders: Passed<'orders'> = ({ selling, orders, connection }) => ({
     const order = await selling.settleStep(step)
     return order ? { outcome: 'done', order } : { outcome: 'not-done' }
   },
+})
+
+export const drawers: Passed<'drawers'> = ({ drawers }) => ({
+  ...drawers,
+  state: (_, signal) => statesOf(drawers.state, signal),
 })
 
 export const paper: Passed<'paper'> = ({ paper, selling }) => ({

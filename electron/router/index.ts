@@ -3,7 +3,7 @@ import type { contract } from '#shared/contract/index'
 import { accessRoutes } from './access'
 import { createBase } from './base'
 import { admin, backups, cluster, invitations, proof, updates } from './care'
-import { baskets, blocks, customers, orders, paper, selling } from './counter'
+import { baskets, blocks, customers, drawers, orders, paper, selling } from './counter'
 import { approvals, events, halls, reports, summaries, users } from './office'
 import type { Page } from './page'
 import { passingOn } from './pass-on'
@@ -29,6 +29,7 @@ export function createRouter(options: RouterOptions): AppRouter {
     baskets: passOn('baskets', baskets),
     blocks: passOn('blocks', blocks),
     orders: passOn('orders', orders),
+    drawers: passOn('drawers', drawers),
     paper: passOn('paper', paper),
     reports: passOn('reports', reports),
     codes: passOn('codes', ({ codes }) => codes),

@@ -11,6 +11,7 @@ import type { Clock } from '../services/clock'
 import type { ClusterPanel } from '../services/cluster'
 import type { Codes } from '../services/codes'
 import type { Customers } from '../services/customers'
+import type { Drawers } from '../services/drawers'
 import type { Events } from '../services/events'
 import type { Halls } from '../services/halls'
 import type { Invitations } from '../services/invitations'
@@ -46,6 +47,7 @@ export interface Services {
   customers: Customers
   orders: Orders
   selling: Selling
+  drawers: Drawers
   paper: Paper
   warehouse: Warehouse
   cluster: ClusterPanel

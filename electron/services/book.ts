@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { bulkhead } from 'cockatiel'
 import type { Action } from '#shared/contract/actions'
+import type { Posting } from '#shared/drawer/posting'
 import {
   ClusterFailure,
   type Compare,
@@ -31,7 +32,7 @@ export type LastNumbers = Record<'lastOrder' | 'lastReceipt' | 'lastInvoice', nu
 export type TrailMark = Pick<Ledger, 'lastAudit' | 'auditHash'>
 
 /** What one audit record says. `subject` is the key it is about. */
-export type Entry = { actor: string; subject: string } & Action
+export type Entry = { actor: string; subject: string; posting?: Posting | undefined } & Action
 
 /** Who does something, as the audit trail names people. */
 export interface Actor {
@@ -44,6 +45,8 @@ export interface Actor {
  */
 export interface Book {
   readonly key: string
+  /** The version of the application, which each record names. */
+  readonly version: string | undefined
   /** Runs `work` when nothing else that takes numbers is running. A queue is four times faster than a race here. */
   inTurn<T>(work: () => Promise<T>): Promise<T>
   /**
@@ -111,8 +114,13 @@ const sendTries = 4
 /** How often a step is replanned. Late copies of unanswered messages, and their fences, move the ledger. */
 const planTries = 12
 
-export function createBook(options: { connection: Connection; terminalId: string; clock: Clock }): Book {
-  const { connection, terminalId, clock } = options
+export function createBook(options: {
+  connection: Connection
+  terminalId: string
+  clock: Clock
+  version?: string
+}): Book {
+  const { connection, terminalId, clock, version } = options
   const key = keyspace.ledger.key(terminalId)
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   let current: LedgerSnapshot | undefined
@@ -124,6 +132,7 @@ export function createBook(options: { connection: Connection; terminalId: string
 
   const book: Book = {
     key,
+    version,
     inTurn: work => queue.execute(work),
     async latest() {
       while (!current) {
@@ -153,6 +162,7 @@ export function createBook(options: { connection: Connection; terminalId: string
         at: instantOf(clock),
         ...entry,
         numbers,
+        version,
         previousHash: moved.auditHash,
       }
       const record = { ...unsealed, hash: chainHash(unsealed) }

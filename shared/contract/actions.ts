@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { paymentMethod } from '../domain/order'
 import { printerSettings } from '../domain/printer'
 import { role } from '../domain/roles'
+import { drawerRules } from '../drawer/shift'
 import { basketEnd } from '../errors/refusals'
 import { voucherSettings } from './codes'
 import { newTicketType } from './make-events'
@@ -190,6 +191,34 @@ const houseActions = {
   'till-given-up': nothing,
 }
 
+const ofShift = z.object({ number, drawer: number, day: text })
+const cashCounted = ofShift.extend({ cash: z.record(text, number) })
+
+const drawerActions = {
+  'shift-opened': ofShift.extend({ floatMinor: number, currency: text }),
+  'drawer-put-in': ofShift,
+  'drawer-taken-out': ofShift.extend({ to: text }),
+  'shift-taken-over': ofShift.extend({ from: text }),
+  /** `number` is the movement's; `from` and `to` are shifts. */
+  'cash-moved': z.object({
+    number,
+    day: text,
+    kind: text,
+    amountMinor: number,
+    currency: text,
+    from: number.optional(),
+    to: number.optional(),
+    witness: text.optional(),
+  }),
+  'x-report': ofShift,
+  'drawer-counted': cashCounted,
+  /** A provisional count whose shift somebody else had closed meanwhile. */
+  'count-too-late': cashCounted,
+  'shift-closed': ofShift.extend({ z: number, hash: text }),
+  'shift-approved': ofShift.extend({ z: number }),
+  'drawer-rules-set': drawerRules,
+}
+
 /** With the fields of the task itself. */
 const task = z.looseObject({ task: text, outcome: text, pauseMs: number.optional() })
 
@@ -220,6 +249,7 @@ export const actions = {
   ...hallActions,
   ...peopleActions,
   ...houseActions,
+  ...drawerActions,
   ...clusterActions,
 }
 

@@ -8,6 +8,7 @@ import { blocksContract } from './blocks'
 import { clusterContract } from './cluster'
 import { codesContract } from './codes'
 import { customersContract } from './customers'
+import { drawersContract } from './drawers'
 import { eventsContract } from './events'
 import { hallsContract } from './halls'
 import { invitationsContract } from './invitations'
@@ -38,6 +39,7 @@ type Contract = {
   baskets: typeof basketsContract
   blocks: typeof blocksContract
   orders: typeof ordersContract
+  drawers: typeof drawersContract
   paper: typeof paperContract
   reports: typeof reportsContract
   codes: typeof codesContract
@@ -68,6 +70,7 @@ export const contract: Contract = {
   baskets: basketsContract,
   blocks: blocksContract,
   orders: ordersContract,
+  drawers: drawersContract,
   paper: paperContract,
   reports: reportsContract,
   codes: codesContract,

@@ -25,7 +25,9 @@ const step = z.strictObject({ orderId: id, operationId: id, approval: approval.o
 const changes = (name: StepName) =>
   writesStep(name)
     .output(order)
-    .errors(refusing('NOT_FOUND', 'ORDER_IS', 'EDITED_MEANWHILE', 'DISK_FAILED', 'APPROVAL_NEEDED'))
+    .errors(
+      refusing('NOT_FOUND', 'ORDER_IS', 'EDITED_MEANWHILE', 'DISK_FAILED', 'APPROVAL_NEEDED', 'NO_SHIFT'),
+    )
 
 /** The final outcome of a card payment that was sent to a device. */
 const lastWord = step.extend({

@@ -87,6 +87,7 @@ const cannotPay = refusing(
   'BASKET_CHANGED',
   'BASKET_TAKEN',
   'DISK_FAILED',
+  'NO_SHIFT',
   'GIFT_TOO_LOW',
   'VOUCHER_UNUSABLE',
   'ORDER_EXISTS',

@@ -63,8 +63,11 @@ export const sessionContract = {
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
 
-  /** The very first admin of an empty cluster. */
-  setUp: writes('anyone').input(newUser).output(session).errors(refusing('ALREADY_SET_UP')),
+  /** The very first admin of an empty cluster. With `needsShifts` the house takes no cash without a shift. */
+  setUp: writes('anyone')
+    .input(newUser.extend({ needsShifts: z.boolean().optional() }))
+    .output(session)
+    .errors(refusing('ALREADY_SET_UP')),
   /** Fills an empty cluster with the demonstration house and one user per role. */
   setUpDemo: writes('anyone')
     .output(z.looseObject({ users: z.number() }))

@@ -4,6 +4,7 @@ import { id, nameId } from './ids'
 import { invoice } from './invoice'
 import { amountMinor, currency } from './money'
 import { orderState } from './order-states'
+import { shiftMark } from './shift-mark'
 import { seatKind } from './venue'
 
 /** One place of an event: the key of a claim without its prefix. */
@@ -77,6 +78,8 @@ export const payment = z.looseObject({
   receipt: z.string().max(40).optional(),
   /** For a card: the terminal whose device is asked, and whose cashier is responsible for the payment. */
   askedAt: id.optional(),
+  /** The shift in which the money was taken. */
+  shift: shiftMark.optional(),
   at: instant,
 })
 export type Payment = z.infer<typeof payment>
@@ -99,6 +102,8 @@ export const refund = z.looseObject({
   status: z.enum(['due', 'paid']).optional(),
   /** Set when a due refund is paid: the time at which it became due. */
   dueSince: instant.optional(),
+  /** The shift in which the money was paid out. */
+  shift: shiftMark.optional(),
   receipt: z.string().max(40).optional(),
   at: instant,
   by: nameId,
@@ -163,6 +168,7 @@ const orderStep = z.looseObject({
   by: nameId,
   terminalId: id,
   record: z.number().int().min(1),
+  shift: shiftMark.optional(),
 })
 export type OrderStep = z.infer<typeof orderStep>
 
@@ -191,7 +197,8 @@ export const order = z.looseObject({
   terminalId: id,
   seller: nameId,
   sellerName: z.string(),
-  shiftId: id.optional(),
+  /** The shift in which the order was made. Each step names its own. */
+  shift: shiftMark.optional(),
   buyer: nameId.optional(),
   /** The language of its tickets, where the guest wanted another one than the house's. */
   language: z.string().max(20).optional(),

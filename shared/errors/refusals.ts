@@ -163,6 +163,20 @@ export const refusals = {
   ORDER_EXISTS: { status: 409, data: z.looseObject({ orderId: z.string(), number: z.string() }) },
   ORDER_ABANDONED: { status: 409, data: z.looseObject({ orderId: z.string() }) },
 
+  // Drawers
+  /** Cash needs a tray in this till. `day-over`: the tray's shift belongs to an earlier business day. */
+  NO_SHIFT: { status: 409, data: z.looseObject({ why: z.enum(['none', 'day-over']) }) },
+  /** `over`: its business day has ended. `terminalId`: the till that the tray is in. */
+  SHIFT_IS: {
+    status: 409,
+    data: z.looseObject({
+      drawer: z.number(),
+      state: z.enum(['open', 'paused', 'counting', 'closed', 'over']),
+      terminalId: z.string().optional(),
+    }),
+  },
+  WITNESS_NEEDED: { status: 403, data: none },
+
   // Paper
   NO_PRINTER: { status: 409, data: none },
   /** This till signs no tickets until an admin generates a new key for it. */

@@ -5,7 +5,7 @@ import type { Seat, Section } from '#shared/domain/venue'
 import type { PlanVersion } from '#shared/hall/halls'
 import { seatCountOf } from '#shared/hall/plan'
 import { keyspace, levels, planKey } from '../../keyspace'
-import { houseLevel, type ReplicaState, settingOf, venueOf } from '../../replica'
+import { houseCurrency, houseLevel, type ReplicaState, venueOf } from '../../replica'
 import { knownEvents, openEvents } from './known-events'
 import { entriesOf } from './lists/entries'
 
@@ -19,7 +19,7 @@ export function eventChoices(state: ReplicaState, nowMs: number): EventChoices {
     .filter(({ venueId, areaId }) => venueId === venue?.venueId && areaId === undefined)
   return {
     ...(venue && { venueId: venue.venueId }),
-    currency: settingOf(state, 'venue')?.currency ?? events[0]?.currency ?? 'EUR',
+    currency: houseCurrency(state),
     types: names('eventTypes'),
     locations: names('locations'),
     ticketTypes: names('ticketTypes'),

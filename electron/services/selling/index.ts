@@ -18,6 +18,7 @@ import { createOrderChanges, type OrderChanges } from './changes'
 import { journalName, openJournal } from './journal'
 import { findSalesAhead, unlessIllegible } from './journal/recovering'
 import { untoldIn } from './journal/untold'
+import type { PostingOptions } from './posting'
 import { createSales, type Sales } from './sales'
 import { createOpenPayments } from './sales/open-payments'
 import type { Seller } from './seller'
@@ -58,7 +59,7 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   close(): Promise<void>
 }
 
-export interface SellingOptions extends TerminalParts {
+export interface SellingOptions extends TerminalParts, PostingOptions {
   dataDir: string
   /** How long a basket holds its places. */
   holdTtlMs: () => number

@@ -7,7 +7,7 @@ import type { Venue } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { type ReplicaState, venueOf } from '../../replica'
+import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
 import { withChangedFields } from '../changed-fields'
 import { editRecord } from '../edit-record'
 import { editTill } from '../till-record'
@@ -162,14 +162,8 @@ async function chosenHouse({ connection, replica }: SettingsOptions) {
 
 function houseOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaState): HouseSettings {
   const { name, city, address = '', taxNumber = '', bankAccount = '', timeZone } = venue
-  const { paperNote = '', accent = '', currency = currencyOf(state) } = choice ?? {}
+  const { paperNote = '', accent = '', currency = houseCurrency(state) } = choice ?? {}
   return { name, city, address, taxNumber, bankAccount, paperNote, accent, currency, timeZone }
-}
-
-/** The default currency: the one that the house's events use. */
-function currencyOf({ houses }: ReplicaState): string {
-  for (const { event } of houses.values()) if (event) return event.value.currency
-  return 'EUR'
 }
 
 function sellingOf(stored: Partial<StoredSelling>, defaults: SellingDefaults): SellingSettings {

@@ -1,7 +1,8 @@
-import type { Service } from '#shared/contract/service'
+import type { Input, Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
 import type { UserSummary } from '#shared/contract/users'
 import type { Role } from '#shared/domain/roles'
+import { usualRules } from '#shared/drawer/shift'
 import { Refusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../../cluster/model'
 import { put } from '../../cluster/txn'
@@ -43,7 +44,7 @@ export interface Users
     step: { operationId: string; present: string; password: string },
   ): Promise<void>
   /** The first admin of a cluster nobody can sign in to. @throws Refusal `ALREADY_SET_UP` */
-  setUp(user: Omit<NewUser, 'role'>): Promise<{ token: string; user: SessionUser }>
+  setUp(user: Input<'session', 'setUp'>): Promise<{ token: string; user: SessionUser }>
 }
 
 export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'clock'>): Users {
@@ -123,7 +124,9 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
       })
     },
 
-    async setUp(user) {
+    async setUp({ needsShifts, ...user }) {
+      const { drawers } = keyspace.config
+      const rules = put(drawers.key(), drawers.encode({ ...usualRules, isRequired: true }))
       const key = keyspace.user.key(user.username)
       const everybody = keyspace.user.prefix()
       const value = await stored({ ...user, role: 'admin' })
@@ -132,7 +135,7 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
         operationId: user.operationId,
         // No user exists yet.
         compare: [{ key: everybody, rangeEnd: prefixEnd(everybody), target: 'create', is: '=', revision: 0 }],
-        success: [put(key, keyspace.user.encode(value))],
+        success: [put(key, keyspace.user.encode(value)), ...(needsShifts ? [rules] : [])],
         entry: { actor: username, action: 'first-admin', subject: key, detail: { role } },
       })
       if (!succeeded) throw new Refusal('ALREADY_SET_UP', {})

@@ -376,6 +376,26 @@ export const refusalText: Catalogue['refusalText'] = {
       'Diese Kasse kann nicht auf ihr Laufwerk schreiben und daher nicht verkaufen.',
       `${unsold} Verkaufen Sie an einer anderen Kasse, und rufen Sie einen Admin: Vielleicht ist das Laufwerk voll.`,
     ),
+  NO_SHIFT: ({ why }) =>
+    says(
+      why === 'none' ? 'In dieser Kasse ist keine Lade.' : 'Der Geschäftstag dieser Lade ist vorbei.',
+      'Öffnen Sie eine Schicht, um Bargeld anzunehmen oder auszuzahlen.',
+    ),
+  SHIFT_IS: ({ drawer, state, terminalId }) =>
+    says(
+      `${drawer === 0 ? 'Der Tresor' : `Lade ${drawer}`} ${
+        {
+          open: terminalId ? `ist in Kasse ${terminalId}` : 'ist nicht gezählt',
+          paused: 'hat eine unterbrochene Schicht',
+          counting: 'wird gerade gezählt',
+          closed: 'wurde inzwischen abgeschlossen',
+          over: 'hat die Schicht eines früheren Tages',
+        }[state]
+      }.`,
+      'Sehen Sie unter Lade nach.',
+    ),
+  WITNESS_NEEDED: () =>
+    says('Dafür braucht es einen Zeugen.', 'Bitten Sie eine andere Aufsicht um ihre PIN.'),
   NO_PRINTER: () =>
     says(
       'Diese Kasse hat keinen Drucker.',

@@ -395,6 +395,23 @@ export const refusalText: Sentences = {
     what: 'This till cannot save to its own disk, so it cannot sell.',
     next: 'Nothing was sold. Sell at another till and call an admin: the disk may be full.',
   }),
+  NO_SHIFT: ({ why }) => ({
+    what: why === 'none' ? 'No drawer is in this till.' : 'This drawer’s business day is over.',
+    next: 'Open a shift to take or give cash.',
+  }),
+  SHIFT_IS: ({ drawer, state, terminalId }) => ({
+    what: `${drawer === 0 ? 'The safe' : `Drawer ${drawer}`} ${
+      {
+        open: terminalId ? `is in till ${terminalId}` : 'is not counted',
+        paused: 'has a paused shift',
+        counting: 'is being counted',
+        closed: 'was closed meanwhile',
+        over: 'has an earlier day’s shift',
+      }[state]
+    }.`,
+    next: 'Look at it under Drawer.',
+  }),
+  WITNESS_NEEDED: () => ({ what: 'This needs a witness.', next: 'Ask another supervisor for their PIN.' }),
   NO_PRINTER: () => ({
     what: 'This till has no printer.',
     next: 'Open the tickets as PDF, or ask a manager to set up a printer.',

@@ -29,6 +29,7 @@ export function correctPaymentPlan(
     return {
       order: withPayment(order, payment, { ...kept, method }),
       action: 'payment-corrected',
+      corrects: payment,
       isLate: method === 'card' && agoMs(order, payment.at) > voidWithinMs,
       detail: { paymentId, from: payment.method, to: method },
     }

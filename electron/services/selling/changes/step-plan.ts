@@ -1,5 +1,5 @@
 import type { Action, OrderActionName } from '#shared/contract/actions'
-import type { Order, OrderStep } from '#shared/domain/order'
+import type { Order, OrderStep, Payment } from '#shared/domain/order'
 import type { StepName } from '#shared/domain/yes'
 import type { Refusal } from '#shared/errors/refusals'
 import type { KeyValue, Op } from '../../../cluster/model'
@@ -13,6 +13,8 @@ export type StepPlan = Action<StepName & OrderActionName> & {
   isLate?: boolean
   /** No customer is at a counter, so no cashier needs to know if the step is interrupted. */
   isUnattended?: boolean
+  /** The payment that the step books to another method, as it was before. */
+  corrects?: Payment
   /** Other keys that must be unchanged, and the writes to them. */
   others?: Other[]
 }

@@ -2,6 +2,7 @@ import type { Action } from '#shared/contract/actions'
 import { withCashRounded } from '#shared/domain/cash'
 import type { Order, StepId } from '#shared/domain/order'
 import { givenBetween } from '#shared/domain/yes'
+import type { OrderChange } from '#shared/drawer/posted-step'
 import type { KeyValue, Txn } from '../../../cluster/model'
 import { get, packed, put, unchanged } from '../../../cluster/txn'
 import { keyspace, type Ledger } from '../../../keyspace'
@@ -10,12 +11,13 @@ import type { Entry, LedgerSnapshot } from '../../book'
 import { instantOf } from '../../clock'
 import type { Uses } from '../../uses'
 import { dealOfStep } from '../journal/deals'
+import { type PostingOptions, posted, shiftFor, shiftOfCorrection } from '../posting'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
 import { merged, opsOf, orderKey, type PlanStep, type StepNumbers, type StepPlan } from './step-plan'
 import { vouchersFreed } from './vouchers'
 
-type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'book'>
+type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'book'> & PostingOptions
 
 /** An order as it was read, for the transaction to compare. */
 export interface Stored {
@@ -54,16 +56,36 @@ export async function planned(
   const given = { ...givenBetween(before.order, step.order), isLate: step.isLate ?? false }
   const entry = entryOf(by, step, { operationId, ...approvalOf(by, step.action, given) })
   const operations = [...before.order.operations, operationId]
-  const steps = [...(before.order.steps ?? []), mark(step.action)]
-  const order = withCashRounded(
-    { ...step.order, operations, steps },
-    houseCharges(options.replica.state),
-    before.order,
-  )
-  const others = [...(step.others ?? []), ...(await vouchersFreed(connection, before.order, order))]
-  ledger = withAsked(ledger, terminalId, order)
+  const rounded = withCashRounded(step.order, houseCharges(options.replica.state), before.order)
+  const change = { before: before.order, after: { ...rounded, operations }, operationId }
+  const { shift, other } = await shiftOfStep(options, ledger, step, change)
+  const steps = [...(before.order.steps ?? []), { ...mark(step.action), ...(shift && { shift }) }]
+  const { order, posting, ...booked } = posted(options, ledger, {
+    ...change,
+    after: { ...change.after, steps },
+    shift,
+    hasReceipt: ledger !== latest.ledger,
+    reprints: step.action === 'reprint' ? step.detail.tickets : 0,
+  })
+  const freed = await vouchersFreed(connection, before.order, order)
+  const others = [...(step.others ?? []), ...freed, ...(other ? [other] : [])]
+  ledger = withAsked(booked.ledger, terminalId, order)
   const deal = step.isUnattended ? undefined : dealOfStep(before.order, order, step.action)
-  return { order, deal, others, ...txnOf(options, before, latest, ledger, entry, { order, others }) }
+  const made = txnOf(options, before, latest, ledger, { ...entry, posting }, { order, others })
+  return { order, deal, others, ...made }
+}
+
+/** A step without a customer at the counter belongs to no shift, whichever till carries it out. */
+async function shiftOfStep(
+  options: Planning,
+  ledger: Ledger,
+  { corrects, isUnattended }: StepPlan,
+  change: OrderChange,
+): ReturnType<typeof shiftOfCorrection> {
+  // A payment that was made in no shift joins this till's when it becomes cash.
+  if (corrects && (corrects.shift || corrects.method === 'cash'))
+    return shiftOfCorrection(options, ledger, corrects)
+  return isUnattended ? {} : { shift: shiftFor(options, ledger, change) }
 }
 
 function txnOf(

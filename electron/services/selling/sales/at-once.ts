@@ -23,7 +23,7 @@ const soldOutTries = 8
 
 /** Finds, claims and sells places in one transaction, without a basket. */
 export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
-  const { replica, clock, book, random } = options
+  const { replica, clock, random } = options
   const spread = createSpread()
   return (
     seller: Approved,
@@ -58,7 +58,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
             others ??= await spend(options, making, currency)
             const what = { lines, currency, startedAt, language, making, discounts: [], charges, others }
             const sale = saleOf(options, seller, orderId, what)
-            const step = sellAtOnceTxn(book, page, sale, choice)
+            const step = sellAtOnceTxn(options, page, sale, choice)
             asked = step.asked
             return {
               ...step,

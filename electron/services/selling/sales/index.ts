@@ -29,7 +29,7 @@ export interface Sales
 }
 
 export function createSales(options: SalesOptions): Sales {
-  const { connection, book, baskets } = options
+  const { connection, baskets } = options
   const orders = createOrderMaker(options)
   const sellAtOnce = createSellAtOnce(options, orders)
 
@@ -68,7 +68,7 @@ export function createSales(options: SalesOptions): Sales {
             const order = await orders.make(orderId, () => ({
               deal: dealOfSale(lines, what),
               plan: page =>
-                commitTxn(book, page, saleOf(options, seller, orderId, { ...what, ...beside }), basket),
+                commitTxn(options, page, saleOf(options, seller, orderId, { ...what, ...beside }), basket),
               async refused([basketKv]) {
                 // The order and the ledger are unchanged. If the basket changed, no copy of this try can still succeed.
                 if ((basketKv?.modRevision ?? 0) !== basket.modRevision)

@@ -14,6 +14,9 @@ import type { Other } from '../changes/step-plan'
 import { paymentsOf, type Tender } from '../changes/tenders'
 import { type OneOf, oneOf } from '../places/best-transaction'
 import type { Choice } from '../places/choose'
+import { type PostingOptions, posted, shiftFor } from '../posting'
+
+type Booking = PostingOptions & { book: Book }
 
 /*
  * The transactions that make an order, as values. Each compares the order as absent, the ledger whose numbers it takes,
@@ -117,14 +120,19 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
 }
 
 function saleOps(
-  book: Book,
+  options: Booking,
   latest: LedgerSnapshot,
   sale: Sale,
 ): { order: Order; ledger: Ledger; ops: Op[] } {
-  const { order, ledger: moved } = numbered(sale, latest.ledger)
+  const made = numbered(sale, latest.ledger)
+  const shift = shiftFor(options, made.ledger, { after: made.order })
+  const after = { ...made.order, ...(shift && { shift }) }
+  const hasReceipt = after.status === 'sold'
+  const { order, ledger: moved, posting } = posted(options, made.ledger, { after, shift, hasReceipt })
   const key = keyspace.order.key(sale.orderId)
   const { number, totalMinor, currency, lines, invoice } = order
-  const { ops, ledger } = book.record(moved, {
+  const { ops, ledger } = options.book.record(moved, {
+    posting,
     actor: sale.seller,
     action: actionOf(sale.making),
     subject: key,
@@ -151,12 +159,13 @@ export interface SaleTxn {
 
 /** Makes a basket an order. Reads back when refused: order, ledger, basket, others. */
 export function commitTxn(
-  book: Book,
+  options: Booking,
   latest: LedgerSnapshot,
   sale: Sale,
   basket: { key: string; modRevision: number },
 ): SaleTxn {
-  const { ops, ...made } = saleOps(book, latest, sale)
+  const { book } = options
+  const { ops, ...made } = saleOps(options, latest, sale)
   const orderKey = keyspace.order.key(sale.orderId)
   const txn = packed({
     compare: [
@@ -179,13 +188,14 @@ export type SellOneOf = SaleTxn & Pick<OneOf, 'asked' | 'taken'>
  * ledger, ticket types, others, claims of `asked`, in this order.
  */
 export function sellAtOnceTxn(
-  book: Book,
+  options: Booking,
   latest: LedgerSnapshot,
   sale: Omit<Sale, 'lines'>,
   { alternatives, needs, ticketTypes }: Pick<Choice, 'alternatives' | 'needs' | 'ticketTypes'>,
 ): SellOneOf {
+  const { book } = options
   const sales = alternatives.map(lines =>
-    memoized(() => saleOps(book, latest, { ...sale, lines: withPartyShares(lines) })),
+    memoized(() => saleOps(options, latest, { ...sale, lines: withPartyShares(lines) })),
   )
   const orderKey = keyspace.order.key(sale.orderId)
   const { txn, asked, taken } = oneOf({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { agoMs, houseClockMs } from '../../house-clock'
+import { agoMs, houseClockMs } from './house-clock'
 
 const minuteMs = 60_000
 const noon = Date.parse('2031-05-01T12:00:00.000Z')

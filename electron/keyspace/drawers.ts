@@ -1,0 +1,38 @@
+import { z } from 'zod'
+import type { ShiftMark } from '#shared/domain/shift-mark'
+import * as movements from '#shared/drawer/movement'
+import * as reports from '#shared/drawer/report'
+import * as shifts from '#shared/drawer/shift'
+import { aggregate } from './aggregate'
+import { auditPart, chainHash } from './audit-chain'
+
+const format = { since: '0.9.0' }
+
+/** A tray or the safe. It owns its shift: whatever adds to the shift's report writes this key, or its till's ledger. */
+export const drawer = aggregate('drawer', ['number'], shifts.drawer, format)
+export const drawerKey = (number: number) => drawer.key(String(number))
+
+export const movement = aggregate('movement', ['day', 'number'], movements.movement, format)
+export const movementKey = ({ day, number }: movements.Movement) => movement.key(day, auditPart(number))
+
+/** A closed shift with its Z report, under the shift's day and number. */
+export const closing = aggregate('closing', ['day', 'shift'], reports.closing, format)
+export const closingKey = ({ day, number }: ShiftMark) => closing.key(day, auditPart(number))
+
+const last = z.number().int().min(0)
+
+/** The last numbers that the house has given. There is one such key, `series:drawers`. */
+export const series = aggregate(
+  'series',
+  ['of'],
+  z.looseObject({ lastShift: last, lastMovement: last, lastZ: last, zHash: z.string() }),
+  format,
+)
+export type Series = ReturnType<typeof series.read>
+export const seriesKey = series.key('drawers')
+
+/** The hash of a Z report. It leaves out the words that people wrote, and the approval. */
+export function closingHash(of: Omit<reports.Closing, 'hash'>): string {
+  const { since: _since, note: _note, labels: _labels, approved: _approved, ...sealed } = of
+  return chainHash(sealed)
+}

@@ -1,0 +1,111 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Action } from '#shared/contract/actions'
+import { Refusal } from '#shared/errors/refusals'
+import type { Compare, KeyValue, Op } from '../../cluster/model'
+import { put, unchanged } from '../../cluster/txn'
+import { drawerKey, keyspace, movementKey, prefixEnd, type Series, seriesKey } from '../../keyspace'
+import { houseCurrency } from '../../replica'
+import { type Actor, emptyLedger } from '../book'
+import { instantOf } from '../clock'
+import { houseDay } from '../house-day'
+import type { Uses } from '../uses'
+import { CashBook } from './cash-book'
+
+export type StepOptions = Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'>
+
+/** A step's audit record, what it writes beside the cash book, and its result. */
+export type Planned<Result> = Action & { drawer: number; also?: Op[]; result: Result }
+
+/** A step that takes a tray out of a busy till must hit a moment between two sales. */
+const planTries = 30
+
+const noSeries: Series = { lastShift: 0, lastMovement: 0, lastZ: 0, zHash: '' }
+
+/**
+ * Carries out a step on the drawers in one transaction, exactly once. `plan` changes a copy that was read at one
+ * revision, and is called again if somebody else was faster.
+ * @returns the plan's result; undefined if the step had been carried out before
+ * @throws Refusal what `plan` throws; `EDITED_MEANWHILE`
+ */
+export async function carryOut<Result>(
+  options: StepOptions,
+  by: Actor,
+  operationId: string,
+  plan: (cash: CashBook, revision: number) => Planned<Result> | Promise<Planned<Result>>,
+): Promise<Result | undefined> {
+  const { book } = options
+  for (let tries = 0; tries < planTries; tries++) {
+    const read = await readCashBook(options, by)
+    // Asked after the read, so that `plan` never refuses a step because of what that same step has written.
+    if (await book.wasAdministered(operationId)) return undefined
+    const { drawer, also = [], result, ...action } = await plan(read.cash, read.revision)
+    const { compare, success, ledger } = read.changes()
+    const { succeeded, repeated } = await book.administer({
+      operationId,
+      compare,
+      success: [...success, ...also],
+      ledger,
+      entry: { actor: by.username, subject: drawerKey(drawer), ...action },
+    })
+    if (repeated) return undefined
+    if (succeeded) return result
+  }
+  throw new Refusal('EDITED_MEANWHILE', { what: 'the drawers' })
+}
+
+async function readCashBook({ connection, replica, book, terminalId, clock }: StepOptions, by: Actor) {
+  const { drawer, ledger, series } = keyspace
+  const all = (prefix: string, revision?: number) => connection.range(prefix, prefixEnd(prefix), { revision })
+  const { kvs: drawers, revision } = await all(drawer.prefix())
+  const [{ kvs: ledgers }, numbers] = await Promise.all([
+    all(ledger.prefix(), revision),
+    connection.get(seriesKey, { revision }),
+  ])
+  const parsed = () => ({
+    drawers: new Map(drawers.map(drawer.edit).map(own => [own.number, structuredClone(own)])),
+    ledgers: new Map([
+      [terminalId, { ...emptyLedger }],
+      ...ledgers.map(kv => [ledger.parts(kv.key)?.[0] ?? '', { ...ledger.edit(kv) }] as const),
+    ]),
+  })
+  const [before, after] = [parsed(), parsed()]
+  const now = {
+    by: by.username,
+    terminalId,
+    at: instantOf(clock),
+    today: houseDay(replica.state, clock.now()),
+    currency: houseCurrency(replica.state),
+    version: book.version,
+  }
+  const cash = new CashBook(now, after.drawers, after.ledgers, {
+    ...(numbers ? series.edit(numbers) : noSeries),
+  })
+  const asRead = (kvs: KeyValue[], key: string) =>
+    unchanged(key, kvs.find(kv => kv.key === key)?.modRevision ?? 0)
+
+  const changes = () => {
+    const first = drawer.prefix()
+    const compare: Compare[] = [
+      { key: first, rangeEnd: prefixEnd(first), target: 'mod', is: '<', revision: revision + 1 },
+      unchanged(seriesKey, numbers?.modRevision ?? 0),
+    ]
+    const success = [
+      put(seriesKey, series.encode(cash.series)),
+      ...cash.movements.map(own => put(movementKey(own), keyspace.movement.encode(own))),
+    ]
+    for (const [number, own] of cash.drawers)
+      if (!isDeepStrictEqual(own, before.drawers.get(number)))
+        success.push(put(drawerKey(number), drawer.encode(own)))
+    // Only the ledgers of tills whose tray changes are compared, so that the others sell on.
+    const moved = [...cash.ledgers].filter(
+      ([id, own]) => own.shift?.number !== before.ledgers.get(id)?.shift?.number,
+    )
+    for (const [id, own] of moved) {
+      compare.push(asRead(ledgers, ledger.key(id)))
+      if (id !== terminalId) success.push(put(ledger.key(id), ledger.encode(own)))
+    }
+    const own = moved.find(([id]) => id === terminalId)?.[1]
+    return { compare, success, ledger: own ? { shift: own.shift } : {} }
+  }
+  return { cash, revision, changes }
+}

@@ -1,0 +1,124 @@
+import type { ShiftMark } from '#shared/domain/shift-mark'
+import type { Movement } from '#shared/drawer/movement'
+import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawer/shift'
+import { Refusal } from '#shared/errors/refusals'
+import type { Ledger, Series } from '../../keyspace'
+
+/** Who does a step, where and when. */
+export interface Occasion {
+  by: string
+  terminalId: string
+  at: string
+  today: string
+  currency: string
+  version: string | undefined
+}
+
+type Moved = Pick<
+  Movement,
+  'kind' | 'drawer' | 'currency' | 'amountMinor' | 'reason' | 'corrects' | 'witness'
+>
+
+/**
+ * The drawers and ledgers of the house as one step has read them. The step changes this copy, and `carryOut` writes
+ * what has changed.
+ */
+export class CashBook {
+  readonly movements: Movement[] = []
+
+  constructor(
+    readonly now: Occasion,
+    readonly drawers: Map<number, Drawer>,
+    readonly ledgers: Map<string, Ledger>,
+    readonly series: Series,
+  ) {}
+
+  drawer(number: number): Drawer {
+    const drawer = this.drawers.get(number) ?? { number, rest: {} }
+    this.drawers.set(number, drawer)
+    return drawer
+  }
+
+  /** @throws Refusal `SHIFT_IS` if the shift is closed */
+  shift({ number, drawer }: ShiftMark): Shift {
+    const shift = this.drawers.get(drawer)?.shift
+    if (shift?.number !== number) throw new Refusal('SHIFT_IS', { drawer, state: 'closed' })
+    return shift
+  }
+
+  /** Begins a shift, whose tray is in no till yet. */
+  open(drawer: Drawer, float: Shift['float']): Shift {
+    const { by: cashier, at: openedAt, today: day, currency } = this.now
+    const mark = { number: ++this.series.lastShift, drawer: drawer.number, day }
+    drawer.shift = { ...mark, state: 'open', cashier, openedAt, currency, float, stints: [], counts: [] }
+    return drawer.shift
+  }
+
+  /** The safe's shift, which begins with its first movement. That ends a count of the safe. */
+  safeShift(): Shift {
+    const drawer = this.drawer(safe)
+    const shift = drawer.shift ?? this.open(drawer, drawer.rest)
+    shift.state = 'open'
+    return shift
+  }
+
+  /** Puts a tray into this till. The one that was in it goes into the state `displaced`. */
+  putIn(shift: Shift, displaced: 'paused' | 'counting'): void {
+    const { terminalId, today } = this.now
+    const before = [...this.drawers.values()].find(own => tillOf(own.shift) === terminalId)?.shift
+    if (before === shift) return
+    if (before) this.takeOut(before, before.day < today ? 'counting' : displaced)
+    this.takeOut(shift, 'paused')
+    const ledger = this.#ledger(terminalId)
+    ledger.shift = markOf(shift)
+    shift.state = 'open'
+    shift.stints.push({ terminalId, from: ledger.lastAudit + 1 })
+  }
+
+  /** Takes a tray out of whichever till it is in. */
+  takeOut(shift: Shift, state: 'paused' | 'counting'): void {
+    shift.state = state
+    const stint = shift.stints.find(({ to }) => to === undefined)
+    if (!stint) return
+    const ledger = this.#ledger(stint.terminalId)
+    stint.to = ledger.lastAudit
+    ledger.shift = undefined
+  }
+
+  /** Records a movement. One that concerns a tray stands on the business day of the tray's shift. */
+  move(
+    moved: Moved,
+    { from, to, day }: { from?: Shift | undefined; to?: Shift | undefined; day: string },
+  ): Movement {
+    const { by, at, terminalId, version } = this.now
+    for (const shift of [from, to]) if (shift) shift.movedOn = widened(shift.movedOn, day)
+    const ends = { ...(from && { from: markOf(from) }), ...(to && { to: markOf(to) }) }
+    const movement = {
+      number: ++this.series.lastMovement,
+      day,
+      ...moved,
+      ...ends,
+      at,
+      by,
+      terminalId,
+      version,
+    }
+    this.movements.push(movement)
+    return movement
+  }
+
+  #ledger(terminalId: string): Ledger {
+    const ledger = this.ledgers.get(terminalId)
+    if (!ledger) throw new Refusal('NOT_FOUND', { what: 'till', id: terminalId })
+    return ledger
+  }
+}
+
+const widened = (days: Shift['movedOn'], day: string): Shift['movedOn'] => {
+  const [first = day, last = day] = days ?? []
+  return [first < day ? first : day, last > day ? last : day]
+}
+
+/** The refusal for a shift whose state or place does not allow a step. */
+export const shiftIs = (shift: Shift) =>
+  new Refusal('SHIFT_IS', { drawer: shift.drawer, state: shift.state, terminalId: tillOf(shift) })

@@ -1,0 +1,101 @@
+import type { Service } from '#shared/contract/service'
+import type { ShiftMark } from '#shared/domain/shift-mark'
+import { type Closing, reportOf } from '#shared/drawer/report'
+import { type CashSums, markOf, type Shift, safe } from '#shared/drawer/shift'
+import { isRefusal } from '#shared/errors/refusals'
+import { put } from '../../cluster/txn'
+import { closingHash, closingKey, keyspace } from '../../keyspace'
+import { instantOf } from '../clock'
+import { editRecord, found } from '../edit-record'
+import { carryOut } from './carry-out'
+import { type CashBook, shiftIs } from './cash-book'
+import { labelsOf } from './labels'
+import type { DrawerOptions, Staff } from './options'
+import { readDays, readRecords } from './records'
+import { requireReach } from './shifts'
+
+export type Closings = Service<'drawers', 'close' | 'approve' | 'closing' | 'days', Staff>
+
+/** Closes shifts, and reads the closed ones. */
+export function createClosings(options: DrawerOptions): Closings {
+  const { connection, replica, terminalId, clock, tell } = options
+
+  const read = async (shift: ShiftMark) =>
+    keyspace.closing.read(found(await connection.get(closingKey(shift)), 'shift', String(shift.number)))
+
+  return {
+    async close(by, { operationId, shift: mark, restMinor, note }) {
+      const made = await carryOut(options, by, operationId, async (cash, revision) => {
+        const shift = cash.shift(mark)
+        requireReach(by, shift, terminalId)
+        const count = shift.counts.at(-1)
+        if (!count || shift.state !== 'counting') throw shiftIs(shift)
+        const report = reportOf(shift, await readRecords(connection, shift, revision))
+        const rest = handOver(cash, shift, count.cash, restMinor)
+        const { at, version } = cash.now
+        const z = ++cash.series.lastZ
+        const closed = { z, shift, report, revision, at, by: by.username, terminalId, rest, version }
+        const unsealed = {
+          ...closed,
+          previousHash: cash.series.zHash,
+          labels: labelsOf(replica.state, report),
+        }
+        const closing: Closing = { ...unsealed, hash: closingHash(unsealed), ...(note && { note }) }
+        cash.series.zHash = closing.hash
+        cash.drawers.set(shift.drawer, { ...cash.drawer(shift.drawer), rest, shift: undefined })
+        return {
+          action: 'shift-closed',
+          drawer: shift.drawer,
+          detail: { ...markOf(shift), z, hash: closing.hash },
+          also: [put(closingKey(shift), keyspace.closing.encode(closing))],
+          result: closing,
+        }
+      }).catch((error: unknown) => {
+        // Another till was faster, and its Z report is the only one.
+        if (isRefusal(error, 'SHIFT_IS') && error.data.state === 'closed') return undefined
+        throw error
+      })
+      if (made) tell({ is: 'closed', closing: made })
+      return made ?? read(mark)
+    },
+
+    approve(by, { operationId, shift }) {
+      const what = String(shift.number)
+      return editRecord(
+        options,
+        { kind: keyspace.closing, key: closingKey(shift), by, what, operationId },
+        now => {
+          const closing = found(now, 'shift', what)
+          if (closing.approved) return { value: closing }
+          const value = { ...closing, approved: { at: instantOf(clock), by: by.username } }
+          return { value, action: 'shift-approved', detail: { ...markOf(closing.shift), z: closing.z } }
+        },
+      )
+    },
+
+    closing: ({ shift }) => read(shift),
+
+    async days({ from, until }) {
+      const { closing, movement } = keyspace
+      const { revision } = await connection.range('', '\0', { limit: 1, keysOnly: true })
+      const [closings, movements] = await Promise.all([
+        readDays(connection, closing, [from, until], revision),
+        readDays(connection, movement, [from, until], revision),
+      ])
+      return { closings: closings.map(closing.read), movements: movements.map(movement.read) }
+    },
+  }
+}
+
+/** Moves a tray's takings to the safe. @returns what stays in the drawer; in the safe, that is everything. */
+function handOver(cash: CashBook, shift: Shift, counted: CashSums, restMinor: number | undefined): CashSums {
+  if (shift.drawer === safe) return counted
+  const { drawer, day, float, currency: own } = shift
+  const rest = { [own]: Math.min(restMinor ?? float[own] ?? 0, counted[own] ?? 0) }
+  for (const [currency, countedMinor] of Object.entries(counted)) {
+    const amountMinor = countedMinor - (rest[currency] ?? 0)
+    if (amountMinor > 0)
+      cash.move({ kind: 'takings', drawer, currency, amountMinor, reason: '' }, { to: cash.safeShift(), day })
+  }
+  return rest
+}

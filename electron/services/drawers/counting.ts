@@ -1,0 +1,137 @@
+import type { CountResult, Interim, ToCount } from '#shared/contract/drawers'
+import type { Input, Service } from '#shared/contract/service'
+import { openCard } from '#shared/domain/order-rules'
+import { mayCall } from '#shared/domain/roles'
+import type { ShiftMark } from '#shared/domain/shift-mark'
+import { causesOf } from '#shared/drawer/causes'
+import { amountOf } from '#shared/drawer/figures'
+import { blinded, differenceMinor, reportOf } from '#shared/drawer/report'
+import { type Count, markOf, type Shift, tillOf } from '#shared/drawer/shift'
+import { Refusal } from '#shared/errors/refusals'
+import { drawerKey, keyspace } from '../../keyspace'
+import { instantOf } from '../clock'
+import { carryOut } from './carry-out'
+import { labelsOf } from './labels'
+import type { DrawerOptions, Staff } from './options'
+import { readRecords, readTillDay } from './records'
+import { requireReach } from './shifts'
+
+export interface Counting extends Service<'drawers', 'interim' | 'toCount', Staff> {
+  /** @param typed when the count was typed, if that was earlier */
+  record(
+    by: Staff,
+    step: Input<'drawers', 'count'>,
+    typed?: Pick<Count, 'at' | 'wasProvisional'>,
+  ): Promise<void>
+  /** What a counted shift should hold, and what may explain a difference. */
+  compare(shift: ShiftMark): Promise<CountResult>
+}
+
+export function createCounting(options: DrawerOptions): Counting {
+  const { connection, replica, book, terminalId, clock } = options
+
+  /** @throws Refusal `SHIFT_IS` if the shift is closed */
+  async function added({ drawer, number }: ShiftMark) {
+    const key = drawerKey(drawer)
+    const { kvs, revision } = await connection.range(key, `${key}\0`)
+    const shift = kvs.map(keyspace.drawer.read)[0]?.shift
+    if (shift?.number !== number) throw new Refusal('SHIFT_IS', { drawer, state: 'closed' })
+    const records = await readRecords(connection, shift, revision)
+    const report = reportOf(shift, records)
+    const interim: Interim = { shift, report, labels: labelsOf(replica.state, report), at: instantOf(clock) }
+    return { records, interim }
+  }
+
+  /** The card payments of a till on the shift's day; undefined if there were none. */
+  async function cardsMinor(till: string, { day, currency }: Shift): Promise<number | undefined> {
+    const postings = (await readTillDay(connection, till, day)).filter(own => own.currency === currency)
+    const cards = postings.flatMap(({ money }) => money).filter(({ method }) => method === 'card')
+    return cards.length > 0 ? amountOf(cards) : undefined
+  }
+
+  /** The day's last shift at a till counts its card machine, unless the till drives the machine. */
+  async function machinesOf(shift: Shift): Promise<string[]> {
+    const { drawers, terminals } = replica.state
+    const sellingOn = [...drawers.values()].flatMap(({ shift: other }) =>
+      other && other.number !== shift.number && other.day === shift.day ? [tillOf(other)] : [],
+    )
+    const apart = tillsOf(shift).filter(till => !sellingOn.includes(till) && standsApart(terminals.get(till)))
+    const sums = await Promise.all(apart.map(till => cardsMinor(till, shift)))
+    return apart.filter((_, n) => sums[n] !== undefined)
+  }
+
+  async function openPaymentsAt(till: string): Promise<ToCount['openPayments']> {
+    const ledger = await connection.get(keyspace.ledger.key(till))
+    const asked = (ledger && keyspace.ledger.read(ledger).asked) ?? []
+    const kvs = await Promise.all(asked.map(orderId => connection.get(keyspace.order.key(orderId))))
+    return kvs.flatMap(kv => {
+      const order = kv && keyspace.order.read(kv)
+      const card = order && order.status !== 'abandoned' && openCard(order)
+      if (!card || card.askedAt !== till) return []
+      const { orderId, number, currency } = order
+      return [{ orderId, number, currency, terminalId: till, amountMinor: card.amountMinor }]
+    })
+  }
+
+  return {
+    async interim(by, { operationId, shift: mark }) {
+      const { interim } = await added(mark)
+      const { shift, report } = interim
+      requireReach(by, shift, terminalId)
+      const isBlind = !mayCall('manager', by.role) && shift.counts.length === 0
+      const entry = { actor: by.username, subject: drawerKey(mark.drawer), detail: markOf(shift) }
+      await book.administer({
+        operationId,
+        compare: [],
+        success: [],
+        entry: { ...entry, action: 'x-report' },
+      })
+      return isBlind ? { ...interim, report: blinded(report) } : interim
+    },
+
+    async toCount({ shift: mark }) {
+      const { shift, report } = (await added(mark)).interim
+      const withCash = report.sections.filter(
+        own => own.currency === shift.currency || own.expectedMinor !== 0,
+      )
+      return {
+        currencies: withCash.map(({ currency }) => currency),
+        hasVouchers: report.sections.some(({ vouchers }) => vouchers > 0),
+        cardMachines: await machinesOf(shift),
+        openPayments: (await Promise.all(tillsOf(shift).map(openPaymentsAt))).flat(),
+      }
+    },
+
+    record: (by, { operationId, shift: mark, counted }, typed) =>
+      carryOut(options, by, operationId, async cash => {
+        const shift = cash.shift(mark)
+        requireReach(by, shift, terminalId)
+        cash.takeOut(shift, 'counting')
+        const cardsExpected: Record<string, number> = {}
+        for (const { terminalId: till } of counted.cardMachines ?? [])
+          cardsExpected[till] = (await cardsMinor(till, shift)) ?? 0
+        shift.counts.push({ ...counted, cardsExpected, at: cash.now.at, by: by.username, ...typed })
+        const detail = { ...markOf(shift), cash: counted.cash }
+        return { action: 'drawer-counted', drawer: shift.drawer, detail, result: undefined }
+      }),
+
+    async compare(mark) {
+      const { records, interim } = await added(mark)
+      const causes = interim.report.sections.map(section => {
+        const { currency } = section
+        const found = {
+          differenceMinor: differenceMinor(interim.shift, section),
+          currency,
+          shift: mark.number,
+        }
+        return [currency, causesOf(found, records)]
+      })
+      return { ...interim, is: 'counted', causes: Object.fromEntries(causes) }
+    },
+  }
+}
+
+const tillsOf = ({ stints }: Shift) => [...new Set(stints.map(({ terminalId }) => terminalId))]
+
+const standsApart = (till: { cardDevice?: string | undefined } | undefined) =>
+  (till?.cardDevice ?? 'manual') === 'manual'

@@ -1,0 +1,58 @@
+import type { Service } from '#shared/contract/service'
+import { mayCall } from '#shared/domain/roles'
+import { movementWays } from '#shared/drawer/movement'
+import { safe, tillOf } from '#shared/drawer/shift'
+import { Refusal } from '#shared/errors/refusals'
+import { drawerRulesOf } from '../../replica'
+import type { Actor } from '../book'
+import type { DrawerDone } from '../drawer-done'
+import { carryOut } from './carry-out'
+import type { DrawerOptions, Staff } from './options'
+
+export interface Witnesses {
+  /** @throws Refusal unless the PIN is that supervisor's */
+  check(asking: Actor, username: string, pin: string): Promise<unknown>
+}
+
+/** Records cash that moves without a sale. One transaction changes both drawers, so no cent is ever between them. */
+export function createMovements(
+  options: DrawerOptions & { witnesses: Witnesses },
+): Service<'drawers', 'move', Staff> {
+  const { replica, terminalId, witnesses, tell } = options
+  return {
+    async move(by, { operationId, shift: mark, witness, ...moved }) {
+      const { kind, amountMinor, currency } = moved
+      const way = movementWays[kind]
+      const { witnessFromMinor } = drawerRulesOf(replica.state)
+      const needsWitness = witnessFromMinor !== null && amountMinor >= witnessFromMinor
+      if (witness ? witness.username === by.username : needsWitness) throw new Refusal('WITNESS_NEEDED', {})
+      if (witness) await witnesses.check(by, witness.username, witness.pin)
+
+      const done = await carryOut<DrawerDone>(options, by, operationId, cash => {
+        const isForTray = mark && mark.drawer !== safe && [way.from, way.to].some(end => end === 'drawer')
+        const shift = isForTray ? cash.shift(mark) : cash.safeShift()
+        const isHere = tillOf(shift) === terminalId
+        if (!mayCall(isHere ? way.needs : 'manager', by.role))
+          throw new Refusal('FORBIDDEN', { needs: 'manager' })
+        const [from, to] = [way.from, way.to].map(end =>
+          end === 'outside' ? undefined : end === 'safe' ? cash.safeShift() : shift,
+        )
+        if (from === to) throw new Refusal('NOT_FOUND', { what: 'tray', id: String(safe) })
+        const { drawer } = shift
+        const movement = cash.move(
+          { ...moved, drawer, witness: witness?.username },
+          { from, to, day: isForTray ? shift.day : cash.now.today },
+        )
+        const detail = { number: movement.number, day: movement.day, kind, amountMinor, currency }
+        const ends = { from: from?.number, to: to?.number, witness: witness?.username }
+        return {
+          action: 'cash-moved',
+          drawer,
+          detail: { ...detail, ...ends },
+          result: { is: 'moved', movement, isHere },
+        }
+      })
+      tell(done)
+    },
+  }
+}

@@ -1,0 +1,89 @@
+import type { ProvisionalCount } from '#shared/contract/drawers'
+import { markOf } from '#shared/drawer/shift'
+import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { untilAnswered } from '../../cluster/until-answered'
+import { drawerKey } from '../../keyspace'
+import type { Kept } from '../kept'
+import type { Closings } from './closing'
+import type { Counting } from './counting'
+import type { DrawerOptions } from './options'
+
+/** Counts that were typed while the cluster did not answer. They outlive a restart. */
+export interface ProvisionalCounts {
+  list(): ProvisionalCount[]
+  /** Keeps a count until it has closed its shift. A shift's first count stays. @throws Refusal `DISK_FAILED` */
+  add(count: ProvisionalCount): Promise<ProvisionalCount>
+  close(): Promise<void>
+}
+
+interface ProvisionalOptions extends DrawerOptions {
+  kept: Kept<ProvisionalCount[]>
+  counting: Counting
+  closings: Closings
+  onChange(): void
+}
+
+export async function openProvisionalCounts(options: ProvisionalOptions): Promise<ProvisionalCounts> {
+  const { kept, counting, closings, book, log, tell, onChange } = options
+  const closing = new AbortController()
+  let waiting = (await kept.read()) ?? []
+  let written = Promise.resolve()
+
+  const keep = (change: (counts: ProvisionalCount[]) => ProvisionalCount[]) => {
+    const writing = written.then(async () => {
+      const next = change(waiting)
+      await kept.write(next)
+      waiting = next
+      onChange()
+    })
+    written = writing.catch(() => {})
+    return writing
+  }
+
+  async function closeWith({ operationId, shift, counted, at, by: username }: ProvisionalCount) {
+    // The counter's right to this tray was checked when the count was typed.
+    const by = { username, role: 'manager' as const }
+    try {
+      await counting.record(by, { operationId, shift, counted }, { at, wasProvisional: true })
+      await closings.close(by, { operationId: `${operationId}.z`, shift })
+    } catch (error) {
+      if (!isRefusal(error, 'SHIFT_IS')) throw error
+      const detail = { ...markOf(shift), cash: counted.cash }
+      await book.administer({
+        operationId: `${operationId}.late`,
+        compare: [],
+        success: [],
+        entry: { actor: username, action: 'count-too-late', subject: drawerKey(shift.drawer), detail },
+      })
+    }
+  }
+
+  const send = (count: ProvisionalCount) =>
+    void untilAnswered(() => closeWith(count), { signal: closing.signal, evenRefused: true })
+      .then(() => (closing.signal.aborted ? undefined : keep(all => all.filter(own => own !== count))))
+      .catch((error: unknown) => {
+        if (closing.signal.aborted) return
+        const fields = { 'event.action': 'count-failed', err: error }
+        log.error(fields, 'could not close a shift with its provisional count; the next start tries again')
+      })
+  for (const count of waiting) send(count)
+
+  return {
+    list: () => waiting,
+    async add(count) {
+      const isSame = ({ shift }: ProvisionalCount) => shift.number === count.shift.number
+      await keep(all => (all.some(isSame) ? all : [...all, count])).catch((cause: unknown) => {
+        throw new Refusal('DISK_FAILED', {}, { cause })
+      })
+      const first = waiting.find(isSame) ?? count
+      if (first !== count) return first
+      tell({ is: 'provisional', count })
+      send(count)
+      return count
+    },
+    close() {
+      closing.abort()
+      return written
+    },
+  }
+}

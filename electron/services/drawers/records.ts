@@ -1,0 +1,73 @@
+import { isAction } from '#shared/contract/actions'
+import { movedInto } from '#shared/drawer/movement'
+import type { Posted, ShiftRecords } from '#shared/drawer/report'
+import type { Shift, Stint } from '#shared/drawer/shift'
+import type { Connection, KeyValue } from '../../cluster/model'
+import { type Aggregate, type AuditRecord, keyspace, prefixEnd } from '../../keyspace'
+import { auditPart } from '../../keyspace/audit-chain'
+
+/** How many keys one request reads. */
+const pageSize = 2_000
+
+/** Everything that happened in a shift, at one revision. */
+export async function readRecords(
+  connection: Connection,
+  shift: Shift,
+  revision?: number,
+): Promise<ShiftRecords> {
+  const [trails, moved] = await Promise.all([
+    Promise.all(shift.stints.map(stint => readTrail(connection, stint, revision))),
+    shift.movedOn ? readDays(connection, keyspace.movement, shift.movedOn, revision) : [],
+  ])
+  const records = trails.flat()
+  return {
+    posted: records.flatMap(record =>
+      record.posting?.shift?.number === shift.number ? postedIn(record) : [],
+    ),
+    movements: moved.map(keyspace.movement.read).filter(own => movedInto(shift.number, own) !== 0),
+    openings: records.filter(({ action }) => isAction(action, 'drawer-opened')).length,
+  }
+}
+
+/** The postings of a till on one business day, whatever their shift. Reads the till's trail backwards to that day. */
+export async function readTillDay(connection: Connection, terminalId: string, day: string) {
+  const kv = await connection.get(keyspace.ledger.key(terminalId))
+  const postings = []
+  for (let to = kv ? keyspace.ledger.read(kv).lastAudit : 0; to > 0; to -= pageSize) {
+    const records = await readTrail(connection, { terminalId, from: Math.max(1, to - pageSize + 1), to })
+    const page = records.flatMap(({ posting }) => posting ?? [])
+    postings.push(...page.filter(posting => posting.day === day))
+    if ((page[0]?.day ?? '') < day) break
+  }
+  return postings
+}
+
+/** The keys of a kind whose first part is a day, from one day to another. */
+export const readDays = (
+  connection: Connection,
+  kind: Pick<Aggregate, 'prefix'>,
+  [from, until]: readonly [string, string],
+  revision?: number,
+) => readRange(connection, kind.prefix(from), prefixEnd(kind.prefix(until)), revision)
+
+async function readTrail(connection: Connection, { terminalId, from, to }: Stint, revision?: number) {
+  const { audit } = keyspace
+  const end =
+    to === undefined ? prefixEnd(audit.prefix(terminalId)) : audit.key(terminalId, auditPart(to + 1))
+  return (await readRange(connection, audit.key(terminalId, auditPart(from)), end, revision)).map(audit.read)
+}
+
+async function readRange(connection: Connection, from: string, to: string, revision?: number) {
+  const kvs: KeyValue[] = []
+  for (let next = from; next < to; ) {
+    const page = await connection.range(next, to, { revision, limit: pageSize })
+    kvs.push(...page.kvs)
+    next = page.more ? `${page.kvs.at(-1)?.key}\0` : to
+  }
+  return kvs
+}
+
+function postedIn({ posting, terminalId, actor, subject, detail, hash }: AuditRecord): Posted[] {
+  const [orderId = ''] = keyspace.order.parts(subject) ?? []
+  return posting ? [{ posting, terminalId, actor, orderId, orderNumber: String(detail.number), hash }] : []
+}

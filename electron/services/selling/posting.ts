@@ -1,0 +1,86 @@
+import type { Order, Payment } from '#shared/domain/order'
+import type { ShiftMark } from '#shared/domain/shift-mark'
+import { turnoverMinor } from '#shared/drawer/figures'
+import { figuresOf, handlesCash, type OrderChange, withMoneyMarked } from '#shared/drawer/posted-step'
+import type { Figures, Posting } from '#shared/drawer/posting'
+import { Refusal } from '#shared/errors/refusals'
+import { put } from '../../cluster/txn'
+import { drawerKey, keyspace, type Ledger } from '../../keyspace'
+import { drawerRulesOf } from '../../replica'
+import { dayAt, houseDay } from '../house-day'
+import type { Uses } from '../uses'
+import type { Other } from './changes/step-plan'
+
+export interface PostingOptions extends Uses<'replica' | 'clock'> {
+  /** Whether the shift was counted at this till while the cluster did not answer. */
+  isCounted?(shift: number): boolean
+}
+
+/**
+ * The shift that a sale or a step at this till belongs to. The ledger names the tray in the till, and every
+ * transaction compares the ledger. So nothing is sold into a tray after it was taken out, at whichever computer.
+ * @throws Refusal `NO_SHIFT` for cash that has no tray to go into
+ */
+export function shiftFor(
+  options: PostingOptions,
+  ledger: Ledger,
+  change: OrderChange,
+): ShiftMark | undefined {
+  const { state } = options.replica
+  const shift = ledger.shift && !options.isCounted?.(ledger.shift.number) ? ledger.shift : undefined
+  // A payment that began before the day's end is finished in its shift.
+  if (shift && (shift.day >= houseDay(state, options.clock.now()) || change.before?.status === 'paying'))
+    return shift
+  if ((shift || drawerRulesOf(state).isRequired) && handlesCash(change))
+    throw new Refusal('NO_SHIFT', { why: shift ? 'day-over' : 'none' })
+  return undefined
+}
+
+/**
+ * The shift of a payment that is booked to another method. The cash is, or is not, in the tray that the payment was
+ * made into, so the correction joins that shift. Once that is closed, the correction belongs to no shift.
+ */
+export async function shiftOfCorrection(
+  { connection, terminalId }: Uses<'connection' | 'terminalId'>,
+  ledger: Ledger,
+  { shift }: Payment,
+): Promise<{ shift?: ShiftMark | undefined; other?: Other }> {
+  if (!shift) return {}
+  if (shift.number === ledger.shift?.number) return { shift }
+  const kv = await connection.get(drawerKey(shift.drawer))
+  const drawer = kv && keyspace.drawer.edit(kv)
+  if (!kv || drawer?.shift?.number !== shift.number) return {}
+  const record = ledger.lastAudit + 1
+  const stints = [...drawer.shift.stints, { terminalId, from: record, to: record }]
+  const text = keyspace.drawer.encode({ ...drawer, shift: { ...drawer.shift, stints } })
+  return { shift, other: { key: kv.key, modRevision: kv.modRevision, ops: [put(kv.key, text)] } }
+}
+
+/** Books a sale or a step: marks its money with the shift, and works out its posting and the till's running total. */
+export function posted(
+  { replica: { state }, clock }: PostingOptions,
+  ledger: Ledger,
+  change: OrderChange & { shift: ShiftMark | undefined; reprints?: number; hasReceipt: boolean },
+): { order: Order; ledger: Ledger; posting?: Posting } {
+  const { shift, after, reprints = 0, hasReceipt } = change
+  const day = shift?.day ?? houseDay(state, clock.now())
+  const figures = { ...figuresOf(change, start => dayAt(state, Date.parse(start)) > day), reprints }
+  if (isEmpty(figures)) return { order: after, ledger }
+  const { currency } = after
+  const runningMinor = (ledger.running?.[currency] ?? 0) + turnoverMinor(figures)
+  return {
+    order: shift ? withMoneyMarked(change, shift) : after,
+    ledger: { ...ledger, running: { ...ledger.running, [currency]: runningMinor } },
+    posting: {
+      day,
+      ...(shift && { shift }),
+      currency,
+      ...(hasReceipt && { receipt: ledger.lastReceipt }),
+      ...figures,
+      runningMinor,
+    },
+  }
+}
+
+const isEmpty = ({ money, tickets, goods, reprints }: Figures) =>
+  money.length + tickets.length + goods.length + reprints === 0

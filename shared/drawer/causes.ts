@@ -1,0 +1,55 @@
+import { z } from 'zod'
+import { movedInto } from './movement'
+import { piecesOf } from './pieces'
+import type { ShiftRecords } from './report'
+
+const ofOrder = { orderId: z.string(), orderNumber: z.string() }
+
+/** Something whose amount equals a difference. */
+export const cause = z.discriminatedUnion('is', [
+  /** Cash is missing: perhaps this cash sale was paid by card, or not at all. */
+  z.looseObject({ is: z.literal('cash-sale'), ...ofOrder }),
+  /** There is too much: perhaps this card sale was paid in cash. */
+  z.looseObject({ is: z.literal('card-sale'), ...ofOrder }),
+  /** Perhaps it was not paid out, or paid out twice, or in another way than it was booked. */
+  z.looseObject({ is: z.literal('refund'), ...ofOrder }),
+  /** Perhaps the cash was never moved. */
+  z.looseObject({ is: z.literal('movement'), number: z.number() }),
+  /** Perhaps one note or coin was miscounted, or given as wrong change. */
+  z.looseObject({ is: z.literal('piece'), valueMinor: z.number() }),
+])
+export type Cause = z.infer<typeof cause>
+
+/** Many sales cost the same. More than these few would help nobody. */
+const ordersAtMost = 3
+
+/** The likely causes of a difference in a shift's cash. Of several orders, the latest come first. */
+export function causesOf(
+  { differenceMinor, currency, shift }: { differenceMinor: number; currency: string; shift: number },
+  { posted, movements }: ShiftRecords,
+): Cause[] {
+  if (differenceMinor === 0) return []
+  const valueMinor = Math.abs(differenceMinor)
+  const orders = posted.toReversed().flatMap(({ posting, orderId, orderNumber }) =>
+    posting.money.flatMap(({ method, way, amountMinor }): Cause[] => {
+      if (posting.currency !== currency || Math.abs(amountMinor) !== valueMinor) return []
+      const is = likely[`${differenceMinor < 0 ? 'short' : 'over'} ${method} ${way}`]
+      return is ? [{ is, orderId, orderNumber }] : []
+    }),
+  )
+  return [
+    ...movements
+      .filter(own => own.currency === currency && movedInto(shift, own) === -differenceMinor)
+      .map(({ number }): Cause => ({ is: 'movement', number })),
+    ...orders.slice(0, ordersAtMost),
+    ...(piecesOf(currency).includes(valueMinor) ? [{ is: 'piece' as const, valueMinor }] : []),
+  ]
+}
+
+const likely: Record<string, 'cash-sale' | 'card-sale' | 'refund'> = {
+  'short cash in': 'cash-sale',
+  'over card in': 'card-sale',
+  'over cash out': 'refund',
+  'short cash out': 'refund',
+  'short card out': 'refund',
+}

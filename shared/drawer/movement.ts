@@ -1,0 +1,56 @@
+import { z } from 'zod'
+import { instant } from '../domain/event'
+import { id, nameId } from '../domain/ids'
+import { amountMinor, currency } from '../domain/money'
+import type { Role } from '../domain/roles'
+import { businessDay, drawerNumber, shiftMark } from '../domain/shift-mark'
+
+/** `drawer` is the one that the movement is made for; `outside` is no drawer of the house. */
+type End = 'drawer' | 'safe' | 'outside'
+
+/** The movements that people make: where the cash comes from and goes to, and who may move it. */
+export const movementWays = {
+  'change-in': { from: 'safe', to: 'drawer', needs: 'cashier' },
+  drop: { from: 'drawer', to: 'safe', needs: 'cashier' },
+  'petty-cash': { from: 'drawer', to: 'outside', needs: 'cashier' },
+  'correction-in': { from: 'outside', to: 'drawer', needs: 'manager' },
+  'correction-out': { from: 'drawer', to: 'outside', needs: 'manager' },
+  'from-bank': { from: 'outside', to: 'safe', needs: 'manager' },
+  'bank-bag': { from: 'safe', to: 'outside', needs: 'manager' },
+  promoter: { from: 'safe', to: 'outside', needs: 'manager' },
+} as const satisfies Record<string, { from: End; to: End; needs: Role }>
+
+export type MadeKind = keyof typeof movementWays
+export const madeKind = z.enum(Object.keys(movementWays) as MadeKind[])
+
+/**
+ * The till adds two kinds by itself: `float`, where a shift opens with more or less than the rest in its tray, and
+ * `takings`, which a closed shift hands over. Both lie outside the tray's shift, so they name only the safe's.
+ */
+export const movementKind = z.enum([...madeKind.options, 'float', 'takings', 'other'])
+export type MovementKind = z.infer<typeof movementKind>
+
+/** Cash that goes into or out of a drawer without a sale. Movements are numbered through the whole house. */
+export const movement = z.looseObject({
+  number: z.number().int().min(1),
+  day: businessDay,
+  kind: movementKind,
+  drawer: drawerNumber,
+  currency,
+  amountMinor,
+  from: shiftMark.optional(),
+  to: shiftMark.optional(),
+  /** For a correction: the closed shift that was wrong. */
+  corrects: shiftMark.optional(),
+  reason: z.string().max(300),
+  at: instant,
+  by: nameId,
+  witness: nameId.optional(),
+  terminalId: id,
+  version: z.string().optional(),
+})
+export type Movement = z.infer<typeof movement>
+
+/** What a movement adds to the cash of a shift; negative if it takes cash out, 0 if it concerns others. */
+export const movedInto = (shift: number, { from, to, amountMinor }: Movement): number =>
+  (to?.number === shift ? amountMinor : 0) - (from?.number === shift ? amountMinor : 0)

@@ -1,0 +1,140 @@
+import { z } from 'zod'
+import { instant } from '../domain/event'
+import { id, nameId } from '../domain/ids'
+import { currency } from '../domain/money'
+import { amountOf, merged, tallied, totalOf, turnoverMinor } from './figures'
+import { type Movement, movedInto, movementKind } from './movement'
+import { figures, type Posting, tally } from './posting'
+import { cashSums, type Shift, shift } from './shift'
+
+const signed = z.number().int()
+
+/** A shift's figures in one currency. */
+const section = figures.extend({
+  currency,
+  /** Each seller's sales and steps, and their turnover. */
+  sellers: z.array(tally.extend({ username: z.string() })),
+  /** Negative amounts left the drawer. */
+  movements: z.array(tally.extend({ kind: movementKind })),
+  /** The float, the cash in `money` and the movements. Absent in a cashier's X report, since they count blind. */
+  expectedMinor: signed.optional(),
+})
+export type Section = z.infer<typeof section>
+
+/** What a shift did at one till. */
+const tillPart = z.looseObject({
+  terminalId: id,
+  /** The numbers of its first and last receipt. */
+  receipts: z.tuple([signed, signed]).optional(),
+  /** The till's turnover since its first posting, by currency. */
+  running: z.record(currency, signed),
+  /** The hash of its last posting's audit record, which seals all earlier ones. */
+  hash: z.string(),
+})
+
+/** The figures of an X or a Z report. */
+export const shiftReport = z.looseObject({
+  /** The shift's own currency comes first. */
+  sections: z.array(section),
+  tills: z.array(tillPart),
+  /** How often the drawer was opened without a sale. */
+  openings: signed,
+})
+export type ShiftReport = z.infer<typeof shiftReport>
+
+/** A closed shift with its Z report. Only `approved` is added later. */
+export const closing = z.looseObject({
+  /** The number of the Z report. */
+  z: z.number().int().min(1),
+  shift,
+  report: shiftReport,
+  /** The cluster's revision at which the report was worked out. */
+  revision: signed,
+  at: instant,
+  by: nameId,
+  terminalId: id,
+  /** What stays in the drawer. The other cash went to the safe. */
+  rest: cashSums,
+  version: z.string().optional(),
+  previousHash: z.string(),
+  /** Seals the fields above. */
+  hash: z.string(),
+  /** The closer's words on a difference. */
+  note: z.string().max(300).optional(),
+  /** What each event and its price types were called then, by their ids. */
+  labels: z.record(id, z.looseObject({ name: z.string(), start: instant, prices: z.record(id, z.string()) })),
+  approved: z.looseObject({ at: instant, by: nameId }).optional(),
+})
+export type Closing = z.infer<typeof closing>
+
+/** A posting with what its audit record says beside it. */
+export interface Posted {
+  posting: Posting
+  terminalId: string
+  actor: string
+  orderId: string
+  orderNumber: string
+  hash: string
+}
+
+/** Everything that happened in a shift. Each till's postings are in the order in which they were made. */
+export interface ShiftRecords {
+  posted: readonly Posted[]
+  movements: readonly Movement[]
+  openings: number
+}
+
+/** Adds a shift up. The same records always give the same report. */
+export function reportOf(of: Shift, { posted, movements, openings }: ShiftRecords): ShiftReport {
+  const used = [...posted.map(({ posting }) => posting), ...movements].map(own => own.currency)
+  const currencies = new Set([of.currency, ...[...Object.keys(of.float), ...used].sort()])
+  const sections = [...currencies].map(code =>
+    sectionOf(
+      of,
+      code,
+      posted.filter(({ posting }) => posting.currency === code),
+      movements.filter(own => own.currency === code),
+    ),
+  )
+  return { sections, tills: tillsOf(posted), openings }
+}
+
+function sectionOf(of: Shift, code: string, posted: Posted[], movements: Movement[]): Section {
+  const total = totalOf(posted.map(({ posting }) => posting))
+  const sold = posted.map(own => ({ username: own.actor, count: 1, amountMinor: turnoverMinor(own.posting) }))
+  const moved = movements.map(own => ({ kind: own.kind, count: 1, amountMinor: movedInto(of.number, own) }))
+  const cashMinor = amountOf(total.money.filter(({ method }) => method === 'cash'))
+  return {
+    ...total,
+    currency: code,
+    sellers: merged(sold, tallied, ({ username }) => username),
+    movements: merged(moved, tallied, ({ kind, amountMinor }) => `${kind} ${amountMinor < 0}`),
+    expectedMinor: (of.float[code] ?? 0) + cashMinor + amountOf(moved),
+  }
+}
+
+function tillsOf(posted: readonly Posted[]): ShiftReport['tills'] {
+  const tills = new Map<string, ShiftReport['tills'][number]>()
+  for (const { terminalId, posting, hash } of posted) {
+    const { receipt } = posting
+    const till = tills.get(terminalId) ?? { terminalId, running: {}, hash }
+    tills.set(terminalId, till)
+    till.hash = hash
+    till.running[posting.currency] = posting.runningMinor
+    if (receipt !== undefined) till.receipts = [till.receipts?.[0] ?? receipt, receipt]
+  }
+  return [...tills.values()].sort((one, other) => (one.terminalId < other.terminalId ? -1 : 1))
+}
+
+/** The report without the cash that the drawer should hold. */
+export const blinded = (report: ShiftReport): ShiftReport => ({
+  ...report,
+  sections: report.sections.map(({ expectedMinor: _hidden, money, ...shown }) => ({
+    ...shown,
+    money: money.filter(({ method }) => method !== 'cash'),
+  })),
+})
+
+/** The cash that the last count found, less what was expected: negative if cash is missing. */
+export const differenceMinor = ({ counts }: Shift, { currency: code, expectedMinor = 0 }: Section): number =>
+  (counts.at(-1)?.cash[code] ?? 0) - expectedMinor

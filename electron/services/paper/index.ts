@@ -20,6 +20,7 @@ import { revokeTicketKey, ticketKeysOf } from './code/ticket-keys'
 import { type Documents, documentsOf } from './documents'
 import { loadCanvas } from './drawing/canvas'
 import { openPrintJournal, piecesOf, type StoredJob } from './journal'
+import { rollLines } from './roll/papers'
 import { createSettings } from './settings'
 import { createSpool } from './spool'
 import { linesAt, stepPaper } from './step-paper'
@@ -39,6 +40,8 @@ export interface Paper
   recovered(order: Order): Promise<void>
   /** Prints tickets whose issue was raised; nothing without a printer. */
   reprinted(order: Order, places: Place[]): Promise<{ jobId?: string }>
+  /** Prints a receipt that another device has laid out. @returns whether it came out */
+  printLines(lines: readonly string[]): Promise<boolean>
   /** Queries the printer's status. */
   look(): Promise<PrinterView>
   /** @throws Refusal `NO_PRINTER` */
@@ -184,6 +187,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       await spool.look()
       return spool.printer()
     },
+    printLines: async lines => settings.current !== undefined && spool.slip(width => rollLines(lines, width)),
     testPage() {
       requirePrinter()
       printTest(documents.testPage)

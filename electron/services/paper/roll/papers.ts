@@ -46,6 +46,13 @@ export async function rollTicket(paper: TicketPaper, width: RollWidth): Promise<
   return roll.cut()
 }
 
+/** A receipt that another device has laid out. */
+export async function rollLines(lines: readonly string[], width: RollWidth): Promise<Uint8Array> {
+  const roll = createRoll(width)
+  for (const line of lines) roll.laidOut(line)
+  return roll.cut()
+}
+
 /** The largest size at which row and seat each fit half the width. A seat is never shortened. */
 function largest({ row, seat }: { row: string; seat: string }, width: RollWidth): 1 | 2 | 3 | 4 {
   const half = rollWidth[width].columns / 2

@@ -39,6 +39,8 @@ export interface Field {
 export interface Roll {
   /** Prints a text on at most `most` lines (default: one). */
   text(text: string, style?: RollStyle, most?: number): Promise<void>
+  /** A line that is laid out with spaces, which it keeps. A letter that the printer lacks becomes `?`. */
+  laidOut(line: string): void
   /** A line in white on black, all across the paper. */
   banner(text: string): Promise<void>
   /** Two values in large letters, each in its half of the paper under its name. */
@@ -170,6 +172,10 @@ export function createRoll(width: RollWidth): Roll {
         1,
         size,
       )
+    },
+    laidOut(line) {
+      const own = Array.from(line, letter => (ownLetters.has(letter) ? letter : '?')).join('')
+      write(own, {})
     },
     rule: () => void encoder.rule(),
     space: () => void encoder.newline(),

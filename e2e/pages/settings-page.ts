@@ -31,6 +31,16 @@ export class SettingsPage {
     await this.save(printer)
   }
 
+  /** Fills in a card terminal on this computer, and saves nothing. @returns the card with its fields */
+  async typeCardTerminal({ port, password }: { port: number; password: string }): Promise<Locator> {
+    const cards = this.card('Cards at this till')
+    await cards.getByLabel('Card payments use').selectOption('driven')
+    await cards.getByLabel('Address').fill('127.0.0.1')
+    await cards.getByLabel('Port').fill(String(port))
+    await cards.getByLabel('Password for tills').fill(password)
+    return cards
+  }
+
   /** Chooses the device that takes this till's card payments. */
   async askCards(kind: 'The card terminal on the counter' | 'A training device'): Promise<void> {
     const cards = this.card('Cards at this till')

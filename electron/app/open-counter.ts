@@ -1,4 +1,5 @@
 import { keptIn } from '../data-folder'
+import { createCardTerminal } from '../services/card-terminal'
 import { createCodes } from '../services/codes'
 import { createCustomers } from '../services/customers'
 import { createDrawers } from '../services/drawers'
@@ -54,6 +55,15 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
     ),
   )
   selling.onDone(paper.after)
+  const cardTerminal = running.add(
+    await createCardTerminal({
+      ...terminal,
+      dataDir,
+      readOrder: orderId => readOrder(connection, orderId),
+      print: paper.printLines,
+    }),
+  )
+  selling.onDone(cardTerminal.after)
   await untilReachedOrMended(paper.listTicketKey, options)
   await untilReachedOrMended(async () => {
     await selling.recover()
@@ -64,6 +74,7 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
   const customers = running.add(createCustomers({ connection, book, log }))
   return {
     paper,
+    cardTerminal,
     customers,
     selling,
     drawers,

@@ -1,4 +1,5 @@
 import type { Welcome } from '#shared/contract/system'
+import { cardDeviceOf } from '#shared/domain/card-device'
 import { cliCommand } from '../installation'
 import { houseCharges, type ReplicaState, settingOf, venueOf } from '../replica'
 
@@ -14,7 +15,7 @@ export function welcomeOf(state: ReplicaState, terminal: { version: string; term
     businessDayStartsAt: venue?.businessDayStartsAt,
     languages: settingOf(state, 'venue')?.languages,
     charges: houseCharges(state),
-    cardDevice: state.terminals.get(terminal.terminalId)?.cardDevice ?? 'manual',
+    cardDevice: cardDeviceOf(state.terminals.get(terminal.terminalId)),
     empty: state.staff.size === 0,
     demoUsers: (demo?.users ?? []).flatMap(({ username, password }) => {
       const user = state.staff.get(username)

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { backupFolder } from '#shared/domain/backups'
-import { cardDeviceKind } from '#shared/domain/card-device'
+import { answeredDeviceKind } from '#shared/domain/card-device'
+import { cardTerminalSettings } from '#shared/domain/card-terminal'
 import { instant } from '#shared/domain/event'
 import { id, nameId } from '#shared/domain/ids'
 import { lostSale } from '#shared/domain/lost-sale'
@@ -37,7 +38,9 @@ export const terminal = aggregate(
       )
       .optional(),
     /** Default: `manual`. */
-    cardDevice: cardDeviceKind.optional(),
+    cardDevice: answeredDeviceKind.optional(),
+    /** The card terminal that the till drives. Read both fields with `cardDeviceOf`. */
+    cardTerminal: cardTerminalSettings.optional(),
     printer: printerSettings.optional(),
     /** Absent: the till writes no summaries. */
     summaryFolder: summaryFolder.optional(),

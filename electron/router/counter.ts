@@ -49,6 +49,11 @@ export const blocks: Passed<'blocks'> = ({ selling: { blocks, view } }) => ({
   unblockIntoBasket: (by, input) => blocks.unblockIntoBasket(by, input).then(view),
 })
 
+export const cardTerminal: Passed<'cardTerminal'> = ({ cardTerminal }) => ({
+  ...cardTerminal,
+  desk: (_, signal) => cardTerminal.desk.follow(undefined, signal),
+})
+
 export const orders: Passed<'orders'> = ({ selling, orders, connection }) => ({
   ...selling,
   find: orders.find,

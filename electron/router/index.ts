@@ -3,7 +3,7 @@ import type { contract } from '#shared/contract/index'
 import { accessRoutes } from './access'
 import { createBase } from './base'
 import { admin, backups, cluster, invitations, proof, updates } from './care'
-import { baskets, blocks, customers, drawers, orders, paper, selling } from './counter'
+import { baskets, blocks, cardTerminal, customers, drawers, orders, paper, selling } from './counter'
 import { approvals, events, halls, reports, summaries, users } from './office'
 import type { Page } from './page'
 import { passingOn } from './pass-on'
@@ -31,6 +31,7 @@ export function createRouter(options: RouterOptions): AppRouter {
     orders: passOn('orders', orders),
     drawers: passOn('drawers', drawers),
     paper: passOn('paper', paper),
+    cardTerminal: passOn('cardTerminal', cardTerminal),
     reports: passOn('reports', reports),
     codes: passOn('codes', ({ codes }) => codes),
     approvals: passOn('approvals', approvals),

@@ -7,6 +7,7 @@ import type { Replica } from '../replica'
 import type { Access } from '../services/access'
 import type { Backups } from '../services/backups'
 import type { Rescue } from '../services/backups/rescue'
+import type { CardTerminal } from '../services/card-terminal'
 import type { Clock } from '../services/clock'
 import type { ClusterPanel } from '../services/cluster'
 import type { Codes } from '../services/codes'
@@ -49,6 +50,7 @@ export interface Services {
   selling: Selling
   drawers: Drawers
   paper: Paper
+  cardTerminal: CardTerminal
   warehouse: Warehouse
   cluster: ClusterPanel
   proof: Proof

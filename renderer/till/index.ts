@@ -13,8 +13,9 @@ import { basketShown, whenHeld } from './basket/when-shown'
 import { createExchangeStore, type Exchange, exchangeInForce, givenLines } from './exchange/exchange-store'
 import { createExchanging } from './exchange/exchanging'
 import { createOutcomes } from './outcomes'
-import { createAnsweredDevice } from './payment/card-device'
+import { createCardDevice } from './payment/card-device'
 import { createDevicePayments } from './payment/device'
+import { createDrivenDevice } from './payment/device-driven'
 import { createPayments } from './payment/payments'
 import { createPrompts } from './prompts'
 import { type Bill, billOf, type Pricing } from './rules/bill'
@@ -29,10 +30,7 @@ import { createTillStore } from './till-store'
  * it is passed to `followTerminal`.
  * @param memory preserves the till across a page reload; each till needs its own
  */
-export function createTill(
-  { selling, baskets, orders }: Pick<TerminalClient, 'selling' | 'baskets' | 'orders'>,
-  memory: TillMemory,
-) {
+export function createTill({ selling, baskets, orders, cardTerminal }: TerminalClient, memory: TillMemory) {
   const till = createTillStore(memory)
   const exchanges = createExchangeStore(memory)
   const quotes = createQuotes()
@@ -48,7 +46,11 @@ export function createTill(
   const parts = { ...prompts, ...shownHouse, till, selling, baskets, orders, outcomes, basket, whenHeld, now }
 
   const basketActs = createBasketActs(parts)
-  const cardDevice = createAnsweredDevice(() => useTerminal.getState().welcome?.cardDevice ?? 'manual')
+  const drivenDevice = createDrivenDevice(cardTerminal, untilNextTry)
+  const cardDevice = createCardDevice(
+    () => useTerminal.getState().welcome?.cardDevice ?? 'manual',
+    drivenDevice,
+  )
   const devicePayments = createDevicePayments({ ...parts, device: () => cardDevice })
   const resumable = {
     devicePayments,
@@ -70,6 +72,7 @@ export function createTill(
     outcomes,
     basketActs,
     cardDevice,
+    drivenDevice,
     places: createPlaces({ ...parts, shown: basketShown }),
     quoting: createQuoting({ ...parts, quotes, onUnusable: tell }),
     repricing: createRepricing(parts),

@@ -5,6 +5,7 @@ import { approvalsContract } from './approvals'
 import { backupsContract } from './backups'
 import { basketsContract } from './baskets'
 import { blocksContract } from './blocks'
+import { cardTerminalContract } from './card-terminal'
 import { clusterContract } from './cluster'
 import { codesContract } from './codes'
 import { customersContract } from './customers'
@@ -41,6 +42,7 @@ type Contract = {
   orders: typeof ordersContract
   drawers: typeof drawersContract
   paper: typeof paperContract
+  cardTerminal: typeof cardTerminalContract
   reports: typeof reportsContract
   codes: typeof codesContract
   approvals: typeof approvalsContract
@@ -72,6 +74,7 @@ export const contract: Contract = {
   orders: ordersContract,
   drawers: drawersContract,
   paper: paperContract,
+  cardTerminal: cardTerminalContract,
   reports: reportsContract,
   codes: codesContract,
   approvals: approvalsContract,

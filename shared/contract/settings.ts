@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { cardDeviceKind } from '../domain/card-device'
+import { answeredDeviceKind } from '../domain/card-device'
 import { houseLanguages } from '../domain/house-languages'
 import { id } from '../domain/ids'
 import { isTimeZone } from '../domain/local-time'
@@ -76,9 +76,9 @@ export const settingsContract = {
     .input(z.strictObject({ seen: houseSettings.optional(), wanted: houseSettings }))
     .output(z.looseObject(houseSettings.shape))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Sets the card device of this till only. */
+  /** Sets the card device of this till only, and forgets a terminal that it has driven. */
   setCardDevice: writes('manager')
-    .input(z.strictObject({ operationId: id, kind: cardDeviceKind }))
+    .input(z.strictObject({ operationId: id, kind: answeredDeviceKind }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
   /** Renames this till or another one. */

@@ -1,19 +1,12 @@
 import { z } from 'zod'
+import { networkAddress } from './network-address'
 
 /**
  * The address of a terminal's roll printer: a raw network port (9100 by default), or a local device file. The file must
  * be a printer or a serial line, so that settings can never name any other file.
  */
 export const printerAddress = z.discriminatedUnion('kind', [
-  z.looseObject({
-    kind: z.literal('network'),
-    host: z
-      .string()
-      .min(1)
-      .max(253)
-      .regex(/^[A-Za-z0-9.:_-]+$/),
-    port: z.number().int().min(1).max(65_535),
-  }),
+  z.looseObject({ kind: z.literal('network'), ...networkAddress.shape }),
   z.looseObject({
     kind: z.literal('device'),
     path: z.string().regex(/^\/dev\/((usb\/)?lp\d{1,3}|tty(USB|ACM|S)\d{1,3})$/),

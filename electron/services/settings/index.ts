@@ -45,7 +45,7 @@ export function createSettings(options: SettingsOptions): Settings {
     raiseLevel: by => raiseLevel(options, by),
     async setCardDevice(by, { operationId, kind }) {
       await editTill(options, by, { operationId, terminalId }, till => ({
-        value: { ...till, cardDevice: kind },
+        value: { ...till, cardDevice: kind, cardTerminal: undefined },
         action: 'card-device-set',
         detail: { kind },
       }))

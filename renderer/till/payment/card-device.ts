@@ -6,27 +6,27 @@ export type DeviceWord =
   | { says: 'declined' }
   | { says: 'nothing' }
 
+/** The card that an order waits for. */
+export interface AskedCard {
+  orderId: string
+  paymentId: string
+}
+
 /**
  * A card terminal outside the application. The till calls it only after the waiting order is stored in the cluster. If
- * the result is lost (a cable, a reload, a power cut), that order keeps the places and the cashier is asked.
- *
- * An adapter for a connected device belongs in the main process, behind a procedure that this calls. For the two kinds
- * here, a person enters the result.
+ * the result is lost (a cable, a reload, a power cut), that order keeps the places until the device or the cashier says
+ * what happened. Each `signal` stops the waiting, once the cashier or another window has decided.
  */
 export interface CardDevice {
   /** The kind of device used for the latest charge. */
   readonly kind: CardDeviceKind
-  /**
-   * Asks the device to charge an amount. Repeating a `paymentId` retries the same payment.
-   * @param signal stops waiting for the device once the cashier or another window has decided
-   */
-  charge(
-    payment: { paymentId: string; amountMinor: number; currency: string },
-    signal: AbortSignal,
-  ): Promise<DeviceWord>
+  /** Asks the device to charge the card. Repeating a `paymentId` retries the same payment. */
+  charge(card: AskedCard, signal: AbortSignal): Promise<DeviceWord>
+  /** Asks what became of an earlier charge. @returns undefined if only a person can tell */
+  findOut(card: AskedCard, signal: AbortSignal): Promise<DeviceWord> | undefined
 }
 
-/** A device whose result a person enters: `answer` resolves the pending charge. */
+/** Where a person enters the result, `answer` resolves the pending charge. */
 export interface AnsweredDevice extends CardDevice {
   answer(word: DeviceWord): void
 }
@@ -35,25 +35,34 @@ export interface AnsweredDevice extends CardDevice {
 const patienceMs = 60_000
 
 /**
- * `manual`: the cashier keys the amount into the device and enters its result here. `simulated`: for training, buttons
- * beside the payment act as the customer's card; it never answers by itself.
+ * The device that this till's settings name. `manual`: the cashier keys the amount into the device and enters its
+ * result here. `simulated`: for training, buttons beside the payment act as the customer's card; it never answers by
+ * itself. `driven`: the device answers, through `driven`.
  * @param kindNow returns the kind from this till's settings
  */
-export function createAnsweredDevice(kindNow: () => CardDeviceKind): AnsweredDevice {
+export function createCardDevice(
+  kindNow: () => CardDeviceKind,
+  driven: Omit<CardDevice, 'kind'>,
+): AnsweredDevice {
   let answerNow = (_: DeviceWord) => {}
   let kind = kindNow()
+  /** A payment is finished on the device it began on, whatever a manager sets meanwhile. */
+  const begin = () => {
+    kind = kindNow()
+    return kind
+  }
+  const answered = (signal: AbortSignal) =>
+    new Promise<DeviceWord>(resolve => {
+      answerNow = resolve
+      signal.addEventListener('abort', () => resolve({ says: 'nothing' }), { once: true })
+      if (kind === 'simulated') setTimeout(() => resolve({ says: 'nothing' }), patienceMs)
+    })
   return {
     get kind() {
       return kind
     },
-    charge: (_, signal) =>
-      new Promise(resolve => {
-        // A payment is finished on the device it began on, whatever a manager sets meanwhile.
-        kind = kindNow()
-        answerNow = resolve
-        signal.addEventListener('abort', () => resolve({ says: 'nothing' }), { once: true })
-        if (kind === 'simulated') setTimeout(() => resolve({ says: 'nothing' }), patienceMs)
-      }),
+    charge: (card, signal) => (begin() === 'driven' ? driven.charge(card, signal) : answered(signal)),
+    findOut: (card, signal) => (begin() === 'driven' ? driven.findOut(card, signal) : undefined),
     answer: word => answerNow(word),
   }
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import type { CardOutcome } from '#shared/domain/card-terminal'
 import type { Order } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import { memoryStorage } from '../../testing/memory'
@@ -7,8 +8,9 @@ import { heldSeat } from '../../testing/tickets'
 import { Disconnected } from '../../transport/failures'
 import type { Notice } from '../rules/notices'
 import { createTillStore } from '../till-store'
-import { createAnsweredDevice } from './card-device'
+import { createCardDevice } from './card-device'
 import { createDevicePayments } from './device'
+import { createDrivenDevice } from './device-driven'
 import { devicePaymentOf } from './device-payment'
 
 const cardMinor = 6_800
@@ -24,7 +26,11 @@ function orderThat(status: Order['status'], payment: Order['payments'][number]['
 
 type Said = { says: string; input: Record<string, unknown> }
 
-function start(memory = memoryStorage()) {
+/** @param cardTerminal the procedures of a driven terminal; without them, the cashier enters each result */
+function start(
+  memory = memoryStorage(),
+  cardTerminal?: Record<'charge' | 'outcome', () => Promise<CardOutcome>>,
+) {
   const till = createTillStore(memory)
   const said: Said[] = []
   const notices: (Notice | undefined)[] = []
@@ -36,7 +42,10 @@ function start(memory = memoryStorage()) {
     if (!answer) throw new Error(`nobody answers ${says}`)
     return answer()
   }
-  const device = createAnsweredDevice(() => 'manual')
+  const device = createCardDevice(
+    () => (cardTerminal ? 'driven' : 'manual'),
+    createDrivenDevice(cardTerminal as never, async () => {}),
+  )
   const payments = createDevicePayments(
     withOutcomes({
       till,
@@ -172,6 +181,28 @@ describe('two cards of one sale', () => {
     device.answer({ says: 'charged' })
     await settled()
     expect(till.getState().sale).toMatchObject({ is: 'unanswered', payment: { paymentId: 'order.2' } })
+  })
+})
+
+describe('a card at a driven terminal', () => {
+  it('is asked about, and not charged again, when the page loses the till', async () => {
+    const calls: string[] = []
+    const { till, answers, said, payments } = start(memoryStorage(), {
+      async charge() {
+        calls.push('charge')
+        throw new Disconnected(true)
+      },
+      async outcome() {
+        if (calls.push('outcome') < 3) throw new Refusal('STARTING', {})
+        return { is: 'done', reference: '52500041/0002' }
+      },
+    })
+    answers.step.push(() => orderThat('sold', 'captured'))
+    payments.begin(devicePaymentOf(orderThat('paying')), false)
+    await settled()
+    expect(calls).toEqual(['charge', 'outcome', 'outcome'])
+    expect(said).toMatchObject([{ input: { outcome: 'charged', reference: '52500041/0002' } }])
+    expect(till.getState().sale.step).toBe('open')
   })
 })
 

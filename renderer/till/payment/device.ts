@@ -31,22 +31,23 @@ export interface DevicePaymentsOptions {
 
 /**
  * Charges an order's cards on an external device, one after another, from the waiting order to the last result. Only an
- * explicit result ends a payment. After any failure the customer keeps the places, and the till asks the cashier what
- * the device did with the current card.
+ * explicit result ends a payment. After any failure the customer keeps the places, and the till asks the device or the
+ * cashier what became of the current card.
  */
 export function createDevicePayments({ till, orders, device, notify, outcomes }: DevicePaymentsOptions) {
   const happened = (event: SaleEvent) => till.setState(({ sale }) => ({ sale: advance(sale, event) }))
   let hanging = new AbortController()
 
-  /** Sends the amount to the device and waits for its result. */
-  async function ask(payment: DevicePayment) {
+  /** Has the device charge the card, or say what became of an earlier charge, and waits for its result. */
+  async function ask(payment: DevicePayment, how: 'charge' | 'findOut' = 'charge') {
     hanging.abort()
     const own = new AbortController()
     hanging = own
-    const { paymentId, cardMinor, currency } = payment
-    const word = await device()
-      .charge({ paymentId, amountMinor: cardMinor, currency }, own.signal)
-      .catch((): DeviceWord => ({ says: 'nothing' }))
+    const { paymentId } = payment
+    const coming = device()[how](payment, own.signal)
+    if (!coming) return
+    happened({ on: 'device-said', is: 'asking' })
+    const word = await coming.catch((): DeviceWord => ({ says: 'nothing' }))
     const { sale } = till.getState()
     // Somebody has decided meanwhile, or the till has moved on to another payment.
     if (own.signal.aborted || sale.step !== 'device' || sale.payment.paymentId !== paymentId) return
@@ -97,7 +98,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     if (order.status === 'paying') {
       const next = devicePaymentOf(order)
       happened({ on: 'next-card', payment: next, is: elsewhere ? 'unanswered' : 'asking' })
-      if (!elsewhere) void ask(next)
+      void ask(next, elsewhere ? 'findOut' : 'charge')
       return
     }
     happened({ on: 'settled' })
@@ -122,10 +123,17 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
       })
   }
 
-  /** Starts the charge. If the order was `found` already waiting, asks the cashier what the device did instead. */
+  /** Asks the device about a payment without an answer. If it cannot be asked, the question stays with the cashier. */
+  function findOut() {
+    const { sale } = till.getState()
+    if (sale.step === 'device' && sale.is === 'unanswered') void ask(sale.payment, 'findOut')
+  }
+
+  /** Starts the charge. If the order was `found` already waiting, finds out what the device did instead. */
   function begin(payment: DevicePayment, found: boolean) {
     happened({ on: 'at-device', payment, is: found ? 'unanswered' : 'asking' })
-    if (!found) void ask(payment)
+    if (found) findOut()
+    else void ask(payment)
   }
 
   return {
@@ -142,16 +150,14 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     },
     /** Takes over a payment that another window began, or that was open when the terminal started. */
     takeUp(order: Order) {
-      if (till.getState().sale.step === 'open')
-        happened({ on: 'at-device', payment: devicePaymentOf(order), is: 'unanswered' })
+      if (till.getState().sale.step === 'open') begin(devicePaymentOf(order), true)
     },
     /** Retries the charge after the device declined or did not answer. */
     askAgain() {
       const { sale } = till.getState()
-      if (sale.step !== 'device' || sale.is === 'asking') return
-      happened({ on: 'device-said', is: 'asking' })
-      void ask(sale.payment)
+      if (sale.step === 'device' && sale.is !== 'asking') void ask(sale.payment)
     },
+    findOut,
     say,
     /** The cashier reports that the device declined the card. */
     declined: () => happened({ on: 'device-said', is: 'declined' }),
@@ -165,13 +171,15 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
       hanging.abort()
       happened({ on: 'asked-later' })
     },
-    /** Resumes recording a result that a page reload interrupted. */
+    /** Resumes a payment that a page reload interrupted. */
     async resume() {
+      findOut()
       const { sale } = till.getState()
       if (sale.step !== 'settling' || outcomes.isFollowed(sale.word.operationId)) return
       const { payment, word } = sale
       const end = await outcomes.ofStep({ orderId: payment.orderId, operationId: word.operationId })
       await ended(payment, 'unanswered', end)
+      findOut()
     },
   }
 }

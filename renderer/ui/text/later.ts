@@ -6,6 +6,7 @@ export const {
   accessText,
   adminText,
   backupsText,
+  cardTerminalText,
   clusterText,
   codesText,
   editorText,

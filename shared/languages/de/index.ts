@@ -1,6 +1,7 @@
 export * from './admin'
 export * from './app'
 export * from './books'
+export * from './card-terminal'
 export * from './closing'
 export * from './cluster/access'
 export * from './cluster/backups'

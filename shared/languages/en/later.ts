@@ -1,5 +1,6 @@
 /** Words that only screens use which load when they are opened. The page's first script leaves them out. */
 export * from './admin'
+export * from './card-terminal'
 export * from './cluster/access'
 export * from './cluster/backups'
 export * from './cluster/health'

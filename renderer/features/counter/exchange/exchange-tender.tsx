@@ -7,7 +7,8 @@ import type { DeviceWord } from '../../../till/payment/card-device'
 import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
 import { commonText, exchangeText, formatMoney } from '../../../ui/text'
-import { CardFrame, DeviceAnswers } from '../tender/device-answers'
+import { CardFrame } from '../tender/card-frame'
+import { DeviceAnswers } from '../tender/device-answers'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { useSelling } from '../use-selling'
 import { backTo, exchangeAndGiveBack, settleExchange } from '.'
@@ -140,6 +141,8 @@ function AtDevice({
   return (
     <DeviceAnswers
       kind={kind}
+      card={{ orderId: exchange.orderId, paymentId: exchange.cardPaymentId ?? '' }}
+      chargesItself
       amount={cardMoney(settlement, currency)}
       number={exchange.number}
       why={exchangeText.card.why}

@@ -1,21 +1,24 @@
 import { Check, CircleAlert, CircleHelp, CreditCard } from 'lucide-react'
 import { useTimeZone } from '../../../stores/terminal'
-import { cardDevice, devicePayments, useAsking } from '../../../till/page-till'
+import { cardDevice, devicePayments, pageTill, useAsking } from '../../../till/page-till'
 import type { DevicePayment } from '../../../till/payment/device-payment'
 import type { DeviceStands, Sale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
+import { loadedLater } from '../../../ui/loaded-later'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useDesk } from '../desk'
+import { CardFrame } from './card-frame'
 import { typedNext, typedTender } from './cash'
 import { CashReceived } from './cash-received'
-import { CardFrame, DeviceAnswers } from './device-answers'
+import { DeviceAnswers } from './device-answers'
 import { tendersOf } from './split'
 import { SplitPanel } from './split-panel'
 import { showPanel, useTender } from './tender-store'
 import { useOwnKeys } from './use-own-keys'
 
 const text = tenderText.card
+const NotCharged = loadedLater(async () => (await import('./driven-card')).NotCharged)
 
 /** A card payment: instructions for the device, its result, and the next steps. */
 export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling' } }) {
@@ -28,6 +31,7 @@ export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling'
     <DeviceAnswers
       key={paymentId}
       kind={cardDevice.kind}
+      card={payment}
       amount={cardMoney(payment)}
       number={number}
       onWord={cardDevice.answer}
@@ -79,13 +83,11 @@ function CardsOfSale({ payment, is }: { payment: DevicePayment; is: DeviceStands
 function Declined({ payment }: { payment: DevicePayment }) {
   const { cardMinor, cashMinor, currency } = payment
   const inParts = useTender(({ panel }) => panel === 'split' || panel === 'gift')
-  return (
-    <CardFrame
-      tone="warn"
-      icon={<CircleAlert size={18} aria-hidden className="text-warn" />}
-      title={text.saysNo(cardMoney(payment))}
-      why={text.saysNoWhy}
-    >
+  const refused = pageTill.drivenDevice.useRefused(last =>
+    last.paymentId === payment.paymentId ? last.outcome : undefined,
+  )
+  const ways = (
+    <>
       <CardsOfSale payment={payment} is="declined" />
       {cashMinor > 0 && (
         <p className="text-ink-soft text-meta">{text.inHand(formatMoney(cashMinor, currency))}</p>
@@ -101,6 +103,22 @@ function Declined({ payment }: { payment: DevicePayment }) {
       ) : (
         <Instead payment={payment} />
       )}
+    </>
+  )
+  if (refused)
+    return (
+      <NotCharged amount={cardMoney(payment)} outcome={refused}>
+        {ways}
+      </NotCharged>
+    )
+  return (
+    <CardFrame
+      tone="warn"
+      icon={<CircleAlert size={18} aria-hidden className="text-warn" />}
+      title={text.saysNo(cardMoney(payment))}
+      why={text.saysNoWhy}
+    >
+      {ways}
     </CardFrame>
   )
 }
@@ -168,7 +186,8 @@ function WasItCharged({ payment }: { payment: DevicePayment }) {
   const timeZone = useTimeZone()
   const yes = () => void devicePayments.say('charged')
   const due = () => void devicePayments.say('refund-due')
-  const root = useOwnKeys({ Y: yes, X: devicePayments.declined, G: due }, true)
+  const askAgain = cardDevice.kind === 'driven' ? devicePayments.findOut : undefined
+  const root = useOwnKeys({ Y: yes, X: devicePayments.declined, G: due, F9: askAgain }, true)
   const isLast = payment.cards.filter(({ isCharged }) => !isCharged).length < 2
   return (
     <CardFrame
@@ -194,9 +213,16 @@ function WasItCharged({ payment }: { payment: DevicePayment }) {
         hint={payment.isCollected ? text.reservedHint : text.dueBackHint}
         onClick={due}
       />
-      <Button kind="quiet" size="touch" onClick={devicePayments.later}>
-        {text.later}
-      </Button>
+      <div className="grid auto-cols-fr grid-flow-col gap-1.5">
+        {askAgain && (
+          <Button size="touch" keys="F9" onClick={askAgain}>
+            {text.findOut}
+          </Button>
+        )}
+        <Button kind="quiet" size="touch" onClick={devicePayments.later}>
+          {text.later}
+        </Button>
+      </div>
     </CardFrame>
   )
 }

@@ -1,29 +1,36 @@
 import { CreditCard } from 'lucide-react'
-import { type ReactNode, type RefObject, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { CardDeviceKind } from '#shared/domain/card-device'
-import type { DeviceWord } from '../../../till/payment/card-device'
+import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'
 import { Button } from '../../../ui/button'
-import { classes } from '../../../ui/classes'
 import { TextField } from '../../../ui/field'
+import { loadedLater } from '../../../ui/loaded-later'
 import { tenderText } from '../../../ui/text'
+import { CardFrame } from './card-frame'
 import { Problem } from './panel'
 import { useOwnKeys } from './use-own-keys'
 
 const text = tenderText.card
 
+const AtDriven = loadedLater(async () => (await import('./driven-card')).AtDriven)
+
 interface Asked {
+  card: AskedCard
   amount: string
   /** The order's number. */
   number: string
   /** The explanation shown to the cashier for a real device. */
   why?: string
+  /** Nobody has asked the device yet, so a driven terminal is asked while this is shown. */
+  chargesItself?: boolean
   onWord(word: DeviceWord): void
   /** What else belongs to this payment. */
   children?: ReactNode
 }
 
-/** Lets the cashier enter the card device's result, or act as the customer's card on a simulated device. */
+/** Shows what a driven terminal is doing. For another device, takes its result from the cashier. */
 export function DeviceAnswers({ kind, ...asked }: Asked & { kind: CardDeviceKind }) {
+  if (kind === 'driven') return <AtDriven {...asked} />
   return kind === 'simulated' ? <Simulated {...asked} /> : <OnTheCounter {...asked} />
 }
 
@@ -119,39 +126,5 @@ function Answers(props: {
         </Button>
       </div>
     </CardFrame>
-  )
-}
-
-/** The frame around a card payment's messages. It replaces the tender. */
-export function CardFrame(props: {
-  root?: RefObject<HTMLElement | null>
-  tone?: 'warn'
-  icon: ReactNode
-  title: string
-  why: string
-  children: ReactNode
-}) {
-  const { root, tone, icon, title, why, children } = props
-  return (
-    <section
-      ref={root}
-      role={tone ? 'alert' : 'status'}
-      aria-label={title}
-      className="grid grid-cols-1 gap-1.5"
-    >
-      <header
-        className={classes(
-          'flex gap-2.5 rounded-control border px-3 py-2',
-          tone ? 'border-warn-line bg-warn-soft' : 'border-accent-line bg-accent-soft',
-        )}
-      >
-        <span className="mt-0.5 shrink-0">{icon}</span>
-        <div className="min-w-0">
-          <h3 className="text-label">{title}</h3>
-          <p className="text-ink-soft text-meta">{why}</p>
-        </div>
-      </header>
-      {children}
-    </section>
   )
 }

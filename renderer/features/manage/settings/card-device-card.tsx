@@ -1,39 +1,131 @@
+import { useEffect, useState } from 'react'
 import type { CardDeviceKind } from '#shared/domain/card-device'
+import { type CardTerminalSettings, cardTerminalSettings } from '#shared/domain/card-terminal'
 import { newId } from '#shared/domain/ids'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
+import { CheckBox } from '../../../ui/check-box'
+import { TextField } from '../../../ui/field'
+import { NumberField } from '../../../ui/number-field'
 import { Select } from '../../../ui/select'
-import { settingsText } from '../../../ui/text/later'
+import { cardTerminalText, settingsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
+import type { Problems } from '../../../ui/use-form'
+import { CardTerminalActs } from './card-terminal-acts'
 import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
 
-const text = settingsText.cardDevice
-const kinds = (['manual', 'simulated'] as const).map(value => ({ value, label: text.kinds[value] }))
+const text = { ...settingsText.cardDevice, ...cardTerminalText.settings }
+const kinds = (['manual', 'driven', 'simulated'] as const).map(value => ({ value, label: text.kinds[value] }))
+const usual = { host: '', port: 20_007, password: '000000', printsAtTill: true }
 
-/** Chooses this till's card device. */
+function draftOf(kind: CardDeviceKind, saved: CardTerminalSettings | undefined) {
+  const { host, port, password, printsAtTill } = saved ?? usual
+  return { kind, host, port: String(port), password, printsAtTill }
+}
+type Draft = ReturnType<typeof draftOf>
+
+const terminalFrom = ({ host, port, password, printsAtTill }: Draft) => ({
+  protocol: 'zvt' as const,
+  host: host.trim(),
+  port: Number(port.trim()),
+  password: password.trim(),
+  printsAtTill,
+})
+
+function problemsOf(draft: Draft): Problems {
+  if (draft.kind !== 'driven') return {}
+  const wrong = cardTerminalSettings.safeParse(terminalFrom(draft)).error?.issues.map(({ path }) => path[0])
+  return {
+    ...(wrong?.includes('host') && { host: settingsText.problems.host }),
+    ...(wrong?.includes('port') && { port: settingsText.problems.port }),
+    ...(wrong?.includes('password') && { password: text.badPassword }),
+  }
+}
+
+/** Chooses this till's card device, and sets up a terminal that the till drives. */
 export function CardDeviceCard() {
   const now = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
-  const { draft, isDirty, set, forget } = useDraft<{ kind: CardDeviceKind }>({ kind: now })
-  const save = useAction(async (kind: CardDeviceKind) => {
-    await terminal.settings.setCardDevice({ operationId: newId(), kind })
+  const [saved, setSaved] = useState<CardTerminalSettings>()
+  const { draft, isDirty, set, forget } = useDraft(draftOf(now, saved))
+  const load = useAction(async () => setSaved((await terminal.cardTerminal.settings({})).terminal))
+  useEffect(() => {
+    if (now === 'driven') void load.run()
+  }, [now, load.run])
+  const save = useAction(async () => {
+    const operationId = newId()
+    if (draft.kind === 'driven') {
+      await terminal.cardTerminal.set({ operationId, terminal: terminalFrom(draft) })
+      setSaved(terminalFrom(draft))
+    } else await terminal.settings.setCardDevice({ operationId, kind: draft.kind })
     forget()
   })
+  const isValid = Object.keys(problemsOf(draft)).length === 0
   return (
     <SettingsCard
       title={text.title}
       ofTill
       isDirty={isDirty}
-      state={save.state}
-      findProblems={() => ({})}
-      onSave={() => save.run(draft.kind)}
+      state={save.state.status === 'idle' && load.state.status === 'failed' ? load.state : save.state}
+      findProblems={() => problemsOf(draft)}
+      onSave={save.run}
     >
-      {() => (
+      {problems => (
         <>
           <Select label={text.kind} value={draft.kind} options={kinds} onValue={kind => set({ kind })} />
           <p className="self-end text-ink-soft text-meta">{text.hints[draft.kind]}</p>
+          {draft.kind === 'driven' && (
+            <>
+              <TerminalFields {...{ draft, problems, set }} />
+              <CardTerminalActs
+                key={JSON.stringify(draft)}
+                settings={isValid ? terminalFrom(draft) : undefined}
+                isSaved={!isDirty}
+              />
+            </>
+          )}
         </>
       )}
     </SettingsCard>
+  )
+}
+
+function TerminalFields(props: { draft: Draft; problems: Problems; set(part: Partial<Draft>): void }) {
+  const { draft, problems, set } = props
+  return (
+    <>
+      <TextField
+        label={text.host}
+        name="host"
+        value={draft.host}
+        onValue={host => set({ host })}
+        error={problems.host}
+        hint={text.hostHint}
+        spellCheck={false}
+      />
+      <NumberField
+        label={text.port}
+        name="port"
+        value={draft.port}
+        onValue={port => set({ port })}
+        error={problems.port}
+      />
+      <TextField
+        label={text.password}
+        name="password"
+        inputMode="numeric"
+        value={draft.password}
+        onValue={password => set({ password })}
+        error={problems.password}
+        hint={text.passwordHint}
+      />
+      <div className="self-center">
+        <CheckBox
+          label={text.printsAtTill}
+          checked={draft.printsAtTill}
+          onChecked={printsAtTill => set({ printsAtTill })}
+        />
+      </div>
+    </>
   )
 }

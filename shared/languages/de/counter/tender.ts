@@ -63,6 +63,7 @@ export const tenderText: Catalogue['tenderText'] = {
     dueBack: 'Belastet, aber erstatten',
     dueBackHint: 'gibt Plätze frei',
     reservedHint: 'bleibt reserviert',
+    findOut: 'Nachfragen',
     later: 'Später fragen',
     openTitle: n => (isOne(n) ? 'Eine Kartenzahlung ist offen' : `${n} Kartenzahlungen sind offen`),
     answer: 'Klären',

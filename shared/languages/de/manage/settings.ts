@@ -95,9 +95,14 @@ export const settingsText: Catalogue['settingsText'] = {
   cardDevice: {
     title: 'Karten an dieser Kasse',
     kind: 'Kartenzahlungen nutzen',
-    kinds: { manual: 'Das Kartenterminal am Schalter', simulated: 'Ein Übungsterminal' },
+    kinds: {
+      manual: 'Das Kartenterminal am Schalter',
+      driven: 'Ein Kartenterminal im Netz (ZVT)',
+      simulated: 'Ein Übungsterminal',
+    },
     hints: {
       manual: 'Das Personal gibt dort den Betrag und hier das Ergebnis ein.',
+      driven: 'Die Kasse sendet den Betrag, und der Verkauf schließt von selbst ab.',
       simulated:
         'Zum Üben: Sie wählen das Ergebnis, und es fließt kein Geld. Die Kasse weist solange darauf hin.',
     },

@@ -67,6 +67,7 @@ export const tenderText = {
     dueBack: 'Charged, but refund it',
     dueBackHint: 'releases the places',
     reservedHint: 'stays reserved',
+    findOut: 'Ask terminal',
     later: 'Ask me later',
     openTitle: (n: number) => (isOne(n) ? 'A card payment is open' : `${n} card payments are open`),
     answer: 'Answer',

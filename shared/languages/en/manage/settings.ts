@@ -104,10 +104,12 @@ export const settingsText = {
     kind: 'Card payments use',
     kinds: {
       manual: 'The card terminal on the counter',
+      driven: 'A card terminal in the network (ZVT)',
       simulated: 'A training device',
     },
     hints: {
       manual: 'The cashier keys in the amount there and enters the result here.',
+      driven: 'The till sends the amount, and the sale completes by itself.',
       simulated:
         'For practice: you choose the result, and no money is taken. The counter shows a notice while it is on.',
     },

@@ -1,0 +1,56 @@
+import { startFakeCardTerminal } from '../../electron/testing/fake-card-terminal/index'
+import { expect, test } from '../fixtures'
+import { SettingsPage } from '../pages/settings-page'
+import { SignInPage } from '../pages/sign-in-page'
+
+test('a driven terminal is set up, aborted, asked again across a reload, reversed and closed', async ({
+  counter,
+  till,
+}) => {
+  const { page } = counter
+  await using device = await startFakeCardTerminal()
+  const office = await till.openWindow()
+  await new SignInPage(office).signInAs('manager')
+  const settings = new SettingsPage(office)
+  await settings.open()
+  const cards = await settings.typeCardTerminal(device.settings)
+  await cards.getByRole('button', { name: 'Test' }).click()
+  await expect(cards).toContainText('answers, and accepts this till')
+  await settings.save(cards)
+  try {
+    await counter.openEvent('Night Freight')
+    const atTerminal = page.getByRole('status', { name: '€16.00 at the card terminal' })
+    device.plan('waits')
+    await page.keyboard.press('F1')
+    await page.keyboard.press('F9')
+    await expect(atTerminal).toContainText('Please present the card')
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('alert', { name: '€16.00 is not paid' })).toContainText('aborted')
+
+    const presented = device.nextCard()
+    await page.keyboard.press('F9')
+    const happens = await presented
+    await page.reload()
+    await expect(atTerminal).toContainText('Please present the card', { timeout: 20_000 })
+    happens('cut-after-charge')
+    await expect(counter.lastSale).toContainText('Last sale, paid')
+
+    const number = await counter.orderNumber()
+    await page.keyboard.press('Control+z')
+    await expect(page.getByRole('status', { name: `Undo ${number}?` })).toBeVisible()
+    device.plan('cancels')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('It was aborted.')).toBeVisible()
+    await page.getByRole('button', { name: 'Give back now' }).click()
+    await expect.poll(device.books.made).toEqual(['payment 1600', 'reversal 1600'])
+    await expect(office.getByText(`the card for ${number}`)).toBeHidden()
+
+    await cards.getByRole('button', { name: 'End of day' }).click()
+    await cards.getByRole('button', { name: 'Close the day' }).click()
+    await expect(cards).toContainText('This till has the same sum.')
+  } finally {
+    // The other specs of this worker share the till.
+    await settings.askCards('The card terminal on the counter')
+    await office.context().close()
+  }
+})

@@ -1,0 +1,167 @@
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import type { CardDesk } from '#shared/contract/card-terminal'
+import { newId } from '#shared/domain/ids'
+import { keyspace } from '../../keyspace'
+import { startApp } from '../../testing/app'
+import { deviceId, type FakeCardTerminal, startFakeCardTerminal } from '../../testing/fake-card-terminal'
+import { admin, type PrintingTill, seatMinor, startPrintingTill } from '../../testing/printing-till'
+import { newSale, seats } from '../../testing/terminal'
+import { workerCluster } from '../../testing/worker-cluster'
+
+let till: PrintingTill
+let device: FakeCardTerminal
+beforeEach(async () => {
+  device = await startFakeCardTerminal()
+  till = await startPrintingTill({ printsTickets: false })
+  await till.page.cardTerminal.set({ operationId: newId(), terminal: device.settings })
+  await expect.poll(() => till.page.cardTerminal.settings({})).toEqual({ terminal: device.settings })
+})
+afterEach(async () => {
+  await till[Symbol.asyncDispose]()
+  await device[Symbol.asyncDispose]()
+})
+
+const payment = `payment ${seatMinor}`
+
+/** An order of these seats that waits for one card. */
+async function waiting(...slots: number[]) {
+  const sale = newSale()
+  await till.page.selling.hold({ ...sale, wanted: seats(...slots) })
+  const payments = [{ method: 'card' as const, amountMinor: slots.length * seatMinor }]
+  const { order } = await till.page.selling.beginPayment({ ...sale, payments })
+  return { orderId: order.orderId, paymentId: order.payments[0]?.paymentId ?? '' }
+}
+type Card = Awaited<ReturnType<typeof waiting>>
+
+const say = (card: Card, outcome: 'charged' | 'not-charged' | 'refund-due') =>
+  till.page.orders.settlePayment({ ...card, operationId: newId(), by: 'device', outcome })
+
+async function sold(...slots: number[]) {
+  const card = await waiting(...slots)
+  await till.page.cardTerminal.charge(card)
+  return say(card, 'charged')
+}
+
+async function deskThat(is: (desk: CardDesk) => boolean): Promise<CardDesk> {
+  for await (const { value } of await till.page.cardTerminal.desk({})) if (is(value)) return value
+  throw new Error('the feed ended')
+}
+const hasMade = (...made: string[]) => expect.poll(device.books.made, { timeout: 10_000 }).toEqual(made)
+const isIdle = () => deskThat(({ running }) => !running)
+
+it('charges a card once however often it is asked, one card at a time, and prints both receipts', async () => {
+  const { cardTerminal } = till.page
+  const [card, other] = [await waiting(0), await waiting(1)]
+  const presented = device.nextCard()
+  const twice = Promise.all([cardTerminal.charge(card), cardTerminal.charge(card)])
+  await deskThat(({ running }) => running?.status === 'present-card')
+  expect(await cardTerminal.charge(other)).toEqual({ is: 'not-done', why: 'busy' })
+  const happens = await presented
+  happens('approves')
+  const done = { is: 'done', reference: `${deviceId}/0002`, cardLastFour: '4711' }
+  expect([...(await twice), await cardTerminal.charge(card)]).toEqual([done, done, done])
+  expect(device.books.made()).toEqual([payment])
+  await till.printer.printed(2)
+  expect(till.printer.sheets.map(({ lines }) => lines[0])).toEqual(['Händlerbeleg', 'Kundenbeleg'])
+  expect(till.printer.sheets[1]?.lines).toContain(`Terminal-ID             ${deviceId}`)
+
+  await say(other, 'not-charged')
+  await expect(cardTerminal.charge(other)).rejects.toMatchObject({ code: 'ORDER_IS' })
+})
+
+it('finds a charge whose answer was lost, and one that was made while the till restarted', async () => {
+  device.plan('cut-after-charge')
+  expect(await till.page.cardTerminal.charge(await waiting(0))).toMatchObject({ is: 'done' })
+
+  const card = await waiting(1)
+  const presented = device.nextCard()
+  const cutShort = till.page.cardTerminal.charge(card)
+  await presented
+  await till.app.app.close()
+  expect(await cutShort).toEqual({ is: 'unknown' })
+  device.books.add({ kind: 'payment', amountMinor: seatMinor, result: '00' })
+
+  await using again = await startApp(await workerCluster(), {
+    namespace: till.namespace,
+    dataDir: till.dataDir,
+  })
+  const page = again.page()
+  await page.session.signIn({ username: admin.username, password: admin.password })
+  expect(await page.cardTerminal.charge(card)).toMatchObject({ is: 'done', reference: `${deviceId}/0003` })
+  expect(device.books.made()).toEqual([payment, payment])
+})
+
+it('owes a card what was charged for an order that the cashier has let go', async () => {
+  const { cardTerminal } = till.page
+  const card = await waiting(0)
+  await cardTerminal.charge(card)
+  await say(card, 'not-charged')
+  const { owed } = await deskThat(desk => desk.owed.length > 0)
+  expect(owed).toMatchObject([{ amountMinor: seatMinor }])
+  const task = { taskId: owed[0]?.taskId ?? '' }
+  await cardTerminal.giveBack(task)
+  await cardTerminal.giveBack(task)
+  expect(device.books.made()).toEqual([payment, `reversal ${seatMinor}`])
+  await expect(cardTerminal.giveBack({ taskId: 'other' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
+})
+
+it('reverses a voided sale, refunds a ticket, and closes the day once with the sum that the till has', async () => {
+  const { orders, cardTerminal } = till.page
+  const undo = { orderId: (await sold(0)).orderId, operationId: newId() }
+  await orders.void(undo)
+  await hasMade(payment, `reversal ${seatMinor}`)
+  await orders.void(undo)
+  await isIdle()
+
+  const { orderId, lines } = await sold(1, 2, 3)
+  const refund = (n: number, to: { method: 'card'; reference?: string }) => {
+    const places = lines.slice(n, n + 1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+    return orders.refund({ orderId, operationId: newId(), places, amountMinor: seatMinor, to })
+  }
+  await refund(0, { method: 'card', reference: 'made at another terminal' })
+  await refund(1, { method: 'card' })
+  await hasMade(payment, `reversal ${seatMinor}`, `payment ${3 * seatMinor}`, `refund ${seatMinor}`)
+  await isIdle()
+
+  const day = { operationId: newId() }
+  const closed = await cardTerminal.endOfDay(day)
+  expect(closed).toMatchObject({
+    tillMinor: 2 * seatMinor,
+    outcome: { totals: { totalMinor: 2 * seatMinor } },
+  })
+  expect(await cardTerminal.endOfDay(day)).toEqual(closed)
+  expect(await cardTerminal.endOfDay({ operationId: newId() })).toMatchObject({ tillMinor: 0 })
+})
+
+it('keeps owing what the terminal did not give back, until the cashier says that it is done', async () => {
+  const card = await waiting(0)
+  await till.page.cardTerminal.charge(card)
+  await say(card, 'refund-due')
+  device.plan('cancels')
+  await till.page.orders.paidBack({ orderId: card.orderId, operationId: newId() })
+  const { owed } = await deskThat(desk => !desk.running && desk.owed[0]?.outcome !== undefined)
+  expect(owed).toMatchObject([{ amountMinor: seatMinor, outcome: { why: 'aborted' } }])
+  await till.page.cardTerminal.givenByHand({ taskId: owed[0]?.taskId ?? '' })
+  await deskThat(desk => desk.owed.length === 0)
+  expect(device.books.made()).toEqual([payment])
+})
+
+it('keeps the receipts that a printer did not print', async () => {
+  await till.printer.become('off')
+  await sold(0)
+  await deskThat(({ unprinted }) => unprinted === 2)
+  await till.printer.become('well')
+  await till.page.cardTerminal.printAgain({})
+  expect(till.printer.sheets).toHaveLength(2)
+})
+
+it('is stored as a manual terminal with one more field, which choosing another device removes', async () => {
+  const connection = (await workerCluster()).connection(till.namespace)
+  const stored = async () => {
+    const { kvs } = await connection.range(keyspace.terminal.prefix(), 'terminal;')
+    return kvs.map(kv => keyspace.terminal.read(kv))
+  }
+  expect(await stored()).toMatchObject([{ cardDevice: 'manual', cardTerminal: device.settings }])
+  await till.page.settings.setCardDevice({ operationId: newId(), kind: 'manual' })
+  expect((await stored())[0]).not.toHaveProperty('cardTerminal')
+})

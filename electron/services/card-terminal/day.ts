@@ -1,0 +1,23 @@
+import { type Entry, isDone } from './journal'
+
+/** The tasks that the terminal has done since its last end of day. */
+function openDay(entries: readonly Entry[]): Entry[] {
+  const done = entries.filter(isDone)
+  return done.slice(done.findLastIndex(({ task }) => task.does === 'close-day') + 1)
+}
+
+/** What the till has had the terminal take since its last end of day, less what it has had it give back. */
+export const openDayMinor = (entries: readonly Entry[]): number =>
+  openDay(entries).reduce((sum, { task }) => sum + (task.does === 'charge' ? 1 : -1) * task.amountMinor, 0)
+
+/** The reference of a charge that a reversal can undo: one of the same order and amount, and of the open day. */
+export function reversible(entries: readonly Entry[], { order, task: back }: Entry): string | undefined {
+  const day = openDay(entries).filter(own => own.order?.orderId === order?.orderId)
+  return day
+    .flatMap(({ task, outcome }) =>
+      task.does === 'charge' && task.amountMinor === back.amountMinor && outcome?.is === 'done'
+        ? [outcome.reference]
+        : [],
+    )
+    .find(reference => !day.some(({ task }) => task.reverses === reference))
+}

@@ -1,0 +1,184 @@
+import { randomUUID } from 'node:crypto'
+import { join } from 'node:path'
+import type { CardDesk } from '#shared/contract/card-terminal'
+import type { ProcedureName, Service } from '#shared/contract/service'
+import { cardDeviceOf } from '#shared/domain/card-device'
+import type { CardOutcome, CardTerminalSettings } from '#shared/domain/card-terminal'
+import type { Order } from '#shared/domain/order'
+import { openCard } from '#shared/domain/order-rules'
+import { Refusal } from '#shared/errors/refusals'
+import { Feed, settingOf } from '../../replica'
+import type { DoneStep } from '../done-step'
+import { editTill } from '../till-record'
+import type { TerminalParts } from '../uses'
+import { openDayMinor, reversible } from './day'
+import { type Entry, isDone, isOwed, openCardJournal } from './journal'
+import { backOfPayment, type MoneyBack, moneyBackOf } from './money-back'
+import { createReceipts } from './receipts'
+import { createTasks } from './tasks'
+import { zvtDriver } from './zvt'
+
+/** The card terminal that this till drives. It moves the money that orders name, and never changes an order. */
+export interface CardTerminal
+  extends Service<'cardTerminal', Exclude<ProcedureName<'cardTerminal'>, 'desk'>> {
+  readonly desk: Feed<CardDesk, CardDesk>
+  /** Has the terminal give back what a step has booked as given back to a card. Nobody waits for it. */
+  after(done: DoneStep): void
+  close(): Promise<void>
+}
+
+export interface CardTerminalOptions extends TerminalParts {
+  dataDir: string
+  readOrder(orderId: string): Promise<Order>
+  /** Prints a receipt on the till's printer. @returns whether it came out */
+  print(lines: readonly string[]): Promise<boolean>
+}
+
+/** After a lost answer, the till asks four more times before it asks the cashier. */
+const pausesMs = [250, 1_000, 2_000, 4_000]
+
+/** Opens the journal of the card terminal's tasks. The terminal itself is not asked before the first task. */
+export async function createCardTerminal(options: CardTerminalOptions): Promise<CardTerminal> {
+  const { replica, terminalId, dataDir, clock, log, readOrder } = options
+  const journal = await openCardJournal(join(dataDir, 'cards.ndjson'), log, () => clock.now())
+  const closing = new AbortController()
+  const epoch = randomUUID()
+  let changes = 0
+  const onChange = () => desk.publish(++changes, now())
+
+  const till = () => replica.state.terminals.get(terminalId)
+  const settings = () => (cardDeviceOf(till()) === 'driven' ? till()?.cardTerminal : undefined)
+  const hasPrinter = () => till()?.printer !== undefined
+  const houseCurrency = () => settingOf(replica.state, 'venue')?.currency ?? 'EUR'
+  const driverOf = (terminal: CardTerminalSettings) =>
+    zvtDriver({ ...terminal, printsAtTill: terminal.printsAtTill && hasPrinter() }, closing.signal)
+  const failed = (err: unknown) =>
+    log.error({ 'event.action': 'card-terminal-failed', err }, 'could not note what is owed to a card')
+
+  const receipts = createReceipts(options.print, onChange)
+  const tasks = createTasks({
+    journal,
+    pausesMs,
+    onChange,
+    closing: closing.signal,
+    driver() {
+      const terminal = settings()
+      return terminal?.protocol === 'zvt' ? driverOf(terminal) : undefined
+    },
+    onReceipt: receipts.add,
+    onDone({ task, order }) {
+      if (task.does === 'charge' && order) readOrder(order.orderId).then(noteDisowned).catch(failed)
+    },
+  })
+  const now = (): CardDesk => ({
+    running: tasks.running(),
+    owed: journal.all().filter(isOwed).map(owedOf),
+    unprinted: receipts.unprinted(),
+  })
+  const desk = new Feed<CardDesk, CardDesk>(() => ({ epoch, revision: changes, value: now() }))
+
+  /** @returns whether the till did not know of it yet */
+  async function owe({ orderId, number, currency }: Order, { taskId, amountMinor }: MoneyBack) {
+    if (journal.get(taskId)) return false
+    await journal.put({
+      taskId,
+      order: { orderId, number },
+      task: { does: 'give-back', amountMinor, currency },
+    })
+    onChange()
+    return true
+  }
+
+  /** Stops the charges that the order lists as declined. If the terminal has made one, the money is owed to the card. */
+  async function noteDisowned(order: Order) {
+    for (const payment of order.payments.filter(({ status }) => status === 'declined')) {
+      tasks.abort(payment.paymentId)
+      const charge = journal.get(payment.paymentId)
+      if (charge && isDone(charge)) await owe(order, backOfPayment(payment))
+    }
+  }
+
+  const giveBack = (taskId: string): Promise<CardOutcome> =>
+    tasks.run(taskId, async () => {
+      const entry = journal.get(taskId)
+      if (!entry || !isOwed(entry)) throw new Refusal('NOT_FOUND', { what: 'refund', id: taskId })
+      return { ...entry, task: { ...entry.task, reverses: reversible(journal.all(), entry) } }
+    })
+
+  async function follow({ order, operationId, isUnattended }: DoneStep) {
+    await noteDisowned(order)
+    if (!operationId || isUnattended || !settings()) return
+    const all = moneyBackOf(order, operationId)
+    const areNew = await Promise.all(all.map(back => owe(order, back)))
+    for (const { taskId } of all.filter((_, n) => areNew[n])) await giveBack(taskId)
+  }
+
+  return {
+    desk,
+    after: done => void follow(done).catch(failed),
+    charge: ({ orderId, paymentId }) =>
+      tasks.run(paymentId, async () => {
+        const order = await readOrder(orderId)
+        const { number, status, currency } = order
+        const card = openCard(order)
+        // Only the till that asked for a card can know whether it was charged.
+        if (card?.paymentId !== paymentId || card.askedAt !== terminalId)
+          throw new Refusal('ORDER_IS', { number, status })
+        const task = { does: 'charge' as const, amountMinor: card.amountMinor, currency }
+        return { taskId: paymentId, order: { orderId, number }, task }
+      }),
+    outcome: ({ taskId }) => tasks.outcome(taskId),
+    abort: async ({ taskId }) => tasks.abort(taskId),
+    giveBack: ({ taskId }) => giveBack(taskId),
+    async givenByHand({ taskId }) {
+      const entry = journal.get(taskId)
+      if (!entry || !isOwed(entry) || tasks.running()?.taskId === taskId) return
+      await journal.put({ ...entry, isByHand: true })
+      onChange()
+    },
+    printAgain: receipts.again,
+    async endOfDay({ operationId: taskId }) {
+      const currency = houseCurrency()
+      const task = { does: 'close-day' as const, amountMinor: 0, currency }
+      const outcome = await tasks.run(taskId, async () => ({
+        taskId,
+        task,
+        tillMinor: openDayMinor(journal.all()),
+      }))
+      const tillMinor = journal.get(taskId)?.tillMinor ?? openDayMinor(journal.all())
+      return { outcome: withSignOf(tillMinor, outcome), currency, tillMinor }
+    },
+    settings: async () => ({ terminal: settings() }),
+    test: async ({ terminal }) =>
+      tasks.running() ? { is: 'not-done', why: 'busy' } : driverOf(terminal).signOn(houseCurrency()),
+    async set(by, { operationId, terminal }) {
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: { ...till, cardDevice: 'manual', cardTerminal: terminal },
+        action: 'card-device-set',
+        detail: { kind: terminal.protocol },
+      }))
+    },
+    async close() {
+      closing.abort()
+      await tasks.idle()
+      await journal.close()
+    },
+  }
+}
+
+function owedOf({ taskId, task, order, outcome, sentAfter }: Entry): CardDesk['owed'][number] {
+  const { amountMinor, currency } = task
+  return {
+    taskId,
+    amountMinor,
+    currency,
+    number: order?.number ?? '',
+    outcome: sentAfter ? { is: 'unknown' } : outcome,
+  }
+}
+
+/** A terminal's total has no sign. It is negative if the till has given back more than it took. */
+function withSignOf(tillMinor: number, outcome: CardOutcome): CardOutcome {
+  if (outcome.is !== 'done' || !outcome.totals || tillMinor >= 0) return outcome
+  return { ...outcome, totals: { ...outcome.totals, totalMinor: 0 - outcome.totals.totalMinor } }
+}

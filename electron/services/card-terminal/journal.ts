@@ -1,0 +1,71 @@
+import { existsSync } from 'node:fs'
+import type { CardOutcome } from '#shared/domain/card-terminal'
+import { Refusal } from '#shared/errors/refusals'
+import { linesOf, openJournalFile } from '../../files/journal-file'
+import { writeWhole } from '../../files/write-whole'
+import type { Log } from '../../logging/log'
+import type { Mark, Task } from './driver'
+
+/** What the till knows of one task of its card terminal. */
+export interface Entry {
+  taskId: string
+  task: Task
+  order?: { orderId: string; number: string }
+  /** Epoch milliseconds of the last change. */
+  at: number
+  /** Set from just before the task is sent until the terminal has said what it did. */
+  sentAfter?: Mark | undefined
+  /** How the last try ended. */
+  outcome?: CardOutcome | undefined
+  /** For money back: the cashier says that it has reached the card without the till. */
+  isByHand?: boolean
+  /** For the end of day: the till's own sum of that day. */
+  tillMinor?: number
+}
+
+/** The tasks of a till's card terminal. Each line of the file is a whole entry, and replaces those before it. */
+export interface CardJournal {
+  get(taskId: string): Entry | undefined
+  /** The one that changed last is the last. */
+  all(): Entry[]
+  /** `get` has the entry at once, and the disk when this resolves. @throws Refusal `DISK_FAILED` */
+  put(entry: Omit<Entry, 'at'>): Promise<void>
+  close(): Promise<void>
+}
+
+export const isDone = (entry: Entry): boolean => entry.outcome?.is === 'done'
+export const isOwed = (entry: Entry): boolean =>
+  entry.task.does === 'give-back' && !isDone(entry) && !entry.isByHand
+
+const keptMs = 90 * 24 * 60 * 60_000
+
+/** Opens the journal, and drops the settled entries that are older than ninety days. */
+export async function openCardJournal(path: string, log: Log, now: () => number): Promise<CardJournal> {
+  const entries = new Map<string, Entry>()
+  const take = (entry: Entry) => {
+    entries.delete(entry.taskId)
+    entries.set(entry.taskId, entry)
+  }
+  for await (const entry of linesOf<Entry>(path, log)) take(entry)
+  if (existsSync(path)) {
+    for (const entry of entries.values())
+      if (entry.at < now() - keptMs && !entry.sentAfter && !isOwed(entry)) entries.delete(entry.taskId)
+    await writeWhole(path, [...entries.values()].map(entry => `${JSON.stringify(entry)}\n`).join(''))
+  }
+  const file = await openJournalFile<Entry>(path)
+  return {
+    get: taskId => entries.get(taskId),
+    all: () => [...entries.values()],
+    async put(changed) {
+      const entry = { ...changed, at: now() }
+      take(entry)
+      try {
+        file.append(entry)
+        await file.sync()
+      } catch (cause) {
+        throw new Refusal('DISK_FAILED', {}, { cause })
+      }
+    },
+    close: file.close,
+  }
+}

@@ -1,0 +1,36 @@
+import { isAction } from '#shared/contract/actions'
+import type { Order, Payment } from '#shared/domain/order'
+
+/** An amount that goes back to a card. */
+export interface MoneyBack {
+  taskId: string
+  amountMinor: number
+}
+
+export const backOfPayment = ({ paymentId, amountMinor }: Payment): MoneyBack => ({
+  taskId: `${paymentId}.back`,
+  amountMinor,
+})
+
+/**
+ * What the step `operationId` has booked as given back to cards. A refund with a reference is left out: the cashier has
+ * copied that from a terminal's receipt, so the card has the money.
+ */
+export function moneyBackOf(order: Order, operationId: string): MoneyBack[] {
+  const paysBack = order.steps?.filter(({ action }) => isAction(action, 'paid-back')) ?? []
+  const own = paysBack.find(step => step.operationId === operationId)
+  const refunds = order.refunds.filter(
+    refund =>
+      refund.method === 'card' &&
+      refund.status !== 'due' &&
+      refund.reference === undefined &&
+      // A due refund is paid by a later step, and carries that step's time.
+      (refund.dueSince ? refund.at === own?.at : refund.operationId === operationId),
+  )
+  // A payment does not say which step paid it back, so that is certain only for the order's first such step.
+  const payments = own && paysBack.length === 1 ? order.payments : []
+  return [
+    ...refunds.map(({ refundId, amountMinor }) => ({ taskId: `${refundId}.refund`, amountMinor })),
+    ...payments.filter(({ method, status }) => method === 'card' && status === 'refunded').map(backOfPayment),
+  ].filter(({ amountMinor }) => amountMinor > 0)
+}

@@ -1,0 +1,130 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { CardDesk } from '#shared/contract/card-terminal'
+import type { CardOutcome, CardStatus } from '#shared/domain/card-terminal'
+import type { Driver, Listener } from './driver'
+import type { CardJournal, Entry } from './journal'
+
+export interface TasksOptions {
+  journal: CardJournal
+  /** The terminal of this till's settings, if there is one. */
+  driver(): Driver | undefined
+  /** The pauses between the questions to a terminal whose answer was lost. */
+  pausesMs: readonly number[]
+  closing: AbortSignal
+  onReceipt(lines: string[]): void
+  onChange(): void
+  /** The terminal has done this task. */
+  onDone(entry: Entry): void
+}
+
+type Wanted = Omit<Entry, 'at'>
+
+interface Running {
+  taskId: string
+  status: CardStatus
+  abort: AbortController
+  outcome: Promise<CardOutcome>
+}
+
+const unknown = { is: 'unknown' } as const
+
+/**
+ * Runs the tasks of a card terminal, one at a time and each at most once. A task is on the disk before it is sent. A
+ * terminal tells only of its last transaction, so nothing is sent while the task before has no answer.
+ */
+export function createTasks(options: TasksOptions) {
+  const { journal, driver, pausesMs, closing, onReceipt, onChange, onDone } = options
+  let running: Running | undefined
+
+  const show = (status: CardStatus) => {
+    if (running) running.status = status
+    onChange()
+  }
+  const listener: Listener = { status: show, receipt: onReceipt }
+
+  function alone(taskId: string, work: (abort: AbortSignal) => Promise<CardOutcome>): Promise<CardOutcome> {
+    const abort = new AbortController()
+    const outcome = work(abort.signal).finally(() => {
+      running = undefined
+      onChange()
+    })
+    running = { taskId, status: 'connecting', abort, outcome }
+    onChange()
+    return outcome
+  }
+
+  async function ended(entry: Wanted, outcome: CardOutcome): Promise<CardOutcome> {
+    // If the disk fails now, the page still learns the outcome, and the next start asks the terminal again.
+    await journal.put({ ...entry, sentAfter: undefined, outcome }).catch(() => {})
+    const stored = journal.get(entry.taskId)
+    if (stored && outcome.is === 'done') onDone(stored)
+    return outcome
+  }
+
+  /** Asks the terminal about the task that has no answer, once and then after each pause. @returns whether none is left */
+  async function findOut(pauses: readonly number[]): Promise<boolean> {
+    const open = journal.all().find(({ sentAfter }) => sentAfter)
+    if (!open?.sentAfter) return true
+    for (const pauseMs of [0, ...pauses]) {
+      await sleep(pauseMs, undefined, { signal: closing }).catch(() => {})
+      show('finding-out')
+      const answer = await driver()?.findOut(open.task, open.sentAfter, listener)
+      if (!answer) return false
+      if (answer.is === 'no-answer') continue
+      await ended(open, answer)
+      return true
+    }
+    return false
+  }
+
+  const known = (taskId: string): CardOutcome => journal.get(taskId)?.outcome ?? unknown
+
+  async function carryOut(taskId: string, wanted: () => Promise<Wanted>, abort: AbortSignal) {
+    const wasOpen = journal.get(taskId)?.sentAfter !== undefined
+    const isFree = await findOut([])
+    const before = known(taskId)
+    if (before.is === 'done' || (wasOpen && before.is === 'unknown')) return before
+    const entry = await wanted()
+    const terminal = driver()
+    if (!terminal) return ended(entry, { is: 'not-done', why: 'not-set-up' })
+    if (!isFree) return ended(entry, await whyNot(terminal, entry))
+    const beginning = (sentAfter: Entry['sentAfter']) =>
+      journal.put({ ...entry, sentAfter, outcome: undefined })
+    show('connecting')
+    const answer = await terminal.carryOut(entry.task, { ...listener, abort, beginning })
+    if (answer.is !== 'no-answer') return ended(entry, answer)
+    await findOut(pausesMs)
+    return known(taskId)
+  }
+
+  return {
+    running: (): CardDesk['running'] => running && { taskId: running.taskId, status: running.status },
+    /** Carries a task out, unless it is running or done. @param wanted is called only if the task is to be sent */
+    async run(taskId: string, wanted: () => Promise<Wanted>): Promise<CardOutcome> {
+      if (running?.taskId === taskId) return running.outcome
+      const entry = journal.get(taskId)
+      if (entry?.outcome?.is === 'done') return entry.outcome
+      if (!running) return alone(taskId, abort => carryOut(taskId, wanted, abort))
+      return entry?.sentAfter ? unknown : { is: 'not-done', why: 'busy' }
+    },
+    /** How a task ended. If it has no answer, the terminal is asked. */
+    async outcome(taskId: string): Promise<CardOutcome> {
+      if (running?.taskId === taskId) return running.outcome
+      if (running || !journal.get(taskId)?.sentAfter) return known(taskId)
+      return alone(taskId, () => findOut(pausesMs).then(() => known(taskId)))
+    },
+    abort(taskId: string) {
+      if (running?.taskId !== taskId) return
+      running.abort.abort()
+      if (running.status !== 'finding-out') show('aborting')
+    },
+    /** Resolves when the running task has ended. */
+    idle: async () => void (await running?.outcome.catch(() => {})),
+  }
+}
+
+/** Why a terminal that does not tell of its last task cannot take a new one. */
+async function whyNot(terminal: Driver, { task }: Wanted): Promise<CardOutcome> {
+  const answer = await terminal.signOn(task.currency)
+  return answer.is === 'ready' ? { is: 'not-done', why: 'busy' } : answer
+}

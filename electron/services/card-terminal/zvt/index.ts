@@ -1,0 +1,104 @@
+import type { CardTerminalSettings, NotDone } from '#shared/domain/card-terminal'
+import { type Answer, type Driver, type Listener, type Mark, noAnswer } from '../driver'
+import { currencyNumbers, failureOf, result } from './codes'
+import { type Command, type Patience, type Reply, sendCommand } from './command'
+import { type Commands, commandsFor } from './commands'
+import { type Fields, field, numberIn } from './fields'
+import { LineFailure, openLine } from './line'
+import { outcomeOf, outcomeSince, receiptNumberIn, resultOf } from './outcomes'
+
+const specified: Patience = { confirmMs: 5_000, workMs: 180_000 }
+const deaf: Listener = { status() {}, receipt() {} }
+
+/** A connection on which the terminal has accepted the till. */
+interface Session {
+  deviceId: string
+  commands: Commands
+  send(command: Command, listener?: Parameters<typeof sendCommand>[3]): Promise<Reply>
+  /** Sends a command that needs neither customer nor bank. */
+  ask(command: Command, listener?: Listener): Promise<Reply>
+}
+
+/**
+ * Drives a card terminal with the ZVT protocol over TCP. docs/CARDS.md says which parts of it.
+ * @param closing ends every connection
+ */
+export function zvtDriver(
+  terminal: CardTerminalSettings,
+  closing: AbortSignal,
+  patience = specified,
+): Driver {
+  /** Registers at the terminal, and runs `work`. A failure of the connection is returned as `not-done`. */
+  async function inSession<T>(
+    currency: string,
+    work: (session: Session) => Promise<T>,
+  ): Promise<T | NotDone> {
+    const currencyNumber = currencyNumbers[currency]
+    if (!currencyNumber) return { is: 'not-done', why: 'currency' }
+    const commands = commandsFor(terminal, currencyNumber)
+    const line = openLine(terminal, closing)
+    const brief = { ...patience, workMs: patience.confirmMs }
+    const ask: Session['ask'] = (command, listener = deaf) => sendCommand(line, command, brief, listener)
+    const send: Session['send'] = (command, listener = deaf) => sendCommand(line, command, patience, listener)
+    try {
+      const { code, completion } = await ask(commands.register)
+      if (code !== result.ok) return failureOf(code)
+      const deviceId = completion.get(field.deviceId)?.toString('hex') ?? ''
+      return await work({ deviceId, commands, send, ask })
+    } catch (error) {
+      if (error instanceof LineFailure) return { is: 'not-done', why: error.why }
+      throw error
+    } finally {
+      line.close()
+    }
+  }
+
+  return {
+    signOn: currency => inSession(currency, async ({ deviceId }) => ({ is: 'ready' as const, deviceId })),
+
+    carryOut: (task, listener) =>
+      inSession(task.currency, async session => {
+        const { commands, deviceId } = session
+        let code: number = result.ok
+        const attempt = async (command: Command): Promise<Answer> => {
+          const last = await lastTransaction(session)
+          if ('is' in last) return last
+          if (listener.abort.aborted) return { is: 'not-done', why: 'aborted' }
+          await listener.beginning(last.mark)
+          const reply = await session.send(command, listener).catch(unlessLineFailed)
+          code = reply ? resultOf(reply) : result.ok
+          return reply ? outcomeOf(task, deviceId, reply) : noAnswer
+        }
+        if (task.does === 'close-day') return attempt(commands.endOfDay)
+        if (task.does === 'charge') return attempt(commands.authorise(task.amountMinor))
+        const receiptNumber = receiptNumberIn(task.reverses, deviceId)
+        if (receiptNumber) {
+          const reversed = await attempt(commands.reverse(receiptNumber, task.amountMinor))
+          if (reversed.is !== 'not-done' || code !== result.notReversible) return reversed
+        }
+        return attempt(commands.refund(task.amountMinor))
+      }),
+
+    async findOut(task, before, listener) {
+      let answer: Answer = noAnswer
+      await inSession(task.currency, async session => {
+        const last = await lastTransaction(session)
+        if ('is' in last) return
+        answer = outcomeSince(task, before, last.mark, last.status)
+        if (answer.is === 'done') await session.ask(session.commands.lastReceipt, listener)
+      })
+      return answer
+    },
+  }
+}
+
+/** Asks for the terminal's last transaction. One that has none, or does not know the command, gives no fields. */
+async function lastTransaction(session: Session): Promise<{ mark: Mark; status: Fields } | NotDone> {
+  const { code, status } = await session.ask(session.commands.lastStatus)
+  if (status.size === 0 && failureOf(code).why === 'busy') return failureOf(code)
+  return { mark: { deviceId: session.deviceId, trace: numberIn(status.get(field.trace)) }, status }
+}
+
+function unlessLineFailed(error: unknown): undefined {
+  if (!(error instanceof LineFailure)) throw error
+}

@@ -1,0 +1,93 @@
+import { connect } from 'node:net'
+import type { CardProblem } from '#shared/domain/card-terminal'
+
+/** One message ("APDU"): two bytes of control, the length, and the data. Over TCP nothing else frames it. */
+export interface Message {
+  control: number
+  data: Buffer
+}
+
+/** The connection has ended, or is of no use. */
+export class LineFailure extends Error {
+  override readonly name = 'LineFailure'
+  constructor(readonly why: Extract<CardProblem, 'unreachable' | 'silent' | 'not-a-terminal'>) {
+    super(`card terminal: ${why}`)
+  }
+}
+
+/** A connection to a card terminal. */
+export interface Line {
+  send(control: number, data?: readonly number[]): void
+  /** @throws LineFailure */
+  next(withinMs: number): Promise<Message>
+  /** Gives the message that is being waited for only so much longer. */
+  hurry(withinMs: number): void
+  close(): void
+}
+
+/** The first bytes of all messages that a terminal sends. */
+const classes = [0x04, 0x06, 0x80, 0x84]
+/** In place of a length, it says that two bytes of length follow, the lower one first. */
+const longLength = 0xff
+
+/** Begins to connect. A failure shows at the first `next`. @param closing ends the connection */
+export function openLine({ host, port }: { host: string; port: number }, closing: AbortSignal): Line {
+  const socket = connect({ host, port, noDelay: true })
+  let received = Buffer.alloc(0)
+  let failure: LineFailure | undefined
+  let timer: NodeJS.Timeout | undefined
+  let wake = () => {}
+
+  const fail = (why: LineFailure['why']) => {
+    failure ??= new LineFailure(why)
+    socket.destroy()
+    wake()
+  }
+  const broken = () => fail('unreachable')
+  const hurry = (withinMs: number) => {
+    clearTimeout(timer)
+    timer = setTimeout(() => fail(socket.connecting ? 'unreachable' : 'silent'), withinMs).unref()
+  }
+  const take = (): Message | undefined => {
+    const [first, , short = 0] = received
+    if (first !== undefined && !classes.includes(first)) throw new LineFailure('not-a-terminal')
+    const start = short === longLength ? 5 : 3
+    if (received.length < start) return undefined
+    const end = start + (short === longLength ? received.readUInt16LE(3) : short)
+    if (received.length < end) return undefined
+    const message = { control: received.readUInt16BE(0), data: received.subarray(start, end) }
+    received = received.subarray(end)
+    return message
+  }
+
+  socket.on('error', broken).on('close', broken)
+  socket.on('data', (bytes: Buffer) => {
+    received = Buffer.concat([received, bytes])
+    wake()
+  })
+  closing.addEventListener('abort', broken)
+  if (closing.aborted) broken()
+
+  return {
+    hurry,
+    send: (control, data = []) => void socket.write(Buffer.of(control >> 8, control, data.length, ...data)),
+    async next(withinMs) {
+      hurry(withinMs)
+      for (let message = take(); ; message = take()) {
+        if (message) {
+          clearTimeout(timer)
+          return message
+        }
+        if (failure) throw failure
+        await new Promise<void>(resolve => {
+          wake = resolve
+        })
+      }
+    },
+    close() {
+      clearTimeout(timer)
+      closing.removeEventListener('abort', broken)
+      socket.destroySoon()
+    },
+  }
+}

@@ -1,0 +1,49 @@
+import { on } from 'node:events'
+import type { Socket } from 'node:net'
+
+/*
+ * The terminal's side of ZVT. Messages are written as hex text, as the specification prints them, and share no code
+ * with the driver.
+ */
+
+export const digits = (value: number, bytes: number) => String(value).padStart(bytes * 2, '0')
+export const byte = (value: number) => value.toString(16).padStart(2, '0')
+const bytesIn = (hex: string) => hex.length / 2
+
+/** Text in code page 437, of whose upper half the receipts use one letter. */
+export const text = (words: string) => Buffer.from(words.replaceAll('ä', '\x84'), 'latin1').toString('hex')
+
+/** A value after its tag and its length. */
+export function tlv(tag: string, value: string): string {
+  const length = bytesIn(value)
+  return tag + (length < 128 ? byte(length) : `82${length.toString(16).padStart(4, '0')}`) + value
+}
+
+/** A value after its length, which has one byte for each decimal digit. */
+export const counted = (places: 2 | 3, value: string) =>
+  String(bytesIn(value)).padStart(places, '0').replace(/\d/g, 'f$&') + value
+
+export function messageOf(control: string, data = ''): Buffer {
+  const length = bytesIn(data)
+  const size = length < 255 ? byte(length) : `ff${byte(length % 256)}${byte(length >> 8)}`
+  return Buffer.from(control + size + data, 'hex')
+}
+
+export interface Heard {
+  control: string
+  data: string
+}
+
+/** The till's messages, until the connection ends. */
+export async function* heardOn(socket: Socket): AsyncGenerator<Heard, void> {
+  let hex = ''
+  for await (const [bytes] of on(socket, 'data', { close: ['close'] })) {
+    hex += (bytes as Buffer).toString('hex')
+    while (hex.length >= 6) {
+      const end = 6 + 2 * Number.parseInt(hex.slice(4, 6), 16)
+      if (hex.length < end) break
+      yield { control: hex.slice(0, 4), data: hex.slice(6, end) }
+      hex = hex.slice(end)
+    }
+  }
+}

@@ -1,0 +1,78 @@
+import { useEffect, useState } from 'react'
+import type { OwedToCard } from '#shared/contract/card-terminal'
+import { abortCardTask, followCardDesk, useCardDesk } from '../stores/card-terminal'
+import { terminal } from '../transport'
+import { Banner } from '../ui/banner'
+import { Button } from '../ui/button'
+import { formatMoney } from '../ui/text'
+import { cardProblemSentence } from '../ui/text/card-terminal'
+import { failureSentence } from '../ui/text/failures'
+import { cardTerminalText as text } from '../ui/text/later'
+import { useAction } from '../ui/use-action'
+
+/** On every screen of a till that drives a card terminal: the money that a card is still to get, and lost receipts. */
+export function CardTerminalStrip() {
+  useEffect(followCardDesk, [])
+  const { running, owed, unprinted } = useCardDesk()
+  const print = useAction(async () => void (await terminal.cardTerminal.printAgain({})))
+  const given = owed.find(({ taskId }) => taskId === running?.taskId)
+  if (given && running)
+    return (
+      <Banner
+        tone="ok"
+        title={text.givingBack(moneyOf(given), given.number)}
+        actions={<Button onClick={() => abortCardTask(given.taskId)}>{text.abort}</Button>}
+      >
+        {text.statuses[running.status]}
+      </Banner>
+    )
+  const last = owed.at(-1)
+  if (last) return <Owed key={last.taskId} owed={last} more={owed.length - 1} />
+  if (unprinted === 0) return null
+  return (
+    <Banner
+      tone="warn"
+      title={text.unprinted}
+      actions={<Button onClick={() => void print.run()}>{text.printAgain}</Button>}
+    />
+  )
+}
+
+const moneyOf = ({ amountMinor, currency }: OwedToCard) => formatMoney(amountMinor, currency)
+
+function Owed({ owed, more }: { owed: OwedToCard; more: number }) {
+  const { taskId, number } = owed
+  const [isAsked, setAsked] = useState(false)
+  const act = useAction(async (how: 'giveBack' | 'givenByHand') => {
+    await terminal.cardTerminal[how]({ taskId })
+  })
+  return (
+    <Banner
+      tone="warn"
+      title={text.owed(moneyOf(owed), number)}
+      actions={
+        <>
+          <Button
+            onClick={() => (isAsked ? void act.run('givenByHand') : setAsked(true))}
+            onBlur={() => setAsked(false)}
+          >
+            {isAsked ? text.byHandSure : text.byHand}
+          </Button>
+          <Button kind="primary" busy={act.busy} onClick={() => void act.run('giveBack')}>
+            {text.giveBack}
+          </Button>
+        </>
+      }
+    >
+      {act.state.status === 'failed' ? failureSentence(act.state.failure).what : whyOf(owed)}
+      {more > 0 && ` ${text.more(more)}`}
+    </Banner>
+  )
+}
+
+function whyOf({ outcome }: OwedToCard): string {
+  if (!outcome) return text.owedWhy
+  if (outcome.is !== 'not-done') return text.givenUnknown
+  const { what, next } = cardProblemSentence(outcome)
+  return `${what} ${next}`
+}

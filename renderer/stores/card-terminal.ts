@@ -1,0 +1,17 @@
+import { create } from 'zustand'
+import type { CardDesk } from '#shared/contract/card-terminal'
+import { terminal } from '../transport'
+import { followInto } from './follow-states'
+
+/** What the card terminal that this till drives is doing, and what is left to do. */
+export const useCardDesk = create<CardDesk>(() => ({ owed: [], unprinted: 0 }))
+
+export const followCardDesk = () =>
+  followInto(
+    useCardDesk,
+    signal => terminal.cardTerminal.desk({}, { signal }),
+    desk => desk,
+  )
+
+/** Asks the terminal to stop a task. The task's outcome shows whether it did. */
+export const abortCardTask = (taskId: string) => void terminal.cardTerminal.abort({ taskId }).catch(() => {})

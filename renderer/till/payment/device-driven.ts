@@ -1,0 +1,52 @@
+import { create } from 'zustand'
+import type { TerminalClient } from '#shared/contract/index'
+import type { CardOutcome, NotDone } from '#shared/domain/card-terminal'
+import { isRefusal } from '#shared/errors/refusals'
+import { Disconnected } from '../../transport/failures'
+import type { AskedCard, DeviceWord } from './card-device'
+
+const retryMs = 1_000
+
+/** The till is restarting, or the page has lost it. The card terminal may go on meanwhile. */
+const isAway = (failure: unknown) =>
+  failure instanceof Disconnected || isRefusal(failure, 'STARTING') || isRefusal(failure, 'NOT_SIGNED_IN')
+
+/** The card terminal that the till's core drives. A lost call is never sent again: the page asks for its outcome. */
+export function createDrivenDevice(
+  cardTerminal: Pick<TerminalClient['cardTerminal'], 'charge' | 'outcome'>,
+  wait: (ms: number) => Promise<void>,
+) {
+  /** Why the last card was not charged, if the terminal has said so. */
+  const useRefused = create<{ paymentId?: string; outcome?: NotDone }>(() => ({}))
+
+  async function wordOf({ paymentId }: AskedCard, signal: AbortSignal, first: () => Promise<CardOutcome>) {
+    useRefused.setState({}, true)
+    for (let ask = first; !signal.aborted; ask = () => cardTerminal.outcome({ taskId: paymentId })) {
+      try {
+        return said(paymentId, await ask())
+      } catch (failure) {
+        if (!isAway(failure)) break
+        await wait(retryMs)
+      }
+    }
+    return said(paymentId, { is: 'unknown' })
+  }
+
+  function said(paymentId: string, outcome: CardOutcome): DeviceWord {
+    if (outcome.is === 'unknown') return { says: 'nothing' }
+    if (outcome.is === 'not-done') {
+      useRefused.setState({ paymentId, outcome })
+      return { says: 'declined' }
+    }
+    const { reference, cardLastFour } = outcome
+    return { says: 'charged', ...(reference && { reference }), ...(cardLastFour && { cardLastFour }) }
+  }
+
+  return {
+    useRefused,
+    charge: ({ orderId, paymentId }: AskedCard, signal: AbortSignal) =>
+      wordOf({ orderId, paymentId }, signal, () => cardTerminal.charge({ orderId, paymentId })),
+    findOut: (card: AskedCard, signal: AbortSignal) =>
+      wordOf(card, signal, () => cardTerminal.outcome({ taskId: card.paymentId })),
+  }
+}

@@ -1,0 +1,10 @@
+import type { NotDone } from '#shared/domain/card-terminal'
+import type { Sentence } from '.'
+import { cardTerminalText as text } from './later'
+
+/** Why a card terminal has moved no money. Its own code is added where the sentence cannot say more. */
+export function cardProblemSentence({ why, code }: NotDone): Sentence {
+  const { what, next } = text.problems[why]
+  const hasCode = code !== undefined && (why === 'declined' || why === 'refused')
+  return { what, next: hasCode ? `${next} ${text.code(code)}` : next }
+}

@@ -1,0 +1,11 @@
+import { z } from 'zod'
+
+/** Where a device of the counter listens in the house's network. */
+export const networkAddress = z.object({
+  host: z
+    .string()
+    .min(1)
+    .max(253)
+    .regex(/^[A-Za-z0-9.:_-]+$/),
+  port: z.number().int().min(1).max(65_535),
+})

@@ -1,0 +1,88 @@
+import type { Catalogue } from '..'
+
+export const cardTerminalText: Catalogue['cardTerminalText'] = {
+  statuses: {
+    connecting: 'Terminal wird gerufen …',
+    working: 'Bitte warten …',
+    'present-card': 'Bitte Karte vorhalten',
+    'watch-pad': 'Eingabe am Terminal',
+    'wrong-pin': 'Falsche PIN',
+    'asking-bank': 'Bank wird gefragt …',
+    'remove-card': 'Bitte Karte entnehmen',
+    'card-unreadable': 'Karte nicht lesbar',
+    aborting: 'Wird abgebrochen …',
+    'finding-out': 'Keine Antwort: Die Kasse fragt nach …',
+  },
+  problems: {
+    declined: { what: 'Die Karte wurde abgelehnt.', next: 'Versuchen Sie sie erneut, oder eine andere.' },
+    aborted: { what: 'Der Vorgang wurde abgebrochen.', next: 'Es ist kein Geld geflossen.' },
+    busy: {
+      what: 'Das Terminal ist beschäftigt.',
+      next: 'Beenden Sie dort den Vorgang, und versuchen Sie es erneut.',
+    },
+    currency: { what: 'Das Terminal nimmt diese Währung nicht.', next: 'Wählen Sie eine andere Zahlart.' },
+    'no-bank': {
+      what: 'Das Terminal erreicht die Bank nicht.',
+      next: 'Prüfen Sie seine Internetverbindung.',
+    },
+    refused: {
+      what: 'Das Terminal lehnt ab.',
+      next: 'Lesen Sie seine Anzeige. Die Leitung kann das Passwort prüfen.',
+    },
+    unreachable: { what: 'Das Terminal ist nicht erreichbar.', next: 'Prüfen Sie Strom, Kabel und Adresse.' },
+    silent: {
+      what: 'Unter dieser Adresse antwortet nichts.',
+      next: 'Starten Sie das Terminal neu, und prüfen Sie die Adresse.',
+    },
+    'not-a-terminal': { what: 'Dort antwortet kein Kartenterminal.', next: 'Prüfen Sie Adresse und Port.' },
+    'not-set-up': {
+      what: 'Diese Kasse steuert kein Kartenterminal.',
+      next: 'Die Leitung richtet es in den Einstellungen ein.',
+    },
+    lost: { what: 'Die Verbindung ist abgerissen.', next: 'Laut Terminal ist kein Geld geflossen.' },
+  },
+  code: code => `(Code ${code})`,
+  abort: 'Abbrechen',
+
+  paying: amount => `${amount} am Kartenterminal`,
+  payingWhy: 'Der Verkauf schließt von selbst ab.',
+  notPaid: amount => `${amount} sind nicht bezahlt`,
+
+  givingBack: (amount, number) => `${amount} für ${number} gehen auf die Karte zurück`,
+  owed: (amount, number) => `${amount} für ${number} sind noch nicht auf der Karte`,
+  owedWhy: 'Die Karte wurde belastet, und der Auftrag behält das Geld nicht.',
+  givenUnknown:
+    'Das Terminal hat nicht geantwortet. Lesen Sie seine Anzeige oder den letzten Beleg, bevor Sie es erneut versuchen.',
+  more: n => `Danach noch ${n}.`,
+  giveBack: 'Jetzt erstatten',
+  byHand: 'Von Hand erstattet',
+  byHandSure: 'Ja, ist erstattet',
+  unprinted: 'Ein Beleg des Kartenterminals wurde nicht gedruckt',
+  printAgain: 'Drucken',
+
+  settings: {
+    host: 'Adresse',
+    hostHint: 'Das Terminal zeigt sie in seinem Netzwerkmenü.',
+    port: 'Port',
+    password: 'Kassenpasswort',
+    passwordHint: 'Sechs Ziffern, vom Anbieter des Terminals.',
+    badPassword: 'Geben Sie sechs Ziffern ein.',
+    printsAtTill: 'Seine Belege am Drucker dieser Kasse drucken',
+    test: 'Testen',
+    ready: deviceId => `Terminal ${deviceId} antwortet und nimmt diese Kasse an.`,
+  },
+
+  day: {
+    close: 'Kassenschnitt',
+    sure: 'Den Tag des Terminals abschließen?',
+    sureWhy: 'Es übergibt seine Zahlungen der Bank. Danach sind Gutschriften möglich, aber kein Storno mehr.',
+    confirm: 'Tag abschließen',
+    closed: total => `Der Tag des Terminals ist abgeschlossen: ${total}`,
+    closedPlain: 'Der Tag des Terminals ist abgeschlossen. Die Summen stehen auf seinem Beleg.',
+    even: 'Diese Kasse hat dieselbe Summe.',
+    uneven: own =>
+      `Diese Kasse hat ${own}. Suchen Sie nach Beträgen, die am Terminal eingegeben wurden, oder nach einem automatischen Kassenschnitt.`,
+    unknown: 'Das Terminal hat nicht geantwortet. Anzeige oder Beleg zeigen, ob der Tag abgeschlossen ist.',
+    brand: (brand, count, total) => `${brand === 'other' ? 'Andere Karten' : brand} (${count}): ${total}`,
+  },
+}

@@ -1,6 +1,8 @@
 import { Suspense, useRef } from 'react'
 import { Redirect, Route, Switch } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
+import { useTerminal } from '../stores/terminal'
+import { loadedLater } from '../ui/loaded-later'
 import { KeysWait } from '../ui/next-screen'
 import { appText, commonText } from '../ui/text'
 import { Alerts } from './alerts/alerts'
@@ -13,11 +15,14 @@ import { Scans } from './scans/scans'
 import { screensFor } from './screens'
 import { TopBar } from './top-bar'
 
+const CardTerminalStrip = loadedLater(async () => (await import('./card-terminal-strip')).CardTerminalStrip)
+
 /** The frame around every screen: the top bar and the banners, with the screen in the remaining space. */
 export function Shell({ user }: { user: SessionUser }) {
   const screens = screensFor(user.role)
   const first = screens[0]
   const screenRef = useRef<HTMLElement>(null)
+  const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
   useAppKeys()
   return (
     <div className="flex h-full flex-col print:block print:h-auto">
@@ -30,6 +35,7 @@ export function Shell({ user }: { user: SessionUser }) {
       </button>
       <TopBar user={user} screens={screens} />
       <Banners />
+      {isDriven && first && <CardTerminalStrip />}
       <main ref={screenRef} tabIndex={-1} className="min-h-0 grow outline-none">
         <Switch>
           {screens.map(({ path, Component }) => (

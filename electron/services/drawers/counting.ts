@@ -1,5 +1,6 @@
 import type { CountResult, Interim, ToCount } from '#shared/contract/drawers'
 import type { Input, Service } from '#shared/contract/service'
+import { cardDeviceOf } from '#shared/domain/card-device'
 import { openCard } from '#shared/domain/order-rules'
 import { mayCall } from '#shared/domain/roles'
 import type { ShiftMark } from '#shared/domain/shift-mark'
@@ -55,7 +56,9 @@ export function createCounting(options: DrawerOptions): Counting {
     const sellingOn = [...drawers.values()].flatMap(({ shift: other }) =>
       other && other.number !== shift.number && other.day === shift.day ? [tillOf(other)] : [],
     )
-    const apart = tillsOf(shift).filter(till => !sellingOn.includes(till) && standsApart(terminals.get(till)))
+    const apart = tillsOf(shift).filter(
+      till => !sellingOn.includes(till) && cardDeviceOf(terminals.get(till)) === 'manual',
+    )
     const sums = await Promise.all(apart.map(till => cardsMinor(till, shift)))
     return apart.filter((_, n) => sums[n] !== undefined)
   }
@@ -132,6 +135,3 @@ export function createCounting(options: DrawerOptions): Counting {
 }
 
 const tillsOf = ({ stints }: Shift) => [...new Set(stints.map(({ terminalId }) => terminalId))]
-
-const standsApart = (till: { cardDevice?: string | undefined } | undefined) =>
-  (till?.cardDevice ?? 'manual') === 'manual'

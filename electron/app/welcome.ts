@@ -1,7 +1,8 @@
 import type { Welcome } from '#shared/contract/system'
 import { cardDeviceOf } from '#shared/domain/card-device'
 import { cliCommand } from '../installation'
-import { houseCharges, type ReplicaState, settingOf, venueOf } from '../replica'
+import { levels } from '../keyspace'
+import { houseCharges, houseLevel, type ReplicaState, settingOf, venueOf } from '../replica'
 
 /** The data that a page gets before sign-in. It includes passwords only for a cluster of demonstration data. */
 export function welcomeOf(state: ReplicaState, terminal: { version: string; terminalId: string }): Welcome {
@@ -15,6 +16,11 @@ export function welcomeOf(state: ReplicaState, terminal: { version: string; term
     businessDayStartsAt: venue?.businessDayStartsAt,
     languages: settingOf(state, 'venue')?.languages,
     charges: houseCharges(state),
+    goods: {
+      isRaised: houseLevel(state) >= levels.goods,
+      currency: settingOf(state, 'venue')?.currency ?? 'EUR',
+      articles: settingOf(state, 'articles')?.articles ?? [],
+    },
     cardDevice: cardDeviceOf(state.terminals.get(terminal.terminalId)),
     empty: state.staff.size === 0,
     demoUsers: (demo?.users ?? []).flatMap(({ username, password }) => {

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { article } from '#shared/contract/goods'
 import { restoredCluster, verifiedBackup } from '#shared/domain/backups'
 import { fee, tax } from '#shared/domain/charges'
 import { instant, priceKind } from '#shared/domain/event'
@@ -33,6 +34,8 @@ export const config = {
     'price-types',
     z.looseObject({ types: z.array(priceKind.extend({ name: z.string() })) }),
   ),
+  /** In the order of the counter's keys. */
+  articles: setting('articles', z.looseObject({ articles: z.array(article.loose()) }), { since: '0.9.0' }),
   /** The highest `v` that may be written. Absent, meaning 1, until an admin raises the level. */
   level: setting('level', z.looseObject({ level: z.number().int().min(1) })),
   /** The house this cluster sells for. */

@@ -4,12 +4,12 @@ import * as domain from '#shared/domain/discount'
 import { instant } from '#shared/domain/event'
 import { id, nameId } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
-import { place, order as settledOrder } from '#shared/domain/order'
+import { type Order, place, order as settledOrder } from '#shared/domain/order'
 import { shiftMark } from '#shared/domain/shift-mark'
 import { basketEnd } from '#shared/errors/refusals'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
-import { risesWithHouse } from './level'
+import { levels, risesWithHouse } from './level'
 
 /** Digits of a slot in its key, so that keys sort as numbers do. */
 const slotDigits = 6
@@ -124,11 +124,19 @@ export function shortOrder(value: z.output<typeof storedOrder>): unknown {
   }
 }
 
+/** Older tills would take the goods' price for tickets, and ask for a deposit's money again. */
+const hasGoodsOrDeposits = ({ goods, payments }: Partial<Order>) =>
+  goods !== undefined || payments?.some(({ isDeposit }) => isDeposit)
+
 export const order = aggregate(
   'order',
   ['orderId'],
   z.discriminatedUnion('status', [tombstone, storedOrder]),
-  { shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)) },
+  {
+    version: levels.goods,
+    downgrade: stored => (hasGoodsOrDeposits(stored) ? undefined : stored),
+    shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)),
+  },
 )
 export type StoredOrder = ReturnType<typeof order.read>
 
@@ -157,10 +165,19 @@ export type Ledger = ReturnType<typeof ledger.read>
 
 export const voucher = aggregate('voucher', ['code'], domain.voucher)
 
+/** A gift card. Its balance is always `issuedMinor`, less what orders paid with it, plus what they gave back to it. */
 export const gift = aggregate(
   'gift',
   ['code'],
-  z.looseObject({ balanceMinor: amountMinor, issuedMinor: amountMinor, currency }),
+  z.looseObject({
+    balanceMinor: amountMinor,
+    /** 0 until the card is paid for. Cancelling takes back what was not spent. */
+    issuedMinor: amountMinor,
+    currency,
+    /** The order that sold it; absent if a manager issued it. */
+    orderId: id.optional(),
+    state: z.enum(['unpaid', 'cancelled', 'other']).optional(),
+  }),
 )
 
 /** A ticket that was admitted at the door. Created only if absent, so a ticket is admitted once. */

@@ -10,6 +10,8 @@ export const levels = {
   trailWithoutNames: 2,
   /** Wheelchair places instead of seats; more than eight prices; prices for a party or from a number of tickets. */
   ownHalls: 3,
+  /** Orders with articles, gift cards or deposits. */
+  goods: 4,
 }
 
 /** The highest level that this release knows. */

@@ -6,7 +6,7 @@ import { createOutcomes } from '../till/outcomes'
 type Selling = TerminalClient['selling']
 type Step =
   | ('hold' | 'retype' | 'drop' | 'release')
-  | ('commit' | 'sellAtOnce' | 'settle' | 'beginPayment' | 'reserve' | 'invoice')
+  | ('commit' | 'sellAtOnce' | 'sellGoods' | 'settle' | 'beginPayment' | 'reserve' | 'invoice')
 type Answer<S extends Step> = Awaited<ReturnType<Selling[S]>>
 
 /** A pending call to the terminal. The test decides when and how it is answered. */
@@ -56,6 +56,7 @@ export function scriptedSelling() {
     release: take('release'),
     commit: take('commit'),
     sellAtOnce: take('sellAtOnce'),
+    sellGoods: take('sellGoods'),
     settle: take('settle'),
     beginPayment: take('beginPayment'),
     reserve: take('reserve'),

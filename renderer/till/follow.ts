@@ -79,8 +79,8 @@ function followLastSale({ useTill, undoing }: Till, orders: Orders) {
     }),
     // Cancel an unconfirmed undo when selling continues: the next Enter is meant for the new sale.
     useTill.subscribe((now, before) => {
-      if (now.underWay > before.underWay || (now.picks !== before.picks && now.picks.length > 0))
-        undoing.goOn()
+      const isPicked = now.picks !== before.picks && now.picks.length > 0
+      if (now.underWay > before.underWay || isPicked || now.goods.length > before.goods.length) undoing.goOn()
     }),
   ]
 }

@@ -41,6 +41,7 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
   const pricing = (): Pricing => ({
     charges: useTerminal.getState().welcome?.charges ?? {},
     discounts: quotes.getState().quote?.discounts ?? [],
+    goods: till.getState().goods,
   })
   const tell = (failure: unknown) => prompts.notify(noticeOf({ failure, lines: [] }))
   const parts = { ...prompts, ...shownHouse, till, selling, baskets, orders, outcomes, basket, whenHeld, now }

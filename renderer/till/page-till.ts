@@ -25,12 +25,13 @@ const noDiscounts: Pricing['discounts'] = []
 export function useBill(): Bill {
   const basket = useCurrentBasket()
   const picks = useTill(state => state.picks)
+  const goods = useTill(state => state.goods)
   const charges = useTerminal(state => state.welcome?.charges ?? noCharges)
   const discounts = pageTill.useQuotes(state => state.quote?.discounts ?? noDiscounts)
   const exchange = useExchange(exchangeInForce)
   return useMemo(
-    () => inExchange(billOf(basket, picks, { charges, discounts }), exchange),
-    [basket, picks, charges, discounts, exchange],
+    () => inExchange(billOf(basket, picks, { charges, discounts, goods }), exchange),
+    [basket, picks, goods, charges, discounts, exchange],
   )
 }
 

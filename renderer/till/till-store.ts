@@ -7,6 +7,7 @@ import { type Language, language } from '#shared/languages/index'
 import { type Undo, undone } from './after-sale/undo'
 import { devicePayment, lastWord } from './payment/device-payment'
 import { attempt, type LastSale, lastSale, openSale, type Sale } from './payment/sale'
+import { type Piece, piece } from './rules/goods'
 import { type Picked, picked } from './rules/picks'
 import type { PlaceId } from './rules/places'
 
@@ -23,6 +24,7 @@ export interface TillState {
   /** The id of this sale's order, reused for every retry. */
   orderId: string | undefined
   picks: readonly Picked[]
+  goods: readonly Piece[]
   asked: readonly Asked[]
   /** Holds, drops and releases that have no answer yet: the sum is not certain meanwhile. */
   underWay: number
@@ -42,6 +44,7 @@ export const emptyTill: TillState = {
   basketId: undefined,
   orderId: undefined,
   picks: [],
+  goods: [],
   asked: [],
   underWay: 0,
   sale: openSale,
@@ -57,6 +60,7 @@ const remembered = z.object({
   basketId: id.optional(),
   orderId: id.optional(),
   picks: z.array(picked),
+  goods: z.array(piece).default([]),
   pending: attempt.optional(),
   notSold: attempt.optional(),
   lastSale: lastSale.optional(),
@@ -84,11 +88,12 @@ export function createTillStore(memory: TillMemory) {
 export type TillStore = ReturnType<typeof createTillStore>
 
 function toRemember(state: TillState): z.input<typeof remembered> {
-  const { basketId, orderId, picks, lastSale, vouchers, buyer, language, undo } = state
+  const { basketId, orderId, picks, goods, lastSale, vouchers, buyer, language, undo } = state
   const kept = {
     basketId,
     orderId,
     picks: [...picks],
+    goods: [...goods],
     lastSale,
     vouchers: [...vouchers],
     buyer,
@@ -119,12 +124,13 @@ function moneyOf({ sale }: TillState): Partial<z.input<typeof remembered>> {
 function recall(memory: TillMemory): TillState {
   const kept = recalled(memory, storageName, remembered)
   if (!kept) return emptyTill
-  const { basketId, orderId, picks, lastSale, vouchers, buyer, language, undo, ...money } = kept
+  const { basketId, orderId, picks, goods, lastSale, vouchers, buyer, language, undo, ...money } = kept
   return {
     ...emptyTill,
     basketId,
     orderId,
     picks,
+    goods,
     lastSale,
     vouchers,
     buyer,
@@ -163,9 +169,9 @@ export function stillAsked(asked: readonly Asked[], lines: readonly TicketLine[]
   })
 }
 
-/** Whether a customer's tickets are at this till. */
-export function isTillInUse({ basketId, picks }: TillState): boolean {
-  return basketId !== undefined || picks.length > 0
+/** Whether a customer's tickets or goods are at this till. */
+export function isTillInUse({ basketId, picks, goods }: TillState): boolean {
+  return basketId !== undefined || picks.length + goods.length > 0
 }
 
 /** The state that a till resets after each customer. */
@@ -173,6 +179,7 @@ export const nextCustomer = {
   basketId: undefined,
   orderId: undefined,
   picks: [],
+  goods: [],
   asked: [],
   vouchers: [],
   buyer: undefined,

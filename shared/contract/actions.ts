@@ -5,6 +5,7 @@ import { role } from '../domain/roles'
 import { drawerRules } from '../drawer/shift'
 import { basketEnd } from '../errors/refusals'
 import { voucherSettings } from './codes'
+import { article } from './goods'
 import { newTicketType } from './make-events'
 import { houseSettings, sellingSettings } from './settings'
 
@@ -42,6 +43,7 @@ const orderActions = {
   'payment-begun': sale,
   reservation: sale,
   'invoice-issued': sale,
+  deposit: onOrder.extend({ restMinor: number, currency: text, lastWord: lastWord.optional() }),
   'card-charged': sale,
   'card-replaced': sale,
   'card-asked': money,
@@ -175,6 +177,10 @@ const houseActions = {
   'house-raised': fromTo(number),
   'selling-set': fromTo(sellingSettings),
   'gift-issued': z.object({ amountMinor: number, currency: text }),
+  /** `amountMinor` is what was taken off the card. */
+  'gift-cancelled': z.object({ amountMinor: number, currency: text }),
+  'article-set': z.object(article.shape),
+  'article-removed': named,
   'voucher-set': z.object(voucherSettings.shape),
   'drawer-opened': z.object({ reason: text }),
   'printer-set': z.object({ printer: printerSettings.nullable() }),

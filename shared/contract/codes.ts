@@ -4,6 +4,7 @@ import { instant } from '../domain/event'
 import { id, nameId } from '../domain/ids'
 import { amountMinor, currency, priceMinor } from '../domain/money'
 import { refusing } from '../errors/refusals'
+import { article } from './goods'
 import { reads, writes } from './procedure'
 
 const gift = z.looseObject({
@@ -12,6 +13,10 @@ const gift = z.looseObject({
   /** The card's initial balance. */
   issuedMinor: z.number(),
   currency: z.string(),
+  /** The order that sold it; absent if a manager issued it. */
+  orderId: z.string().optional(),
+  /** `unpaid` while that order is not paid, or `cancelled`. */
+  state: z.string().optional(),
 })
 export type GiftCard = z.infer<typeof gift>
 
@@ -57,7 +62,7 @@ const partOfList = z.strictObject({
   limit: z.number().int().min(1).max(200).default(100),
 })
 
-/** Vouchers and gift cards: codes that are typed or scanned at the till. */
+/** Vouchers and gift cards, whose codes are typed or scanned at the till, and the list of articles. */
 export const codesContract = {
   gift: reads('cashier')
     .input(z.strictObject({ code: nameId }))
@@ -79,11 +84,30 @@ export const codesContract = {
     .input(partOfList)
     .output(z.looseObject({ gifts: z.array(gift), more: z.boolean() })),
 
-  /** Issues a gift card. A code can be issued only once. The page generates `operationId`, as for every step. */
+  /** What the house owes on all its gift cards now, by currency. */
+  giftsOwed: reads('manager')
+    .input(z.strictObject({}))
+    .output(z.looseObject({ owedMinor: z.record(z.string(), z.number()) })),
+
+  /** Gives a gift card away, under a code that no card has. The page generates `operationId`, as for every step. */
   issueGift: writes('manager')
     .input(z.strictObject({ operationId: id, code: id, amountMinor, currency }))
     .output(gift)
     .errors(refusing('CODE_TAKEN')),
+  /** Takes what is left of its sum off a card that a manager issued. A sold card is refunded in its order. */
+  cancelGift: writes('manager')
+    .input(z.strictObject({ operationId: id, code: nameId }))
+    .output(gift)
+    .errors(refusing('NOT_FOUND', 'GIFT_IS_SOLD', 'EDITED_MEANWHILE')),
+  /** Adds an article to the list, or changes the one with its id. */
+  setArticle: writes('manager')
+    .input(z.strictObject({ operationId: id, article }))
+    .output(z.looseObject({}))
+    .errors(refusing('LIMIT_EXCEEDED', 'EDITED_MEANWHILE')),
+  removeArticle: writes('manager')
+    .input(z.strictObject({ operationId: id, articleId: id }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
   /**
    * Without `seen`, creates a voucher. Otherwise changes only the fields that differ between `seen` and `wanted`; the
    * use count stays.

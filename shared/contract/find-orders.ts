@@ -39,6 +39,9 @@ export const orderRow = z.looseObject({
   /** The name on the order, if that is not a registered customer's. */
   customerName: z.string().optional(),
   customerPhone: z.string().optional(),
+  /** How many articles and gift cards it was made with, and how many of them it still has. */
+  goods: z.number().optional(),
+  keptGoods: z.number().optional(),
   keptTickets: z.number(),
   events: z.array(eventInShort),
   totalMinor: z.number(),

@@ -7,12 +7,14 @@ import type { StepName } from '../domain/yes'
 import { refusing } from '../errors/refusals'
 import { approval } from './approvals'
 import { findOrders, foundOrders, orderView, whichOrder } from './find-orders'
+import { goodsLimits } from './goods'
 import { openInvoice } from './invoices'
 import { feedOf, reads, writes, writesStep } from './procedure'
 import { collectTender, refundMethod, tender } from './tender'
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
 const places = z.array(place).min(1).max(2_000)
+const goods = z.array(z.number().int().min(0)).max(goodsLimits.pieces).optional()
 const payments = z.array(tender).max(10)
 const reason = z.string().trim().min(1).max(300).optional()
 
@@ -54,11 +56,18 @@ export const ordersContract = {
   /**
    * Takes a sale back as if it had not been made: each payment goes back the way it came.
    */
-  void: changes('void').input(step.extend({ reason })).errors(refusing('GIFT_TOO_LOW')),
-  /** Gives tickets and money back, all or part. */
+  void: changes('void').input(step.extend({ reason })).errors(refusing('GIFT_TOO_LOW', 'GIFT_SPENT')),
+  /**
+   * Gives tickets and money back, all or part. `amountMinor` is for the tickets. `goods` are positions among the order's
+   * goods, whose price goes back besides.
+   */
   refund: changes('refund')
-    .input(step.extend({ places, amountMinor, to: refundMethod, reason }))
-    .errors(refusing('NOT_ITS_TICKETS', 'REFUND_TOO_HIGH', 'GIFT_TOO_LOW')),
+    .input(
+      step
+        .extend({ places: z.array(place).max(2_000), goods, amountMinor, to: refundMethod, reason })
+        .refine(back => back.places.length + (back.goods?.length ?? 0) > 0, { path: ['places'] }),
+    )
+    .errors(refusing('NOT_ITS_TICKETS', 'REFUND_TOO_HIGH', 'GIFT_TOO_LOW', 'GIFT_SPENT')),
   /** Exchanges tickets for those in a basket. The price difference is paid or refunded. */
   exchange: changes('exchange')
     .input(step.extend({ from: places, basketId: id, payments, to: refundMethod }))
@@ -96,15 +105,20 @@ export const ordersContract = {
     .errors(refusing('TOO_LATE', 'PAYMENT_WRONG')),
 
   /**
-   * Pays and hands out a reserved or invoiced order. If a payment is by card, the order waits for the device, as after
-   * `selling.beginPayment`.
+   * Pays the rest of a reserved or invoiced order, and hands it out. If a payment is by card, the order waits for the
+   * device, as after `selling.beginPayment`.
    */
   collect: changes('sale')
     .input(step.extend({ payments: z.array(collectTender).max(10) }))
     .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW')),
+  /** Takes a part of what a reserved or invoiced order costs. From then on the reservation does not expire. */
+  deposit: changes('deposit')
+    .input(step.extend({ payment: collectTender.refine(({ amountMinor: minor }) => minor > 0) }))
+    .errors(refusing('DEPOSIT_TOO_HIGH', 'PAYMENT_WRONG', 'GIFT_TOO_LOW')),
   extendReservation: changes('reservation-extended')
     .input(step.extend({ until: instant }))
     .errors(refusing('IN_THE_PAST', 'INVOICED')),
+  /** Frees its places. Its deposits are due back. */
   releaseReservation: changes('reservation-let-go').input(step).errors(refusing('INVOICED')),
 
   /** The unpaid invoices, earliest due date first. */

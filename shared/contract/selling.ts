@@ -2,12 +2,13 @@ import { z } from 'zod'
 import { deal } from '../domain/deal'
 import { instant } from '../domain/event'
 import { id, nameId } from '../domain/ids'
-import { amountMinor, priceMinor } from '../domain/money'
+import { amountMinor, currency, priceMinor } from '../domain/money'
 import { order, ticketLine } from '../domain/order'
 import { refusing } from '../errors/refusals'
 import { language } from '../languages'
 import { approval } from './approvals'
 import { phoneNumber } from './customers'
+import { wantedGoods } from './goods'
 import { invoiceTo } from './invoices'
 import { feedOf, reads, resume, writes, writesStep } from './procedure'
 import { tender } from './tender'
@@ -93,6 +94,10 @@ const cannotPay = refusing(
   'ORDER_EXISTS',
   'APPROVAL_NEEDED',
   'PRICE_NOT_MET',
+  'ARTICLE_CHANGED',
+  'CODE_TAKEN',
+  'ONE_CURRENCY',
+  'LIMIT_EXCEEDED',
 )
 
 /** The input that turns a basket into an order. */
@@ -102,6 +107,8 @@ const fromBasket = z.strictObject({
   buyer: nameId.optional(),
   /** The language of the tickets; the house's unless given. */
   language: language.optional(),
+  /** Articles and gift cards. They are never held: the page keeps them until the sale. */
+  goods: wantedGoods.optional(),
   /** Voucher codes, in the order in which they apply. */
   vouchers: z.array(nameId).max(5).optional(),
   /** A supervisor's approval of complimentary tickets, `about` the order. */
@@ -264,6 +271,15 @@ export const sellingContract = {
     )
     .output(receipt)
     .errors({ ...cannotHold, ...cannotPay, ...refusing('PRICE_CHANGED') }),
+  /** Sells goods without tickets. With a card among the payments the order waits, as after `beginPayment`. */
+  sellGoods: writesStep('sale')
+    .input(
+      fromBasket
+        .pick({ orderId: true, buyer: true, language: true, approval: true })
+        .extend({ goods: wantedGoods, currency, payments: z.array(tender).min(1).max(10) }),
+    )
+    .output(receipt)
+    .errors(cannotPay),
   /** A cashier has read and dealt with these interrupted sales or steps, so no window shows them any more. */
   told: reads('cashier')
     .input(z.strictObject({ ids: z.array(id).min(1).max(100) }))

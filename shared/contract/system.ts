@@ -5,6 +5,7 @@ import { connectionProblem } from '../domain/connection-test'
 import { houseLanguages } from '../domain/house-languages'
 import { role } from '../domain/roles'
 import { finding } from './cluster'
+import { goodsOnSale } from './goods'
 import { feedOf, reads, resume } from './procedure'
 
 /** What the sign-in screen needs before anybody is signed in. It has passwords only for demonstration users. */
@@ -18,6 +19,7 @@ const welcome = z.looseObject({
   /** When the house's day of sales begins, such as `04:00`. */
   businessDayStartsAt: z.string().optional(),
   charges,
+  goods: goodsOnSale.optional(),
   languages: houseLanguages.optional(),
   /** The card device of this till. */
   cardDevice: cardDeviceKind.optional(),

@@ -32,8 +32,9 @@ export function charged(
   const { name = '', perTicketMinor = 0 } = own?.currency === ofOrder ? own : {}
   const fees = feesOf({ lines, fees: [{ name, perTicketMinor, amountMinor: 0 }] })
   const due = fees.filter(one => one.amountMinor > 0)
-  const taxes = included
-    ? [{ name: included.name, basisPoints: included.basisPoints, isOfTotal: true, amountMinor: 0 }]
-    : []
+  const taxes =
+    included && lines.length > 0
+      ? [{ name: included.name, basisPoints: included.basisPoints, isOfTotal: true, amountMinor: 0 }]
+      : []
   return { fees: due, taxes: taxesOf({ lines, discounts, fees: due, taxes }) }
 }

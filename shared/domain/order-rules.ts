@@ -1,4 +1,4 @@
-import type { Order, Payment, PaymentMethod, Place, TicketLine } from './order'
+import type { GoodsLine, Order, Payment, PaymentMethod, Place, TicketLine } from './order'
 import { stateOf } from './order-states'
 
 type PlaceId = Pick<Place, 'eventId' | 'areaId' | 'slot'>
@@ -58,10 +58,14 @@ export interface Priced {
   discounts: Order['discounts']
 }
 
-/** What the lines cost, less discounts, with fees: what an order owes before anything is paid. */
-export function owedMinor({ lines, discounts, fees }: Priced & Pick<Order, 'fees'>): number {
+/** What these goods cost, in minor units. */
+export const goodsMinor = (goods: readonly Pick<GoodsLine, 'priceMinor'>[] = []): number =>
+  goods.reduce((total, { priceMinor }) => total + priceMinor, 0)
+
+/** What the lines cost, less discounts, with fees and goods: what an order owes before anything is paid. */
+export function owedMinor({ lines, discounts, fees, goods }: Priced & Pick<Order, 'fees' | 'goods'>): number {
   const ticketsMinor = lines.reduce((total, { priceMinor }) => total + priceMinor, 0)
-  return ticketsMinor - sumMinor(discounts) + sumMinor(fees)
+  return ticketsMinor - sumMinor(discounts) + sumMinor(fees) + goodsMinor(goods)
 }
 
 const sumMinor = (amounts: readonly { amountMinor: number }[]) =>
@@ -150,12 +154,31 @@ export function feesOf({
 export const taxIn = (grossMinor: number, basisPoints: number): number =>
   Math.round((grossMinor * basisPoints) / (10_000 + basisPoints))
 
+/** A tax, and the sum that includes it. */
+export type IncludedTax = Order['taxes'][number] & { grossMinor: number }
+
 /**
  * An order's taxes as screens, papers and reports show them: calculated once on the total, as EN 16931 requires. An
- * order from a release up to 0.4.0 keeps the amount that was printed.
+ * order from a release up to 0.4.0 keeps the amount that was printed. Articles are taxed once for each rate, and share
+ * the tickets' line where the rate is the same.
  */
-export const taxesIn = ({ taxes, totalMinor }: Pick<Order, 'taxes' | 'totalMinor'>): Order['taxes'] =>
-  taxes.map(tax => (tax.isOfTotal ? { ...tax, amountMinor: taxIn(totalMinor, tax.basisPoints ?? 0) } : tax))
+export function taxesIn({ taxes, totalMinor, goods = [] }: Pick<Order, 'taxes' | 'totalMinor' | 'goods'>) {
+  const grossMinor = totalMinor - goodsMinor(goods)
+  const included = taxes.map((tax): IncludedTax => {
+    const amountMinor = tax.isOfTotal ? taxIn(grossMinor, tax.basisPoints ?? 0) : tax.amountMinor
+    return { ...tax, amountMinor, grossMinor }
+  })
+  for (const [basisPoints, tax] of new Map(goods.map(line => [line.tax?.basisPoints, line.tax]))) {
+    if (!tax) continue
+    const ofRateMinor = goodsMinor(goods.filter(line => line.tax?.basisPoints === basisPoints))
+    const shared = included.find(other => other.basisPoints === basisPoints)
+    const own = shared ?? { ...tax, amountMinor: 0, grossMinor: 0 }
+    own.amountMinor += taxIn(ofRateMinor, tax.basisPoints)
+    own.grossMinor += ofRateMinor
+    if (!shared) included.push(own)
+  }
+  return included
+}
 
 /**
  * The taxes as an order stores them: rounded for each ticket and each fee, with discounts shared out by price. Tills of
@@ -237,7 +260,13 @@ function billOf<Line extends Priced['lines'][number]>(
 ): Bill<Line> {
   const fees = feesOf({ lines, fees: order.fees })
   const taxes = taxesOf({ lines, discounts, fees, taxes: order.taxes })
-  return { lines, discounts, fees, taxes, totalMinor: owedMinor({ lines, discounts, fees }) }
+  return {
+    lines,
+    discounts,
+    fees,
+    taxes,
+    totalMinor: owedMinor({ lines, discounts, fees, goods: order.goods }),
+  }
 }
 
 /** The money taken and not yet refunded, in minor units: the upper limit for further refunds. */

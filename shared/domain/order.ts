@@ -50,6 +50,27 @@ export const ticketLine = place.extend({
 })
 export type TicketLine = z.infer<typeof ticketLine>
 
+/**
+ * One piece of what is sold beside tickets: an article, such as a programme, or a gift card. It bears no fee and no
+ * discount, and comes back at its full price.
+ */
+export const goodsLine = z.looseObject({
+  kind: z.enum(['article', 'gift', 'other']),
+  /** An article's name. A gift card has none: each language has its word. */
+  name: z.string().max(80).optional(),
+  priceMinor: amountMinor,
+  articleId: id.optional(),
+  /** The tax included in an article's price. A gift card bears none. */
+  tax: z.looseObject({ name: z.string().max(80), basisPoints: z.number().int().min(0) }).optional(),
+  /** A gift card's code. */
+  code: id.optional(),
+  /** The gift card exists already, as plastic or paper, so the till prints none. */
+  isPreprinted: z.boolean().optional(),
+  /** The refund or the void that took it back. */
+  returnedIn: id.optional(),
+})
+export type GoodsLine = z.infer<typeof goodsLine>
+
 /** The ways to pay. `other` is one from a later release. */
 export const paymentMethod = z.enum(['cash', 'card', 'voucher', 'gift', 'invoice', 'transfer', 'other'])
 export type PaymentMethod = z.infer<typeof paymentMethod>
@@ -80,6 +101,10 @@ export const payment = z.looseObject({
   askedAt: id.optional(),
   /** The shift in which the money was taken. */
   shift: shiftMark.optional(),
+  /** A part of the total, paid while the order stays reserved. */
+  isDeposit: z.boolean().optional(),
+  /** For a deposit: the step that took the money. */
+  takenIn: id.optional(),
   at: instant,
 })
 export type Payment = z.infer<typeof payment>
@@ -100,6 +125,8 @@ export const refund = z.looseObject({
   /** The gift card that was credited, or what the card device printed. */
   reference: z.string().max(80).optional(),
   status: z.enum(['due', 'paid']).optional(),
+  /** A deposit goes back, because its reservation was let go or became cheaper than the deposit. */
+  isDeposit: z.boolean().optional(),
   /** Set when a due refund is paid: the time at which it became due. */
   dueSince: instant.optional(),
   /** The shift in which the money was paid out. */
@@ -217,6 +244,8 @@ export const order = z.looseObject({
   invoice: invoice.optional(),
   currency,
   lines: z.array(ticketLine),
+  /** They are part of `totalMinor`. `taxes` is about the tickets and fees alone: `taxesIn` gives all. */
+  goods: z.array(goodsLine).optional(),
   discounts: z.array(adjustment).default([]),
   fees: z.array(adjustment).default([]),
   taxes: z.array(adjustment).default([]),

@@ -1,4 +1,5 @@
 import { isAction } from '../contract/actions'
+import { ticketPartOf } from './goods'
 import type { Exchange, Order, Refund, TicketLine } from './order'
 import { isSamePlace, taxIn } from './order-rules'
 import { countsAsRevenue } from './order-states'
@@ -26,10 +27,11 @@ interface Had {
 /**
  * All flows into and out of a sold order, oldest first. An order stores its current state, so earlier states are
  * found by undoing its exchanges, the last first. The amounts of all flows add up to the money taken, less the
- * money given back or due back.
+ * money given back or due back. Goods and deposits have flows of their own.
  */
-export function flowsOf(order: Order): TicketFlow[] {
-  if (!countsAsRevenue(order)) return []
+export function flowsOf(whole: Order): TicketFlow[] {
+  if (!countsAsRevenue(whole)) return []
+  const order = ticketPartOf(whole)
   const { first, taken } = beforeExchanges(order)
   const exchanges = order.exchanges ?? []
   const firstMinor = order.totalMinor - sum(exchanges.map(({ differenceMinor }) => differenceMinor))

@@ -20,6 +20,7 @@ const yesTo = {
   'payment-begun': 'comps',
   reservation: 'comps',
   'invoice-issued': 'comps',
+  deposit: 'never',
 
   // Tickets of a basket at another price.
   'price-changed': 'always',
@@ -32,6 +33,8 @@ const yesTo = {
   exchange: 'gives',
   swap: 'always',
   'invoice-cancelled': 'always',
+  /** With a deposit on it. */
+  'reservation-let-go': 'gives',
   /** Already approved by the person who cancelled the event or reported the card's outcome. */
   'paid-back': 'never',
 
@@ -53,7 +56,6 @@ const yesTo = {
   // These steps give away nothing of value.
   reprint: 'never',
   'reservation-extended': 'never',
-  'reservation-let-go': 'never',
   'reservation-expired': 'never',
   'reservation-cancelled': 'never',
   'reservation-lessened': 'never',

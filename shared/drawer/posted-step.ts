@@ -1,4 +1,5 @@
 import { movedMinor } from '../domain/cash'
+import { type GoodsFlow, goodsFlowsOf } from '../domain/goods'
 import type { Order, Payment, Refund } from '../domain/order'
 import { countsAsRevenue } from '../domain/order-states'
 import type { ShiftMark } from '../domain/shift-mark'
@@ -53,7 +54,9 @@ function moneyMoved({ before, after }: OrderChange): Money[] {
 export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) => boolean): Figures {
   const { before, after, operationId } = change
   const isSold = countsAsRevenue(after) && !(before && countsAsRevenue(before))
-  const flows = flowsOf(after).filter(flow => (flow.operationId ? flow.operationId === operationId : isSold))
+  const isNow = (flow: TicketFlow | GoodsFlow) =>
+    flow.operationId ? flow.operationId === operationId : isSold
+  const flows = flowsOf(after).filter(isNow)
   const money = moneyMoved(change)
   const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))
   const [grossMinor, taxMinor] = [ofFlows('paidMinor'), ofFlows('taxMinor')]
@@ -70,8 +73,19 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
       roundingMinor: sum(money.map(({ roundingMinor }) => roundingMinor)),
       vouchers: isSold ? after.discounts.filter(({ code }) => code !== undefined).length : 0,
     },
+    ...goodsFlowsOf(after).filter(isNow).map(goodsFigures),
   ])
   return { ...figures, heldMinor: amountOf(money) - figures.roundingMinor - turnoverMinor(figures) }
+}
+
+/** A gift card is in no tax's gross amount: the tax is in what it pays for. */
+function goodsFigures({ line, quantity, paidMinor, taxMinor }: GoodsFlow): Partial<Figures> {
+  const moved = { way: quantity > 0 ? 'sold' : 'back', count: 1, amountMinor: paidMinor } as const
+  if (line.kind === 'gift') return { goods: [{ kind: 'gift-card', ...moved }] }
+  return {
+    goods: [{ kind: 'article', articleId: line.articleId, ...moved }],
+    taxes: [{ basisPoints: line.tax?.basisPoints ?? 0, grossMinor: paidMinor, taxMinor }],
+  }
 }
 
 const ticketRow = (

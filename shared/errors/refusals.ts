@@ -157,6 +157,13 @@ export const refusals = {
       reason: z.enum(['unknown', 'used-up', 'not-yet', 'ended', 'other-event']),
     }),
   },
+  /** A gift card that is to be refunded has paid for something. */
+  GIFT_SPENT: { status: 409, data: z.looseObject({ code: z.string() }) },
+  /** A gift card that was paid for is not cancelled, but refunded. */
+  GIFT_IS_SOLD: { status: 409, data: z.looseObject({ code: z.string() }) },
+  /** An article has another price by now. Without a `name`, it is no longer sold. */
+  ARTICLE_CHANGED: { status: 409, data: z.looseObject({ name: z.string().optional() }) },
+  DEPOSIT_TOO_HIGH: { status: 409, data: z.looseObject({ restMinor: z.number(), currency: z.string() }) },
   /** Another gift card has this code. */
   CODE_TAKEN: { status: 409, data: z.looseObject({ code: z.string() }) },
   /** Another sale already has this id. */

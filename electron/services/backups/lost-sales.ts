@@ -51,7 +51,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
 
   async function requireWhole(order: Order): Promise<void> {
     const isCoded =
-      order.discounts.some(({ code }) => code !== undefined) ||
+      [...order.discounts, ...(order.goods ?? [])].some(({ code }) => code !== undefined) ||
       [...order.payments, ...order.refunds].some(({ method }) => method === 'gift' || method === 'voucher')
     if (isCoded) refuse('code')
     if (openCard(order)) refuse('card')

@@ -6,7 +6,9 @@ import type { Compare, Connection } from '../../cluster/model'
 import { type Decoded, keyspace, prefixEnd } from '../../keyspace'
 import { withChangedFields } from '../changed-fields'
 import { type EditOptions, editRecord, found } from '../edit-record'
+import { isBlank, type StoredGift } from '../gift-card'
 import { allCodes, type CodeKind, storedCode } from '../stored-code'
+import { createArticles } from './articles'
 import { type RecogniseOptions, recognise } from './recognise'
 
 /**
@@ -37,6 +39,8 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
   }
 
   return {
+    ...createArticles(options),
+
     async vouchers(part) {
       const { readable, more } = await listed(keyspace.voucher, part)
       return { vouchers: readable, more }
@@ -51,8 +55,18 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
       const code = await storedCode(connection, keyspace.gift, typed)
       const kv = await connection.get(keyspace.gift.key(code))
       if (!kv) throw new Refusal('NOT_FOUND', { what: 'gift card', id: code })
-      const { balanceMinor, issuedMinor, currency } = keyspace.gift.read(kv)
-      return { code, balanceMinor, issuedMinor, currency }
+      return giftCard(code, keyspace.gift.read(kv))
+    },
+
+    async giftsOwed() {
+      const owedMinor: Record<string, number> = {}
+      for await (const { kvs } of connection.pages(keyspace.gift.prefix()))
+        for (const { value } of kvs) {
+          const gift = keyspace.gift.decode(value)
+          if (gift.ok)
+            owedMinor[gift.value.currency] = (owedMinor[gift.value.currency] ?? 0) + gift.value.balanceMinor
+        }
+      return { owedMinor }
     },
 
     async voucher({ code: typed }) {
@@ -66,12 +80,31 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
 
     async issueGift(by, { operationId, code, amountMinor, currency }) {
       const edit = { kind: keyspace.gift, key: keyspace.gift.key(code), by, what: code, operationId }
-      const gift = await editRecord(options, edit, async () => {
-        const compare = await unused(connection, keyspace.gift, code)
+      const gift = await editRecord(options, edit, async stored => {
+        const compare =
+          stored && isBlank(stored, currency) ? [] : await unused(connection, keyspace.gift, code)
         const value = { balanceMinor: amountMinor, issuedMinor: amountMinor, currency }
         return { value, compare, action: 'gift-issued', detail: { amountMinor, currency } }
       })
-      return { code, balanceMinor: gift.balanceMinor, issuedMinor: gift.issuedMinor, currency: gift.currency }
+      return giftCard(code, gift)
+    },
+
+    async cancelGift(by, { operationId, code }) {
+      const edit = { kind: keyspace.gift, key: keyspace.gift.key(code), by, what: code, operationId }
+      const cancelled = await editRecord(options, edit, stored => {
+        const gift = found(stored, 'gift card', code)
+        if (gift.state === 'cancelled') return { value: gift }
+        if (gift.orderId) throw new Refusal('GIFT_IS_SOLD', { code })
+        // What refunds have added to the card stays the customer's.
+        const amountMinor = Math.min(gift.balanceMinor, gift.issuedMinor)
+        const left = {
+          balanceMinor: gift.balanceMinor - amountMinor,
+          issuedMinor: gift.issuedMinor - amountMinor,
+        }
+        const value: StoredGift = { ...gift, ...left, state: 'cancelled' }
+        return { value, action: 'gift-cancelled', detail: { amountMinor, currency: gift.currency } }
+      })
+      return giftCard(code, cancelled)
     },
 
     async setVoucher(by, { operationId, code, seen, wanted }) {
@@ -94,6 +127,8 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
     },
   }
 }
+
+const giftCard = (code: string, { v: _version, ...gift }: StoredGift) => ({ code, ...gift })
 
 /** Includes undefined fields, because clearing a field is a change too. */
 function allOf({ name, discount, maxUses, from, until, eventIds }: VoucherSettings) {

@@ -1,4 +1,5 @@
 import type { BuyerName, OrderRow } from '#shared/contract/find-orders'
+import { keptGoods } from '#shared/domain/goods'
 import type { Order } from '#shared/domain/order'
 import { dueBackMinor, keptLines, nameOn, returnedMinor } from '#shared/domain/order-rules'
 
@@ -24,6 +25,7 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     customerPhone: order.customerPhone,
     keptTickets: keptLines(order).length,
     events: eventsOf(order),
+    ...(order.goods && { goods: order.goods.length, keptGoods: keptGoods(order).length }),
     returnedMinor: returnedMinor({ refunds: order.refunds.filter(refund => refund.status !== 'due') }),
     dueBackMinor: dueBackMinor(order),
   }

@@ -88,7 +88,7 @@ async function afterStep(order: Order, day: number, plan: PlanStep): Promise<Ord
     terminalId: 'T02',
     record: 1,
   })
-  return (await plan(order, { at, receipt: () => `T02-R${day}`, mark })).order
+  return (await plan(order, { operationId: `op-${day}`, at, receipt: () => `T02-R${day}`, mark })).order
 }
 
 const refund = (order: Order, day: number, lines: readonly TicketLine[], share = 1) =>

@@ -9,9 +9,9 @@ let isLetGo: Promise<boolean> | undefined
 /** Empties the basket, and offers to hold all of it again: it may have been a slip of the finger. */
 export function letGo(): void {
   const lines = currentBasket()?.lines ?? []
-  const { picks, vouchers, buyer } = useTill.getState()
+  const { picks, goods, vouchers, buyer } = useTill.getState()
   const released = places.releaseAll()
-  if (lines.length + picks.length === 0) return
+  if (lines.length + picks.length + goods.length === 0) return
   // A double press must not dismiss the offer.
   answersQuestion()
   useDesk.setState({ group: undefined })
@@ -19,7 +19,7 @@ export function letGo(): void {
     isLetGo = undefined
     if (useNotice.getState().notice) return false
     chooseUsual()
-    notify(letGoNotice(lines, { picks, vouchers, buyer }))
+    notify(letGoNotice(lines, { picks, goods, vouchers, buyer }))
     return true
   })
 }

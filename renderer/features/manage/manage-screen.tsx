@@ -1,6 +1,7 @@
 import { setupPath } from '../../ui/paths'
 import { SideScreen } from '../../ui/side-screen'
 import { manageText, setupText } from '../../ui/text/later'
+import { ArticlesPage } from './codes/articles-page'
 import { GiftsPage } from './codes/gifts-page'
 import { VouchersPage } from './codes/vouchers-page'
 import { EventRoutes } from './events/event-routes'
@@ -22,6 +23,7 @@ export function ManageScreen() {
         { path: '/manage/lists', name: pages.lists, Component: ListsPage },
         { path: '/manage/vouchers', name: pages.vouchers, Component: VouchersPage },
         { path: '/manage/gifts', name: pages.gifts, Component: GiftsPage },
+        { path: '/manage/articles', name: pages.articles, Component: ArticlesPage },
         { path: '/manage/settings', name: pages.settings, Component: SettingsPage },
         { path: setupPath, name: setupText.title, Component: SetupPage },
         { path: '/manage/pin', name: pages.pin, Component: PinPage },

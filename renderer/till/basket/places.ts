@@ -107,11 +107,11 @@ export function createPlaces(options: PlacesOptions) {
 
     drop: (places: readonly PlaceId[]) => (isOpen() ? drop(places) : settled()),
 
-    /** Releases the basket and clears the picks. */
+    /** Releases the basket and clears the picks and the goods. */
     releaseAll() {
       if (!isOpen()) return settled()
       const { basketId } = till.getState()
-      till.setState({ picks: [] })
+      till.setState({ picks: [], goods: [] })
       if (basketId === undefined) {
         notify(undefined)
         till.setState({ orderId: undefined })

@@ -10,6 +10,7 @@ import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'
 import type { AskedYes } from '../prompts'
 import { billOf, labelOf, type Pricing } from '../rules/bill'
+import { wantedGoodsOf } from '../rules/goods'
 import { type Notice, noticeOf } from '../rules/notices'
 import { repriced, wantedOf } from '../rules/picks'
 import { placeOf } from '../rules/places'
@@ -33,7 +34,7 @@ export interface PaymentsOptions {
   till: TillStore
   selling: Pick<
     TerminalClient['selling'],
-    'hold' | 'commit' | 'sellAtOnce' | 'settle' | 'beginPayment' | 'reserve' | 'invoice'
+    'hold' | 'commit' | 'sellAtOnce' | 'sellGoods' | 'settle' | 'beginPayment' | 'reserve' | 'invoice'
   >
   /** This page's basket, from the terminal's feed. */
   basket: () => Basket | undefined
@@ -104,8 +105,8 @@ export function createPayments(options: PaymentsOptions) {
   const bill = () => billOf(basket(), till.getState().picks, pricing())
 
   function costMinor(): number | undefined {
-    const { ticketCount, totalMinor } = bill()
-    return ticketCount === 0 ? undefined : totalMinor
+    const { itemCount, totalMinor } = bill()
+    return itemCount === 0 ? undefined : totalMinor
   }
 
   function attemptNow(ask: Ask, agreedMinor: number | undefined): Attempt | undefined {
@@ -113,7 +114,7 @@ export function createPayments(options: PaymentsOptions) {
     const held = basket()
     const whole = bill()
     const { ticketCount, currency } = whole
-    if (ticketCount === 0 || currency === undefined) return undefined
+    if (whole.itemCount === 0 || currency === undefined) return undefined
     const totalMinor = agreedMinor ?? whole.totalMinor
     return {
       orderId,
@@ -131,12 +132,23 @@ export function createPayments(options: PaymentsOptions) {
 
   async function send(
     ask: Ask,
-    { orderId, basketId, totalMinor }: Attempt,
+    { orderId, basketId, totalMinor, currency, ticketCount }: Attempt,
     approval: string | undefined,
   ): Promise<SaleReceipt> {
     const isCard = 'tenders' in ask && ask.tenders.some(({ method }) => method === 'card')
     const { vouchers, buyer, language } = till.getState()
-    if (basketId === undefined && 'tenders' in ask && !isCard) {
+    const pieces = till.getState().goods
+    const goods = pieces.length > 0 ? wantedGoodsOf(pieces) : undefined
+    if (goods && ticketCount === 0 && 'tenders' in ask)
+      return selling.sellGoods({
+        orderId,
+        goods,
+        currency,
+        payments: [...ask.tenders],
+        buyer: buyer?.username,
+        language,
+      })
+    if (basketId === undefined && 'tenders' in ask && !isCard && !goods) {
       const wanted = wantedOf(till.getState().picks)
       const payments = [...ask.tenders]
       return selling.sellAtOnce({ orderId, wanted, expectedMinor: totalMinor, payments, approval, language })
@@ -146,6 +158,7 @@ export function createPayments(options: PaymentsOptions) {
       orderId,
       approval,
       language,
+      ...(goods && { goods }),
       ...(vouchers.length > 0 && { vouchers: [...vouchers] }),
       ...(buyer && { buyer: buyer.username }),
     }
@@ -192,7 +205,7 @@ export function createPayments(options: PaymentsOptions) {
     // The order is abandoned, so a retry needs a new id. Held places stay held.
     till.setState(({ basketId }) => ({ orderId: undefined, basketId: basket() && basketId }))
     // An early Enter must not sell the picks again before the cashier has read the message.
-    if (wasCutShort) till.setState({ picks: [] })
+    if (wasCutShort) till.setState({ picks: [], goods: [] })
     if (isUnpaid && !wasCutShort) notify({ tone: 'warn', ...tillText.tender.notMade })
   }
 

@@ -1,11 +1,12 @@
 import { z } from 'zod'
 import type { SaleReceipt } from '#shared/contract/selling'
 import { handedMinor, movedMinor, roundingIn } from '#shared/domain/cash'
+import { depositedMinor } from '#shared/domain/deposits'
 import { instant } from '#shared/domain/event'
 import { id } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
 import { type Order, paymentMethod } from '#shared/domain/order'
-import { billOf, labelOf } from '../rules/bill'
+import { billOfOrder, labelOf } from '../rules/bill'
 import { placeId } from '../rules/places'
 import type { DevicePayment, LastWord } from './device-payment'
 
@@ -132,9 +133,11 @@ export type LastSale = z.infer<typeof lastSale>
 /** Summarizes a receipt for the screen. */
 export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean): LastSale {
   const { orderId, number, currency } = order
-  const totalMinor = order.totalMinor + roundingIn(order)
   const payments = order.payments.filter(({ status }) => status !== 'declined')
-  const tenderedMinor = payments.reduce((sum, paid) => sum + handedMinor(paid), 0)
+  // Deposits changed hands earlier, so the sums are about the rest.
+  const rest = payments.filter(({ isDeposit }) => !isDeposit)
+  const totalMinor = order.totalMinor - depositedMinor(order) + roundingIn({ ...order, payments: rest })
+  const tenderedMinor = rest.reduce((sum, paid) => sum + handedMinor(paid), 0)
   const known = {
     orderId,
     number,
@@ -158,17 +161,17 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
 }
 
 /** `The Salt Road · Row E, seats 12–13` */
-function aboutOf({ lines, currency: code }: Order): string {
-  const bill = billOf({ lines, currency: code }, [])
+function aboutOf(order: Order): string {
+  const bill = billOfOrder(order)
   const [event, ...others] = bill.groups
   return [others.length === 0 && event?.eventName, labelOf(bill)].filter(Boolean).join(' · ')
 }
 
-/** The change due from an order's cash payments. */
+/** The change due from an order's cash payments, without that of earlier deposits. */
 export function changeMinorOf({ payments }: Order): number {
   return payments.reduce(
-    (sum, { method, status, amountMinor: paidMinor, tenderedMinor = paidMinor }) =>
-      method === 'cash' && status !== 'declined' ? sum + tenderedMinor - paidMinor : sum,
+    (sum, { method, status, isDeposit, amountMinor: paidMinor, tenderedMinor = paidMinor }) =>
+      method === 'cash' && status !== 'declined' && !isDeposit ? sum + tenderedMinor - paidMinor : sum,
     0,
   )
 }

@@ -1,10 +1,12 @@
 import { type Charges, charged } from '#shared/domain/charges'
+import { goodsRows } from '#shared/domain/goods'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/domain/order'
 import { owedMinor, taxesIn } from '#shared/domain/order-rules'
 import { seatOf } from '#shared/domain/place-label'
 import { type UnmetPrice, unmetPrice } from '#shared/domain/price-terms'
 import { named, placeText, tillText } from '../../ui/text'
 import type { ExchangePart } from './exchange-bill'
+import { goodsName, type Piece } from './goods'
 import { type Picked, sameKind, ticketsOf } from './picks'
 
 /**
@@ -28,7 +30,10 @@ export interface BillGroup {
 /** One customer's tickets, both held and picked, with their totals. */
 export interface Bill {
   groups: BillGroup[]
+  goods: readonly Piece[]
   ticketCount: number
+  /** Tickets and goods. */
+  itemCount: number
   /** What the tickets cost before discounts and fees. */
   ticketsMinor: number
   discounts: Order['discounts']
@@ -36,7 +41,7 @@ export interface Bill {
   /** In the total already. */
   taxes: Order['taxes']
   totalMinor: number
-  /** The tickets' currency; undefined while there are none. */
+  /** Undefined while the bill is empty. */
   currency: string | undefined
   /** A price for which the tickets are too few. The bill cannot be paid like this. */
   unmet?: UnmetPrice | undefined
@@ -54,10 +59,11 @@ export function seatNumber(line: TicketLine): string {
   return seatOf(line.placeLabel)?.seat ?? line.placeLabel
 }
 
-/** The discounts and charges on the tickets. */
+/** What comes on top of the tickets' prices, or off them. */
 export interface Pricing {
   charges: Charges
   discounts: Order['discounts']
+  goods?: readonly Piece[]
 }
 
 const plainPrices: Pricing = { charges: {}, discounts: [] }
@@ -65,23 +71,25 @@ const plainPrices: Pricing = { charges: {}, discounts: [] }
 export function billOf(
   basket: Held | undefined,
   picks: readonly Picked[],
-  { charges, discounts }: Pricing = plainPrices,
+  { charges, discounts, goods = [] }: Pricing = plainPrices,
 ): Bill {
   const groups: BillGroup[] = []
   for (const line of basket?.lines ?? []) addHeld(groupOf(groups, line), line)
   for (const own of picks)
     groupOf(groups, own).lines.push({ kind: 'places', of: own, count: own.count, held: [] })
-  const currency = basket?.currency ?? picks[0]?.currency
+  const currency = basket?.currency ?? picks[0]?.currency ?? goods[0]?.currency
   const lines = [...(basket?.lines ?? []), ...picks.flatMap(ticketsOf)]
   const { fees, taxes } = charged({ currency: currency ?? '', lines, discounts }, charges)
+  const priced = { goods: [...goods], totalMinor: owedMinor({ lines, discounts, fees, goods: [...goods] }) }
   return {
+    ...priced,
     groups,
     ticketCount: lines.length,
+    itemCount: lines.length + goods.length,
     ticketsMinor: ticketsMinor(lines),
     discounts,
     fees,
-    taxes: taxesIn({ taxes, totalMinor: owedMinor({ lines, discounts, fees }) }),
-    totalMinor: owedMinor({ lines, discounts, fees }),
+    taxes: taxesIn({ taxes, ...priced }),
     currency,
     unmet: unmetPrice(lines),
   }
@@ -122,8 +130,21 @@ function addHeld(group: BillGroup, line: TicketLine) {
   else group.lines.push({ kind: 'places', of: { ...line, priceMinor }, count: 1, held: [line] })
 }
 
-/** What is in `bill` in a few words: `Row F, seats 9–11`, `2 × Floor standing`, or how many tickets. */
+/** What is in `bill` in a few words: `Row F, seats 9–11`, `2 × Floor standing`, or how many tickets; then goods. */
 export function labelOf(bill: Bill): string {
+  const goods = goodsRows(bill.goods).map(({ line, count }) => `${count} × ${goodsName(line)}`)
+  return (bill.ticketCount === 0 && goods.length > 0 ? goods : [ticketsLabel(bill), ...goods]).join(', ')
+}
+
+/** The bill of an order, for its words. */
+export const billOfOrder = ({
+  lines,
+  currency,
+  goods = [],
+}: Pick<Order, 'lines' | 'currency' | 'goods'>): Bill =>
+  billOf({ lines, currency }, [], { ...plainPrices, goods: goods.map(line => ({ ...line, currency })) })
+
+function ticketsLabel(bill: Bill): string {
   const lines = bill.groups.flatMap(group => group.lines)
   const [first] = lines
   if (first?.kind === 'places' && lines.length === 1) return `${first.count} × ${named(first.of.ticketName)}`

@@ -56,7 +56,7 @@ export interface Notice {
 }
 
 /** A customer's state apart from the held places. */
-export type Besides = Pick<TillState, 'picks' | 'vouchers' | 'buyer'>
+export type Besides = Pick<TillState, 'picks' | 'goods' | 'vouchers' | 'buyer'>
 
 /** Everyday refusals of a sale. All other failures are shown in red. */
 const everyday: ReadonlySet<RefusalCode> = new Set([
@@ -222,7 +222,8 @@ export function holdEndedNotice(lines: readonly TicketLine[], cancelled: boolean
 /** The notice for a basket that the cashier released. */
 export function letGoNotice(lines: readonly TicketLine[], besides: Besides): Notice {
   const count = lines.length + pickedCount(besides.picks)
-  const label = lines.length > 0 ? tillText.holdAgain(count) : tillText.takeAgain(count)
+  const label =
+    lines.length > 0 ? tillText.holdAgain(count) : tillText.takeAgain(count + besides.goods.length)
   return {
     tone: 'warn',
     ...tillText.letGo(count),

@@ -85,6 +85,15 @@ export const ordersText: Catalogue['ordersText'] = {
     outdatedNext:
       'Die Vorstellung ist auf einen neuen Plan umgezogen. Ein altes Ticket gilt, bis es nachgedruckt wird.',
   },
+  goods: 'Artikel und Geschenkkarten',
+  deposit: {
+    name: 'Anzahlung',
+    stays: 'verfällt nicht',
+    wrong: (restMinor, currency) => `Ein Betrag unter ${formatMoney(restMinor, currency)}.`,
+    did: (minor, restMinor, currency) =>
+      `${formatMoney(minor, currency)} angezahlt, ${formatMoney(restMinor, currency)} noch zu zahlen`,
+    dueBack: (minor, currency) => `Die Anzahlung von ${formatMoney(minor, currency)} ist dann zu erstatten.`,
+  },
   money: 'Beträge',
   ticketsSum: tickets,
   total: 'Summe',
@@ -113,6 +122,7 @@ export const ordersText: Catalogue['ordersText'] = {
     invoiced: 'In Rechnung gestellt',
     'payment-begun': 'Kartenzahlung begonnen',
     sale: 'Bezahlt',
+    deposit: 'Angezahlt',
     'reservation-extended': 'Reservierung verlängert',
     'reservation-let-go': 'Reservierung freigegeben',
     'reservation-expired': 'Reservierung abgelaufen und freigegeben',
@@ -161,6 +171,7 @@ export const ordersText: Catalogue['ordersText'] = {
   noActs: 'Mit diesem Auftrag ist nichts mehr zu tun.',
   acts: {
     collect: 'Kassieren und aushändigen',
+    deposit: 'Anzahlung kassieren',
     settle: 'Kartenzahlung klären',
     'paid-back': 'Offene Erstattung auszahlen',
     reprint: 'Tickets nachdrucken',
@@ -177,6 +188,7 @@ export const ordersText: Catalogue['ordersText'] = {
   payInvoice: 'Zahlung der Rechnung buchen',
   actHints: {
     collect: 'Der Kunde ist da und zahlt.',
+    deposit: 'Ein Teil jetzt, der Rest später.',
     settle: 'Das Terminal gab keine Antwort. Was geschah?',
     'paid-back': 'Das Geld jetzt zurückgeben.',
     reprint: 'Alle oder einige. Die alten werden ungültig.',
@@ -210,6 +222,8 @@ export const ordersText: Catalogue['ordersText'] = {
   reasonMissing: 'Geben Sie an, woher Sie das wissen.',
   reasonMissingPlain: 'Nennen Sie den Grund.',
   noneChosen: 'Wählen Sie links mindestens ein Ticket.',
+  nothingChosen: 'Wählen Sie links, was zurückkommt.',
+  everything: 'Alles',
   allOf: n => `Alle ${tickets(n)}`,
   cashReceived: 'Bar erhalten',
   tooLittle: (minor, currency) => `${formatMoney(minor, currency)} fehlen.`,

@@ -298,6 +298,28 @@ export const refusalText: Catalogue['refusalText'] = {
       `Der Gutschein „${code}“ ${unusable[reason]}.`,
       `${unsold} Entfernen Sie den Gutschein, oder nutzen Sie einen anderen.`,
     ),
+  GIFT_SPENT: ({ code }) =>
+    says(
+      `Mit der Geschenkkarte „${code}“ wurde schon bezahlt; sie kann nicht zurück.`,
+      'Nichts wurde erstattet. Erstatten Sie den Rest des Auftrags ohne sie.',
+    ),
+  GIFT_IS_SOLD: ({ code }) =>
+    says(
+      `Die Geschenkkarte „${code}“ wurde an einer Kasse verkauft.`,
+      'Erstatten Sie sie in ihrem Auftrag, damit auch das Geld zurückgeht.',
+    ),
+  ARTICLE_CHANGED: ({ name }) =>
+    says(
+      name
+        ? `Der Preis von „${name}“ hat sich geändert.`
+        : 'Ein Artikel im Warenkorb wird nicht mehr verkauft.',
+      'Nichts wurde verkauft. Entfernen Sie ihn, und wählen Sie aus der aktuellen Liste.',
+    ),
+  DEPOSIT_TOO_HIGH: ({ restMinor, currency }) =>
+    says(
+      `Nur noch ${formatMoney(restMinor, currency)} sind offen.`,
+      'Nehmen Sie eine kleinere Anzahlung, oder kassieren Sie alles und händigen Sie aus.',
+    ),
   CODE_TAKEN: ({ code }) =>
     says(
       `Eine andere Karte hat schon den Code „${code}“.`,

@@ -93,6 +93,16 @@ export const ordersText = {
     outdatedNext:
       'The performance has moved to a new plan. An old ticket stays valid until it is printed again.',
   },
+  goods: 'Articles and gift cards',
+  deposit: {
+    name: 'Deposit',
+    stays: 'does not expire',
+    wrong: (restMinor: number, currency: string) => `A sum below ${formatMoney(restMinor, currency)}.`,
+    did: (minor: number, restMinor: number, currency: string) =>
+      `${formatMoney(minor, currency)} deposit taken, ${formatMoney(restMinor, currency)} still to pay`,
+    dueBack: (minor: number, currency: string) =>
+      `The deposit of ${formatMoney(minor, currency)} is then due back.`,
+  },
   money: 'Money',
   ticketsSum: (n: number) => tickets(n),
   total: 'Total',
@@ -122,6 +132,7 @@ export const ordersText = {
     invoiced: 'Put on an invoice',
     'payment-begun': 'Card payment started',
     sale: 'Paid',
+    deposit: 'Deposit paid',
     'reservation-extended': 'Reservation extended',
     'reservation-let-go': 'Reservation released',
     'reservation-expired': 'Reservation expired and released',
@@ -181,6 +192,7 @@ export const ordersText = {
   noActs: 'Nothing more can be done with this order.',
   acts: {
     collect: 'Take payment and hand over',
+    deposit: 'Take a deposit',
     settle: 'Settle the card payment',
     'paid-back': 'Pay back what is due',
     reprint: 'Print tickets again',
@@ -197,6 +209,7 @@ export const ordersText = {
   payInvoice: 'Take payment for the invoice',
   actHints: {
     collect: 'The customer is here to pay.',
+    deposit: 'A part now, the rest later.',
     settle: 'The card terminal gave no answer. Say what it did.',
     'paid-back': 'Give the money back now.',
     reprint: 'All or some. The old tickets become invalid.',
@@ -230,6 +243,8 @@ export const ordersText = {
   reasonMissing: 'Say how you know.',
   reasonMissingPlain: 'Say why.',
   noneChosen: 'Choose at least one ticket on the left.',
+  nothingChosen: 'Choose on the left what comes back.',
+  everything: 'Everything',
   allOf: (n: number) => `All ${tickets(n)}`,
   cashReceived: 'Cash received',
   tooLittle: (missingMinor: number, currency: string) => `${formatMoney(missingMinor, currency)} short.`,

@@ -305,6 +305,22 @@ export const refusalText: Sentences = {
     what: `The voucher “${code}” ${whyUnusable[reason]}.`,
     next: 'Nothing was sold. Remove the voucher, or use another one.',
   }),
+  GIFT_SPENT: ({ code }) => ({
+    what: `The gift card “${code}” has been used, so it cannot come back.`,
+    next: 'Nothing was given back. Refund the rest of the order without it.',
+  }),
+  GIFT_IS_SOLD: ({ code }) => ({
+    what: `The gift card “${code}” was sold at a till.`,
+    next: 'Refund it in its order, so that the money goes back too.',
+  }),
+  ARTICLE_CHANGED: ({ name }) => ({
+    what: name ? `The price of “${name}” has changed.` : 'An article in the basket is no longer sold.',
+    next: 'Nothing was sold. Take it out of the basket, then choose from today’s list.',
+  }),
+  DEPOSIT_TOO_HIGH: ({ restMinor, currency }) => ({
+    what: `Only ${formatMoney(restMinor, currency)} is still to pay.`,
+    next: 'Take a smaller deposit, or take the whole payment and hand over.',
+  }),
   CODE_TAKEN: ({ code }) => ({
     what: `Another card already has the code “${code}”.`,
     next: 'Choose another code, or check the balance of the existing card.',

@@ -1,18 +1,13 @@
-import type { Order, Refund } from '#shared/domain/order'
-import {
-  capturedMinor,
-  feesBorneMinor,
-  keptLines,
-  refundableMinor,
-  returnedMinor,
-  withoutLines,
-} from '#shared/domain/order-rules'
+import { leftForTicketsMinor } from '#shared/domain/goods'
+import type { Order } from '#shared/domain/order'
+import { feesBorneMinor, keptLines, refundableMinor, withoutLines } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
-import { creditOf, moneyBack, placeOf, requireStatus } from './refunds'
+import { withDepositsBack } from './deposits'
+import { placeOf, requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
-import { type RefundMethod, wayBack } from './tenders'
+import { dueBack } from './ways-back'
 
 const reason = 'The event was cancelled'
 
@@ -39,67 +34,33 @@ export function cancelledEventPlan(
         const cancelled = { at: numbers.at, by: by.username, reason }
         const invoice = order.invoice && { invoice: { ...order.invoice, cancelled } }
         const released: Order = { ...order, status: 'released', ...invoice }
-        return { order: released, action: 'reservation-cancelled', detail }
+        const after = await withDepositsBack(connection, by, released, numbers)
+        return { ...after, action: 'reservation-cancelled', detail, isUnattended: true }
       }
       const { discountMinor, ...rest } = withoutLines(order, lines)
       const one = { operationId, eventId, lines, discountMinor, at: numbers.at, by: by.username }
+      const lessened = { ...order, ...rest, cancelled: [...(order.cancelled ?? []), one] }
       return {
-        order: { ...order, ...rest, cancelled: [...(order.cancelled ?? []), one] },
+        ...(await withDepositsBack(connection, by, lessened, numbers)),
+        isUnattended: true,
         action: 'reservation-lessened',
         detail: { ...detail, totalMinor: rest.totalMinor, currency: order.currency },
       }
     }
     const paidMinor = refundableMinor(order, lines) + feesBorneMinor(order, lines)
-    const dueMinor = Math.min(paidMinor, capturedMinor(order) - returnedMinor(order))
-    const parts = waysBack(order, dueMinor)
-    const refunds = parts.map(
-      ({ to, amountMinor }, n): Refund => ({
-        refundId: `${operationId}.${n + 1}`,
-        operationId,
-        amountMinor,
-        by: by.username,
-        lines: n === 0 ? lines.map(placeOf) : [],
-        ...(to.method === 'gift' || amountMinor === 0
-          ? moneyBack(to, numbers)
-          : { method: to.method, status: 'due' as const, at: numbers.at }),
-        reason,
-      }),
-    )
+    const dueMinor = Math.min(paidMinor, leftForTicketsMinor(order))
+    const due = await dueBack(connection, by, order, dueMinor, numbers)
+    const refunds = due.refunds.map((own, n) => ({
+      ...own,
+      lines: n === 0 ? lines.map(placeOf) : [],
+      reason,
+    }))
     return {
       order: { ...order, refunds: [...order.refunds, ...refunds] },
       action: 'refund',
       detail: { ...detail, amountMinor: dueMinor, currency: order.currency },
       isUnattended: true,
-      others: await creditOf(connection, order, parts),
+      others: due.others,
     }
   }
-}
-
-/** Splits `dueMinor` over the payments that are not yet refunded. A free ticket gives one part of zero. */
-function waysBack(order: Order, dueMinor: number): { to: RefundMethod; amountMinor: number }[] {
-  const returned = new Map<string, number>()
-  const wayOf = (method: string, reference: string | undefined) =>
-    method === 'gift' ? `gift ${reference}` : method
-  for (const { method, amountMinor, reference } of order.refunds) {
-    const way = wayOf(method, reference as string | undefined)
-    returned.set(way, (returned.get(way) ?? 0) + amountMinor)
-  }
-  let leftMinor = dueMinor
-  const parts: { to: RefundMethod; amountMinor: number }[] = []
-  const take = (to: RefundMethod, atMostMinor: number) => {
-    const amountMinor = Math.min(leftMinor, atMostMinor)
-    leftMinor -= amountMinor
-    if (amountMinor > 0) parts.push({ to, amountMinor })
-  }
-  for (const payment of order.payments) {
-    const { method, status, amountMinor, reference } = payment
-    if (status !== 'captured') continue
-    const way = wayOf(method, reference)
-    const goneMinor = Math.min(amountMinor, returned.get(way) ?? 0)
-    returned.set(way, (returned.get(way) ?? 0) - goneMinor)
-    take(wayBack(payment), amountMinor - goneMinor)
-  }
-  // An earlier refund by another method can leave a remainder that matches no payment.
-  take({ method: 'cash' }, leftMinor)
-  return parts.length > 0 ? parts : [{ to: { method: 'cash' }, amountMinor: 0 }]
 }

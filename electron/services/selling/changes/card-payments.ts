@@ -1,4 +1,5 @@
 import type { Detail } from '#shared/contract/actions'
+import { restMinor } from '#shared/domain/deposits'
 import type { Order, Payment } from '#shared/domain/order'
 import { isCollected, openCard } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
@@ -32,7 +33,7 @@ function requireOpen(order: Order, paymentId: string): Payment {
 
 /**
  * The order with these payments: `paying` while a card is pending, otherwise `sold`. Cash and gift card payments are
- * captured only when it is sold.
+ * captured only then. After a deposit the order is `reserved` again.
  */
 export function waitingOrSold(
   order: Order,
@@ -40,12 +41,16 @@ export function waitingOrSold(
   { terminalId, numbers }: { terminalId: string; numbers: StepNumbers },
 ): Order {
   if (openCard({ payments })) return { ...order, status: 'paying', payments: [...payments] }
+  const taken = payments.map(payment => (payment.status === 'pending' ? captured(payment, numbers) : payment))
+  const isDeposit = payments.findLast(({ status }) => status !== 'declined')?.isDeposit
+  if (isDeposit && restMinor({ ...order, payments: taken }) > 0)
+    return { ...order, status: 'reserved', payments: taken }
   const sold: Order = {
     ...order,
     status: 'sold',
     settledAt: numbers.at,
     ...(terminalId !== order.terminalId && { settledBy: terminalId }),
-    payments: payments.map(payment => (payment.status === 'pending' ? captured(payment, numbers) : payment)),
+    payments: taken,
   }
   delete sold.reservedUntil
   return sold
@@ -56,15 +61,18 @@ const captured = (payment: Payment, numbers: StepNumbers): Payment => ({
   status: 'captured',
   receipt: numbers.receipt(),
   at: numbers.at,
+  ...(payment.isDeposit && { takenIn: numbers.operationId }),
 })
 
-/** A step that is recorded as a sale if the order is now paid, otherwise as the action `or`. */
+/** A step that is recorded as a sale if the order is now paid, as a deposit if it is reserved, otherwise as `or`. */
 export function paidOr(
   or: 'payment-begun' | 'card-charged' | 'card-replaced',
   order: Order,
   detail: Pick<Detail<'sale'>, 'lastWord' | 'insteadOf'> = {},
 ): StepPlan {
   const { totalMinor, currency, lines, invoice } = order
+  if (order.status === 'reserved')
+    return { order, action: 'deposit', detail: { restMinor: restMinor(order), currency, ...detail } }
   const sale = { totalMinor, currency, tickets: lines.length, ...(invoice && { invoice: invoice.number }) }
   return { order, action: order.status === 'sold' ? 'sale' : or, detail: { ...sale, ...detail } }
 }
@@ -75,8 +83,8 @@ export function paidOr(
  * - `not-charged`: the customer has no other way to pay, and the order is let go;
  * - `refund-due`: it is let go, but this card was charged.
  *
- * What was charged for an order that is let go is due back, and what gift cards paid is credited to them again. A card
- * that was asked for an exchange leaves the order as it is.
+ * What was charged for an order that is let go is due back, and what gift cards paid is credited to them again. Deposits
+ * stay. A card that was asked for an exchange leaves the order as it is.
  */
 export function settlePaymentPlan(
   connection: Connection,
@@ -109,7 +117,7 @@ export function settlePaymentPlan(
     const payments = withCard({ ...settled, status: outcome === 'refund-due' ? outcome : 'declined' }).map(
       (own): Payment => {
         if (own.status === 'pending') return { ...own, status: 'declined' }
-        return own.status === 'captured' ? { ...own, status: 'refund-due' } : own
+        return own.status === 'captured' && !own.isDeposit ? { ...own, status: 'refund-due' } : own
       },
     )
     const isDue = payments.some(({ status }) => status === 'refund-due')
@@ -140,7 +148,7 @@ export function payInsteadPlan(
       status: 'pending',
       askedAt: terminalId,
       at: numbers.at,
-    })
+    }).map(own => (card.isDeposit ? { ...own, isDeposit: true } : own))
     const all = order.payments.flatMap((own): Payment[] =>
       own === card ? [{ ...card, status: 'declined' }, ...instead] : [own],
     )

@@ -9,7 +9,7 @@ import type { Tender } from './tenders'
  * The gift card balance changes for a step's transaction. Each card's revision is compared, so if two tills spend the
  * same balance, one wins and the other retries.
  * @param moved code and minor units of each movement, below zero for what is spent
- * @throws Refusal `GIFT_TOO_LOW` where there is no such card, another currency on it, or less than is spent
+ * @throws Refusal `GIFT_TOO_LOW` where there is no such card or it is not paid for yet, another currency on it, or less than is spent
  */
 export async function giftMoves(
   connection: Connection,
@@ -24,7 +24,8 @@ export async function giftMoves(
       const kv = await connection.get(key)
       const gift = kv && keyspace.gift.edit(kv)
       const balanceMinor = gift?.currency === currency ? gift.balanceMinor : 0
-      if (!kv || !gift || balanceMinor + byMinor < 0)
+      const isUnusable = gift?.state === 'unpaid' || (byMinor === 0 && gift?.state === 'cancelled')
+      if (!kv || !gift || isUnusable || balanceMinor + byMinor < 0)
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor })
       const after = { ...gift, balanceMinor: balanceMinor + byMinor }
       return {

@@ -14,6 +14,7 @@ import { payInsteadPlan, settlePaymentPlan } from './card-payments'
 import { type AgoMs, changeLimits } from './change-limits'
 import { createOrderChanger, type OrderChanger } from './change-order'
 import { correctPaymentPlan, correctTenderedPlan } from './corrections'
+import { depositPlan } from './deposits'
 import { exchangePlan, swapPlan } from './exchanges'
 import { cancelInvoicePlan, openInvoices } from './invoices'
 import { refundPlan, voidPlan } from './refunds'
@@ -91,9 +92,10 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     correctPayment: (by, step) => change(by, step, correctPaymentPlan({ ...step, ...limits() })),
     correctTendered: (by, step) => change(by, step, correctTenderedPlan({ ...step, ...limits() })),
     collect: (by, step) => change(by, step, collectPlan(connection, { ...step, terminalId })),
+    deposit: (by, step) => change(by, step, depositPlan(connection, { ...step, terminalId })),
     extendReservation: (by, step) => change(by, step, extendPlan({ ...step, nowMs: clock.now() })),
-    releaseReservation: (by, step) => change(by, step, releasePlan(step)),
-    cancelInvoice: (by, step) => change(by, step, cancelInvoicePlan(by, step)),
+    releaseReservation: (by, step) => change(by, step, releasePlan(connection, by, step)),
+    cancelInvoice: (by, step) => change(by, step, cancelInvoicePlan(connection, by, step)),
     openInvoices: () => openInvoices(options),
     settlePayment: (by, step) => change(by, step, settlePaymentPlan(connection, { word: step, terminalId })),
     payInstead: (by, step) => change(by, step, payInsteadPlan(connection, { ...step, terminalId })),

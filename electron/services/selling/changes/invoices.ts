@@ -1,4 +1,5 @@
 import type { OpenInvoice } from '#shared/contract/invoices'
+import { restMinor } from '#shared/domain/deposits'
 import type { Order } from '#shared/domain/order'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
@@ -6,6 +7,7 @@ import { keyspace } from '../../../keyspace'
 import type { Replica } from '../../../replica'
 import type { Clock } from '../../clock'
 import type { Seller } from '../seller'
+import { withDepositsBack } from './deposits'
 import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 
@@ -17,16 +19,17 @@ export function requireNoInvoice({ number, invoice }: Order): void {
   if (invoice) throw new Refusal('INVOICED', { number, invoice: invoice.number })
 }
 
-/** Cancels an unpaid invoice. Its places become free, and its number is not reused. */
-export function cancelInvoicePlan(by: Seller, step: { reason: string }): PlanStep {
+/** Cancels an unpaid invoice. Its places become free, part payments are due back, and its number is not reused. */
+export function cancelInvoicePlan(connection: Connection, by: Seller, step: { reason: string }): PlanStep {
   const { reason } = step
-  return (order, { at }) => {
+  return async (order, numbers) => {
     requireStatus(order, 'reserved')
     const { invoice } = order
     if (!invoice) throw new Refusal('NOT_FOUND', { what: 'invoice', id: order.number })
-    const cancelled = { at, by: by.username, reason }
+    const cancelled = { at: numbers.at, by: by.username, reason }
+    const released: Order = { ...order, status: 'released', invoice: { ...invoice, cancelled } }
     return {
-      order: { ...order, status: 'released', invoice: { ...invoice, cancelled } },
+      ...(await withDepositsBack(connection, by, released, numbers)),
       action: 'invoice-cancelled',
       detail: { invoice: invoice.number, reason },
     }
@@ -57,7 +60,7 @@ export async function openInvoices({
 }
 
 function openInvoice(order: Order, invoice: NonNullable<Order['invoice']>, nowMs: number): OpenInvoice {
-  const { orderId, number: orderNumber, totalMinor, currency, lines } = order
+  const { orderId, number: orderNumber, currency, lines } = order
   const { number, issuedAt, dueAt, buyer } = invoice
   return {
     orderId,
@@ -66,7 +69,7 @@ function openInvoice(order: Order, invoice: NonNullable<Order['invoice']>, nowMs
     issuedAt,
     dueAt,
     buyer,
-    totalMinor,
+    totalMinor: restMinor(order),
     currency,
     tickets: lines.length,
     overdue: Date.parse(dueAt) < nowMs,

@@ -1,5 +1,6 @@
-import type { Order, Place, Refund, TicketLine } from '#shared/domain/order'
-import { isSamePlace, keptLines, leftMinor, refundableMinor } from '#shared/domain/order-rules'
+import { leftForTicketsMinor } from '#shared/domain/goods'
+import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/domain/order'
+import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
@@ -30,28 +31,43 @@ export function requireKept(order: Order, places: readonly Place[]): TicketLine[
  * @throws Refusal `REFUND_TOO_HIGH`
  */
 export function requireLeft(order: Order, askedMinor: number, worthMinor = askedMinor): void {
-  const atMostMinor = Math.min(worthMinor, leftMinor(order))
+  const atMostMinor = Math.min(worthMinor, leftForTicketsMinor(order))
   if (askedMinor > atMostMinor)
     throw new Refusal('REFUND_TOO_HIGH', { askedMinor, atMostMinor, currency: order.currency })
 }
 
-/** Gives money and tickets back. `places` of a whole refund are all that the order still keeps. */
+/** The order's goods at these positions. @throws Refusal `EDITED_MEANWHILE` when one has come back already */
+function requireGoods({ goods = [], number }: Order, positions: readonly number[]): GoodsLine[] {
+  const found = goods.filter((line, n) => positions.includes(n) && !line.returnedIn)
+  if (found.length < positions.length) throw new Refusal('EDITED_MEANWHILE', { what: number })
+  return found
+}
+
+const withReturned = (order: Order, back: readonly GoodsLine[], returnedIn: string): Order =>
+  order.goods
+    ? { ...order, goods: order.goods.map(line => (back.includes(line) ? { ...line, returnedIn } : line)) }
+    : order
+
+/** Gives tickets back for `amountMinor`, and goods at their price. */
 export function refundPlan(
   connection: Connection,
   by: Seller,
   step: {
     operationId: string
     places: readonly Place[]
+    goods?: readonly number[] | undefined
     amountMinor: number
     to: RefundMethod
     reason?: string | undefined
   },
 ): PlanStep {
-  const { operationId, places, amountMinor, to, reason } = step
+  const { operationId, places, to, reason } = step
   return async (order, numbers) => {
     requireStatus(order, 'sold')
     const lines = requireKept(order, places)
-    requireLeft(order, amountMinor, refundableMinor(order, lines))
+    const goods = requireGoods(order, step.goods ?? [])
+    requireLeft(order, step.amountMinor, refundableMinor(order, lines))
+    const amountMinor = step.amountMinor + goodsMinor(goods)
     const refund: Refund = {
       refundId: `${operationId}.1`,
       operationId,
@@ -62,7 +78,7 @@ export function refundPlan(
       ...(reason && { reason }),
     }
     return {
-      order: { ...order, refunds: [...order.refunds, refund] },
+      order: { ...withReturned(order, goods, operationId), refunds: [...order.refunds, refund] },
       action: 'refund',
       detail: { amountMinor, currency: order.currency, method: to.method, tickets: lines.length },
       others: await creditOf(connection, order, [{ to, amountMinor }]),
@@ -99,7 +115,7 @@ export function voidPlan(
       }),
     )
     return {
-      order: { ...order, status: 'void', refunds },
+      order: { ...withReturned(order, order.goods ?? [], operationId), status: 'void', refunds },
       action: 'void',
       isLate: agoMs(order, order.settledAt ?? order.startedAt) > voidWithinMs,
       detail: {

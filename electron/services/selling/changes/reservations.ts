@@ -1,7 +1,9 @@
+import { depositedMinor, restMinor } from '#shared/domain/deposits'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
 import { paidOr, waitingOrSold } from './card-payments'
+import { withDepositsBack } from './deposits'
 import { giftsSpent } from './gifts'
 import { requireNoInvoice } from './invoices'
 import { requireStatus } from './refunds'
@@ -9,7 +11,7 @@ import type { PlanStep } from './step-plan'
 import { paymentsOf, requirePaid, type Tender } from './tenders'
 
 /**
- * Pays and collects a reservation or an invoice, at any terminal. With a card among the payments, the order first waits
+ * Pays the rest of a reservation or an invoice and collects it. With a card among the payments, the order first waits
  * for the device, and can neither expire nor be released meanwhile.
  */
 export function collectPlan(
@@ -19,7 +21,7 @@ export function collectPlan(
   const { operationId, terminalId, payments } = step
   return async (order, numbers) => {
     requireStatus(order, 'reserved')
-    requirePaid(payments, order.totalMinor, order.currency)
+    requirePaid(payments, restMinor(order), order.currency)
     const money = { status: 'pending' as const, askedAt: terminalId, at: numbers.at }
     const all = [...order.payments, ...paymentsOf(payments, operationId, money)]
     return {
@@ -47,17 +49,17 @@ export function extendPlan(step: { until: string; nowMs: number }): PlanStep {
 export type ReleaseReason = { why: 'let-go' } | { why: 'expired'; until: string }
 
 /**
- * Releases a reservation and frees its places.
- * @throws Refusal `EDITED_MEANWHILE` if an expired reservation has been given a new end
+ * Releases a reservation and frees its places. Its deposits are due back.
+ * @throws Refusal `EDITED_MEANWHILE` if an expired reservation has been given a new end, or a deposit
  */
-export function releasePlan(step: ReleaseReason): PlanStep {
-  return order => {
+export function releasePlan(connection: Connection, by: Seller, step: ReleaseReason): PlanStep {
+  return async (order, numbers) => {
     requireStatus(order, 'reserved')
     requireNoInvoice(order)
-    if (step.why === 'expired' && order.reservedUntil !== step.until)
+    if (step.why === 'expired' && (order.reservedUntil !== step.until || depositedMinor(order) > 0))
       throw new Refusal('EDITED_MEANWHILE', { what: order.number })
     return {
-      order: { ...order, status: 'released' },
+      ...(await withDepositsBack(connection, by, { ...order, status: 'released' }, numbers)),
       action: `reservation-${step.why}`,
       detail: { why: step.why },
     }

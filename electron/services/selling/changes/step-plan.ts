@@ -31,6 +31,7 @@ export interface Other {
 
 /** The numbers and the instant that a step may write into the order. */
 export interface StepNumbers {
+  operationId: string
   /** When the step is made. */
   at: string
   /** The receipt number for this step's money. The first call allocates it; later calls return the same number. */

@@ -14,6 +14,7 @@ import { dealOfStep } from '../journal/deals'
 import { type PostingOptions, posted, shiftFor, shiftOfCorrection } from '../posting'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
+import { giftsChanged } from './sold-gifts'
 import { merged, opsOf, orderKey, type PlanStep, type StepNumbers, type StepPlan } from './step-plan'
 import { vouchersFreed } from './vouchers'
 
@@ -46,6 +47,7 @@ export async function planned(
     record: latest.ledger.lastAudit + 1,
   })
   const step = await plan(before.order, {
+    operationId,
     at,
     mark,
     receipt() {
@@ -69,6 +71,7 @@ export async function planned(
   })
   const freed = await vouchersFreed(connection, before.order, order)
   const others = [...(step.others ?? []), ...freed, ...(other ? [other] : [])]
+  if (order.goods) others.push(...(await giftsChanged(connection, before.order, order, others)))
   ledger = withAsked(booked.ledger, terminalId, order)
   const deal = step.isUnattended ? undefined : dealOfStep(before.order, order, step.action)
   const made = txnOf(options, before, latest, ledger, { ...entry, posting }, { order, others })

@@ -1,17 +1,19 @@
 import type { SaleReceipt } from '#shared/contract/selling'
 import type { Input, Service } from '#shared/contract/service'
 import type { Order, Place } from '#shared/domain/order'
-import { isSamePlace } from '#shared/domain/order-rules'
+import { goodsMinor, isSamePlace } from '#shared/domain/order-rules'
 import { requirePricesMet } from '#shared/domain/price-terms'
 import { Refusal } from '#shared/errors/refusals'
+import { instantOf } from '../../clock'
 import { requireAhead } from '../changes/reservations'
-import { requirePaid } from '../changes/tenders'
+import { requirePaid, type Tender } from '../changes/tenders'
 import { discounted } from '../changes/vouchers'
 import { dealOfSale } from '../journal/deals'
 import type { Approved } from '../seller'
 import { createSellAtOnce } from './at-once'
+import { goodsOf } from './goods'
 import { createOrderMaker } from './make-order'
-import { commitTxn, type Making } from './order-transactions'
+import { commitTxn, type Making, type Sale } from './order-transactions'
 import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
 
 /**
@@ -21,7 +23,7 @@ import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
 export interface Sales
   extends Service<
     'selling',
-    'commit' | 'quote' | 'reserve' | 'invoice' | 'beginPayment' | 'sellAtOnce',
+    'commit' | 'quote' | 'reserve' | 'invoice' | 'beginPayment' | 'sellAtOnce' | 'sellGoods',
     Approved
   > {
   /** A sale's definite outcome: the order, or undefined once it can never be made. */
@@ -29,7 +31,7 @@ export interface Sales
 }
 
 export function createSales(options: SalesOptions): Sales {
-  const { connection, baskets } = options
+  const { connection, baskets, clock } = options
   const orders = createOrderMaker(options)
   const sellAtOnce = createSellAtOnce(options, orders)
 
@@ -38,19 +40,33 @@ export function createSales(options: SalesOptions): Sales {
     return receiptOf(order)
   }
 
+  /** Reads what an order needs beside its tickets, and checks its payments. It is asked again when one of those keys moved. */
+  const besides = async (
+    {
+      orderId,
+      vouchers = [],
+      goods: wanted,
+    }: Pick<Input<'selling', 'commit'>, 'orderId' | 'vouchers' | 'goods'>,
+    { lines, currency, making }: Pick<Sale, 'lines' | 'currency' | 'making'>,
+  ) => {
+    const { discounts, others } = await discounted(connection, vouchers, lines, houseNow(options))
+    const { goods, others: gifts = [] } = wanted
+      ? await goodsOf(options, wanted, { orderId, currency, making })
+      : {}
+    const { charges, totalMinor } = priced(options, { currency, lines, discounts, goods })
+    if (making.status !== 'reserved') requirePaid(making.payments, totalMinor, currency)
+    const spent = await spend(options, making, currency)
+    return { discounts, goods, charges, others: [...others, ...gifts, ...spent] }
+  }
+
   /** Makes the order of a basket. The same order asked for with another basket is refused: it was made already. */
   const makeOrderOf = (
     seller: Approved,
-    {
-      basketId,
-      orderId,
-      buyer,
-      language,
-      vouchers = [],
-    }: Pick<Input<'selling', 'commit'>, 'basketId' | 'orderId' | 'buyer' | 'language' | 'vouchers'>,
+    input: Omit<Input<'selling', 'commit'>, 'payments'>,
     making: Making,
-  ): Promise<SaleReceipt> =>
-    orders
+  ): Promise<SaleReceipt> => {
+    const { basketId, orderId, buyer, language } = input
+    return orders
       .once(
         orderId,
         () =>
@@ -58,13 +74,7 @@ export function createSales(options: SalesOptions): Sales {
             const { lines, currency, openedAt: startedAt } = basket.stored
             requirePricesMet(lines)
             const what = { lines, currency, startedAt, buyer, language, making }
-            const besides = async () => {
-              const { discounts, others } = await discounted(connection, vouchers, lines, houseNow(options))
-              const { charges, totalMinor } = priced(options, { currency, lines, discounts })
-              if (making.status !== 'reserved') requirePaid(making.payments, totalMinor, currency)
-              return { discounts, charges, others: [...others, ...(await spend(options, making, currency))] }
-            }
-            let beside = await besides()
+            let beside = await besides(input, what)
             const order = await orders.make(orderId, () => ({
               deal: dealOfSale(lines, what),
               plan: page =>
@@ -73,7 +83,7 @@ export function createSales(options: SalesOptions): Sales {
                 // The order and the ledger are unchanged. If the basket changed, no copy of this try can still succeed.
                 if ((basketKv?.modRevision ?? 0) !== basket.modRevision)
                   return { refusal: baskets.moved(basket, basketKv), copiesAreDead: true }
-                beside = await besides()
+                beside = await besides(input, what)
                 return undefined
               },
             }))
@@ -87,6 +97,31 @@ export function createSales(options: SalesOptions): Sales {
         },
       )
       .then(made)
+  }
+
+  const sellGoods: Sales['sellGoods'] = (seller, input) => {
+    const { orderId, currency, buyer, language, payments, goods } = input
+    const what = {
+      lines: [],
+      currency,
+      startedAt: instantOf(clock),
+      buyer,
+      language,
+      making: paying(payments),
+    }
+    const make = async () => {
+      let beside = await besides(input, what)
+      return orders.make(orderId, () => ({
+        deal: dealOfSale([], what),
+        plan: page => commitTxn(options, page, saleOf(options, seller, orderId, { ...what, ...beside })),
+        async refused() {
+          beside = await besides(input, what)
+          return undefined
+        },
+      }))
+    }
+    return orders.once(orderId, make, order => order.totalMinor === goodsMinor(goods)).then(made)
+  }
 
   return {
     quote: ({ basketId, vouchers }) =>
@@ -96,12 +131,7 @@ export function createSales(options: SalesOptions): Sales {
         return { discounts, fees, taxes, totalMinor }
       }),
     commit: (seller, input) => makeOrderOf(seller, input, { status: 'sold', payments: input.payments }),
-    beginPayment: (seller, input) => {
-      const { payments } = input
-      // Without a card there is no device to wait for.
-      const status = payments.some(({ method }) => method === 'card') ? 'paying' : 'sold'
-      return makeOrderOf(seller, input, { status, payments })
-    },
+    beginPayment: (seller, input) => makeOrderOf(seller, input, paying(input.payments)),
     async reserve(seller, input) {
       requireAhead(input.until, houseNow(options))
       const { until, customerName, customerPhone } = input
@@ -114,6 +144,7 @@ export function createSales(options: SalesOptions): Sales {
     },
 
     sellAtOnce: (seller, input) => sellAtOnce(seller, input).then(made),
+    sellGoods,
 
     settle: async orderId => {
       const order = await orders.settle(orderId)
@@ -121,6 +152,12 @@ export function createSales(options: SalesOptions): Sales {
     },
   }
 }
+
+/** Without a card there is no device to wait for. */
+const paying = (payments: readonly Tender[]): Making => ({
+  status: payments.some(({ method }) => method === 'card') ? 'paying' : 'sold',
+  payments,
+})
 
 /** Whether an order was made of exactly these tickets, whatever was exchanged for them or cancelled since. */
 function isOf(order: Order, lines: readonly Place[]): boolean {

@@ -51,6 +51,7 @@ export interface Sale {
   at: string
   currency: string
   lines: readonly TicketLine[]
+  goods?: Order['goods']
   making: Making
   discounts: Order['discounts']
   /** The house's fee, tax and cash rounding. */
@@ -76,7 +77,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     ...(invoice && { lastInvoice: (ledger.lastInvoice ?? 0) + 1 }),
   }
   const lines = withShares(sale.lines, sale.discounts)
-  const { discounts } = sale
+  const { discounts, goods } = sale
   const { fees, taxes } = charged({ currency, lines, discounts }, sale.charges)
   const receipt = `${terminalId}-R${String(lastReceipt).padStart(6, '0')}`
   const order: Order = {
@@ -96,10 +97,11 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     ...('customerPhone' in making && making.customerPhone && { customerPhone: making.customerPhone }),
     ...(invoice && { invoice }),
     lines,
+    ...(goods && { goods }),
     discounts,
     fees,
     taxes,
-    totalMinor: owedMinor({ lines, discounts, fees }),
+    totalMinor: owedMinor({ lines, discounts, fees, goods }),
     payments:
       making.status === 'reserved' ? [] : paymentsOf(making.payments, orderId, moneyOf(making.status)),
     refunds: [],
@@ -157,25 +159,25 @@ export interface SaleTxn {
   made(result: TxnResult): { order: Order; ledger: Ledger } | undefined
 }
 
-/** Makes a basket an order. Reads back when refused: order, ledger, basket, others. */
+/** Makes a basket an order; goods alone have no basket. Reads back when refused: order, ledger, basket, others. */
 export function commitTxn(
   options: Booking,
   latest: LedgerSnapshot,
   sale: Sale,
-  basket: { key: string; modRevision: number },
+  basket?: { key: string; modRevision: number },
 ): SaleTxn {
   const { book } = options
   const { ops, ...made } = saleOps(options, latest, sale)
   const orderKey = keyspace.order.key(sale.orderId)
+  const compared = basket ? [basket, ...sale.others] : sale.others
   const txn = packed({
     compare: [
       absent(orderKey),
       unchanged(book.key, latest.modRevision),
-      unchanged(basket.key, basket.modRevision),
-      ...sale.others.map(other => unchanged(other.key, other.modRevision)),
+      ...compared.map(other => unchanged(other.key, other.modRevision)),
     ],
-    success: [...ops, remove(basket.key)],
-    failure: [get(orderKey), get(book.key), get(basket.key), ...sale.others.map(other => get(other.key))],
+    success: basket ? [...ops, remove(basket.key)] : ops,
+    failure: [get(orderKey), get(book.key), ...compared.map(other => get(other.key))],
   })
   return { txn, made: ({ succeeded }) => (succeeded ? made : undefined) }
 }

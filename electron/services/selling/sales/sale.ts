@@ -27,7 +27,16 @@ export function saleOf(
   orderId: string,
   what: Pick<
     Sale,
-    'lines' | 'currency' | 'startedAt' | 'buyer' | 'language' | 'making' | 'discounts' | 'charges' | 'others'
+    | 'lines'
+    | 'goods'
+    | 'currency'
+    | 'startedAt'
+    | 'buyer'
+    | 'language'
+    | 'making'
+    | 'discounts'
+    | 'charges'
+    | 'others'
   >,
 ): Sale {
   return {
@@ -45,8 +54,8 @@ export function saleOf(
 export const houseNow = ({ replica, clock }: SalesOptions) =>
   houseClockMs(replica.state.presences, clock.now())
 
-/** What these tickets cost with the house's current fee and tax. */
-export const priced = ({ replica }: SalesOptions, tickets: Priced & { currency: string }) => {
+/** What these tickets and goods cost with the house's current fee and tax. */
+export const priced = ({ replica }: SalesOptions, tickets: Priced & Pick<Order, 'currency' | 'goods'>) => {
   const charges = houseCharges(replica.state)
   const { fees, taxes } = charged(tickets, charges)
   return { charges, fees, taxes, totalMinor: owedMinor({ ...tickets, fees }) }

@@ -1,4 +1,5 @@
 import type { OverduePlace, Released, Wanted } from '#shared/contract/selling'
+import { depositedMinor } from '#shared/domain/deposits'
 import type { Order, Place } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { isRefusal, type Refusal } from '#shared/errors/refusals'
@@ -13,7 +14,7 @@ import type { Seller } from '../seller'
 export type OverdueOrder = Order & { reservedUntil: string }
 
 export interface Overdue {
-  /** The reservations that are overdue on every clock, the earliest end first. */
+  /** The reservations that are overdue on every clock, the earliest end first. One with a deposit never is. */
   list(): Promise<OverdueOrder[]>
   /** Releases a reservation. @returns whether it could still be released */
   release(by: Seller, order: OverdueOrder): Promise<boolean>
@@ -65,7 +66,8 @@ export function createOverdue(options: OverdueOptions): Overdue {
     return perhaps
       .flatMap(([key]) => {
         const order = read.get(key)?.order
-        const until = order?.status === 'reserved' ? order.reservedUntil : undefined
+        const until =
+          order?.status === 'reserved' && depositedMinor(order) === 0 ? order.reservedUntil : undefined
         return order && until && isOver(until) ? [{ ...order, reservedUntil: until }] : []
       })
       .sort((a, b) => Date.parse(a.reservedUntil) - Date.parse(b.reservedUntil))

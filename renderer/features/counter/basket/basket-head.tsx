@@ -17,12 +17,16 @@ export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | 
   return (
     <header className="flex min-h-11 shrink-0 flex-wrap items-center gap-x-2 px-4">
       <h2 className="whitespace-nowrap text-panel">
-        {onlySeats ? counterText.seats(bill.ticketCount) : counterText.tickets(bill.ticketCount)}
+        {bill.ticketCount === 0
+          ? basketText.goods.count(bill.goods.length)
+          : onlySeats
+            ? counterText.seats(bill.ticketCount)
+            : counterText.tickets(bill.ticketCount)}
       </h2>
       {basket ? (
         <HoldRing basket={basket} />
       ) : (
-        <p className="grow text-ink-faint text-meta">{counterText.notHeld}</p>
+        <p className="grow text-ink-faint text-meta">{bill.ticketCount > 0 && counterText.notHeld}</p>
       )}
       <IconButton
         label={basket ? counterText.releaseAll : counterText.clearAll}

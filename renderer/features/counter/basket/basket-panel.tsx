@@ -11,6 +11,8 @@ import {
 import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
+import { GoodsButton } from '../goods/goods-button'
+import { GoodsList } from '../goods/goods-list'
 import { PaperLine } from '../paper/paper-line'
 import { Tender } from '../tender/tender'
 import { useTender } from '../tender/tender-store'
@@ -41,7 +43,7 @@ export function BasketPanel() {
   const exchange = useExchangeNow()
   const asking = useAsking(exchange?.operationId)
   // An exchange with its old and its new tickets needs the room.
-  const toldSale = exchange && whole.ticketCount > 0 ? undefined : lastSale
+  const toldSale = exchange && whole.itemCount > 0 ? undefined : lastSale
   const done = useExchange(state => state.done)
   const asked = useAskedYes(state => state.asked)
   const corrected = useCorrecting(state => state.orderId)
@@ -52,19 +54,21 @@ export function BasketPanel() {
   // The lost-answer card shows the tickets while the sale is checked; the order shows them during a card payment.
   const isElsewhere = sale.step === 'checking' || sale.step === 'device' || sale.step === 'settling'
   // The next customer's tickets need the room, but printer problems are still shown.
-  const hasNext = isElsewhere || whole.ticketCount > 0
+  const hasNext = isElsewhere || whole.itemCount > 0
   const printed = done ? { ...done, as: 'paid' as const } : toldSale
-  const bill = isElsewhere ? { ...whole, ticketCount: 0, discounts: [], fees: [], taxes: [] } : whole
+  const bill = isElsewhere
+    ? { ...whole, ticketCount: 0, itemCount: 0, discounts: [], fees: [], taxes: [] }
+    : whole
   return (
     <aside
       aria-label={counterText.basket}
       className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface"
     >
-      <CutShortStrips isBrief={whole.ticketCount > 0} />
+      <CutShortStrips isBrief={whole.itemCount > 0} />
       {asking && exchange?.stands.is === 'sending' ? (
         <ExchangeChecking id={exchange.operationId} sentAt={exchange.stands.sentAt} />
       ) : isLost ? (
-        <LostAnswerCard sale={sale} canSellAgain={bill.ticketCount > 0} />
+        <LostAnswerCard sale={sale} canSellAgain={bill.itemCount > 0} />
       ) : undo ? (
         <UndoStrip undo={undo} />
       ) : toldSale && toldSale.orderId === corrected ? (
@@ -76,10 +80,13 @@ export function BasketPanel() {
       )}
       <PaperLine sale={undo || hasNext ? undefined : printed} />
       <OpenPayments />
-      {bill.ticketCount > 0 && <BasketHead bill={bill} basket={basket} />}
+      {bill.itemCount > 0 && <BasketHead bill={bill} basket={basket} />}
       <div className="min-h-0 grow overflow-y-auto">
-        {bill.ticketCount > 0 ? (
-          <BillLines bill={bill} />
+        {bill.itemCount > 0 ? (
+          <>
+            <BillLines bill={bill} />
+            {!exchange && !tool && sale.step === 'open' && <GoodsButton />}
+          </>
         ) : sale.step === 'device' || sale.step === 'settling' ? (
           <AtDevice payment={sale.payment} />
         ) : tool === 'recall' ? (
@@ -87,7 +94,7 @@ export function BasketPanel() {
         ) : exchange ? (
           <NoneTakenYet bill={whole} />
         ) : (
-          !isLost && <EmptyBasket />
+          !isLost && tool !== 'goods' && <EmptyBasket />
         )}
         {exchange && <ReturningLines bill={whole} />}
       </div>
@@ -100,6 +107,7 @@ export function BasketPanel() {
       {bill.ticketCount > 0 && sale.step === 'open' && !isForm && (
         <BasketTools currency={bill.currency ?? ''} />
       )}
+      {tool === 'goods' && <GoodsList />}
       <TrainingStrip />
       {asked ? <YesForm asked={asked} /> : <Tender bill={bill} />}
     </aside>
@@ -112,7 +120,8 @@ function EmptyBasket() {
       <ShoppingBasket size={28} strokeWidth={1.5} aria-hidden className="mb-1.5 text-ink-off" />
       <p className="text-label">{counterText.emptyBasket}</p>
       <p className="text-ink-faint text-meta">{counterText.emptyBasketHint}</p>
-      <div className="mt-3">
+      <div className="mt-3 grid justify-items-center gap-1.5">
+        <GoodsButton />
         <RecallButton />
       </div>
     </div>

@@ -4,16 +4,16 @@ import { showPanel, useTender } from '../tender/tender-store'
 import { sellingNow } from '../use-selling'
 
 /** Which tool of the basket is open. */
-export type Tool = 'buyer' | 'voucher' | 'price' | 'aside' | 'recall'
+export type Tool = 'buyer' | 'voucher' | 'price' | 'aside' | 'recall' | 'goods'
 
 export const useBasketTool = create<{ tool: Tool | undefined }>(() => ({ tool: undefined }))
 
 /** Opens a tool, or closes it when it is open; a tool that has nothing to work on stays closed. */
 export function toggleTool(tool: Tool): void {
   const isOpen = useBasketTool.getState().tool === tool
-  const hasTickets = currentBill().ticketCount > 0
+  const { ticketCount, itemCount, exchange } = currentBill()
   const can = sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
-  const hasUse = tool === 'recall' ? !hasTickets : hasTickets
+  const hasUse = tool === 'goods' ? !exchange : tool === 'recall' ? itemCount === 0 : ticketCount > 0
   const opens = !isOpen && can && hasUse
   // One form at a time: an open payment form would hide the tool.
   if (opens) showPanel('notes')

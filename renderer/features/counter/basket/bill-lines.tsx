@@ -1,24 +1,57 @@
 import { X } from 'lucide-react'
 import { memo, type ReactNode, useEffect, useRef } from 'react'
+import { goodsRows } from '#shared/domain/goods'
 import { type TicketLine, ticketsMinor } from '#shared/domain/order'
 import { isSamePlace } from '#shared/domain/order-rules'
 import { useHouse } from '../../../stores/house'
 import { places, useTill } from '../../../till/page-till'
 import { type Bill, type BillLine, seatNumber, ticketsIn } from '../../../till/rules/bill'
+import { goodsName } from '../../../till/rules/goods'
 import { listedPrice } from '../../../till/rules/picks'
 import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { Money } from '../../../ui/money'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { useDesk } from '../desk'
+import { takeGoodsAway } from '../goods/acts'
 import { PricePicker } from '../prices/price-picker'
 import { whereInWords } from '../seating/seating-words'
 import { EventHeading } from './event-heading'
 import { foldedLines } from './folded-lines'
 import { FoldedSeats } from './folded-seats'
 
-/** The basket's lines, grouped by event. */
+/** The basket's lines: tickets grouped by event, then goods. */
 export function BillLines({ bill }: { bill: Bill }) {
+  return (
+    <>
+      <TicketLines bill={bill} />
+      {bill.goods.length > 0 && <GoodsLines bill={bill} />}
+    </>
+  )
+}
+
+function GoodsLines({ bill: { goods, currency = '' } }: { bill: Bill }) {
+  return (
+    <ul className="divide-y divide-line border-line border-t">
+      {goodsRows(goods).map(({ line, count, sumMinor }) => (
+        <Line
+          key={`${line.articleId} ${line.code} ${line.priceMinor}`}
+          tile={`${count}×`}
+          tileLook="bg-accent-soft text-accent"
+          title={goodsName(line)}
+          detail={line.code ?? basketText.goods.each(formatMoney(line.priceMinor, currency))}
+          name={goodsName(line)}
+          totalMinor={sumMinor}
+          currency={currency}
+          isGoing={false}
+          onRemove={() => takeGoodsAway(line)}
+        />
+      ))}
+    </ul>
+  )
+}
+
+function TicketLines({ bill }: { bill: Bill }) {
   return bill.groups.map(({ eventId, eventName, eventStart, lines }) => (
     <div key={eventId}>
       <EventHeading name={named(eventName)} start={eventStart} />

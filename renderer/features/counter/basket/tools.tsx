@@ -18,7 +18,7 @@ export function BasketTools({ currency }: { currency: string }) {
   const vouchers = useTill(state => state.vouchers)
   // An exchange allows repricing (a better seat at the old price), but keeps the order's discounts.
   const isExchanging = useExchangeNow() !== undefined
-  if (tool === 'buyer') return null
+  if (tool === 'buyer' || tool === 'goods') return null
   if (tool === 'voucher') return <VoucherForm />
   if (tool === 'aside') return <AsideForm />
   if (tool === 'price') return <PriceForm currency={currency} />
@@ -130,7 +130,8 @@ function AsideForm() {
       problem={problem ?? (state.status === 'failed' ? failureSentence(state.failure).what : undefined)}
       onType={() => setProblem(undefined)}
       onSubmit={name => {
-        if (name === '') setProblem(basketText.forWhomMissing)
+        if (useTill.getState().goods.length > 0) setProblem(basketText.goods.notAside)
+        else if (name === '') setProblem(basketText.forWhomMissing)
         else if (name.length > mostName) setProblem(basketText.nameTooLong(mostName))
         else void run(name)
       }}

@@ -26,6 +26,7 @@ import { useDesk } from '../desk'
 import { nextPerformance } from '../events/next-performance'
 import { searchFieldId } from '../events/search-field'
 import { exchangeNow } from '../exchange'
+import { takeGoodsAway } from '../goods/acts'
 import { lastPapers, openLastDocument } from '../paper/documents'
 import { printAgain, unprinted } from '../paper/print-again'
 import { toggleMorePrices } from '../prices/more-prices'
@@ -61,6 +62,8 @@ const acts: Record<CommandName, (given: Command) => void> = {
   palette: () => toggleOverlay('palette'),
   keys: () => toggleOverlay('keys'),
   extend: () => void extendBasket(),
+  goods: () => toggleTool('goods'),
+  takeGoodsAway: () => takeGoodsAway(),
   voucher: () => toggleTool('voucher'),
   reprice: () => toggleTool('price'),
   ticketLanguage: nextTicketLanguage,
@@ -99,13 +102,14 @@ export function possibleNow(): { row: KeyRow; run: () => void }[] {
 
 /** Reads the current situation from the stores. */
 export function situationNow(): Situation {
-  const { sale, picks, lastSale } = useTill.getState()
+  const { sale, picks, goods, lastSale } = useTill.getState()
   const house = useHouse.getState()
   const basket = currentBasket()
   return {
     canSell: sellingNow().is === 'possible',
     sale: sale.step,
     ticketCount: billOf(basket, picks).ticketCount,
+    hasGoods: goods.length > 0,
     hasBasket: basket !== undefined,
     hasLastSale: lastSale !== undefined,
     hasPapers: lastPapers() !== undefined,

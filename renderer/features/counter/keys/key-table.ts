@@ -50,6 +50,7 @@ const canChange = ({ canSell, sale }: Situation) => canSell && sale === 'open'
 const hasTickets = (now: Situation) => canChange(now) && now.ticketCount > 0
 /** False in an exchange, which keeps the prices and the buyer of its order. */
 const hasSale = (now: Situation) => hasTickets(now) && !now.isExchanging
+const hasItems = (now: Situation) => hasTickets(now) || (canChange(now) && now.hasGoods)
 const hasHeld = (now: Situation) => canChange(now) && now.hasBasket
 const seated = (now: Situation) => canChange(now) && now.house === 'seated'
 const canChoose = (now: Situation) => canChange(now) && now.house !== 'none'
@@ -131,6 +132,17 @@ export const keyTable = [
     when: ({ lineIsChosen }) => lineIsChosen,
   }),
   row('extend', 'basket', ['E'], { says: says.extend, reach: 'control', when: hasHeld, inPalette: true }),
+  row('goods', 'basket', ['A'], {
+    says: says.goods,
+    reach: 'control',
+    when: now => canChange(now) && !now.isExchanging,
+    inPalette: true,
+  }),
+  row('takeGoodsAway', 'basket', ['Shift+A'], {
+    says: says.takeGoodsAway,
+    reach: 'control',
+    when: now => canChange(now) && now.hasGoods,
+  }),
   row('voucher', 'basket', ['V'], {
     says: says.voucher,
     reach: 'control',
@@ -158,13 +170,13 @@ export const keyTable = [
   row('recall', 'basket', ['Ctrl+ArrowUp'], {
     says: says.recall,
     reach: 'text',
-    when: now => canChange(now) && now.ticketCount === 0 && !now.isExchanging,
+    when: now => canChange(now) && !hasItems(now) && !now.isExchanging,
     inPalette: true,
   }),
 
   row('card', 'tender', ['F9'], { says: says.card, reach: 'text', when: canChange, inPalette: true }),
-  row('split', 'tender', ['F10'], { says: says.split, reach: 'text', when: hasTickets, inPalette: true }),
-  row('gift', 'tender', ['G'], { says: says.gift, reach: 'control', when: hasTickets, inPalette: true }),
+  row('split', 'tender', ['F10'], { says: says.split, reach: 'text', when: hasItems, inPalette: true }),
+  row('gift', 'tender', ['G'], { says: says.gift, reach: 'control', when: hasItems, inPalette: true }),
   row('reserve', 'tender', ['Ctrl+Enter'], {
     says: says.reserve,
     reach: 'text',

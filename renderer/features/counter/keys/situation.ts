@@ -8,6 +8,8 @@ export interface Situation {
   sale: Sale['step']
   /** In the basket, held or only picked. */
   ticketCount: number
+  /** Articles or gift cards are in the basket. */
+  hasGoods: boolean
   /** Something is held, so there is a basket. */
   hasBasket: boolean
   hasLastSale: boolean

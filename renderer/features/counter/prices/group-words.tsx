@@ -15,6 +15,7 @@ export function GroupWords({ bill }: { bill: Bill }) {
   const lines = bill.groups.flatMap(({ lines }) => lines)
   const isAll =
     group !== undefined &&
+    bill.goods.length === 0 &&
     lines.length === group.places.length &&
     lines.every(line => line.kind === 'seat' && group.places.some(place => isSamePlace(place, line.seat)))
   if (!isAll) return <strong className="truncate font-semibold text-ink">{labelOf(bill)}.</strong>

@@ -51,7 +51,7 @@ const minuteMs = 60_000
 function useIsBeforeFirst(): boolean {
   const isTyped = useDesk(({ typed, isWalking }) => typed !== '' || isWalking)
   const isOpen = useTill(({ sale }) => sale.step === 'open')
-  return useBill().ticketCount === 0 && isOpen && !isTyped
+  return useBill().itemCount === 0 && isOpen && !isTyped
 }
 
 function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
@@ -75,7 +75,7 @@ function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
   if (bill.unmet) return <WhatIsMissing unmet={bill.unmet} />
   if (bill.exchange && bill.ticketCount > 0 && bill.totalMinor <= 0)
     return <KeyDoes name={keys.enter} what={whatExchangeDoes(bill)} hasSum />
-  if (bill.ticketCount > 0) return <WhatEnterSells bill={bill} typed={typed} />
+  if (bill.itemCount > 0) return <WhatEnterSells bill={bill} typed={typed} />
   return typed === '' ? <FirstStep house={house} /> : <HowMany typed={typed} />
 }
 

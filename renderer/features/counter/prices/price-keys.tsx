@@ -97,8 +97,8 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
 /** The typed digits, to show as a count on the price keys. With tickets in the basket they are shown as cash. */
 function useTypedCount(): string | undefined {
   const typed = useDesk(state => state.typed)
-  const { ticketCount } = useBill()
-  return ticketCount === 0 && /^\d+$/.test(typed) ? typed : undefined
+  const { itemCount } = useBill()
+  return itemCount === 0 && /^\d+$/.test(typed) ? typed : undefined
 }
 
 /** A price's terms in the little room that a key has: the size of its party, or `10+`. */

@@ -13,7 +13,7 @@ function canTender(): boolean {
   return (
     sellingNow().is === 'possible' &&
     useTill.getState().sale.step === 'open' &&
-    currentBill().ticketCount > 0 &&
+    currentBill().itemCount > 0 &&
     checkTerms()
   )
 }

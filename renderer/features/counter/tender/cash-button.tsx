@@ -90,5 +90,5 @@ function whyLocked(bill: Bill, sale: Sale, selling: Selling): Locked | undefined
   if (sale.step === 'checking') return { why: 'checking', since: sale.attempt.sentAt }
   if (sale.step === 'not-sold') return { why: 'give-back' }
   if (bill.unmet) return { why: 'unmet' }
-  return bill.ticketCount === 0 ? { why: 'empty' } : undefined
+  return bill.itemCount === 0 ? { why: 'empty' } : undefined
 }

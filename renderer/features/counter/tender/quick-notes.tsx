@@ -7,11 +7,11 @@ import { inTurn } from '../keys/in-turn'
 /** Buttons for the exact total and the likely banknotes. One press sells. */
 export function QuickNotes(props: { bill: Bill; currency: string; disabled: boolean }) {
   const { bill, currency, disabled } = props
-  const { totalMinor, ticketCount } = bill
+  const { totalMinor, itemCount } = bill
   return (
     <Notes
       totalMinor={inCash(totalMinor, currency)}
-      isEmpty={ticketCount === 0}
+      isEmpty={itemCount === 0}
       currency={currency}
       disabled={disabled}
       onGiven={tenderedMinor => inTurn(() => payCash(tenderedMinor))}

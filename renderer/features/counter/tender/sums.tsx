@@ -1,16 +1,19 @@
+import { goodsMinor } from '#shared/domain/order-rules'
 import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
-import { counterText, formatMoney, tenderText } from '../../../ui/text'
+import { basketText, counterText, formatMoney, tenderText } from '../../../ui/text'
 
-/** The breakdown of the total: tickets, discounts, fees and included tax. Omits lines that do not apply. */
+/** The breakdown of the total: tickets, discounts, fees, goods and included tax. Omits lines that do not apply. */
 export function Sums({ bill, currency }: { bill: Bill; currency: string }) {
-  const { ticketsMinor, totalMinor, ticketCount, discounts, fees, taxes } = bill
+  const { ticketsMinor, totalMinor, ticketCount, itemCount, goods, discounts, fees, taxes } = bill
   const cashMinor = inCash(totalMinor, currency)
   const isRounded = cashMinor !== totalMinor
-  if (ticketCount === 0 || (!isRounded && discounts.length + fees.length + taxes.length === 0)) return null
+  if (itemCount === 0 || (!isRounded && discounts.length + fees.length + taxes.length === 0)) return null
   return (
     <dl className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-3 text-ink-soft text-meta leading-4.25">
-      <Sum name={counterText.tickets(ticketCount)} value={formatMoney(ticketsMinor, currency)} />
+      {ticketCount > 0 && (
+        <Sum name={counterText.tickets(ticketCount)} value={formatMoney(ticketsMinor, currency)} />
+      )}
       {discounts.map(({ name, code, amountMinor }) => (
         <Sum
           key={`${name} ${code}`}
@@ -21,8 +24,16 @@ export function Sums({ bill, currency }: { bill: Bill; currency: string }) {
       {fees.map(({ name, amountMinor }) => (
         <Sum key={name} name={name} value={formatMoney(amountMinor, currency)} />
       ))}
-      {taxes.map(({ name, amountMinor }) => (
-        <Sum key={name} name={tenderText.includes(name)} value={formatMoney(amountMinor, currency)} isFaint />
+      {goods.length > 0 && (
+        <Sum name={basketText.goods.count(goods.length)} value={formatMoney(goodsMinor(goods), currency)} />
+      )}
+      {taxes.map(({ name, basisPoints, amountMinor }) => (
+        <Sum
+          key={`${name} ${basisPoints}`}
+          name={tenderText.includes(name)}
+          value={formatMoney(amountMinor, currency)}
+          isFaint
+        />
       ))}
       {isRounded && <Sum name={tenderText.inCash} value={formatMoney(cashMinor, currency)} />}
     </dl>

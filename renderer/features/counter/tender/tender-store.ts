@@ -1,5 +1,6 @@
 import { create } from 'zustand'
 import { useTill } from '../../../till/page-till'
+import { isTillInUse } from '../../../till/till-store'
 import type { Part } from './split'
 
 /** The tender's content: the banknotes, or the form of another way to pay. */
@@ -24,8 +25,6 @@ useTill.subscribe((now, before) => {
   const isOver =
     (now.sale.step === 'device' && before.sale.step !== 'device') ||
     (before.sale.step !== 'open' && now.lastSale !== before.lastSale) ||
-    ((before.basketId !== undefined || before.picks.length > 0) &&
-      now.basketId === undefined &&
-      now.picks.length === 0)
+    (isTillInUse(before) && !isTillInUse(now))
   if (isOver) useTender.setState(atRest)
 })

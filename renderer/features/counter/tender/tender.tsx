@@ -1,7 +1,7 @@
 import { useHouse } from '../../../stores/house'
 import { useExchange, useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
-import { counterText, formatMoney } from '../../../ui/text'
+import { basketText, counterText, formatMoney } from '../../../ui/text'
 import { useBasketTool } from '../basket/basket-tool'
 import { useDesk } from '../desk'
 import { ExchangeSums, ExchangeTender } from '../exchange/parts'
@@ -25,14 +25,14 @@ const fallbackCurrency = 'EUR'
 
 /** What is to be paid, and the ways to pay it; always at the bottom, never scrolled. */
 export function Tender({ bill }: { bill: Bill }) {
-  const { ticketCount } = bill
+  const { ticketCount, itemCount, goods } = bill
   const houseCurrency = useHouse(state => (state.status === 'shown' ? state.house.event.currency : undefined))
   const sale = useTill(state => state.sale)
   const isExchangeAtCard = useExchange(({ exchange }) => exchange?.stands.is === 'card')
   const isSelling = useSelling().is === 'possible'
   const isAtDevice = sale.step === 'device' || sale.step === 'settling'
   const currency = (isAtDevice ? sale.payment.currency : bill.currency) ?? houseCurrency ?? fallbackCurrency
-  const canPay = isSelling && sale.step === 'open' && ticketCount > 0 && !bill.unmet
+  const canPay = isSelling && sale.step === 'open' && itemCount > 0 && !bill.unmet
   const totalMinor = isAtDevice ? sale.payment.totalMinor : bill.totalMinor
   return (
     <section
@@ -47,8 +47,15 @@ export function Tender({ bill }: { bill: Bill }) {
       <div className="flex items-end justify-between gap-3 pb-0.5">
         <p className="pb-1 text-ink-soft">
           {bill.exchange ? sumName(bill) : counterText.total}
-          {ticketCount > 0 && (
-            <span className="block text-ink-faint text-meta">{counterText.tickets(ticketCount)}</span>
+          {itemCount > 0 && (
+            <span className="block text-ink-faint text-meta">
+              {[
+                ticketCount > 0 && counterText.tickets(ticketCount),
+                goods.length > 0 && basketText.goods.count(goods.length),
+              ]
+                .filter(Boolean)
+                .join(', ')}
+            </span>
           )}
         </p>
         <output
@@ -75,9 +82,11 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
   const isOpen = useTill(state => state.sale.step === 'open')
   const typed = useDesk(state => state.typed)
   // A form is only hidden, and keeps its input, while selling is stopped or a lost answer is being checked.
-  const isForm = panel !== 'notes' && isSelling && bill.ticketCount > 0
+  const isForm = panel !== 'notes' && isSelling && bill.itemCount > 0
   // An open basket tool takes digits and Enter, and uses the space of the cash controls.
-  const isToolOpen = useBasketTool(({ tool }) => tool !== undefined) && bill.ticketCount > 0
+  const isToolOpen = useBasketTool(
+    ({ tool }) => tool === 'goods' || (tool !== undefined && bill.ticketCount > 0),
+  )
   const tender = typedTender(typed, bill.totalMinor, currency)
   return (
     <>
@@ -106,11 +115,11 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
             <CashReceived
               currency={currency}
               disabled={!canPay}
-              tender={bill.ticketCount > 0 ? tender : undefined}
+              tender={bill.itemCount > 0 ? tender : undefined}
             />
             <CashButton bill={bill} currency={currency} tender={tender} />
           </div>
-          <Ways disabled={!canPay} />
+          <Ways disabled={!canPay} hasTickets={bill.ticketCount > 0} />
         </>
       )}
     </>

@@ -11,8 +11,8 @@ const others = ['split', 'gift', 'reserve', 'invoice'] as const
 /** An exchange must be paid at once: no reservation, no invoice. */
 const ofAnExchange = ['split', 'gift'] as const
 
-/** The ways to pay beside cash, each with its key. */
-export function Ways({ disabled }: { disabled: boolean }) {
+/** The ways to pay beside cash, each with its key. Goods without tickets are paid at once too. */
+export function Ways({ disabled, hasTickets }: { disabled: boolean; hasTickets: boolean }) {
   const panel = useTender(state => state.panel)
   const isExchanging = useExchangeNow() !== undefined
   const isPaying = useTill(state => state.sale.step !== 'open')
@@ -24,7 +24,7 @@ export function Ways({ disabled }: { disabled: boolean }) {
         <WayButton
           key={way}
           way={way}
-          disabled={isOff}
+          disabled={isOff || (!hasTickets && (way === 'reserve' || way === 'invoice'))}
           isOn={panel === way}
           onPress={() => inTurn(() => togglePanel(way))}
         />

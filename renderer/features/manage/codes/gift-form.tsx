@@ -6,24 +6,22 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import { drawGiftCode } from '../../../ui/draw-code'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { MoneyField } from '../../../ui/money-field'
 import { formatMoney } from '../../../ui/text'
 import { codesText } from '../../../ui/text/later'
 import { useForm } from '../../../ui/use-form'
 import { CodeField } from './code-field'
-import { drawCode } from './draw-code'
 
 const text = codesText.gifts
-/** Groups of four letters: a gift card is money, so its code is longer than a voucher's. */
-const groups = 3
 
 interface Draft {
   code: string
   amount: string
 }
 
-const blank = (): Draft => ({ code: drawCode(groups), amount: '' })
+const blank = (): Draft => ({ code: drawGiftCode(), amount: '' })
 
 /** Issues a gift card, then clears itself for the next one. */
 export function GiftForm({ currency, onDone }: { currency: string; onDone(): void }) {
@@ -48,7 +46,7 @@ export function GiftForm({ currency, onDone }: { currency: string; onDone(): voi
   return (
     <Card title={text.newTitle}>
       <form onSubmit={submit} noValidate autoComplete="off" className="grid gap-3 p-4">
-        <CodeField {...field('code')} onAnother={() => set({ code: drawCode(groups) })} />
+        <CodeField {...field('code')} onAnother={() => set({ code: drawGiftCode() })} />
         <MoneyField label={text.amount} {...field('amount')} currency={currency} />
         <FailureCallout state={action.state} />
         {issued && (

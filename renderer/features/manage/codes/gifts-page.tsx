@@ -1,12 +1,17 @@
+import { useEffect } from 'react'
 import type { GiftCard } from '#shared/contract/codes'
 import { terminal } from '../../../transport'
 import { Tag } from '../../../ui/chip'
 import { Money } from '../../../ui/money'
 import { Page } from '../../../ui/page'
 import { Table } from '../../../ui/table'
+import { formatMoney, listOf } from '../../../ui/text'
 import { codesText } from '../../../ui/text/later'
+import { useLatest } from '../../../ui/use-latest'
 import { useHouseCurrency } from '../use-house-currency'
 import { GiftForm } from './gift-form'
+import { GiftUndoing } from './gift-undoing'
+import { GoodsLevel } from './goods-level'
 import { ListCard } from './list-card'
 import { useCodeList } from './use-code-list'
 
@@ -17,12 +22,20 @@ const askGifts = async (part: { startsWith: string; after?: string; limit: numbe
   return { found: gifts, more }
 }
 
+const askOwed = () => terminal.codes.giftsOwed({})
+
 /** The gift cards with what is left on them, and a form for one more. */
 export function GiftsPage() {
-  const { list, state, startsWith, find, showMore, reload } = useCodeList<GiftCard>(askGifts)
+  const { list, state, startsWith, find, showMore, reload: reloadList } = useCodeList<GiftCard>(askGifts)
   const currency = useHouseCurrency()
+  const { answer: owed, run: readOwed } = useLatest(askOwed)
+  useEffect(() => void readOwed(), [readOwed])
+  const reload = () => Promise.all([reloadList(), readOwed()])
+  const sums = Object.entries(owed?.owedMinor ?? {}).map(([code, minor]) => formatMoney(minor, code))
   return (
     <Page title={text.title} intro={text.intro}>
+      <GoodsLevel />
+      {sums.length > 0 && <p className="text-label">{text.owed(listOf(sums))}</p>}
       <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-3">
         <ListCard
           {...{ title: text.listTitle, startsWith, state }}
@@ -47,9 +60,9 @@ export function GiftsPage() {
                   id: 'left',
                   title: text.columns.left,
                   align: 'end',
-                  cell: ({ balanceMinor, currency }) =>
+                  cell: ({ balanceMinor, currency, state: stands }) =>
                     balanceMinor === 0 ? (
-                      <Tag>{text.usedUp}</Tag>
+                      <Tag>{stands === 'unpaid' || stands === 'cancelled' ? text[stands] : text.usedUp}</Tag>
                     ) : (
                       <Money minor={balanceMinor} currency={currency} />
                     ),
@@ -60,6 +73,12 @@ export function GiftsPage() {
                   align: 'end',
                   className: 'text-ink-soft',
                   cell: ({ issuedMinor, currency }) => <Money minor={issuedMinor} currency={currency} />,
+                },
+                {
+                  id: 'undo',
+                  title: '',
+                  align: 'end',
+                  cell: gift => <GiftUndoing gift={gift} onDone={reload} />,
                 },
               ]}
             />

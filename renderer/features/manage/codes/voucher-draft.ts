@@ -2,12 +2,12 @@ import { type VoucherSettings, type VoucherView, voucherSettings } from '#shared
 import { id } from '#shared/domain/ids'
 import { instantAt, localAt } from '#shared/domain/local-time'
 import { typedMinor, typedPrice } from '#shared/domain/money'
+import { drawCode } from '../../../ui/draw-code'
 import { momentProblem } from '../../../ui/moment-problem'
 import { typedCount } from '../../../ui/number-field'
 import { amountText, count } from '../../../ui/text'
 import { codesText } from '../../../ui/text/later'
 import { textProblem } from '../../../ui/text-problem'
-import { drawCode } from './draw-code'
 
 /** A voucher's form: every value as it is typed, times as a clock in the venue shows them. */
 export interface VoucherDraft {

@@ -6,6 +6,8 @@ export interface ActFormProps {
   view: OrderView
   /** The tickets that are chosen on the left. */
   chosen: readonly TicketLine[]
+  /** The goods that are chosen there, by their position in the order. */
+  chosenGoods: readonly number[]
   onChooseAll(): void
   busy: boolean
   onLeave(): void

@@ -2,6 +2,7 @@ import type { ActName } from '../rules/acts'
 import type { ActFormProps } from './act-form-props'
 import { CollectForm } from './collect-form'
 import { CorrectForm } from './correct-form'
+import { DepositForm } from './deposit-form'
 import { ExtendForm } from './extend-form'
 import { CancelInvoiceForm, PaidBackForm, ReleaseForm, VoidForm } from './plain-forms'
 import { RefundForm } from './refund-form'
@@ -13,6 +14,7 @@ import { TenderedForm } from './tendered-form'
 /** Every act has a form except the exchange, which is carried out at the counter. */
 const forms: Record<Exclude<ActName, 'exchange'>, (props: ActFormProps) => React.ReactNode> = {
   collect: CollectForm,
+  deposit: DepositForm,
   settle: SettleForm,
   'paid-back': PaidBackForm,
   reprint: ReprintForm,

@@ -25,10 +25,12 @@ const forAll: ReadonlySet<ActName> = new Set(['exchange', 'reprint', 'swap'])
 export function ActsPanel({
   view,
   chosen,
+  chosenGoods,
   onChooseAll,
 }: {
   view: OrderView
   chosen: readonly TicketLine[]
+  chosenGoods: readonly number[]
   onChooseAll(): void
 }) {
   const nowMs = useNow(tickMs)
@@ -86,6 +88,7 @@ export function ActsPanel({
           name={open}
           view={view}
           chosen={forAll.has(open) ? meant : chosen}
+          chosenGoods={chosenGoods}
           onChooseAll={onChooseAll}
           busy={step.is === 'sending'}
           onLeave={() => setOpen(undefined)}

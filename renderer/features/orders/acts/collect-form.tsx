@@ -1,31 +1,30 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
-import { useLocation } from 'wouter'
+import { restMinor } from '#shared/domain/deposits'
 import { typedMinor } from '#shared/domain/money'
 import { inCash } from '../../../stores/terminal'
-import { devicePayments } from '../../../till/page-till'
 import { terminal } from '../../../transport'
 import { IconButton } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { Money } from '../../../ui/money'
 import { QuickNotes } from '../../../ui/quick-notes'
 import { amountText, formatMoney, ordersText } from '../../../ui/text'
-import { type CollectPart, type CollectWay, nextPart, openMinor } from '../rules/collect-parts'
+import { type CollectPart, type CollectWay, nextPart, openMinor, waysToPay } from '../rules/collect-parts'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form, Sum } from './form'
-import { leaveWhenDone, steps, withStoredCode } from './steps'
+import { ReferenceField } from './reference-field'
+import { askCard, leaveWhenDone, steps, withStoredCode } from './steps'
 
 /**
  * Takes the money for a reservation or an invoice, in one or more parts, which sells the order. If a part is paid by
  * card, the order waits while the counter asks the device.
  */
 export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
-  const { orderId, number, totalMinor, currency, invoice } = order
-  const ways: readonly CollectWay[] = invoice
-    ? ['transfer', 'cash', 'card', 'gift']
-    : ['cash', 'card', 'gift', 'transfer']
+  const { orderId, number, currency, invoice } = order
+  const totalMinor = restMinor(order)
+  const ways = waysToPay(order)
   const [parts, setParts] = useState<readonly CollectPart[]>([])
-  const [way, setWay] = useState<CollectWay>(ways[0] ?? 'cash')
+  const [way, setWay] = useState<CollectWay>(ways[0])
   const [typed, setTyped] = useState('')
   const [reference, setReference] = useState('')
   const leftMinor = openMinor(totalMinor, parts)
@@ -38,7 +37,6 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const isPart = typeof next === 'object'
   const isLast = isPart && next.openMinor === 0
   const firstCard = isPart ? [...parts, next.part].find(({ method }) => method === 'card') : undefined
-  const [, navigate] = useLocation()
 
   /** @param given what is paid now: what was typed, or the note that was pressed */
   function confirm(given = next) {
@@ -64,15 +62,6 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
       )
       .then(askCard)
       .then(leaveWhenDone(onLeave))
-  }
-
-  /** Hands an order that waits for a card to the counter, which has the device and handles each of its answers. */
-  function askCard() {
-    const step = steps.store.getState()
-    if (step.is !== 'done' || step.order.status !== 'paying') return
-    devicePayments.askWhenFree(step.order)
-    steps.clear()
-    navigate('/counter')
   }
 
   const problem =
@@ -135,17 +124,7 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
           <Money minor={next.changeMinor} currency={currency} />
         </Sum>
       )}
-      {(way === 'gift' || way === 'transfer') && (
-        <TextField
-          label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
-          hint={way === 'gift' ? ordersText.codeMissing : undefined}
-          data-takes-scans={way === 'gift' ? 'known-code' : 'any-code'}
-          maxLength={80}
-          size="touch"
-          value={reference}
-          onValue={setReference}
-        />
-      )}
+      <ReferenceField way={way} value={reference} onValue={setReference} />
     </Form>
   )
 }

@@ -1,10 +1,12 @@
 import { useState } from 'react'
-import type { PaymentMethod } from '#shared/domain/order'
+import { depositedMinor } from '#shared/domain/deposits'
+import type { Order, PaymentMethod } from '#shared/domain/order'
 import { capturedMinor, dueBackMinor, keptLines } from '#shared/domain/order-rules'
 import { isRefusal } from '#shared/errors/refusals'
 import { useSupervisor } from '../../../stores/approvals'
 import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
 import { TextField } from '../../../ui/field'
 import { formatMoney, ordersText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
@@ -117,13 +119,22 @@ export function PaidBackForm({ view: { order }, busy, onLeave }: ActFormProps) {
   )
 }
 
+/** Says that letting an order go makes its deposits due back. */
+function DepositsBack({ order }: { order: Order }) {
+  const backMinor = depositedMinor(order)
+  return (
+    backMinor > 0 && <Callout tone="warn" title={ordersText.deposit.dueBack(backMinor, order.currency)} />
+  )
+}
+
 /** Releases a reservation that nobody collects. */
 export function ReleaseForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId } = order
+  const supervisor = useSupervisor('reservation-let-go', { backMinor: depositedMinor(order) })
   const confirm = () =>
     void steps
-      .run({ orderId, act: 'release', did: ordersText.did.release }, ids =>
-        terminal.orders.releaseReservation(ids),
+      .run({ orderId, act: 'release', did: ordersText.did.release }, async ids =>
+        terminal.orders.releaseReservation({ ...ids, approval: await supervisor.approve(orderId) }),
       )
       .then(leaveWhenDone(onLeave))
   return (
@@ -131,10 +142,11 @@ export function ReleaseForm({ view: { order }, busy, onLeave }: ActFormProps) {
       title={ordersText.acts.release}
       kind="danger"
       confirm={ordersText.confirm.release(keptLines(order).length)}
-      {...{ busy, onLeave }}
+      {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >
       <p className="text-ink-soft">{ordersText.actHints.release}</p>
+      <DepositsBack order={order} />
     </Form>
   )
 }
@@ -163,6 +175,7 @@ export function CancelInvoiceForm({ view: { order }, busy, onLeave }: ActFormPro
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >
+      <DepositsBack order={order} />
       <TextField
         label={ordersText.reason}
         hint={ordersText.reasonMissingPlain}

@@ -1,10 +1,11 @@
 import { useState } from 'react'
+import { keptGoods, leftForTicketsMinor } from '#shared/domain/goods'
 import { typedMinor } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
 import {
   feesBorneMinor,
+  goodsMinor,
   keptLines,
-  leftMinor,
   refundableMinor,
   usualWayBack,
 } from '#shared/domain/order-rules'
@@ -14,32 +15,44 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
-import { amountText, ordersText } from '../../../ui/text'
+import { amountText, basketText, formatMoney, ordersText } from '../../../ui/text'
 import { placesOf } from '../rules/refund'
 import type { ActFormProps } from './act-form-props'
-import { Choices, Form } from './form'
+import { Choices, Form, Sum } from './form'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
 
 type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
 const ways: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
 
-/** Refunds the chosen tickets for at most their cost, by default with the original payment method. */
-export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll }: ActFormProps) {
+/** Refunds the chosen tickets for at most their cost and goods at their price, by default the way they were paid. */
+export function RefundForm({
+  view: { order },
+  chosen,
+  chosenGoods,
+  busy,
+  onLeave,
+  onChooseAll,
+}: ActFormProps) {
   const { orderId, currency } = order
   const supervisor = useSupervisor('refund')
-  const mostMinor = Math.min(refundableMinor(order, chosen), leftMinor(order))
+  const mostMinor = Math.min(refundableMinor(order, chosen), leftForTicketsMinor(order))
   const came = usualWayBack(order)
   const [way, setWay] = useState<Way>(came.method)
   const [typed, setTyped] = useState<string>()
   const [reference, setReference] = useState(came.reference ?? '')
   const [reason, setReason] = useState('')
-  const amountMinor = typed === undefined ? mostMinor : typedMinor(typed.trim(), currency)
-  const isWrong = amountMinor === undefined || amountMinor > mostMinor
+  const ticketsMinor =
+    typed === undefined || chosen.length === 0 ? mostMinor : typedMinor(typed.trim(), currency)
+  const isWrong = ticketsMinor === undefined || ticketsMinor > mostMinor
+  const forGoodsMinor = goodsMinor(order.goods?.filter((_, n) => chosenGoods.includes(n)))
+  const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
+  const hasGoods = chosenGoods.length > 0
+  const isNoneChosen = chosen.length === 0 && !hasGoods
   const codeMissing = way === 'gift' && reference.trim() === ''
   const feesMinor = feesBorneMinor(order, chosen)
 
   function confirm() {
-    if (amountMinor === undefined) return
+    if (ticketsMinor === undefined) return
     const said = reference.trim()
     const to =
       way === 'cash'
@@ -61,7 +74,8 @@ export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll
             ...ids,
             approval: await supervisor.approve(orderId),
             places: placesOf(chosen),
-            amountMinor,
+            ...(hasGoods && { goods: [...chosenGoods] }),
+            amountMinor: ticketsMinor,
             to: await withStoredCode(to),
             ...(reason.trim() && { reason: reason.trim() }),
           }),
@@ -71,19 +85,19 @@ export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll
 
   return (
     <Form
-      title={`${ordersText.acts.refund}: ${ordersText.tickets(chosen.length)}`}
+      title={`${ordersText.acts.refund}: ${inWords(chosen.length, chosenGoods.length)}`}
       kind="primary"
-      confirm={ordersText.confirm.refund(amountMinor ?? 0, currency, way)}
-      disabled={chosen.length === 0 || isWrong || codeMissing}
+      confirm={ordersText.confirm.refund(amountMinor, currency, way)}
+      disabled={isNoneChosen || isWrong || codeMissing}
       busy={busy}
       supervisor={supervisor}
       onConfirm={confirm}
       onLeave={onLeave}
     >
-      {chosen.length === 0 && (
-        <Callout tone="warn" title={ordersText.noneChosen}>
+      {isNoneChosen && (
+        <Callout tone="warn" title={order.goods ? ordersText.nothingChosen : ordersText.noneChosen}>
           <Button size="touch" className="mt-1.5" onClick={onChooseAll}>
-            {ordersText.allOf(keptLines(order).length)}
+            {keptGoods(order).length > 0 ? ordersText.everything : ordersText.allOf(keptLines(order).length)}
           </Button>
         </Callout>
       )}
@@ -96,18 +110,23 @@ export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll
           setReference(value === came.method ? (came.reference ?? '') : '')
         }}
       />
-      <div className="grid grid-cols-2 items-start gap-1.5">
-        <TextField
-          label={ordersText.amount}
-          data-takes-digits
-          size="touch"
-          inputMode="decimal"
-          value={typed ?? amountText(mostMinor, currency)}
-          onValue={setTyped}
-          error={isWrong ? ordersText.amountWrong(mostMinor, currency) : undefined}
-          hint={feesMinor > 0 ? ordersText.feesKept(feesMinor, currency) : undefined}
-          className="figures text-tender"
-        />
+      {hasGoods && (
+        <Sum name={basketText.goods.count(chosenGoods.length)}>{formatMoney(forGoodsMinor, currency)}</Sum>
+      )}
+      <div className="grid auto-cols-fr grid-flow-col items-start gap-1.5">
+        {(chosen.length > 0 || !hasGoods) && (
+          <TextField
+            label={hasGoods ? ordersText.tickets(chosen.length) : ordersText.amount}
+            data-takes-digits
+            size="touch"
+            inputMode="decimal"
+            value={typed ?? amountText(mostMinor, currency)}
+            onValue={setTyped}
+            error={isWrong ? ordersText.amountWrong(mostMinor, currency) : undefined}
+            hint={feesMinor > 0 ? ordersText.feesKept(feesMinor, currency) : undefined}
+            className="figures text-tender"
+          />
+        )}
         <TextField
           label={ordersText.optionally(ordersText.reason)}
           maxLength={300}
@@ -130,3 +149,8 @@ export function RefundForm({ view: { order }, chosen, busy, onLeave, onChooseAll
     </Form>
   )
 }
+
+const inWords = (tickets: number, goods: number) =>
+  [(tickets > 0 || goods === 0) && ordersText.tickets(tickets), goods > 0 && basketText.goods.count(goods)]
+    .filter(Boolean)
+    .join(', ')

@@ -1,4 +1,5 @@
-import { outcomes } from '../../../till/page-till'
+import { navigate } from 'wouter/use-hash-location'
+import { devicePayments, outcomes } from '../../../till/page-till'
 import { terminal } from '../../../transport'
 import { createSteps } from './step-store'
 
@@ -8,6 +9,15 @@ export const steps = createSteps({ outcomes, storage: sessionStorage })
 /** A form stays open for another try, unless its step was done. */
 export const leaveWhenDone = (onLeave: () => void) => () => {
   if (steps.store.getState().is === 'done') onLeave()
+}
+
+/** Hands an order that waits for a card to the counter, which has the device and handles each of its answers. */
+export function askCard(): void {
+  const step = steps.store.getState()
+  if (step.is !== 'done' || step.order.status !== 'paying') return
+  devicePayments.askWhenFree(step.order)
+  steps.clear()
+  navigate('/counter')
 }
 
 /** Replaces a typed gift card code with its stored spelling. An unknown code is left for the step to refuse. */

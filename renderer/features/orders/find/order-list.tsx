@@ -7,7 +7,7 @@ import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
-import { named, ordersText } from '../../../ui/text'
+import { basketText, named, ordersText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { placesInWords } from '../rules/row-seats'
 import { StatusTag } from '../status-tag'
@@ -99,7 +99,8 @@ function Row({ row }: { row: OrderRow }) {
   const now = useNow(minuteMs)
   const { orderId, number, status, startedAt, sellerName, terminalId, buyer, currency } = row
   const [event, ...others] = row.events
-  const refunded = row.returnedMinor === 0 ? undefined : row.keptTickets === 0 ? 'all' : 'partly'
+  const refunded =
+    row.returnedMinor === 0 ? undefined : row.keptTickets + (row.keptGoods ?? 0) === 0 ? 'all' : 'partly'
   return (
     <tr className="relative h-12 transition-colors focus-within:bg-accent-soft hover:bg-hover/60">
       <td className={classes(cell, 'whitespace-nowrap')}>
@@ -123,6 +124,7 @@ function Row({ row }: { row: OrderRow }) {
         />
       </td>
       <td className={cell}>
+        {!event && basketText.goods.count(row.goods ?? 0)}
         {event && (
           <>
             <span className="flex gap-1 text-label">
@@ -133,6 +135,7 @@ function Row({ row }: { row: OrderRow }) {
             </span>
             <span className="block truncate text-ink-faint text-meta">
               {placesInShort(event)}
+              {row.goods && ` · ${basketText.goods.count(row.goods)}`}
               {others.length > 0 && ` · ${ordersText.moreEvents(others.length)}`}
             </span>
           </>

@@ -1,21 +1,22 @@
 import type { ReactNode } from 'react'
 import { handedMinor, roundingIn } from '#shared/domain/cash'
+import { restMinor } from '#shared/domain/deposits'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/domain/order'
-import { capturedMinor, dueBackMinor, returnedMinor, taxesIn } from '#shared/domain/order-rules'
+import { capturedMinor, dueBackMinor, goodsMinor, returnedMinor, taxesIn } from '#shared/domain/order-rules'
 import { orderStates } from '#shared/domain/order-states'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
-import { commonText, formatMoney, ordersText } from '../../../ui/text'
+import { basketText, commonText, formatMoney, ordersText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 
 const minuteMs = 60_000
 
 /** An order's cost, payments and refunds, and the amounts still owed either way. */
 export function MoneyCard({ order }: { order: Order }) {
-  const { currency, discounts, fees, payments, refunds, lines, totalMinor, invoice, status } = order
+  const { currency, discounts, fees, payments, refunds, lines, goods, totalMinor, invoice, status } = order
   const roundingMinor = roundingIn(order)
   const isOpen = orderStates[status].owes
   const returned = returnedMinor(order)
@@ -23,17 +24,22 @@ export function MoneyCard({ order }: { order: Order }) {
   return (
     <Card title={ordersText.money} className="shrink-0 overflow-hidden">
       <dl>
-        <Row name={ordersText.ticketsSum(lines.length)} minor={ticketsMinor(lines)} currency={currency} />
+        {lines.length > 0 && (
+          <Row name={ordersText.ticketsSum(lines.length)} minor={ticketsMinor(lines)} currency={currency} />
+        )}
         {discounts.map(({ name, amountMinor, code }) => (
           <Row key={`${name} ${code}`} name={name} detail={code} minor={-amountMinor} currency={currency} />
         ))}
         {fees.map(({ name, amountMinor }) => (
           <Row key={name} name={name} minor={amountMinor} currency={currency} />
         ))}
+        {goods && (
+          <Row name={basketText.goods.count(goods.length)} minor={goodsMinor(goods)} currency={currency} />
+        )}
         <Row name={ordersText.total} minor={totalMinor} currency={currency} look="strong" />
-        {taxesIn(order).map(({ name, amountMinor }) => (
+        {taxesIn(order).map(({ name, basisPoints, amountMinor }) => (
           <Row
-            key={name}
+            key={`${name} ${basisPoints}`}
             name={ordersText.included(name)}
             minor={amountMinor}
             currency={currency}
@@ -57,7 +63,7 @@ export function MoneyCard({ order }: { order: Order }) {
         {isOpen && (
           <Row
             name={ordersText.openSum}
-            minor={totalMinor}
+            minor={restMinor(order)}
             currency={currency}
             look="strong"
             tone="text-accent"
@@ -84,6 +90,7 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
   const state = ordersText.paymentStatus[status]
   const change = (tenderedMinor ?? amountMinor) - amountMinor
   const details = [
+    payment.isDeposit && ordersText.deposit.name,
     change > 0 && ordersText.tendered(handedMinor(payment), change, currency),
     cardLastFour && ordersText.lastFour(cardLastFour),
     reference,

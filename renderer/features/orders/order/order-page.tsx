@@ -2,6 +2,8 @@ import { ArrowLeft, FileQuestion } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
 import type { OrderView } from '#shared/contract/find-orders'
+import { depositedMinor } from '#shared/domain/deposits'
+import { keptGoods } from '#shared/domain/goods'
 import { dueBackMinor, keptLines, nameOn, returnedMinor } from '#shared/domain/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { dayAndTime, shortDay } from '../../../ui/dates'
@@ -16,6 +18,7 @@ import { SearchBar } from '../find/search-bar'
 import { ticketKey } from '../rules/ticket-key'
 import { StatusTag } from '../status-tag'
 import { ChangedElsewhere } from './changed-elsewhere'
+import { GoodsCard } from './goods-card'
 import { MoneyCard } from './money-card'
 import { PaperCallout } from './paper-callout'
 import { TicketsCard } from './tickets-card'
@@ -54,8 +57,16 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
   const { order } = view
   const kept = keptLines(order)
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
-  // A single ticket needs no tick. With several, only the ticked ones are refunded.
-  const chosen = kept.length === 1 ? kept : kept.filter(line => ticked.has(ticketKey(line)))
+  const goods = keptGoods(order).map(line => order.goods?.indexOf(line) ?? 0)
+  const [tickedGoods, setTickedGoods] = useState<readonly number[]>([])
+  // A single ticket or article needs no tick. With several, only the ticked ones are refunded.
+  const isSingle = kept.length + goods.length === 1
+  const chosen = kept.filter(line => isSingle || ticked.has(ticketKey(line)))
+  const chosenGoods = goods.filter(n => isSingle || tickedGoods.includes(n))
+  const chooseAll = () => {
+    setTicked(new Set(kept.map(ticketKey)))
+    setTickedGoods(goods)
+  }
   return (
     // On a wide screen seat and price stay near each other.
     <div className="grid min-h-0 grow grid-cols-[minmax(0,--spacing(180))_--spacing(100)] justify-center narrow:grid-cols-[minmax(0,1fr)_--spacing(90)]">
@@ -63,7 +74,10 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <OrderHead view={view} />
         <ChangedElsewhere view={view} />
         <PaperCallout order={order} code={code} />
-        <TicketsCard order={order} chosen={new Set(chosen.map(ticketKey))} onChosen={setTicked} />
+        {order.lines.length > 0 && (
+          <TicketsCard order={order} chosen={new Set(chosen.map(ticketKey))} onChosen={setTicked} />
+        )}
+        <GoodsCard order={order} chosen={chosenGoods} onChosen={isSingle ? undefined : setTickedGoods} />
         <MoneyCard order={order} />
         <DocumentsCard order={order} chosen={chosen.length > 0 ? chosen : kept} />
       </div>
@@ -71,7 +85,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         aria-label={ordersText.actsTitle}
         className="flex min-h-0 flex-col overflow-y-auto border-line border-l bg-surface border-r"
       >
-        <ActsPanel view={view} chosen={chosen} onChooseAll={() => setTicked(new Set(kept.map(ticketKey)))} />
+        <ActsPanel view={view} chosen={chosen} chosenGoods={chosenGoods} onChooseAll={chooseAll} />
         <Timeline view={view} />
       </aside>
     </div>
@@ -83,8 +97,9 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
   const now = useNow(minuteMs)
   const { number, status, startedAt, sellerName, terminalId, invoice, reservedUntil, currency } = order
   const due = dueBackMinor(order)
-  const back = returnedMinor(order)
-  const refunded = back === 0 ? undefined : keptLines(order).length === 0 ? 'all' : 'partly'
+  const back = returnedMinor({ refunds: order.refunds.filter(({ isDeposit }) => !isDeposit) })
+  const refunded =
+    back === 0 ? undefined : keptLines(order).length + keptGoods(order).length === 0 ? 'all' : 'partly'
   return (
     <div className="flex shrink-0 items-start justify-between gap-4">
       <div className="min-w-0">
@@ -94,6 +109,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
           {reservedUntil && status === 'reserved' && (
             <span className="text-ink-soft">
               {ordersText.reservedUntil(dayAndTime(reservedUntil, now, timeZone))}
+              {depositedMinor(order) > 0 && ` · ${ordersText.deposit.stays}`}
             </span>
           )}
           {invoice && status === 'reserved' && (

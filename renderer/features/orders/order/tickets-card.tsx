@@ -1,3 +1,4 @@
+import { keptGoods } from '#shared/domain/goods'
 import { seatOnPaper } from '#shared/domain/moved-tickets'
 import type { NamedPlace, Order, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
@@ -34,7 +35,7 @@ export function TicketsCard({
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
   const kept = keptLines(order)
-  const hasBoxes = hasValidTickets(order) && kept.length > 1
+  const hasBoxes = hasValidTickets(order) && kept.length > 0 && kept.length + keptGoods(order).length > 1
   const all = kept.map(ticketKey)
   return (
     <Card

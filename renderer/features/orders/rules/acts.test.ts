@@ -17,7 +17,12 @@ describe('what can be done with an order', () => {
     expect(names(anOrder())).toEqual([
       ...['exchange', 'refund', 'reprint', 'void', 'tendered', 'correct', 'swap'],
     ])
-    expect(names(anOrder({ status: 'reserved', payments: [] }))).toEqual(['collect', 'extend', 'release'])
+    expect(names(anOrder({ status: 'reserved', payments: [] }))).toEqual([
+      'collect',
+      'deposit',
+      'extend',
+      'release',
+    ])
     const invoice = {
       number: 'T01-I000001',
       issuedAt: '2026-11-21T18:00:00Z',
@@ -26,6 +31,7 @@ describe('what can be done with an order', () => {
     }
     expect(names(anOrder({ status: 'reserved', payments: [], invoice }))).toEqual([
       'collect',
+      'deposit',
       'cancel-invoice',
     ])
     const card = {

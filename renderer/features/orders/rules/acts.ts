@@ -1,10 +1,12 @@
 import type { OrderView } from '#shared/contract/find-orders'
+import { keptGoods } from '#shared/domain/goods'
 import type { Order, Payment } from '#shared/domain/order'
 import { dueBackMinor, keptLines, openCard } from '#shared/domain/order-rules'
 
 /** What can be done with an order after it was made. */
 export type ActName =
   | 'collect'
+  | 'deposit'
   | 'settle'
   | 'paid-back'
   | 'reprint'
@@ -30,6 +32,7 @@ export interface Act {
 
 const keys: Record<ActName, string> = {
   collect: 'T',
+  deposit: 'A',
   settle: 'T',
   'paid-back': 'D',
   exchange: 'X',
@@ -67,6 +70,7 @@ function namesFor(order: Order): ActName[] {
       return [
         'collect',
         ...due,
+        'deposit',
         ...(order.invoice ? (['cancel-invoice'] as const) : (['extend', 'release'] as const)),
       ]
     case 'paying':
@@ -77,6 +81,7 @@ function namesFor(order: Order): ActName[] {
         ...settle,
         ...due,
         ...(isKept ? (['exchange', 'refund', 'reprint', 'void'] as const) : []),
+        ...(!isKept && keptGoods(order).length > 0 ? (['refund', 'void'] as const) : []),
         ...(tenderedOf(order).length > 0 ? (['tendered'] as const) : []),
         ...(correctable(order).length > 0 ? (['correct'] as const) : []),
         ...(hasSeats(order) ? (['swap'] as const) : []),

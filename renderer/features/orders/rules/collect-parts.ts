@@ -1,9 +1,14 @@
 import type { TerminalClient } from '#shared/contract/index'
+import type { Order } from '#shared/domain/order'
 import { inCash } from '../../../stores/terminal'
 
 /** One payment of a collection, as the terminal takes it. */
 export type CollectPart = Parameters<TerminalClient['orders']['collect']>[0]['payments'][number]
 export type CollectWay = CollectPart['method']
+
+/** The ways to pay for an order later, the likeliest first. */
+export const waysToPay = ({ invoice }: Order): readonly [CollectWay, ...CollectWay[]] =>
+  invoice ? ['transfer', 'cash', 'card', 'gift'] : ['cash', 'card', 'gift', 'transfer']
 
 /** What a person has typed towards the next part. */
 export interface TypedPart {

@@ -52,7 +52,7 @@ function beginningOf(order: Order): Happening {
     refunds: [],
     said: {},
     payments: what === 'sold' || what === 'payment-begun' ? payments.filter(isOf(orderId)) : [],
-    tickets: lines.length,
+    tickets: lines.length || undefined,
   }
 }
 

@@ -41,6 +41,8 @@ export const things = {
   'areas in one step': 'Bereiche in einem Schritt',
   'ticket types in one event': 'Ticketarten einer Veranstaltung',
   'exchanges of one order': 'Umtausche eines Auftrags',
+  'gift cards of one order': 'Geschenkkarten eines Auftrags',
+  articles: 'Artikel',
   'prices of {}': 'Preise von {}',
   'reprints of {}': 'Nachdrucke von {}',
   record: 'Eintrag',

@@ -12,6 +12,26 @@ export const basketText: Catalogue['basketText'] = {
   apply: 'Einlösen',
   removeVoucher: code => `${code} entfernen`,
   noSuchVoucher: code => `Den Gutschein „${code}“ gibt es nicht. Prüfen Sie den Code.`,
+  goods: {
+    title: 'Artikel oder Geschenkkarte',
+    key: 'A',
+    count: n => counted(n, 'Artikel', 'Artikel'),
+    each: price => `je ${price}`,
+    gift: 'Geschenkkarte',
+    giftKey: 'G',
+    noAmount: 'Betrag eingeben.',
+    printedCode: 'Vorgedruckter Code',
+    printedCodeHint: 'Leer: Die Kasse druckt einen',
+    wrongCode: 'Nur Buchstaben, Ziffern und Striche.',
+    add: 'Hinzufügen',
+    tooMany: (pieces, gifts) => ({
+      what: `Ein Verkauf fasst ${pieces} Artikel, davon ${gifts} Geschenkkarten.`,
+      next: 'Verkaufen Sie den Rest getrennt.',
+    }),
+    notAside: 'Artikel und Geschenkkarten lassen sich nicht zurücklegen. Entfernen Sie sie zuerst.',
+    notRaised:
+      'Artikel, Geschenkkarten und Anzahlungen brauchen eine höhere Stufe des Hauses. Fragen Sie einen Admin.',
+  },
   price: {
     tool: 'Preis',
     key: 'P',

@@ -132,6 +132,8 @@ export const counterText: Catalogue['counterText'] = {
     palette: 'Veranstaltung, Auftrag, Kunde oder Aktion suchen',
     keys: 'Alle Tasten zeigen',
     extend: 'Zeit des Warenkorbs verlängern',
+    goods: 'Artikel oder Geschenkkarte',
+    takeGoodsAway: 'Ein Artikel oder eine Geschenkkarte weniger',
     voucher: 'Rabatt- oder Gutscheincode',
     reprice: 'Anderer Preis oder Freikarte, mit Grund',
     putAside: 'Warenkorb unter einem Namen parken',

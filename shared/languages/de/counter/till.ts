@@ -59,7 +59,7 @@ export const tillText: Catalogue['tillText'] = {
     next: 'Halten Sie sie erneut, oder wählen Sie andere.',
   },
   takeAgain: n => (isOne(n) ? 'Erneut nehmen' : `${count(n)} erneut nehmen`),
-  letGo: n => ({ what: `Der Warenkorb wurde geleert: ${tickets(n)}.`, next: '' }),
+  letGo: n => ({ what: `Der Warenkorb wurde geleert${n > 0 ? `: ${tickets(n)}` : ''}.`, next: '' }),
   tender: {
     notMade: {
       what: 'Die Antwort ging verloren. Es wurde sicher nichts gebucht.',

@@ -8,6 +8,7 @@ export const manageText: Catalogue['manageText'] = {
     lists: 'Listen',
     vouchers: 'Gutscheine',
     gifts: 'Geschenkkarten',
+    articles: 'Artikel',
     settings: 'Einstellungen',
     pin: 'Ihre PIN',
   },

@@ -14,6 +14,26 @@ export const basketText = {
   removeVoucher: (code: string) => `Remove ${code}`,
   noSuchVoucher: (code: string) => `There is no voucher “${code}”. Check the code.`,
 
+  goods: {
+    title: 'Article or gift card',
+    key: 'A',
+    count: (n: number) => counted(n, 'article', 'articles'),
+    each: (price: string) => `${price} each`,
+    gift: 'Gift card',
+    giftKey: 'G',
+    noAmount: 'Type a sum.',
+    printedCode: 'Pre-printed code',
+    printedCodeHint: 'Empty: the till prints one',
+    wrongCode: 'Only letters, digits and dashes.',
+    add: 'Add',
+    tooMany: (pieces: number, gifts: number) => ({
+      what: `One sale takes ${pieces} articles, ${gifts} of them gift cards.`,
+      next: 'Sell the rest separately.',
+    }),
+    notAside: 'Articles and gift cards cannot be put aside. Take them out first.',
+    notRaised: 'Articles, gift cards and deposits need a higher level of the house. Ask an admin.',
+  },
+
   price: {
     tool: 'Price',
     key: 'P',

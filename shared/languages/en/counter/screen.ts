@@ -145,6 +145,8 @@ export const counterText = {
     palette: 'Find an event, an order, a customer or an action',
     keys: 'Show all keys',
     extend: 'Give the basket its full time again',
+    goods: 'Article or gift card',
+    takeGoodsAway: 'One article or gift card less',
     voucher: 'Discount or voucher code',
     reprice: 'Another price, or free, with a reason',
     putAside: 'Put the basket aside under a name',

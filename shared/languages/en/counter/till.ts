@@ -63,7 +63,7 @@ export const tillText = {
     next: 'Hold them again, or choose others.',
   },
   takeAgain: (n: number) => (isOne(n) ? 'Take it again' : `Take ${count(n)} again`),
-  letGo: (n: number) => ({ what: `The basket was emptied: ${tickets(n)}.`, next: '' }),
+  letGo: (n: number) => ({ what: `The basket was emptied${n > 0 ? `: ${tickets(n)}` : ''}.`, next: '' }),
 
   tender: {
     notMade: {

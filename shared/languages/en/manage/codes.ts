@@ -66,7 +66,8 @@ export const codesText = {
   gifts: {
     title: 'Gift cards',
     listTitle: 'All gift cards',
-    intro: 'Codes with money on them, accepted at every till.',
+    intro:
+      'Codes with money on them, accepted at every till. Sell them at the counter with A; here you give them away.',
     none: 'No gift cards yet. Issue the first one on the right.',
     noneFound: (text: string) => `No gift card begins with “${text}”.`,
     columns: { code: 'Code', left: 'Balance', issued: 'Issued with' },
@@ -74,8 +75,41 @@ export const codesText = {
     amount: 'Amount',
     issue: 'Issue the card',
     issued: (code: string, amount: string) => `${code} now has ${amount} on it.`,
-    issuedHint: 'Take the payment, then give the customer the code.',
+    issuedHint: 'No money was booked for it.',
     usedUp: 'used up',
+    unpaid: 'not paid yet',
+    cancelled: 'cancelled',
+    owed: (sums: string) => `The house owes ${sums} on gift cards.`,
+    order: 'Order',
+    cancel: 'Cancel…',
+    reallyCancel: 'Cancel the card',
+    keep: 'Keep',
+  },
+
+  needsLevel:
+    'Older tills would misread an order with articles, gift cards or a deposit. Until the level is raised, the counter takes none of them.',
+
+  articles: {
+    title: 'Articles',
+    listTitle: 'All articles',
+    intro:
+      'What the counter sells beside tickets, such as programmes. A opens the list there, and 1 to 9 choose.',
+    none: 'No articles yet. Add the first one on the right.',
+    name: 'Name',
+    price: 'Price',
+    tax: 'Tax',
+    noTax: 'none',
+    rate: 'Tax included',
+    taxName: 'The tax on receipts',
+    taxNamed: (rate: string) => `VAT ${rate} %`,
+    newTitle: 'Add an article',
+    add: 'Add the article',
+    change: 'Change',
+    changeOne: (name: string) => `Change ${name}`,
+    changeTitle: 'Change the article',
+    save: 'Save',
+    leave: 'Not now',
+    remove: 'Remove',
   },
 
   problems: {

@@ -7,6 +7,7 @@ export const manageText = {
     lists: 'Lists',
     vouchers: 'Vouchers',
     gifts: 'Gift cards',
+    articles: 'Articles',
     settings: 'Settings',
     pin: 'Your PIN',
   },

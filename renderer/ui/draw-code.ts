@@ -18,3 +18,6 @@ export function drawCode(groups: number): string {
     letters.slice(n * groupOf, (n + 1) * groupOf).join(''),
   ).join('-')
 }
+
+/** A gift card is money, so its code is longer than a voucher's. */
+export const drawGiftCode = (): string => drawCode(3)

@@ -1,0 +1,38 @@
+import { type Article, goodsLimits } from '#shared/contract/goods'
+import type { Service } from '#shared/contract/service'
+import { Refusal } from '#shared/errors/refusals'
+import { keyspace } from '../../keyspace'
+import { type EditOptions, editRecord } from '../edit-record'
+
+/** The house's list of articles. An order keeps what it was sold at, so a change alters no sale. */
+export function createArticles(options: EditOptions): Service<'codes', 'setArticle' | 'removeArticle'> {
+  const kind = keyspace.config.articles
+  const list = { kind, key: kind.key() }
+  return {
+    async setArticle(by, { operationId, article }) {
+      await editRecord(options, { ...list, by, what: article.name, operationId }, stored => ({
+        value: { ...stored, articles: withArticle(stored?.articles ?? [], article) },
+        action: 'article-set',
+        detail: article,
+      }))
+    },
+
+    async removeArticle(by, { operationId, articleId }) {
+      await editRecord(options, { ...list, by, what: articleId, operationId }, stored => {
+        const gone = stored?.articles.find(own => own.articleId === articleId)
+        if (!stored || !gone) return { value: stored }
+        const value = { ...stored, articles: stored.articles.filter(own => own !== gone) }
+        return { value, action: 'article-removed', detail: { name: gone.name } }
+      })
+    },
+  }
+}
+
+/** A changed article keeps its place, and so its key at the counter. */
+function withArticle(articles: readonly Article[], article: Article): Article[] {
+  const at = articles.findIndex(({ articleId }) => articleId === article.articleId)
+  if (at >= 0) return articles.with(at, article)
+  if (articles.length >= goodsLimits.articles)
+    throw new Refusal('LIMIT_EXCEEDED', { name: 'articles', limit: goodsLimits.articles })
+  return [...articles, article]
+}

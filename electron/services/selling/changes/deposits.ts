@@ -1,0 +1,46 @@
+import { depositedMinor, restMinor } from '#shared/domain/deposits'
+import type { Order } from '#shared/domain/order'
+import { Refusal } from '#shared/errors/refusals'
+import type { Connection } from '../../../cluster/model'
+import type { Seller } from '../seller'
+import { paidOr, waitingOrSold } from './card-payments'
+import { giftsSpent } from './gifts'
+import { requireStatus } from './refunds'
+import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
+import { paymentsOf, type Tender } from './tenders'
+import { dueBack } from './ways-back'
+
+/**
+ * Takes a part of what a reservation or an invoice costs. The order stays reserved; a card waits for its device first.
+ * @throws Refusal `DEPOSIT_TOO_HIGH` unless something is left to pay afterwards
+ */
+export function depositPlan(
+  connection: Connection,
+  step: { operationId: string; terminalId: string; payment: Tender },
+): PlanStep {
+  const { operationId, terminalId, payment } = step
+  return async (order, numbers) => {
+    requireStatus(order, 'reserved')
+    const { currency } = order
+    if (payment.amountMinor >= restMinor(order))
+      throw new Refusal('DEPOSIT_TOO_HIGH', { restMinor: restMinor(order), currency })
+    const money = { status: 'pending' as const, askedAt: terminalId, at: numbers.at }
+    const asked = paymentsOf([payment], operationId, money).map(own => ({ ...own, isDeposit: true }))
+    const after = waitingOrSold(order, [...order.payments, ...asked], { terminalId, numbers })
+    return { ...paidOr('payment-begun', after), others: await giftsSpent(connection, [payment], currency) }
+  }
+}
+
+/** Makes the deposits due back that an unpaid order no longer needs: all if it is released, else those above its total. */
+export async function withDepositsBack(
+  connection: Connection,
+  by: Seller,
+  order: Order,
+  numbers: StepNumbers,
+): Promise<Pick<StepPlan, 'order' | 'others'>> {
+  const backMinor = depositedMinor(order) - (order.status === 'released' ? 0 : order.totalMinor)
+  if (backMinor <= 0) return { order }
+  const { refunds, others } = await dueBack(connection, by, order, backMinor, numbers)
+  const returned = refunds.map(refund => ({ ...refund, isDeposit: true }))
+  return { order: { ...order, refunds: [...order.refunds, ...returned] }, others }
+}

@@ -1,0 +1,75 @@
+import { keptGoods } from '#shared/domain/goods'
+import type { GoodsLine, Order } from '#shared/domain/order'
+import { hasValidTickets } from '#shared/domain/order-states'
+import { Refusal } from '#shared/errors/refusals'
+import type { Connection, KeyValue } from '../../../cluster/model'
+import { put } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import { isBlank, type StoredGift } from '../../gift-card'
+import { storedCode } from '../../stored-code'
+import type { Other } from './step-plan'
+
+/*
+ * The gift cards that an order sells. Their keys follow from the order, as its claims do: a card is made with the order,
+ * is worth its price while the order is paid, and is cancelled when the order no longer has it.
+ */
+
+type GiftLine = Pick<GoodsLine, 'code' | 'priceMinor'>
+
+/** Makes the card of a new order. @throws Refusal `CODE_TAKEN` unless the code is new, or its card was cancelled */
+export async function giftMade(
+  connection: Connection,
+  { code = '', priceMinor }: GiftLine,
+  { orderId, currency, isPaid }: { orderId: string; currency: string; isPaid: boolean },
+): Promise<Other> {
+  const stored = await storedCode(connection, keyspace.gift, code)
+  const key = keyspace.gift.key(stored)
+  const kv = await connection.get(key)
+  if (kv && (stored !== code || !isBlank(keyspace.gift.edit(kv), currency)))
+    throw new Refusal('CODE_TAKEN', { code: stored })
+  const unpaid: StoredGift = { balanceMinor: 0, issuedMinor: 0, currency, orderId, state: 'unpaid' }
+  return written(key, kv, isPaid ? paid(unpaid, priceMinor) : unpaid)
+}
+
+/**
+ * The writes to the cards that a step pays for or takes back.
+ * @param others what the step writes besides
+ * @throws Refusal `GIFT_SPENT` for a card that comes back and has less on it than it cost; `GIFT_TOO_LOW` for a card that
+ * is to pay for itself, or to get its own price back
+ */
+export function giftsChanged(
+  connection: Connection,
+  before: Order,
+  after: Order,
+  others: readonly Other[],
+): Promise<Other[]> {
+  const kept = new Set(keptGoods(after).map(({ code }) => code))
+  const wasPaid = hasValidTickets(before)
+  const isPaidNow = !wasPaid && hasValidTickets(after)
+  const changed = keptGoods(before).filter(({ code }) => code !== undefined && (isPaidNow || !kept.has(code)))
+  return Promise.all(
+    changed.map(async ({ code = '', priceMinor }) => {
+      const key = keyspace.gift.key(code)
+      const kv = await connection.get(key)
+      if (!kv || others.some(other => other.key === key))
+        throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor: 0 })
+      const gift = keyspace.gift.edit(kv)
+      if (isPaidNow) return written(key, kv, paid(gift, priceMinor))
+      const balanceMinor = gift.balanceMinor - gift.issuedMinor
+      if (balanceMinor < 0) throw new Refusal('GIFT_SPENT', { code })
+      return written(key, kv, { ...gift, balanceMinor, issuedMinor: 0, state: 'cancelled' })
+    }),
+  )
+}
+
+const paid = ({ state: _unpaid, ...gift }: StoredGift, priceMinor: number): StoredGift => ({
+  ...gift,
+  balanceMinor: gift.balanceMinor + priceMinor,
+  issuedMinor: priceMinor,
+})
+
+const written = (key: string, kv: KeyValue | undefined, gift: StoredGift): Other => ({
+  key,
+  modRevision: kv?.modRevision ?? 0,
+  ops: [put(key, keyspace.gift.encode(gift))],
+})

@@ -1,0 +1,41 @@
+import { goodsLimits, type WantedPiece } from '#shared/contract/goods'
+import { joined } from '#shared/domain/folded'
+import type { GoodsLine } from '#shared/domain/order'
+import { Refusal } from '#shared/errors/refusals'
+import { settingOf } from '../../../replica'
+import type { Uses } from '../../uses'
+import { giftMade } from '../changes/sold-gifts'
+import type { Other } from '../changes/step-plan'
+import type { Making } from './order-transactions'
+
+/**
+ * The goods of a new order, and the writes that make its gift cards in the same transaction.
+ * @throws Refusal `ARTICLE_CHANGED`, `CODE_TAKEN`, `ONE_CURRENCY`, `LIMIT_EXCEEDED`
+ */
+export async function goodsOf(
+  { connection, replica }: Uses<'connection' | 'replica'>,
+  wanted: readonly WantedPiece[],
+  { orderId, currency, making }: { orderId: string; currency: string; making: Making },
+): Promise<{ goods: GoodsLine[]; others: Other[] }> {
+  const articles = settingOf(replica.state, 'articles')?.articles ?? []
+  const goods = wanted.map((piece): GoodsLine => {
+    if (piece.kind === 'gift') return piece
+    const article = articles.find(({ articleId }) => articleId === piece.articleId)
+    if (article?.priceMinor !== piece.priceMinor)
+      throw new Refusal('ARTICLE_CHANGED', { name: article?.name })
+    if (article.currency !== currency) throw new Refusal('ONE_CURRENCY', {})
+    return { ...piece, name: article.name, ...(article.tax && { tax: article.tax }) }
+  })
+  const gifts = wanted.filter(piece => piece.kind === 'gift')
+  requireFewAndDistinct(gifts.map(({ code }) => code))
+  const sale = { orderId, currency, isPaid: making.status === 'sold' }
+  return { goods, others: await Promise.all(gifts.map(gift => giftMade(connection, gift, sale))) }
+}
+
+function requireFewAndDistinct(codes: readonly string[]): void {
+  if (codes.length > goodsLimits.gifts)
+    throw new Refusal('LIMIT_EXCEEDED', { name: 'gift cards of one order', limit: goodsLimits.gifts })
+  const meant = codes.map(joined)
+  const code = codes.find((own, n) => meant.indexOf(joined(own)) < n)
+  if (code !== undefined) throw new Refusal('CODE_TAKEN', { code })
+}

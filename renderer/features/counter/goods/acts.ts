@@ -1,0 +1,38 @@
+import { goodsLimits } from '#shared/contract/goods'
+import { Refusal } from '#shared/errors/refusals'
+import { currentBill, notify, useTill } from '../../../till/page-till'
+import type { Piece } from '../../../till/rules/goods'
+import { noticeOf } from '../../../till/rules/notices'
+import { basketText } from '../../../ui/text'
+import { canChange } from '../acts'
+import { closeTool } from '../basket/basket-tool'
+import { useDesk } from '../desk'
+
+/** Adds an article, as many times as the digits say that were typed before anything else was chosen. */
+export function addArticle(article: Omit<Piece, 'kind'>): void {
+  const { typed } = useDesk.getState()
+  const isCount = currentBill().itemCount === 0 && /^[1-9]\d{0,2}$/.test(typed)
+  if (isCount) useDesk.setState({ typed: '' })
+  addGoods(Array(isCount ? Number(typed) : 1).fill({ ...article, kind: 'article' }))
+}
+
+export function addGoods(more: readonly Piece[]): void {
+  if (!canChange()) return
+  closeTool()
+  const goods = [...useTill.getState().goods, ...more]
+  const { currency } = currentBill()
+  if (currency && more.some(own => own.currency !== currency))
+    notify(noticeOf({ failure: new Refusal('ONE_CURRENCY', {}), lines: [] }))
+  else if (goods.length > goodsLimits.pieces || goods.filter(({ code }) => code).length > goodsLimits.gifts)
+    notify({ tone: 'warn', ...basketText.goods.tooMany(goodsLimits.pieces, goodsLimits.gifts) })
+  else {
+    notify(undefined)
+    useTill.setState({ goods })
+  }
+}
+
+/** Takes one piece out of the basket: the last one, unless another is named. */
+export function takeGoodsAway(piece = useTill.getState().goods.at(-1)): void {
+  const { goods } = useTill.getState()
+  if (piece && canChange()) useTill.setState({ goods: goods.toSpliced(goods.lastIndexOf(piece), 1) })
+}

@@ -1,0 +1,22 @@
+import { Gift } from 'lucide-react'
+import { useTerminal } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
+import { basketText } from '../../../ui/text'
+import { toggleTool } from '../basket/basket-tool'
+
+/** Opens the list of articles and gift cards, in a house that can sell them. */
+export function GoodsButton() {
+  if (!useTerminal(state => state.welcome?.goods?.isRaised)) return null
+  return (
+    <Button
+      kind="quiet"
+      size="tight"
+      className="mx-2.5 my-1"
+      icon={<Gift size={16} aria-hidden />}
+      keys={basketText.goods.key}
+      onClick={() => toggleTool('goods')}
+    >
+      {basketText.goods.title}
+    </Button>
+  )
+}

@@ -1,0 +1,20 @@
+import type { z } from 'zod'
+import type { WantedPiece } from '#shared/contract/goods'
+import { currency } from '#shared/domain/money'
+import { type GoodsLine, goodsLine } from '#shared/domain/order'
+import { basketText, named } from '../../ui/text'
+
+/** An article or a gift card that the customer takes. Only the page knows of it until the sale. */
+export const piece = goodsLine.extend({ currency })
+export type Piece = z.infer<typeof piece>
+
+export const goodsName = ({ name }: Pick<GoodsLine, 'name'>): string =>
+  name === undefined ? basketText.goods.gift : named(name)
+
+/** The pieces as the terminal takes them. */
+export const wantedGoodsOf = (pieces: readonly Piece[]): WantedPiece[] =>
+  pieces.map(({ articleId = '', code, priceMinor, isPreprinted }) =>
+    code === undefined
+      ? { kind: 'article', articleId, priceMinor }
+      : { kind: 'gift', code, priceMinor, isPreprinted },
+  )

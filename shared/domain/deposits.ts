@@ -1,0 +1,53 @@
+import type { Order, PaymentMethod, Refund } from './order'
+import { countsAsRevenue, stateOf } from './order-states'
+
+/** The deposits that an order has taken and not given back, in minor units. Collecting it does not lower them. */
+export function depositedMinor({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number {
+  const sumOf = (parts: readonly { isDeposit?: boolean | undefined; amountMinor: number }[]) =>
+    parts.reduce((sum, { isDeposit, amountMinor }) => (isDeposit ? sum + amountMinor : sum), 0)
+  return sumOf(payments.filter(({ status }) => status === 'captured')) - sumOf(refunds)
+}
+
+/** What the customer has yet to pay: the total of a reservation or an invoice, less its deposits. */
+export const restMinor = (order: Pick<Order, 'status' | 'totalMinor' | 'payments' | 'refunds'>): number =>
+  stateOf(order).owes ? order.totalMinor - depositedMinor(order) : 0
+
+/** A change in what the house holds of one customer's deposits. */
+export interface DepositFlow {
+  /** `used`: the order was sold. `returned`: the deposit stops being one. `paid-back`: what was due is paid out. */
+  kind: 'taken' | 'used' | 'returned' | 'paid-back'
+  /** The change in the deposits that the house holds. */
+  heldMinor: number
+  /** As for tickets. Negative: returned, but not yet paid back. Positive: the payment of that debt. */
+  dueMinor: number
+  /** How the money moved; absent where none did. What moved is `heldMinor - dueMinor`. */
+  method?: PaymentMethod
+  at: string
+  /** The step that did it; undefined for the sale itself, as for tickets. */
+  operationId?: string | undefined
+}
+
+/** All flows of an order's deposits. Their `heldMinor` add up to 0 once it is sold or released. */
+export function depositFlowsOf(order: Order): DepositFlow[] {
+  const taken = order.payments
+    .filter(({ isDeposit, status }) => isDeposit && status === 'captured')
+    .map(({ amountMinor, method, at, takenIn }): DepositFlow => {
+      return { kind: 'taken', heldMinor: amountMinor, dueMinor: 0, method, at, operationId: takenIn }
+    })
+  if (taken.length === 0) return []
+  const returned = order.refunds.flatMap(refund => (refund.isDeposit ? returning(order, refund) : []))
+  const usedMinor = countsAsRevenue(order) ? depositedMinor(order) : 0
+  const at = order.settledAt ?? order.startedAt
+  const used: DepositFlow = { kind: 'used', heldMinor: -usedMinor, dueMinor: 0, at }
+  return [...taken, ...returned, ...(usedMinor > 0 ? [used] : [])]
+}
+
+function returning({ steps }: Order, refund: Refund): DepositFlow[] {
+  const { amountMinor, method, status, at, dueSince = at, operationId } = refund
+  const returned = { kind: 'returned', heldMinor: -amountMinor, at: dueSince, operationId } as const
+  if (!status) return [{ ...returned, dueMinor: 0, method }]
+  const owed = { ...returned, dueMinor: -amountMinor }
+  if (status === 'due') return [owed]
+  const paying = steps?.find(step => step.at === at && step.action === 'paid-back')?.operationId
+  return [owed, { kind: 'paid-back', heldMinor: 0, dueMinor: amountMinor, method, at, operationId: paying }]
+}

@@ -49,12 +49,14 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
           ...terminal,
           dataDir,
           ticketKey,
+          drawers,
           readOrder: orderId => readOrder(connection, orderId),
         }),
       options,
     ),
   )
   selling.onDone(paper.after)
+  drawers.onDone(paper.afterDrawer)
   const cardTerminal = running.add(
     await createCardTerminal({
       ...terminal,
@@ -68,6 +70,7 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
   await untilReachedOrMended(async () => {
     await selling.recover()
     for (const { order } of selling.recovered()) await paper.recovered(order)
+    await paper.recoverClosings()
   }, options)
   running.add(keepTime({ ...terminal, selling, random: Math.random }))
 

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { id } from '../domain/ids'
 import { order } from '../domain/order'
 import { printerAddress, printerSettings } from '../domain/printer'
+import { businessDay, shiftMark } from '../domain/shift-mark'
 import { refusing } from '../errors/refusals'
 import { feedOf, reads, resume, writes, writesStep } from './procedure'
 
@@ -17,6 +18,13 @@ const problem = z.enum([
   'no-order',
   'key-revoked',
 ])
+
+/** Names a paper of the drawer: a shift's Z report, X report or provisional count, or a movement's slip. */
+const drawerPaperName = z.discriminatedUnion('is', [
+  z.strictObject({ is: z.enum(['z', 'x', 'provisional']), shift: shiftMark }),
+  z.strictObject({ is: z.literal('slip'), day: businessDay, number: z.number().int().min(1) }),
+])
+export type DrawerPaperName = z.infer<typeof drawerPaperName>
 
 /**
  * A print job of an order: tickets first, then the receipt. `printed` pieces are certainly out, and up to `sent` may
@@ -34,6 +42,8 @@ const job = z.looseObject({
   printed: z.number(),
   state: z.enum(['waiting', 'printing', 'printed', 'unsure', 'failed']),
   problem: problem.optional(),
+  /** The job is for this paper instead. `orderId` is then empty, and `number` is the paper's. */
+  drawerPaper: drawerPaperName.optional(),
 })
 export type PaperJob = z.infer<typeof job>
 
@@ -54,7 +64,12 @@ export type PrinterView = z.infer<typeof printerView>
 const drawerOutcome = z.enum(['opened', 'unconfirmed', 'shut'])
 export type DrawerOutcome = z.infer<typeof drawerOutcome>
 
-const desk = z.looseObject({ printer: printerView, jobs: z.array(job) })
+const desk = z.looseObject({
+  printer: printerView,
+  jobs: z.array(job),
+  /** When the cash drawer last stayed shut although it should have opened. Absent once it opens again. */
+  drawerShutAt: z.string().optional(),
+})
 export type PaperDesk = z.infer<typeof desk>
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
@@ -169,6 +184,20 @@ export const paperContract = {
     )
     .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
     .errors(refusing('NOT_FOUND', 'NOT_ITS_TICKETS', 'ORDER_IS', 'TICKET_KEY_REVOKED')),
+
+  /**
+   * Prints a paper of the drawer. Z reports, provisional counts and slips print by themselves; if that job is not done,
+   * this retries it. Whatever follows the original is marked as a copy. An X report is recorded as `drawers.interim` is.
+   */
+  printDrawerPaper: writes('cashier')
+    .input(z.strictObject({ operationId: id, paper: drawerPaperName }))
+    .output(z.looseObject({ jobId: z.string() }))
+    .errors(refusing('NO_PRINTER', 'NOT_FOUND', 'SHIFT_IS', 'DISK_FAILED')),
+  /** The same paper on A4, as base64. It is the original if that has not been printed. */
+  drawerPdf: writes('cashier')
+    .input(z.strictObject({ operationId: id, paper: drawerPaperName }))
+    .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
+    .errors(refusing('NOT_FOUND', 'SHIFT_IS', 'DISK_FAILED')),
 
   testPage: reads('cashier')
     .input(z.strictObject({}))

@@ -18,8 +18,12 @@ import type { Piece } from './attached'
 import { openTerminalKey } from './code/terminal-key'
 import { revokeTicketKey, ticketKeysOf } from './code/ticket-keys'
 import { type Documents, documentsOf } from './documents'
+import { headedPaper } from './documents/drawer'
+import { wasOut } from './drawer-job'
+import { createDrawerPapers, type DrawerPapers, type DrawerSources } from './drawer-papers'
 import { loadCanvas } from './drawing/canvas'
 import { openPrintJournal, piecesOf, type StoredJob } from './journal'
+import { rollDrawerPaper } from './roll/drawer'
 import { rollLines } from './roll/papers'
 import { createSettings } from './settings'
 import { createSpool } from './spool'
@@ -28,6 +32,7 @@ import { linesAt, stepPaper } from './step-paper'
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
 export interface Paper
   extends Pick<Documents, 'pdf' | 'sheets'>,
+    DrawerPapers,
     Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PaperDesk, PaperDesk>
@@ -56,6 +61,7 @@ export interface PaperOptions extends TerminalParts {
   /** The private key that signs tickets. */
   ticketKey: Kept<string>
   readOrder(orderId: string): Promise<Order>
+  drawers: DrawerSources
 }
 
 /** How many requests to open the drawer are remembered, so that a repeated one gets the first one's answer. */
@@ -73,13 +79,20 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   const publish = () => desk.publish(++changes, now())
   const spool = createSpool({
     journal,
+    clock,
     log,
     onChange: publish,
     settings: () => settings.current,
     render: async (job, piece, width, order) =>
-      documents.piece(job, piece, order ?? (await readOrder(job.orderId)), width),
+      job.drawer
+        ? rollDrawerPaper(headedPaper(replica.state, job.drawer.subject, wasOut(journal, job.jobId)), width)
+        : documents.piece(job, piece, order ?? (await readOrder(job.orderId)), width),
   })
-  const now = (): PaperDesk => ({ printer: spool.printer(), jobs: spool.jobs() })
+  const now = (): PaperDesk => ({
+    printer: spool.printer(),
+    jobs: spool.jobs(),
+    drawerShutAt: spool.shutAt(),
+  })
   const desk = new Feed<PaperDesk, PaperDesk>(() => ({ epoch, revision: changes, value: now() }))
   const drawers = new Map<string, Promise<DrawerOutcome>>()
 
@@ -139,6 +152,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   if (settings.current) void loadCanvas().catch(() => {})
 
   return {
+    ...createDrawerPapers({ ...options, journal, spool, settings: () => settings.current }),
     desk,
     pdf: documents.pdf,
     sheets: documents.sheets,

@@ -1,4 +1,5 @@
 import type { Place } from '#shared/domain/order'
+import type { PaperSubject } from '#shared/drawer/paper/index'
 import { cutTornLine, linesOf, openJournalFile } from '../../files/journal-file'
 import { writeWhole } from '../../files/write-whole'
 import type { Log } from '../../logging/log'
@@ -12,6 +13,8 @@ export interface StoredJob {
   places: (Place & { issue?: number })[]
   receipt: boolean
   at: string
+  /** The job is for a paper of the drawer instead: `orderId` is empty, and this takes the place of the receipt. */
+  drawer?: { subject: PaperSubject; isCopy: boolean }
 }
 
 /** A job and how far it got. Pieces below `printed` are out; those up to `sent` may be. */
@@ -67,6 +70,7 @@ export async function openPrintJournal(path: string, log: Log, now: number): Pro
   }
   const take = (line: Line) => {
     if (line.t === 'pending') {
+      jobs.delete(line.job.jobId)
       jobs.set(line.job.jobId, { job: line.job, sent: 0, printed: 0, dismissed: false })
       for (const [jobId, oldest] of jobs) {
         if (jobs.size <= rememberedJobs) break

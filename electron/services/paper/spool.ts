@@ -3,7 +3,9 @@ import type { Order } from '#shared/domain/order'
 import type { PrinterSettings } from '#shared/domain/printer'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import type { Log } from '../../logging/log'
+import { type Clock, instantOf } from '../clock'
 import { attachPrinter, type Piece } from './attached'
+import { nameOf } from './drawer-job'
 import { isDone, type JobRecord, type PrintJournal, piecesOf, type StoredJob } from './journal'
 import { PrinterFailure } from './printer'
 import type { RollWidth } from './roll/width'
@@ -20,6 +22,10 @@ export interface Spool {
   add(job: StoredJob, how: { kick: boolean; order?: Order }): Promise<void>
   /** Adds a job that is printed only when the cashier confirms it. */
   ask(job: StoredJob): Promise<void>
+  /** Records that the job's one piece has left the till as a document. A job that waits for the printer stays. */
+  handedOut(job: StoredJob): Promise<void>
+  /** When the drawer last stayed shut although it should have opened; undefined once a pulse gets through. */
+  shutAt(): string | undefined
   /** Opens the drawer now or never, whatever waits to be printed. */
   openDrawer(): Promise<DrawerOutcome>
   /** Queries the printer's status, unless a job is running and already reports it. */
@@ -49,10 +55,11 @@ export function createSpool(options: {
   journal: PrintJournal
   settings(): PrinterSettings | undefined
   render(job: StoredJob, piece: number, width: RollWidth, order?: Order): Promise<Uint8Array>
+  clock: Clock
   log: Log
   onChange(): void
 }): Spool {
-  const { journal, settings, render, log, onChange } = options
+  const { journal, settings, render, clock, log, onChange } = options
   const works = new Map<string, Work>()
   const closing = new AbortController()
   const printer = attachPrinter(settings, onChange)
@@ -61,6 +68,7 @@ export function createSpool(options: {
   let queued = 0
   /** Why a slip waits. A slip is not shown, so the jobs behind it show its reason. */
   let slipDelay: PaperJob['problem']
+  let shutAt: string | undefined
 
   // Unfinished jobs of an earlier run are never printed automatically: the cashier decides.
   for (const record of journal.jobs.values())
@@ -152,9 +160,18 @@ export function createSpool(options: {
     return { record, work }
   }
 
+  const openDrawer = async () => {
+    const outcome = await printer.openDrawer()
+    const before = shutAt
+    shutAt = outcome === 'shut' ? instantOf(clock) : undefined
+    if (shutAt !== before) onChange()
+    return outcome
+  }
+
   return {
     printer: printer.view,
-    openDrawer: printer.openDrawer,
+    openDrawer,
+    shutAt: () => shutAt,
     jobs() {
       return [...works].reverse().flatMap(([jobId, { state, problem }]) => {
         const record = journal.jobs.get(jobId)
@@ -164,8 +181,9 @@ export function createSpool(options: {
     async add(job, { kick, order }) {
       await written(job)
       const record = journal.jobs.get(job.jobId)
-      if (kick) void printer.openDrawer()
+      if (kick) void openDrawer()
       if (!record || isDone(record)) return
+      works.delete(job.jobId)
       works.set(job.jobId, { state: 'waiting' })
       void inTurn(() => run(record, order))
       onChange()
@@ -174,6 +192,11 @@ export function createSpool(options: {
       await written(job)
       works.set(job.jobId, { state: 'failed' })
       onChange()
+    },
+    async handedOut(job) {
+      const isNew = !journal.jobs.has(job.jobId)
+      await Promise.all([isNew && written(job), journal.sent(job.jobId, 1)])
+      if (isNew) journal.confirmed(job.jobId, 1)
     },
     async look() {
       if (queued === 0) await inTurn(printer.look)
@@ -222,7 +245,7 @@ export function createSpool(options: {
 
 function viewOf(record: JobRecord, state: PaperJob['state'], problem: PaperJob['problem']): PaperJob {
   const { job, sent, printed } = record
-  const { jobId, orderId, number, at, receipt, places } = job
+  const { jobId, orderId, number, at, receipt, places, drawer } = job
   return {
     jobId,
     orderId,
@@ -234,5 +257,6 @@ function viewOf(record: JobRecord, state: PaperJob['state'], problem: PaperJob['
     sent,
     printed,
     ...(problem && { problem }),
+    ...(drawer && { drawerPaper: nameOf(drawer.subject) }),
   }
 }

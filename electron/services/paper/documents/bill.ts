@@ -4,7 +4,7 @@ import type { Order, Payment, TicketLine } from '#shared/domain/order'
 import { ticketsMinor } from '#shared/domain/order'
 import { taxesIn } from '#shared/domain/order-rules'
 import { hasValidTickets, orderStates, stateOf } from '#shared/domain/order-states'
-import type { PaperHouse } from './house'
+import { issuerOf, type PaperHouse } from './house'
 import { whereabouts } from './places'
 import { wordingOf } from './wording'
 
@@ -103,10 +103,7 @@ function common(order: Order, house: PaperHouse) {
   const adjusted = order.discounts.length + order.fees.length > 0
   return {
     house,
-    issuer: [
-      house.taxNumber && text.taxNumber(house.taxNumber),
-      house.bankAccount && text.bankAccount(house.bankAccount),
-    ].flatMap(line => line || []),
+    issuer: issuerOf(house),
     items: itemsOf(order, house),
     sums: adjusted
       ? [

@@ -21,6 +21,14 @@ export interface PaperHouse {
   note?: string | undefined
 }
 
+/** The house's tax number and bank account, a line each. */
+export function issuerOf({ language, taxNumber, bankAccount }: PaperHouse): string[] {
+  const text = catalogues[language].paperText
+  return [taxNumber && text.taxNumber(taxNumber), bankAccount && text.bankAccount(bankAccount)].flatMap(
+    line => line || [],
+  )
+}
+
 const defaultAccent = '#1f4fd6'
 
 /** The house of an event, or the one this cluster sells for, as its papers show it. */

@@ -1,9 +1,11 @@
 import { setImmediate as breathe } from 'node:timers/promises'
 import type { BillPaper } from '../documents/bill'
+import type { HeadedPaper } from '../documents/drawer'
 import type { TicketPaper } from '../documents/ticket'
 import { billPage, drawBill } from './bill-page'
 import { loadCanvas } from './canvas'
-import { createPen } from './pen'
+import { drawDrawerPaper } from './drawer-page'
+import { createPen, type Pen } from './pen'
 import { createShapedLines } from './shaped-lines'
 import { drawCut, drawTicket, ticketPage } from './ticket-page'
 
@@ -39,13 +41,21 @@ export async function ticketsPdf(papers: readonly TicketPaper[], sheets = false)
 }
 
 /** A receipt or an invoice on A4. */
-export async function billPdf(paper: BillPaper): Promise<Buffer> {
+export const billPdf = (paper: BillPaper): Promise<Buffer> => a4Pdf(paper, drawBill)
+
+/** An X or Z report, a provisional count or a slip on A4. */
+export const drawerPdf = (paper: HeadedPaper): Promise<Buffer> => a4Pdf(paper, drawDrawerPaper)
+
+async function a4Pdf<Paper extends Pick<BillPaper, 'title' | 'number' | 'house'>>(
+  paper: Paper,
+  draw: (nextPage: () => Pen, paper: Paper) => void,
+): Promise<Buffer> {
   const { PDFDocument } = await loadCanvas(JSON.stringify(paper))
   const title = `${paper.title} ${paper.number}`
   const document = new PDFDocument({ title, author: paper.house.name, creator: 'TickETCD Box Office' })
   const shaped = createShapedLines()
   let isOpen = false
-  drawBill(() => {
+  draw(() => {
     if (isOpen) document.endPage()
     isOpen = true
     return createPen(document.beginPage(billPage.width, billPage.height), shaped)

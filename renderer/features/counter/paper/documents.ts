@@ -1,11 +1,12 @@
 import { create } from 'zustand'
-import type { DocumentKind } from '#shared/contract/paper'
+import type { DocumentKind, PaperJob } from '#shared/contract/paper'
+import { newId } from '#shared/domain/ids'
 import { notify, useExchange, useTill } from '../../../till/page-till'
 import type { LastSale } from '../../../till/payment/sale'
 import { noticeOf } from '../../../till/rules/notices'
 import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
-import { showDocument } from '../../../ui/documents'
+import { type MadeDocument, showDocument } from '../../../ui/documents'
 
 /** The kinds of document that a customer can get for a sale. */
 export type LastDocument = Exclude<DocumentKind, 'sheets'>
@@ -18,11 +19,20 @@ export const documentOf = ({ as }: Pick<LastSale, 'as'>): LastDocument =>
   as === 'invoice' ? 'invoice' : as === 'reserved' ? 'receipt' : 'tickets'
 
 /** Creates and shows a document of an order. Reports failures in the notice line. */
-export async function openDocument(orderId: string, what: LastDocument): Promise<void> {
+export const openDocument = (orderId: string, what: LastDocument): Promise<void> =>
+  open(() => terminal.paper.pdf({ orderId, what }))
+
+/** Shows as a document what a print job could not print. */
+export const openJobDocument = ({ orderId, drawerPaper: paper }: PaperJob): Promise<void> =>
+  paper
+    ? open(() => terminal.paper.drawerPdf({ operationId: newId(), paper }))
+    : openDocument(orderId, 'tickets')
+
+async function open(make: () => Promise<MadeDocument>): Promise<void> {
   if (useMaking.getState().making) return
   useMaking.setState({ making: true })
   try {
-    showDocument(await terminal.paper.pdf({ orderId, what }))
+    showDocument(await make())
   } catch (failure) {
     if (!isCallFailure(failure)) reportError(failure)
     notify(noticeOf({ failure, lines: [] }))

@@ -9,7 +9,7 @@ import { classes } from '../../../ui/classes'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { printingText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
-import { documentOf, openDocument, useMaking } from './documents'
+import { documentOf, openDocument, openJobDocument, useMaking } from './documents'
 import { printAgain } from './print-again'
 import { mayPrint, needsHelp, printedTogether, shownJob } from './shown-job'
 
@@ -69,6 +69,7 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
   const others = jobs.filter(needsHelp).length - Math.max(1, together.length)
   const leaving = useAction(dismiss)
   const detail = printingText.detail(job)
+  const documentName = job.drawerPaper ? undefined : printingText.ticketsOf(job.number)
   return (
     <section
       role="status"
@@ -104,9 +105,9 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
           size="touch"
           className="px-3"
           busy={making}
-          aria-label={printingText.ticketsOf(job.number)}
-          title={printingText.ticketsOf(job.number)}
-          onClick={() => void openDocument(job.orderId, 'tickets')}
+          aria-label={documentName}
+          title={documentName}
+          onClick={() => void openJobDocument(job)}
         >
           {printingText.document}
         </Button>

@@ -7,9 +7,11 @@ export const needsHelp = ({ state, problem }: PaperJob): boolean =>
 /** Whether the cashier can retry the job now. A job in progress continues by itself. */
 export const mayPrint = ({ state }: PaperJob): boolean => state === 'unsure' || state === 'failed'
 
-/** The jobs that one press retries: all failed jobs together, but an unsure job alone. */
+const isFailedSale = ({ state, drawerPaper }: PaperJob) => state === 'failed' && !drawerPaper
+
+/** The jobs that one press retries: all failed sales together, but an unsure job or a paper of the drawer alone. */
 export const printedTogether = (job: PaperJob, jobs: readonly PaperJob[]): PaperJob[] =>
-  job.state === 'failed' ? jobs.filter(({ state }) => state === 'failed') : mayPrint(job) ? [job] : []
+  isFailedSale(job) ? jobs.filter(isFailedSale) : mayPrint(job) ? [job] : []
 
 /** The job that the counter shows: the newest that needs attention, else the last sale's. */
 export function shownJob(jobs: readonly PaperJob[], lastOrderId: string | undefined): PaperJob | undefined {

@@ -21,6 +21,7 @@ export const things = {
   order: 'Auftrag',
   invoice: 'Rechnung',
   shift: 'Schicht',
+  movement: 'Geldbewegung',
   tray: 'Lade',
   'the drawers': 'Laden',
   'print job': 'Druckauftrag',

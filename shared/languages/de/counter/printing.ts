@@ -20,6 +20,20 @@ const problems = {
     'Der Ticketschlüssel dieser Kasse wurde widerrufen. Ein Admin erstellt in den Einstellungen einen neuen; drucken Sie dann.',
 }
 
+const drawerPapers = {
+  z: 'Z-Bericht',
+  x: 'X-Bericht der Schicht',
+  provisional: 'Zählung der Schicht',
+  slip: 'Geldbewegung',
+}
+const drawerPaperIs = {
+  waiting: 'wartet auf den Drucker',
+  printing: 'wird gedruckt',
+  printed: 'ist gedruckt',
+  unsure: 'ist vielleicht unvollständig',
+  failed: 'ist nicht gedruckt',
+}
+
 const documentNames = { tickets: 'Tickets', receipt: 'Reservierung', invoice: 'Rechnung' }
 
 export const printingText: Catalogue['printingText'] = {
@@ -40,17 +54,19 @@ export const printingText: Catalogue['printingText'] = {
     what !== 'tickets' ? documentNames[what] : hasPrinter ? 'Nicht automatisch gedruckt' : 'Kein Drucker',
   title: job => {
     const { number, state, sent, printed } = job
+    if (job.drawerPaper) return `${drawerPapers[job.drawerPaper.is]} ${number} ${drawerPaperIs[state]}`
     if (state === 'printed') return `${papers(job)} gedruckt · ${number}`
     if (state === 'waiting') return `${papers(job)} zu drucken · ${number}`
     if (state === 'printing') return `Druckt ${Math.min(printed + 1, all(job))} von ${all(job)} · ${number}`
     if (state === 'failed') return `Nicht gedruckt: ${papers(job)} · ${number}`
     return `${counted(sent - printed, 'Ausdruck', 'Ausdrucke')} von ${number} vielleicht schon gedruckt`
   },
-  detail: ({ state, problem, sent, printed }) => {
+  detail: ({ state, problem, sent, printed, drawerPaper }) => {
     const why = state === 'printed' || !problem ? undefined : problems[problem]
     if (state !== 'unsure') return why
-    const check =
-      printed > 0
+    const check = drawerPaper
+      ? 'Sehen Sie am Drucker nach. Ein weiterer Druck ist eine Kopie.'
+      : printed > 0
         ? `Sicher gedruckt: ${printed}, vielleicht bis zu ${sent}. Sehen Sie zuerst am Drucker nach.`
         : 'Sehen Sie am Drucker nach: Drucken Sie nur, wenn nichts herauskam.'
     return why ? `${why}\n${check}` : check

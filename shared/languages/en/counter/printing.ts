@@ -20,6 +20,15 @@ const problems: Record<NonNullable<PaperJob['problem']>, string> = {
   'key-revoked': 'This till’s ticket key was revoked. An admin creates a new one in Settings; then print.',
 }
 
+const drawerPapers = { z: 'Z report', x: 'X report of shift', provisional: 'Count of shift', slip: 'Slip' }
+const drawerPaperIs: Record<PaperJob['state'], string> = {
+  waiting: 'waits for the printer',
+  printing: 'is being printed',
+  printed: 'is printed',
+  unsure: 'may be incomplete',
+  failed: 'is not printed',
+}
+
 const documentNames: Record<LastDocument, string> = {
   tickets: 'Tickets',
   receipt: 'Reservation',
@@ -51,6 +60,7 @@ export const printingText = {
         : 'No printer at this till',
   title: (job: PaperJob): string => {
     const { number, state, sent, printed } = job
+    if (job.drawerPaper) return `${drawerPapers[job.drawerPaper.is]} ${number} ${drawerPaperIs[state]}`
     if (state === 'printed') return `${papers(job)} printed · ${number}`
     if (state === 'waiting') return `${papers(job)} to be printed · ${number}`
     if (state === 'printing') return `Printing ${Math.min(printed + 1, all(job))} of ${all(job)} · ${number}`
@@ -58,11 +68,12 @@ export const printingText = {
     const asked = isOne(sent - printed) ? 'One item' : `${sent - printed} items`
     return `${asked} of ${number} may already be printed`
   },
-  detail: ({ state, problem, sent, printed }: PaperJob): string | undefined => {
+  detail: ({ state, problem, sent, printed, drawerPaper }: PaperJob): string | undefined => {
     const why = state === 'printed' || !problem ? undefined : problems[problem]
     if (state !== 'unsure') return why
-    const check =
-      printed > 0
+    const check = drawerPaper
+      ? 'Check the printer. Another print is marked as a copy.'
+      : printed > 0
         ? `${printed} certainly came out, up to ${sent} may have. Check the printer first.`
         : 'Check the printer: print only if nothing came out.'
     return why ? `${why}\n${check}` : check

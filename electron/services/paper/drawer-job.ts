@@ -1,0 +1,57 @@
+import type { DrawerPaperName } from '#shared/contract/paper'
+import type { PaperSubject } from '#shared/drawer/paper/index'
+import { markOf } from '#shared/drawer/shift'
+import { instantOf } from '../clock'
+import type { Uses } from '../uses'
+import type { PrintJournal, StoredJob } from './journal'
+
+export type DrawerJob = StoredJob & Required<Pick<StoredJob, 'drawer'>>
+
+/** For so long the print journal certainly remembers a paper. After that, a paper that it does not know is a copy. */
+const rememberedMs = 24 * 3_600_000
+
+/**
+ * The print job for a paper of the drawer. Each paper has one `jobId`, so the journal knows whether it was out before.
+ * Only the till that made the record gives out the original, and only once. An X report has no copies.
+ */
+export function drawerJob(
+  { journal, terminalId, clock }: Uses<'terminalId' | 'clock'> & { journal: PrintJournal },
+  subject: PaperSubject,
+): DrawerJob {
+  const { number, at, terminalId: madeAt = terminalId } = aboutOf(subject)
+  const jobId = `${subject.is}.${number}.${at}`
+  const isOriginal = journal.jobs.has(jobId)
+    ? !wasOut(journal, jobId)
+    : madeAt === terminalId && clock.now() - Date.parse(at) < rememberedMs
+  const drawer = { subject, isCopy: subject.is !== 'x' && !isOriginal }
+  return {
+    jobId,
+    orderId: '',
+    number: String(number),
+    places: [],
+    receipt: true,
+    at: instantOf(clock),
+    drawer,
+  }
+}
+
+/** Whether some of this paper may have left the till before. */
+export function wasOut(journal: PrintJournal, jobId: string): boolean {
+  const record = journal.jobs.get(jobId)
+  return record !== undefined && (record.sent > 0 || record.job.drawer?.isCopy === true)
+}
+
+function aboutOf(subject: PaperSubject): { number: number; at: string; terminalId?: string } {
+  if (subject.is === 'slip') return subject.movement
+  if (subject.is === 'z') return { ...subject.closing, number: subject.closing.z }
+  const { shift, at } = subject.is === 'x' ? subject.interim : subject.count
+  return { number: shift.number, at }
+}
+
+/** How a page asks for this paper. */
+export function nameOf(subject: PaperSubject): DrawerPaperName {
+  if (subject.is === 'slip') return { is: 'slip', day: subject.movement.day, number: subject.movement.number }
+  const { shift } =
+    subject.is === 'z' ? subject.closing : subject.is === 'x' ? subject.interim : subject.count
+  return { is: subject.is, shift: markOf(shift) }
+}

@@ -1,0 +1,124 @@
+import { isAction } from '#shared/contract/actions'
+import type { DrawersState, Interim } from '#shared/contract/drawers'
+import type { DrawerPaperName } from '#shared/contract/paper'
+import type { Input, Service } from '#shared/contract/service'
+import type { SessionUser } from '#shared/contract/session'
+import type { PrinterSettings } from '#shared/domain/printer'
+import { shiftMark } from '#shared/domain/shift-mark'
+import type { PaperSubject } from '#shared/drawer/paper/index'
+import { Refusal } from '#shared/errors/refusals'
+import { keyspace, prefixEnd } from '../../keyspace'
+import { auditPart } from '../../keyspace/audit-chain'
+import type { Told } from '../../replica'
+import type { DrawerDone } from '../drawer-done'
+import { found } from '../edit-record'
+import type { TerminalParts } from '../uses'
+import { headedPaper } from './documents/drawer'
+import { drawerJob } from './drawer-job'
+import { drawerPdf } from './drawing/pdf'
+import { isDone, type PrintJournal, type StoredJob } from './journal'
+import type { Spool } from './spool'
+
+/** X and Z reports, provisional counts and slips, and the cash drawer for trays and movements. */
+export interface DrawerPapers extends Service<'paper', 'printDrawerPaper' | 'drawerPdf', SessionUser> {
+  /** Prints what a step on the drawers puts on paper, and opens the cash drawer if a hand must reach into it. */
+  afterDrawer(done: DrawerDone): void
+  /** Asks the cashier about a Z report that this till made just before it died. @throws ClusterFailure */
+  recoverClosings(): Promise<void>
+}
+
+/** What paper needs of the drawers. */
+export interface DrawerSources extends Service<'drawers', 'closing'> {
+  readonly state: Told<DrawersState>
+  interim(by: SessionUser, step: Input<'drawers', 'interim'>): Promise<Interim>
+}
+
+interface Options extends TerminalParts {
+  drawers: DrawerSources
+  journal: PrintJournal
+  spool: Spool
+  settings(): PrinterSettings | undefined
+}
+
+/** A closing reaches the print journal within moments, so few audit records can have followed it. */
+const lastRecords = 20
+
+export function createDrawerPapers(options: Options): DrawerPapers {
+  const { connection, replica, book, terminalId, drawers, journal, spool, settings, log } = options
+  const jobFor = (subject: PaperSubject) => drawerJob(options, subject)
+
+  async function subjectOf(
+    by: SessionUser,
+    operationId: string,
+    name: DrawerPaperName,
+  ): Promise<PaperSubject> {
+    if (name.is === 'slip') {
+      const kv = await connection.get(keyspace.movement.key(name.day, auditPart(name.number)))
+      return { is: 'slip', movement: keyspace.movement.read(found(kv, 'movement', String(name.number))) }
+    }
+    const { is, shift } = name
+    if (is === 'z') return { is, closing: await drawers.closing({ shift }) }
+    if (is === 'x') return { is, interim: await drawers.interim(by, { operationId, shift }) }
+    const { provisional, currency } = drawers.state.state()
+    const count = provisional.find(own => own.shift.number === shift.number)
+    return { is, count: found(count, 'shift', String(shift.number)), currency }
+  }
+
+  function printedBy(done: DrawerDone): PaperSubject | undefined {
+    const { rules, currency } = drawers.state.state()
+    if (done.is === 'moved') return rules.printsSlips ? { is: 'slip', movement: done.movement } : undefined
+    if (done.is === 'provisional') return { ...done, currency }
+    return done.is === 'closed' ? { is: 'z', closing: done.closing } : undefined
+  }
+
+  /** The job of the same paper, if that is still to be printed or asked about. */
+  const isOpen = ({ jobId }: StoredJob) => {
+    const record = journal.jobs.get(jobId)
+    return record !== undefined && !isDone(record)
+  }
+
+  return {
+    afterDrawer(done) {
+      const printing = settings()
+      if (!printing) return
+      if ('isHere' in done && done.isHere && printing.opensDrawer) void spool.openDrawer()
+      const subject = printedBy(done)
+      const job = subject && jobFor(subject)
+      if (!job || journal.jobs.has(job.jobId)) return
+      spool
+        .add(job, { kick: false })
+        .catch((err: unknown) =>
+          log.error({ 'event.action': 'print-failed', err }, 'could not print a paper'),
+        )
+    },
+
+    async recoverClosings() {
+      if (!settings()) return
+      const { lastAudit } = (await book.latest()).ledger
+      const from = keyspace.audit.key(terminalId, auditPart(Math.max(1, lastAudit - lastRecords)))
+      const { kvs } = await connection.range(from, prefixEnd(keyspace.audit.prefix(terminalId)))
+      for (const kv of kvs) {
+        const record = keyspace.audit.decode(kv.value)
+        if (!record.ok || !isAction(record.value.action, 'shift-closed')) continue
+        const shift = shiftMark.parse(record.value.detail)
+        const job = jobFor({ is: 'z', closing: await drawers.closing({ shift }) })
+        if (!journal.jobs.has(job.jobId) && !job.drawer.isCopy) await spool.ask(job)
+      }
+    },
+
+    async printDrawerPaper(by, { operationId, paper }) {
+      if (!settings()) throw new Refusal('NO_PRINTER', {})
+      const job = jobFor(await subjectOf(by, operationId, paper))
+      await (isOpen(job) ? spool.retry(job.jobId) : spool.add(job, { kick: false }))
+      return { jobId: job.jobId }
+    },
+
+    async drawerPdf(by, { operationId, paper }) {
+      const job = jobFor(await subjectOf(by, operationId, paper))
+      const { subject, isCopy } = job.drawer
+      if (!isCopy && subject.is !== 'x') await spool.handedOut(job)
+      const bytes = await drawerPdf(headedPaper(replica.state, subject, isCopy))
+      return { fileName: `drawer-${subject.is}-${job.number}.pdf`, base64: bytes.toString('base64') }
+    },
+  }
+}

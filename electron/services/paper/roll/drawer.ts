@@ -1,0 +1,49 @@
+import type { PaperLine } from '#shared/drawer/paper/index'
+import type { HeadedPaper } from '../documents/drawer'
+import { createRoll, type Roll } from './roll'
+import { type RollWidth, rollWidth } from './width'
+
+/** Half a hash, which fits the narrowest roll. */
+const codeLetters = /.{1,32}/g
+
+/** An X or Z report, a provisional count or a slip for the roll. A copy says so at both ends. */
+export async function rollDrawerPaper(paper: HeadedPaper, width: RollWidth): Promise<Uint8Array> {
+  const roll = createRoll(width)
+  const { house, copy } = paper
+  const print = (line: PaperLine) => rollLine(roll, line, width)
+  await roll.text(house.name, { bold: true, align: 'center' }, 3)
+  for (const line of [house.address ?? '', ...paper.issuer]) await roll.text(line, { align: 'center' }, 3)
+  roll.space()
+  await roll.text(paper.title, { bold: true, size: 2, align: 'center' }, 2)
+  await roll.text(paper.number, { bold: true, size: 2, align: 'center' })
+  if (copy) await roll.banner(copy)
+  for (const remark of paper.remarks) await roll.text(remark, { align: 'center' }, 4)
+  roll.space()
+  for (const line of paper.facts) await print(line)
+  for (const { title, lines } of paper.sections) {
+    roll.space()
+    await roll.text(title.toUpperCase(), { bold: true }, 2)
+    roll.rule()
+    for (const line of lines) await print(line)
+  }
+  for (const signer of paper.signers) {
+    for (let lines = 0; lines < 3; lines++) roll.space()
+    await roll.text('_'.repeat(rollWidth[width].columns))
+    await roll.text(signer, {}, 2)
+  }
+  if (copy) await roll.banner(copy)
+  return roll.cut()
+}
+
+/** Nothing is shortened: a label that leaves no room for its value gets lines of its own. */
+export async function rollLine(roll: Roll, { label, count, value = '', look }: PaperLine, width: RollWidth) {
+  const style = { bold: look === 'head' || look === 'sum' }
+  if (look === 'code') {
+    for (const part of label.match(codeLetters) ?? []) await roll.text(part)
+    return
+  }
+  const name = count ? `${count} × ${label}` : label
+  if (value && name.length + value.length < rollWidth[width].columns) return roll.pair(name, value, style)
+  await roll.text(name, style, 20)
+  await roll.text(value, { ...style, align: 'right' }, 4)
+}

@@ -1,0 +1,94 @@
+import { differenceMinor, type Section } from '../report'
+import { type CashSums, type Count, type Counted, type Shift, safe } from '../shift'
+import type { PaperLine, PaperSection, PaperWords } from './model'
+import { section, type Writer, writerOf } from './writer'
+
+/**
+ * From the float to what the drawer should hold, and what was found in it.
+ * @param rest what stays in the drawer of a closed shift
+ */
+export function cashSections(
+  shift: Shift,
+  figures: Section,
+  writer: Writer,
+  rest?: CashSums,
+): PaperSection[] {
+  const { text, amount, tally, total } = writer
+  const { currency, expectedMinor } = figures
+  const lines = [
+    amount(text.float, shift.float[currency] ?? 0),
+    ...figures.money.flatMap(row => (row.method === 'cash' ? tally(text.cashWays[row.way], [row]) : [])),
+    ...figures.movements.flatMap(row => tally(text.movements[row.kind], [row])),
+  ]
+  if (expectedMinor === undefined) return section(text.cash, lines)
+  lines.push(total(text.expected, expectedMinor))
+  const count = shift.counts.at(-1)
+  if (!count) return section(text.cash, lines)
+  const countedMinor = count.cash[currency] ?? 0
+  const offMinor = differenceMinor(shift, figures)
+  lines.push(amount(text.counted, countedMinor), total(text.difference(offMinor), offMinor))
+  if (rest && shift.drawer !== safe) {
+    const restMinor = rest[currency] ?? 0
+    lines.push(amount(text.stays, restMinor), amount(text.toSafe, countedMinor - restMinor))
+  }
+  return [...section(text.cash, lines), ...section(text.pieces, pieceLines(count, currency, writer))]
+}
+
+/** The notes and coins that were found, the largest first. */
+export const pieceLines = (
+  { pieces = [] }: Counted,
+  currency: string,
+  { money, tally }: Writer,
+): PaperLine[] =>
+  pieces
+    .filter(piece => piece.currency === currency && piece.count > 0)
+    .sort((one, other) => other.valueMinor - one.valueMinor)
+    .flatMap(({ valueMinor, count }) =>
+      tally(money(valueMinor), [{ count, amountMinor: count * valueMinor }]),
+    )
+
+/** Every count of a shift, also those that were done again. */
+export function countSections({ counts, currency }: Shift, words: PaperWords): PaperSection[] {
+  const { text, time, person } = writerOf(words, currency)
+  const lines = counts.flatMap(({ cash, at, by, wasProvisional }, n): PaperLine[] => [
+    ...Object.entries(cash).map(([own, minor]) =>
+      writerOf(words, own).amount(text.countNumbered(n + 1), minor),
+    ),
+    {
+      label: [time(at), person(by), ...(wasProvisional ? [text.wasProvisional] : [])].join(' · '),
+      look: 'text',
+    },
+  ])
+  return section(text.counts, lines)
+}
+
+/**
+ * What is counted beside cash: paper vouchers and card machines.
+ * @param redeemed how many vouchers the sales used, if that is known
+ */
+export function otherCountSections(
+  count: (Counted & Pick<Count, 'cardsExpected'>) | undefined,
+  redeemed: number | undefined,
+  { text, format, amount, total }: Writer,
+): PaperSection[] {
+  const { vouchers, cardMachines = [], cardsExpected } = count ?? {}
+  const isCompared = redeemed !== undefined && (redeemed > 0 || vouchers !== undefined)
+  return [
+    ...section(text.vouchers, [
+      ...(isCompared ? [{ label: text.redeemed, value: format.count(redeemed) }] : []),
+      ...(vouchers === undefined ? [] : [{ label: text.counted, value: format.count(vouchers) }]),
+    ]),
+    ...cardMachines.flatMap(({ terminalId, amountMinor }) => {
+      const counted = amount(text.counted, amountMinor)
+      const expectedMinor = cardsExpected?.[terminalId]
+      if (expectedMinor === undefined) return section(text.cardMachine(terminalId), [counted])
+      const offMinor = amountMinor - expectedMinor
+      const lines = [
+        amount(text.expected, expectedMinor),
+        counted,
+        total(text.difference(offMinor), offMinor),
+      ]
+      return section(text.cardMachine(terminalId), lines)
+    }),
+  ]
+}

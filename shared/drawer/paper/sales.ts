@@ -1,0 +1,129 @@
+import { amountOf } from '../figures'
+import type { Closing, Section } from '../report'
+import type { PaperLine, PaperSection } from './model'
+import { section, type Writer } from './writer'
+
+/** Payments, refunds and corrections, each by method. None is set off against another. */
+export function moneySections(
+  { money }: Section,
+  { text, methodWords, tally, total }: Writer,
+): PaperSection[] {
+  return (['in', 'out', 'corrected'] as const).flatMap(way => {
+    const rows = money.filter(row => row.way === way)
+    const lines = rows.flatMap(row => tally(methodWords[row.method], [row]))
+    return section(text.ways[way], rows.length > 1 ? [...lines, total(text.total, amountOf(rows))] : lines)
+  })
+}
+
+/** What the money was for. The last line equals the payments less the refunds. */
+export function salesSections(figures: Section, writer: Writer): PaperSection[] {
+  const { text, money, tally, total, ifAny } = writer
+  const { tickets, goods, feesMinor, discountsMinor } = figures
+  if (figures.money.length + tickets.length + goods.length === 0) return []
+  const articles = goods.filter(({ kind }) => kind === 'article')
+  return section(text.sales, [
+    ...tally(text.ticketsSold, sold(tickets)),
+    ...tally(text.ticketsBack, back(tickets)),
+    ...tally(text.articlesSold, sold(articles)),
+    ...tally(text.articlesBack, back(articles)),
+    ...ifAny(text.fees, feesMinor),
+    total(text.revenue, amountOf([...tickets, ...articles]) + feesMinor),
+    ...ifAny(text.giftCards, amountOf(giftCards(figures))),
+    ...ifAny(text.held, figures.heldMinor),
+    ...ifAny(text.rounding, figures.roundingMinor),
+    total(text.balance, amountOf(figures.money)),
+    ...(discountsMinor > 0 ? [{ label: text.discounts(money(discountsMinor)), look: 'text' as const }] : []),
+  ])
+}
+
+export const taxSections = ({ taxes }: Section, { text, amount }: Writer): PaperSection[] =>
+  section(
+    text.tax,
+    taxes.flatMap(({ basisPoints, grossMinor, taxMinor }): PaperLine[] => [
+      { label: text.rate(basisPoints), look: 'head' },
+      amount(text.net, grossMinor - taxMinor),
+      amount(text.tax, taxMinor),
+      amount(text.gross, grossMinor),
+    ]),
+  )
+
+/** The day's own tickets against advance sales, and then each performance by price. */
+export function ticketSections(figures: Section, labels: Closing['labels'], writer: Writer): PaperSection[] {
+  const { text, format, tally } = writer
+  const { tickets, reprints } = figures
+  const soldWith = (is: (row: Ticket) => boolean | undefined) => sold(tickets).filter(is)
+  const startOf = (eventId: string) => labels[eventId]?.start ?? ''
+  const events = [...new Set(tickets.map(({ eventId }) => eventId))].sort(
+    (one, other) => Date.parse(startOf(one)) - Date.parse(startOf(other)) || 0,
+  )
+  const ofEvent = (eventId: string) =>
+    performanceLines(
+      tickets.filter(row => row.eventId === eventId),
+      labels[eventId],
+      writer,
+    )
+  return [
+    ...section(text.tickets, [
+      ...tally(
+        text.today,
+        soldWith(row => !row.isAdvance),
+      ),
+      ...tally(
+        text.advance,
+        soldWith(row => row.isAdvance),
+      ),
+      ...tally(
+        text.free,
+        soldWith(row => row.isFree),
+      ),
+      ...tally(text.ticketsBack, back(tickets)),
+      ...(reprints > 0 ? [{ label: text.reprints, count: format.count(reprints) }] : []),
+    ]),
+    ...section(text.byPerformance, events.flatMap(ofEvent)),
+  ]
+}
+
+type Ticket = Section['tickets'][number]
+
+function performanceLines(rows: Ticket[], label: Closing['labels'][string] | undefined, writer: Writer) {
+  const { text, named, tally, time } = writer
+  const name = label ? `${named(label.name)} · ${time(label.start)}` : (rows[0]?.eventId ?? '')
+  const lines = [...sold(rows), ...back(rows)].flatMap(row => {
+    const price = named(label?.prices[row.priceType] ?? row.priceType)
+    const kind = row.isFree ? text.freeOf(price) : price
+    return tally(row.way === 'back' ? text.backOf(kind) : kind, [row])
+  })
+  return [{ label: name, look: 'head' as const }, ...lines]
+}
+
+/** By how much the house's debt on gift cards has grown. Paying with a card lowers it. */
+export function giftSections(figures: Section, { text, tally, total }: Writer): PaperSection[] {
+  const cards = giftCards(figures)
+  const paid = figures.money
+    .filter(({ method }) => method === 'gift')
+    .map(row => ({ ...row, amountMinor: 0 - row.amountMinor }))
+  if (cards.length + paid.length === 0) return []
+  return section(text.owed, [
+    ...tally(text.giftsSold, sold(cards)),
+    ...tally(text.giftsBack, back(cards)),
+    ...tally(
+      text.giftsUsed,
+      paid.filter(({ way }) => way !== 'out'),
+    ),
+    ...tally(
+      text.giftsCredited,
+      paid.filter(({ way }) => way === 'out'),
+    ),
+    total(text.debt, amountOf([...cards, ...paid])),
+  ])
+}
+
+export const sellerSections = ({ sellers }: Section, { text, tally, person }: Writer): PaperSection[] =>
+  section(
+    text.sellers,
+    sellers.flatMap(row => tally(person(row.username), [row])),
+  )
+
+const sold = <Row extends { way: string }>(rows: readonly Row[]) => rows.filter(({ way }) => way === 'sold')
+const back = <Row extends { way: string }>(rows: readonly Row[]) => rows.filter(({ way }) => way === 'back')
+const giftCards = ({ goods }: Section) => goods.filter(({ kind }) => kind === 'gift-card')

@@ -58,6 +58,8 @@ export const posting = figures.extend({
   currency,
   /** The number of the till's receipt, if the step has one. */
   receipt: signed.optional(),
+  /** For a payment that is booked to another method: where and when it was taken. */
+  corrects: z.looseObject({ terminalId: id, day: businessDay }).optional(),
   /** The till's turnover in this currency since its first posting, this one included. */
   runningMinor: signed,
 })

@@ -43,7 +43,13 @@ export type Count = z.infer<typeof count>
 const shiftState = z.enum(['open', 'paused', 'counting'])
 
 /** The audit records of one till that may belong to a shift. `to` is absent while the tray is in that till. */
-const stint = z.looseObject({ terminalId: id, from: z.number().int(), to: z.number().int().optional() })
+const stint = z.looseObject({
+  terminalId: id,
+  from: z.number().int(),
+  to: z.number().int().optional(),
+  /** The tray was not in that till, which only corrected one of its payments. */
+  isCorrection: z.boolean().optional(),
+})
 export type Stint = z.infer<typeof stint>
 
 /** One session of a drawer, from its float to its count. */

@@ -14,7 +14,7 @@ import { instantOf } from '../clock'
 import { carryOut } from './carry-out'
 import { labelsOf } from './labels'
 import type { DrawerOptions, Staff } from './options'
-import { readRecords, readTillDay } from './records'
+import { readRecords, readSince } from './records'
 import { requireReach } from './shifts'
 
 export interface Counting extends Service<'drawers', 'interim' | 'toCount', Staff> {
@@ -43,11 +43,20 @@ export function createCounting(options: DrawerOptions): Counting {
     return { records, interim }
   }
 
-  /** The card payments of a till on the shift's day; undefined if there were none. */
-  async function cardsMinor(till: string, { day, currency }: Shift): Promise<number | undefined> {
-    const postings = (await readTillDay(connection, till, day)).filter(own => own.currency === currency)
-    const cards = postings.flatMap(({ money }) => money).filter(({ method }) => method === 'card')
-    return cards.length > 0 ? amountOf(cards) : undefined
+  /** What each till took by card on the shift's day. A correction counts at the till that took the payment. */
+  async function cardsByTill({ day, currency }: Shift): Promise<Map<string, number>> {
+    const sums = new Map<string, number>()
+    for (const { terminalId, posting } of await readSince(
+      connection,
+      [...replica.state.terminals.keys()],
+      day,
+    )) {
+      const taken = posting.corrects ?? { terminalId, day: posting.day }
+      const cards = posting.money.filter(({ method }) => method === 'card')
+      if (taken.day === day && posting.currency === currency && cards.length > 0)
+        sums.set(taken.terminalId, (sums.get(taken.terminalId) ?? 0) + amountOf(cards))
+    }
+    return sums
   }
 
   /** The day's last shift at a till counts its card machine, unless the till drives the machine. */
@@ -59,8 +68,8 @@ export function createCounting(options: DrawerOptions): Counting {
     const apart = tillsOf(shift).filter(
       till => !sellingOn.includes(till) && cardDeviceOf(terminals.get(till)) === 'manual',
     )
-    const sums = await Promise.all(apart.map(till => cardsMinor(till, shift)))
-    return apart.filter((_, n) => sums[n] !== undefined)
+    const cards = apart.length > 0 ? await cardsByTill(shift) : undefined
+    return apart.filter(till => cards?.has(till))
   }
 
   async function openPaymentsAt(till: string): Promise<ToCount['openPayments']> {
@@ -110,9 +119,11 @@ export function createCounting(options: DrawerOptions): Counting {
         const shift = cash.shift(mark)
         requireReach(by, shift, terminalId)
         cash.takeOut(shift, 'counting')
-        const cardsExpected: Record<string, number> = {}
-        for (const { terminalId: till } of counted.cardMachines ?? [])
-          cardsExpected[till] = (await cardsMinor(till, shift)) ?? 0
+        const { cardMachines = [] } = counted
+        const cards = cardMachines.length > 0 ? await cardsByTill(shift) : undefined
+        const cardsExpected = Object.fromEntries(
+          cardMachines.map(own => [own.terminalId, cards?.get(own.terminalId) ?? 0]),
+        )
         shift.counts.push({ ...counted, cardsExpected, at: cash.now.at, by: by.username, ...typed })
         const detail = { ...markOf(shift), cash: counted.cash }
         return { action: 'drawer-counted', drawer: shift.drawer, detail, result: undefined }
@@ -134,4 +145,7 @@ export function createCounting(options: DrawerOptions): Counting {
   }
 }
 
-const tillsOf = ({ stints }: Shift) => [...new Set(stints.map(({ terminalId }) => terminalId))]
+/** The tills that a shift's tray has been in. */
+const tillsOf = ({ stints }: Shift) => [
+  ...new Set(stints.flatMap(own => (own.isCorrection ? [] : own.terminalId))),
+]

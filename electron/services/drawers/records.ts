@@ -8,6 +8,7 @@ import { auditPart } from '../../keyspace/audit-chain'
 
 /** How many keys one request reads. */
 const pageSize = 2_000
+const backwardsPageSize = 500
 
 /** Everything that happened in a shift, at one revision. */
 export async function readRecords(
@@ -29,17 +30,20 @@ export async function readRecords(
   }
 }
 
-/** The postings of a till on one business day, whatever their shift. Reads the till's trail backwards to that day. */
-export async function readTillDay(connection: Connection, terminalId: string, day: string) {
-  const kv = await connection.get(keyspace.ledger.key(terminalId))
-  const postings = []
-  for (let to = kv ? keyspace.ledger.read(kv).lastAudit : 0; to > 0; to -= pageSize) {
-    const records = await readTrail(connection, { terminalId, from: Math.max(1, to - pageSize + 1), to })
-    const page = records.flatMap(({ posting }) => posting ?? [])
-    postings.push(...page.filter(posting => posting.day === day))
-    if ((page[0]?.day ?? '') < day) break
+/** The postings of these tills from a business day on, whatever their shift. Reads each trail backwards to that day. */
+export async function readSince(connection: Connection, tills: string[], day: string): Promise<Posted[]> {
+  const posted: Posted[] = []
+  for (const terminalId of tills) {
+    const kv = await connection.get(keyspace.ledger.key(terminalId))
+    for (let to = kv ? keyspace.ledger.read(kv).lastAudit : 0; to > 0; to -= backwardsPageSize) {
+      const from = Math.max(1, to - backwardsPageSize + 1)
+      const page = (await readTrail(connection, { terminalId, from, to })).flatMap(postedIn)
+      const since = page.filter(({ posting }) => posting.day >= day)
+      posted.push(...since)
+      if (since.length === 0) break
+    }
   }
-  return postings
+  return posted
 }
 
 /** The keys of a kind whose first part is a day, from one day to another. */

@@ -6,7 +6,7 @@ import type { Figures, Posting } from '#shared/drawer/posting'
 import { Refusal } from '#shared/errors/refusals'
 import { put } from '../../cluster/txn'
 import { drawerKey, keyspace, type Ledger } from '../../keyspace'
-import { drawerRulesOf } from '../../replica'
+import { drawerRulesOf, type ReplicaState } from '../../replica'
 import { dayAt, houseDay } from '../house-day'
 import type { Uses } from '../uses'
 import type { Other } from './changes/step-plan'
@@ -51,7 +51,7 @@ export async function shiftOfCorrection(
   const drawer = kv && keyspace.drawer.edit(kv)
   if (!kv || drawer?.shift?.number !== shift.number) return {}
   const record = ledger.lastAudit + 1
-  const stints = [...drawer.shift.stints, { terminalId, from: record, to: record }]
+  const stints = [...drawer.shift.stints, { terminalId, from: record, to: record, isCorrection: true }]
   const text = keyspace.drawer.encode({ ...drawer, shift: { ...drawer.shift, stints } })
   return { shift, other: { key: kv.key, modRevision: kv.modRevision, ops: [put(kv.key, text)] } }
 }
@@ -60,9 +60,14 @@ export async function shiftOfCorrection(
 export function posted(
   { replica: { state }, clock }: PostingOptions,
   ledger: Ledger,
-  change: OrderChange & { shift: ShiftMark | undefined; reprints?: number; hasReceipt: boolean },
+  change: OrderChange & {
+    shift: ShiftMark | undefined
+    reprints?: number
+    corrects?: Payment | undefined
+    hasReceipt: boolean
+  },
 ): { order: Order; ledger: Ledger; posting?: Posting } {
-  const { shift, after, reprints = 0, hasReceipt } = change
+  const { shift, after, reprints = 0, hasReceipt, corrects } = change
   const day = shift?.day ?? houseDay(state, clock.now())
   const figures = { ...figuresOf(change, start => dayAt(state, Date.parse(start)) > day), reprints }
   if (isEmpty(figures)) return { order: after, ledger }
@@ -76,11 +81,18 @@ export function posted(
       ...(shift && { shift }),
       currency,
       ...(hasReceipt && { receipt: ledger.lastReceipt }),
+      ...(corrects && { corrects: takenAt(state, corrects) }),
       ...figures,
       runningMinor,
     },
   }
 }
+
+/** A receipt's number begins with the id of its till. */
+const takenAt = (state: ReplicaState, { receipt = '', shift, at }: Payment) => ({
+  terminalId: receipt.slice(0, receipt.lastIndexOf('-')),
+  day: shift?.day ?? dayAt(state, Date.parse(at)),
+})
 
 const isEmpty = ({ money, tickets, goods, reprints }: Figures) =>
   money.length + tickets.length + goods.length + reprints === 0

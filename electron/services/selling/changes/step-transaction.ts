@@ -66,6 +66,7 @@ export async function planned(
     ...change,
     after: { ...change.after, steps },
     shift,
+    corrects: step.corrects,
     hasReceipt: ledger !== latest.ledger,
     reprints: step.action === 'reprint' ? step.detail.tickets : 0,
   })

@@ -1,0 +1,137 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import type { Order } from '#shared/domain/order'
+import { reportOf } from '#shared/drawer/report'
+import { closingHash } from '../../keyspace'
+import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { startFaultProxy } from '../../testing/fault-proxy'
+import { readRecords } from './records'
+
+const step = () => ({ operationId: newId() })
+const euros = (minor: number) => ({ counted: { cash: { EUR: minor } } })
+const refundOf = ({ orderId, lines }: Order, method: 'cash' | 'card') => ({
+  ...step(),
+  orderId,
+  places: lines.slice(0, 1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot })),
+  amountMinor: 15_00,
+  to: { method },
+})
+
+it('counts blind, names the sale that explains a difference, and takes its correction in the office', async () => {
+  await using house = await startDrawerHouse()
+  const [window, office] = [await house.start(), await house.start()]
+  const shift = await openShift(window.cashier, 1, 100_00)
+  await sellFor(window.cashier, 'cash')
+  const paidByCard = await sellFor(window.cashier, 'cash', 3)
+  await sellFor(window.cashier, 'card', 2)
+
+  const [blind] = (await window.cashier.drawers.interim({ ...step(), shift })).report.sections
+  expect(blind).not.toHaveProperty('expectedMinor')
+  expect(blind?.money).toEqual([{ method: 'card', way: 'in', count: 1, amountMinor: 30_00 }])
+  expect((await office.manager.drawers.interim({ ...step(), shift })).report.sections).toMatchObject([
+    { expectedMinor: 160_00 },
+  ])
+  await expect(window.cashier.drawers.close({ ...step(), shift })).rejects.toMatchObject({ code: 'SHIFT_IS' })
+  expect(await window.cashier.drawers.toCount({ shift })).toEqual({
+    currencies: ['EUR'],
+    hasVouchers: false,
+    cardMachines: ['T01'],
+    openPayments: [],
+  })
+
+  const counted = { cash: { EUR: 115_00 }, cardMachines: [{ terminalId: 'T01', amountMinor: 75_00 }] }
+  expect(await window.cashier.drawers.count({ ...step(), shift, counted })).toMatchObject({
+    shift: { counts: [{ cardsExpected: { T01: 30_00 } }] },
+    causes: { EUR: [{ is: 'cash-sale', orderId: paidByCard.orderId, orderNumber: 'T01-000002' }] },
+  })
+
+  const other = await openShift(office.manager, 2, 0)
+  const { orderId, payments } = paidByCard
+  const paymentId = payments[0]?.paymentId ?? ''
+  await office.manager.orders.correctPayment({ ...step(), orderId, paymentId, method: 'card' })
+  expect(await office.cashier.drawers.count({ ...step(), shift, counted })).toMatchObject({
+    shift: { counts: [{}, { cardsExpected: { T01: 75_00 } }] },
+    causes: { EUR: [] },
+  })
+  expect((await office.cashier.drawers.close({ ...step(), shift })).report.sections).toMatchObject([
+    {
+      expectedMinor: 115_00,
+      money: [
+        { way: 'corrected', method: 'card', amountMinor: 45_00 },
+        { way: 'corrected', method: 'cash', amountMinor: -45_00 },
+        { way: 'in', method: 'card', count: 1, amountMinor: 30_00 },
+        { way: 'in', method: 'cash', count: 2, amountMinor: 60_00 },
+      ],
+    },
+  ])
+  expect((await closeWith(office.manager, other, 0)).report.sections).toMatchObject([{ money: [] }])
+})
+
+it('makes one Z report of two closings at once, and the same one again after its orders have changed', async () => {
+  await using house = await startDrawerHouse()
+  const [one, two] = [await house.start(), await house.start()]
+  const shift = await openShift(one.cashier, 1, 0)
+  const [byCash, byCard] = [await sellFor(one.cashier, 'cash', 2), await sellFor(one.cashier, 'card', 2)]
+  await one.manager.orders.refund(refundOf(byCash, 'cash'))
+  await one.cashier.drawers.count({ ...step(), shift, ...euros(15_00) })
+  const [first, second] = await Promise.all(
+    [one, two].map(({ cashier }) => cashier.drawers.close({ ...step(), shift })),
+  )
+  if (!first) throw new Error('no Z report')
+  expect(second).toMatchObject({ z: 1, hash: first.hash })
+  expect(first).toMatchObject({ z: 1, version: '0.0.0-test', labels: { recital: { name: 'A Recital' } } })
+  expect(first.report.sections[0]?.tickets).toMatchObject([
+    { way: 'back', count: 1, amountMinor: -15_00, isAdvance: true },
+    { way: 'sold', count: 4, amountMinor: 60_00, isAdvance: true },
+  ])
+
+  const next = await openShift(one.cashier, 1, 0)
+  await expect(one.cashier.drawers.putIn({ ...step(), shift })).rejects.toMatchObject({
+    data: { state: 'closed' },
+  })
+  await one.manager.orders.refund(refundOf(byCard, 'card'))
+  const paymentId = byCash.payments[0]?.paymentId ?? ''
+  await one.manager.orders.correctPayment({ ...step(), orderId: byCash.orderId, paymentId, method: 'card' })
+  // Neither the card's refund nor the correction of a closed shift changes this tray's cash.
+  expect(await closeWith(one.cashier, next, 0)).toMatchObject({
+    z: 2,
+    previousHash: first.hash,
+    report: { sections: [{ expectedMinor: 0, money: [{ method: 'card', amountMinor: -15_00 }] }] },
+  })
+
+  const approved = await two.manager.drawers.approve({ ...step(), shift })
+  expect(approved.approved).toMatchObject({ by: 'ines' })
+  const report = reportOf(approved.shift, await readRecords(house.keys, approved.shift))
+  expect(closingHash({ ...approved, report })).toBe(first.hash)
+})
+
+it('keeps a count without the cluster through a restart, and makes it the Z report unchanged', async () => {
+  const dataDir = await mkdtemp(join(tmpdir(), 'box-office-counts-'))
+  onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
+  await using house = await startDrawerHouse()
+  await using proxy = await startFaultProxy(house.endpoint)
+  const before = await house.start({ dataDir })
+  const shift = await openShift(before.cashier, 1, 100_00)
+  await house.stop(before)
+  const cutOff = await house.start({ dataDir, endpoints: [proxy.address] })
+  expect(await sellFor(cutOff.cashier, 'cash')).toMatchObject({ shift })
+
+  proxy.refuse()
+  proxy.cut()
+  const typed = await cutOff.cashier.drawers.count({ ...step(), shift, ...euros(114_00) })
+  expect(typed).toMatchObject({ is: 'provisional', count: { shift, by: 'cas' } })
+  expect(await cutOff.cashier.drawers.count({ ...step(), shift, ...euros(115_00) })).toEqual(typed)
+  await house.stop(cutOff)
+
+  const { cashier } = await house.start({ dataDir })
+  await expect(sellFor(cashier, 'cash')).rejects.toMatchObject({ code: 'NO_SHIFT' })
+  await drawersWhen(cashier, ({ provisional }) => provisional.length === 0)
+  expect(await cashier.drawers.closing({ shift })).toMatchObject({
+    by: 'cas',
+    shift: { counts: [{ cash: { EUR: 114_00 }, wasProvisional: true }] },
+    report: { sections: [{ expectedMinor: 115_00 }] },
+  })
+})

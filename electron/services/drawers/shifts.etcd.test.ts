@@ -1,0 +1,185 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import { markOf, usualRules } from '#shared/drawer/shift'
+import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+
+const step = () => ({ operationId: newId() })
+
+it('takes no cash without a shift, but cards, until a manager switches the rule off', async () => {
+  await using house = await startDrawerHouse()
+  const { cashier, manager } = await house.start()
+  await expect(sellFor(cashier, 'cash')).rejects.toMatchObject({ code: 'NO_SHIFT', data: { why: 'none' } })
+  const byCard = await sellFor(cashier, 'card')
+  expect(byCard).toMatchObject({ number: 'T01-000001' })
+  expect(byCard.shift).toBeUndefined()
+  const places = byCard.lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+  const refund = { orderId: byCard.orderId, places, amountMinor: 15_00, to: { method: 'cash' as const } }
+  await expect(manager.orders.refund({ ...step(), ...refund })).rejects.toMatchObject({ code: 'NO_SHIFT' })
+  await expect(cashier.drawers.open({ ...step(), drawer: 1, floatMinor: -1 })).rejects.toMatchObject({
+    code: 'BAD_REQUEST',
+  })
+
+  await manager.drawers.setRules({ seen: { ...usualRules, isRequired: true }, wanted: usualRules })
+  await drawersWhen(cashier, ({ rules }) => !rules.isRequired)
+  expect(await sellFor(cashier, 'cash')).toMatchObject({ number: 'T01-000002' })
+})
+
+it('lets a tray go from till to till, and the queue go on in the next tray', async () => {
+  await using house = await startDrawerHouse()
+  const [one, two] = [await house.start(), await house.start()]
+  const shift = await openShift(one.cashier, 1, 100_00)
+  expect(await sellFor(one.cashier, 'cash')).toMatchObject({ shift, payments: [{ shift }] })
+  const inFirst = { code: 'SHIFT_IS', data: { state: 'open', terminalId: 'T01' } }
+  await expect(two.cashier.drawers.putIn({ ...step(), shift })).rejects.toMatchObject(inFirst)
+  await expect(two.cashier.drawers.open({ ...step(), drawer: 1, floatMinor: 0 })).rejects.toMatchObject(
+    inFirst,
+  )
+
+  const pause = { ...step(), shift, to: 'paused' as const }
+  await one.cashier.drawers.takeOut(pause)
+  await expect(sellFor(one.cashier, 'cash')).rejects.toMatchObject({ code: 'NO_SHIFT' })
+  await two.cashier.drawers.putIn({ ...step(), shift })
+  // A late repetition does nothing.
+  await one.cashier.drawers.takeOut(pause)
+  await sellFor(two.manager, 'cash', 2)
+
+  const next = await openShift(two.cashier, 2, 50_00)
+  expect(await sellFor(two.cashier, 'cash', 4)).toMatchObject({ shift: next })
+  await expect(two.cashier.drawers.putIn({ ...step(), shift })).rejects.toMatchObject({
+    data: { state: 'counting' },
+  })
+  const { report } = await closeWith(one.cashier, shift, 145_00)
+  expect(report).toMatchObject({
+    sections: [
+      {
+        expectedMinor: 145_00,
+        sellers: [
+          { username: 'cas', count: 1, amountMinor: 15_00 },
+          { username: 'ines', count: 1, amountMinor: 30_00 },
+        ],
+      },
+    ],
+    tills: [
+      { terminalId: 'T01', receipts: [1, 1], running: { EUR: 15_00 } },
+      { terminalId: 'T02', receipts: [1, 1], running: { EUR: 30_00 } },
+    ],
+  })
+})
+
+it('has every sale of a till that sells on while a supervisor closes its drawer, and no later one', async () => {
+  await using house = await startDrawerHouse()
+  const [window, office] = [await house.start(), await house.start()]
+  const shift = await openShift(window.cashier, 1, 0)
+  let sales = 0
+  const selling = async () => {
+    for (; ; sales++) {
+      await sellFor(window.cashier, 'cash')
+      await new Promise(resolve => setTimeout(resolve, sales * 5))
+    }
+  }
+  const refused = selling().catch((error: unknown) => error)
+  await expect.poll(() => sales).toBeGreaterThan(2)
+  const { report } = await closeWith(office.manager, shift, 0)
+  expect(await refused).toMatchObject({ code: 'NO_SHIFT' })
+  expect(report.sections[0]?.expectedMinor).toBe(sales * 15_00)
+})
+
+it('lets a supervisor take over the shift of a dead till', async () => {
+  await using house = await startDrawerHouse()
+  const [one, two] = [await house.start(), await house.start()]
+  const shift = await openShift(one.cashier, 1, 0)
+  await sellFor(one.cashier, 'cash')
+  await house.stop(one)
+  await expect(two.cashier.drawers.takeOver({ ...step(), shift })).rejects.toMatchObject({
+    code: 'FORBIDDEN',
+  })
+  await two.manager.drawers.takeOver({ ...step(), shift })
+  await sellFor(two.manager, 'cash')
+  expect(await closeWith(two.manager, shift, 30_00)).toMatchObject({
+    shift: { cashier: 'ines' },
+    report: { sections: [{ expectedMinor: 30_00 }] },
+  })
+})
+
+it('asks for a new shift when the day is over, and keeps the old one on its own day', async () => {
+  await using house = await startDrawerHouse()
+  const { cashier, manager } = await house.start()
+  const first = house.day()
+  const old = await openShift(cashier, 1, 0)
+  await sellFor(cashier, 'cash')
+  house.passDays(5)
+  await drawersWhen(cashier, ({ today }) => today === house.day())
+  await expect(sellFor(cashier, 'cash')).rejects.toMatchObject({ data: { why: 'day-over' } })
+  expect((await sellFor(cashier, 'card')).shift).toBeUndefined()
+
+  expect(await openShift(cashier, 2, 0)).toMatchObject({ day: house.day() })
+  await closeWith(cashier, old, 15_00)
+  expect(await manager.drawers.days({ from: first, until: first })).toMatchObject({
+    closings: [{ z: 1, shift: { day: first }, report: { sections: [{ money: [{ amountMinor: 15_00 }] }] } }],
+    movements: [{ kind: 'takings', amountMinor: 15_00, day: first }],
+  })
+})
+
+it('opens and sells on the house’s day at a till whose clock is a day ahead', async () => {
+  await using house = await startDrawerHouse()
+  await house.start()
+  const { cashier } = await house.start({ offMs: 86_400_000 })
+  const shift = await openShift(cashier, 1, 0)
+  expect(shift.day).toBe(house.day())
+  expect(await sellFor(cashier, 'cash')).toMatchObject({ shift })
+})
+
+it('moves cash between trays, the safe and the outside, with a witness where the house wants one', async () => {
+  await using house = await startDrawerHouse()
+  const { cashier, manager } = await house.start()
+  const moved = (amountMinor: number) => ({ ...step(), amountMinor, currency: 'EUR', reason: 'Because' })
+  await manager.drawers.move({ ...moved(1_000_00), kind: 'from-bank' })
+  const shift = await openShift(cashier, 1, 100_00)
+  const change = { ...moved(50_00), shift, kind: 'change-in' as const }
+  await Promise.all([cashier.drawers.move(change), cashier.drawers.move(change)])
+  await cashier.drawers.move({ ...moved(4_20), shift, kind: 'petty-cash' })
+  for (const kind of ['correction-in', 'bank-bag'] as const)
+    await expect(cashier.drawers.move({ ...moved(1), shift, kind })).rejects.toMatchObject({
+      code: 'FORBIDDEN',
+    })
+
+  const seen = { ...usualRules, isRequired: true }
+  await manager.drawers.setRules({ seen, wanted: { ...seen, witnessFromMinor: 80_00 } })
+  await manager.approvals.setPin({ ...step(), password: 'lighthouse-7', pin: '2468' })
+  await drawersWhen(cashier, ({ rules }) => rules.witnessFromMinor)
+  const drop = { ...moved(80_00), shift, kind: 'drop' as const }
+  const witness = { username: 'ines', pin: '2468' }
+  await expect(cashier.drawers.move(drop)).rejects.toMatchObject({ code: 'WITNESS_NEEDED' })
+  await expect(manager.drawers.move({ ...drop, witness })).rejects.toMatchObject({ code: 'WITNESS_NEEDED' })
+  await expect(cashier.drawers.move({ ...drop, witness: { ...witness, pin: '1357' } })).rejects.toMatchObject(
+    {
+      code: 'PIN_WRONG',
+    },
+  )
+  await cashier.drawers.move({ ...drop, witness })
+
+  await cashier.drawers.count({ ...step(), shift, counted: { cash: { EUR: 65_80 } } })
+  const tray = await cashier.drawers.close({ ...step(), shift, restMinor: 60_00 })
+  expect(tray).toMatchObject({ rest: { EUR: 60_00 }, report: { sections: [{ expectedMinor: 65_80 }] } })
+  // The rest is the next float, and the safe is not touched for it.
+  await openShift(cashier, 1, 60_00)
+  await manager.drawers.move({ ...moved(35_80), kind: 'bank-bag' })
+
+  const { drawers } = await drawersWhen(manager, () => true)
+  const safe = markOf(drawers[0]?.shift ?? shift)
+  await expect(closeWith(cashier, safe, 0)).rejects.toMatchObject({ code: 'FORBIDDEN' })
+  expect(await closeWith(manager, safe, 900_00)).toMatchObject({
+    rest: { EUR: 900_00 },
+    report: { sections: [{ expectedMinor: 900_00 }] },
+  })
+  const { movements } = await manager.drawers.days({ from: shift.day, until: shift.day })
+  expect(movements.map(({ number, kind, by, witness }) => [number, kind, by, witness])).toEqual([
+    [1, 'from-bank', 'ines', undefined],
+    [2, 'float', 'cas', undefined],
+    [3, 'change-in', 'cas', undefined],
+    [4, 'petty-cash', 'cas', undefined],
+    [5, 'drop', 'cas', 'ines'],
+    [6, 'takings', 'cas', undefined],
+    [7, 'bank-bag', 'ines', undefined],
+  ])
+})

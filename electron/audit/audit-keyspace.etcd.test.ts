@@ -6,11 +6,13 @@ import { put, remove } from '../cluster/txn'
 import { loadDemo } from '../demo'
 import { keyspace } from '../keyspace'
 import { heldBack, seatedArea } from '../services/seated-area'
-import { type Business, copyOf, openBusiness } from '../testing/corruptions/business'
+import { type Business, copyOf, openBusiness, type Stored } from '../testing/corruptions/business'
 import { corruptBooks, corruptValues } from '../testing/corruptions/corrupt-books'
+import { corruptDrawers, harmlessToDrawers } from '../testing/corruptions/corrupt-drawers'
 import { corruptPlaces } from '../testing/corruptions/corrupt-places'
 import { corruptTrail } from '../testing/corruptions/corrupt-trail'
-import { seatKey } from '../testing/corruptions/corruption'
+import { type Corruption, seatKey } from '../testing/corruptions/corruption'
+import { type DrawerBusiness, openDrawerBusiness } from '../testing/corruptions/drawer-business'
 import { harmless } from '../testing/corruptions/harmless'
 import { publishPlan } from '../testing/halls'
 import { openSmallHouse, smallHouse } from '../testing/house'
@@ -23,10 +25,21 @@ import { sentences } from './rules'
 const corruptions = [...corruptPlaces, ...corruptBooks, ...corruptTrail, ...corruptValues]
 
 let business: Business
+let withDrawers: DrawerBusiness
 beforeAll(async () => {
   business = await openBusiness(await workerCluster())
+  withDrawers = await openDrawerBusiness(await workerCluster())
 })
-const copy = async () => copyOf(business, await workerCluster())
+const copy = async (of: Stored = business) => copyOf(of, await workerCluster())
+
+async function expectFound(of: Stored, { plant, found }: Corruption): Promise<void> {
+  const { connection, leaseId } = await copy(of)
+  const success = typeof plant === 'function' ? await plant({ connection, leaseId }) : plant
+  await connection.txn({ compare: [], success })
+  const { violations } = await auditKeyspace(connection)
+  expect(violations.map(({ rule, keys }) => [rule, ...keys].join(' ')).sort()).toEqual([...found].sort())
+  for (const { detail } of violations) expect(detail).not.toBe('')
+}
 
 describe('what an audit finds nothing wrong with', () => {
   it('is what terminals wrote while they sold', async () => {
@@ -89,11 +102,11 @@ describe('what an audit finds nothing wrong with', () => {
     expect(await auditKeyspace(connection)).toMatchObject({ claims: 3, violations: [] })
   })
 
-  it.each(harmless)('is %s', async (_, plant) => {
-    const { connection } = await copy()
-    await connection.txn({ compare: [], success: plant(business) })
-    expect((await auditKeyspace(connection)).violations).toEqual([])
-  })
+  it.each(harmless)('is %s', (_, plant) => expectFound(business, { plant: plant(business), found: [] }))
+
+  it.each(harmlessToDrawers)('is %s', (_, plant) =>
+    expectFound(withDrawers, { plant: plant(withDrawers), found: [] }),
+  )
 
   it('is an empty keyspace', async () => {
     const connection = (await workerCluster()).connection()
@@ -102,20 +115,15 @@ describe('what an audit finds nothing wrong with', () => {
 })
 
 describe('an audit', () => {
-  it.each(corruptions)('finds %s', async (_, corrupt) => {
-    const { connection, leaseId } = await copy()
-    const { plant, found } = corrupt(business)
-    const success = typeof plant === 'function' ? await plant({ connection, leaseId }) : plant
-    await connection.txn({ compare: [], success })
-    const { violations } = await auditKeyspace(connection)
-    expect(violations.map(({ rule, keys }) => [rule, ...keys].join(' ')).sort()).toEqual([...found].sort())
-    for (const { detail } of violations) expect(detail).not.toBe('')
-  })
+  it.each(corruptions)('finds %s', (_, corrupt) => expectFound(business, corrupt(business)))
+
+  it.each(corruptDrawers)('finds %s', (_, corrupt) => expectFound(withDrawers, corrupt(withDrawers)))
 
   it('is shown to find what is against every rule that a cluster lets be broken', () => {
-    const broken = corruptions.flatMap(([, corrupt]) =>
-      corrupt(business).found.map(line => line.split(' ')[0]),
-    )
+    const broken = [
+      ...corruptions.map(([, corrupt]) => corrupt(business)),
+      ...corruptDrawers.map(([, corrupt]) => corrupt(withDrawers)),
+    ].flatMap(({ found }) => found.map(line => line.split(' ')[0]))
     // Two rules cannot be broken here. etcd deletes a lease together with its keys: see leases.test.ts. The terminals'
     // counts are not in the keyspace: see audit-command.etcd.test.ts.
     expect([...new Set([...broken, 'lease-over', 'terminal-counts'])].sort()).toEqual(

@@ -1,7 +1,8 @@
 import { type ProofTopic, proofTopics } from '#shared/contract/proof'
-import { linkRules, rawRules, valueRules } from './rules'
+import { rawRules, valueRules } from './rules'
 import { chargeRules } from './rules/charges'
 import { codeRules } from './rules/codes'
+import { closingRules, drawerMoneyRules, drawerNumberRules, drawerTrailRules } from './rules/drawers'
 import { houseRules } from './rules/house'
 import { leaseRules } from './rules/leases'
 import { moneyRules, oneCurrency } from './rules/money'
@@ -9,18 +10,27 @@ import { numberFormRules, numberRules } from './rules/numbers'
 import { ownerClaim, ownerRules } from './rules/owners'
 import { peopleRules } from './rules/people'
 import { placeRules } from './rules/places'
+import { postingLinkRules, postingRules } from './rules/postings'
 import { purchaseRules } from './rules/purchases'
 import { recordRules } from './rules/records'
 import { terminalCounts } from './rules/terminal-counts'
-import { trailRules } from './rules/trail'
+import { chainRules, trailRules } from './rules/trail'
 
 /** The rules that answer each question of the proof. */
 const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
   places: [...placeRules, ...ownerRules],
   orders: [ownerClaim],
-  money: [...moneyRules, ...chargeRules, ...codeRules, oneCurrency],
-  numbers: [...numberFormRules, ...numberRules],
-  trail: [...linkRules, ...trailRules, ...recordRules],
+  money: [
+    ...moneyRules,
+    ...chargeRules,
+    ...codeRules,
+    oneCurrency,
+    ...postingLinkRules,
+    ...postingRules,
+    ...drawerMoneyRules,
+  ],
+  numbers: [...numberFormRules, ...numberRules, ...drawerNumberRules],
+  trail: [...chainRules, ...trailRules, ...recordRules, ...closingRules, ...drawerTrailRules],
   customers: [...peopleRules, ...purchaseRules],
   baskets: leaseRules,
   values: [...rawRules, ...valueRules, ...houseRules],

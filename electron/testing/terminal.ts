@@ -6,11 +6,13 @@ import type { Wanted } from '#shared/contract/selling'
 import { newId } from '#shared/domain/ids'
 import type { Connection } from '../cluster/model'
 import { put, remove } from '../cluster/txn'
+import { keptIn } from '../data-folder'
 import { keyspace } from '../keyspace'
 import { createReplica, type Replica } from '../replica'
 import { type Book, createBook } from '../services/book'
 import { type Clock, systemClock } from '../services/clock'
 import { createCustomers } from '../services/customers'
+import { createDrawers, type Drawers } from '../services/drawers'
 import { createEvents, type Events } from '../services/events'
 import { planCapacity } from '../services/events/capacity'
 import { createHalls, type Halls } from '../services/halls'
@@ -18,6 +20,7 @@ import { createMoves, type Moves } from '../services/moves'
 import { createSelling, type Selling } from '../services/selling'
 import type { Approved } from '../services/selling/seller'
 import { type Expiry, keepTime } from '../services/selling/time/expiry'
+import { createPins } from '../services/users/pins'
 import type { TestCluster } from './cluster'
 import { smallHouse } from './house'
 import { quietLog } from './log'
@@ -28,6 +31,7 @@ export interface TestTerminal extends AsyncDisposable {
   readonly replica: Replica
   readonly book: Book
   readonly selling: Selling
+  readonly drawers: Drawers
   readonly expiry: Expiry
   readonly events: Events
   readonly halls: Halls
@@ -52,6 +56,8 @@ export interface TestTerminalOptions {
   clock?: Clock
   /** How many orders a move to another plan takes in one transaction. */
   ordersAtOnce?: number
+  /** The release that its audit records name. Without one, the audit does not compare its orders with their postings. */
+  version?: string
 }
 
 /** A terminal without screens: replica, ledger and selling as the application wires them, recovered and ready. */
@@ -59,11 +65,14 @@ export async function startTerminal(
   cluster: Pick<TestCluster, 'connection'>,
   options: TestTerminalOptions,
 ): Promise<TestTerminal> {
-  const { id = 'T01', namespace, endpoints, holdTtlMs = 60_000, clock = systemClock } = options
+  const { id = 'T01', namespace, endpoints, holdTtlMs = 60_000, clock = systemClock, version } = options
   const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'box-office-terminal-')))
   const connection = cluster.connection(namespace, { seed: id, ...(endpoints && { endpoints }) })
   const replica = createReplica({ connection, log: quietLog, now: () => clock.now() })
-  const book = createBook({ connection, terminalId: id, clock })
+  const book = createBook({ connection, terminalId: id, clock, ...(version && { version }) })
+  const parts = { connection, replica, terminalId: id, clock, book, log: quietLog }
+  const { provisionalCounts } = keptIn(dataDir)
+  const drawers = await createDrawers({ ...parts, witnesses: createPins(parts), provisionalCounts })
   const selling = await createSelling({
     connection,
     replica,
@@ -73,6 +82,7 @@ export async function startTerminal(
     book,
     log: quietLog,
     holdTtlMs: () => holdTtlMs,
+    isCounted: drawers.isCounted,
   })
   await replica.ready
   await selling.recover()
@@ -93,7 +103,6 @@ export async function startTerminal(
     log: quietLog,
     refundEvent: selling.refundEvent,
   })
-  const parts = { connection, replica, terminalId: id, clock, book, log: quietLog }
   const moves = createMoves({
     ...parts,
     buyers: createCustomers(parts),
@@ -107,6 +116,7 @@ export async function startTerminal(
     replica,
     book,
     selling,
+    drawers,
     expiry,
     dataDir,
     events,
@@ -115,6 +125,7 @@ export async function startTerminal(
     seller: { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` },
     crash() {
       crashed = true
+      void drawers.stop()
       expiry.close()
       events.close()
       moves.close()
@@ -126,6 +137,7 @@ export async function startTerminal(
       expiry.close()
       events.close()
       moves.close()
+      await drawers.stop()
       await selling.close().catch((error: unknown) => {
         if (!crashed) throw error
       })

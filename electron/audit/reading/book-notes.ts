@@ -3,6 +3,8 @@ import { type AuditRecord, keyspace } from '../../keyspace'
 import { violationsOf } from '../rule'
 import { linkRules } from '../rules'
 import { givenBy, numberOf, skipping } from '../rules/trail'
+import { markText } from './drawer-facts'
+import { noteCash } from './drawer-notes'
 import { byHandText, type Facts, nothingGiven, purchaseText, type SaleRecord } from './facts'
 import { type NamedNote, noteOf } from './notes'
 
@@ -44,6 +46,7 @@ export const bookNotes: NamedNote[] = [
   noteOf(keyspace.ledger, ({ parts: [terminalId = ''], value }, { facts }) => {
     const { lastOrder, lastReceipt, lastInvoice = 0, lastAudit, auditHash } = value
     facts.ledgers.set(terminalId, { lastOrder, lastReceipt, lastInvoice, lastAudit, auditHash })
+    if (value.shift) facts.drawers.trays.set(terminalId, markText(value.shift))
   }),
 
   // Keys come in the order of the records' numbers.
@@ -52,7 +55,8 @@ export const bookNotes: NamedNote[] = [
     const terminalId = shared(parts[0] ?? '')
     const { evidence } = facts
     evidence.note(value, createRevision)
-    yield* violationsOf(linkRules, { evidence, record, before: facts.chains.get(terminalId) })
+    const { running } = facts.drawers
+    yield* violationsOf(linkRules, { evidence, running, record, before: facts.chains.get(terminalId) })
     const n = numberOf(record)
     const before = facts.chains.get(terminalId)?.given ?? nothingGiven
     const given = givenBy(value)
@@ -66,6 +70,7 @@ export const bookNotes: NamedNote[] = [
       else facts.numberRecords.set(numberText(terminalId, letter, given[kind]), { key, subject })
     }
     noteDeed(key, value, facts)
+    noteCash(key, value, facts.drawers)
     if (isAction(value.action, 'event-moved'))
       facts.movedAt.set(subject, Math.max(createRevision, facts.movedAt.get(subject) ?? 0))
     if (!isAction(value.action, 'sale')) return

@@ -1,5 +1,6 @@
 import { keyspace, type StoredShown, slotPart } from '../../keyspace'
 import { Evidence } from '../evidence'
+import { type DrawerFacts, noDrawerFacts } from './drawer-facts'
 
 /** What a line says of the place it is for. */
 export interface Line {
@@ -169,6 +170,7 @@ export interface Facts {
   /** By code. */
   vouchers: Map<string, { uses: number; maxUses: number | undefined }>
   gifts: Map<string, { balanceMinor: number; issuedMinor: number }>
+  drawers: DrawerFacts
   /** Expired leases that still have keys. */
   leasesOver: Set<string>
 }
@@ -229,6 +231,7 @@ export function noFacts(): Facts {
     purchases: new Map(),
     vouchers: new Map(),
     gifts: new Map(),
+    drawers: noDrawerFacts(),
     leasesOver: new Set(),
   }
 }

@@ -3,12 +3,13 @@ import { type Claim, type Decoded, isOfLaterKind, keyspace, kindOf } from '../..
 import { type Violation, violationsOf } from '../rule'
 import { rawRules, valueRules } from '../rules'
 import { bookNotes } from './book-notes'
+import { drawerNotes } from './drawer-notes'
 import type { Facts } from './facts'
 import { houseNotes } from './house-notes'
 import { createNotebook } from './notes'
 import { sellingNotes } from './selling-notes'
 
-const notes = new Map([...houseNotes, ...sellingNotes, ...bookNotes])
+const notes = new Map([...houseNotes, ...sellingNotes, ...bookNotes, ...drawerNotes])
 
 /**
  * Reads values one after another, in the order of their keys, into `facts`.

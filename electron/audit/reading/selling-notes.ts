@@ -5,6 +5,7 @@ import { orderRules } from '../rules'
 import { claimKeyOf, type Line, type Order, type Owner } from './facts'
 import { type NamedNote, type Notebook, noteOf } from './notes'
 import type { Read } from './read'
+import { addTo, moneyOf } from './sums'
 
 /** Notes for the claims and their owners. */
 export const sellingNotes: NamedNote[] = [
@@ -49,6 +50,9 @@ export const sellingNotes: NamedNote[] = [
       const order: Read<StoredOrder> = { ...read, value }
       yield* violationsOf(orderRules, order)
       book.facts.orders.set(key, orderOf(order, book))
+      // The audit records come before the orders.
+      const { orderSums } = book.facts.drawers
+      if (orderSums.has(key)) addTo(orderSums, key, -1, moneyOf(value))
     }
   }),
 ]

@@ -1,5 +1,6 @@
 import { chargeRules } from './charges'
 import { codeRules } from './codes'
+import { closingRules, drawerMoneyRules, drawerNumberRules, drawerTrailRules } from './drawers'
 import { houseRules } from './house'
 import { leaseRules } from './leases'
 import { moneyRules, oneCurrency } from './money'
@@ -7,13 +8,17 @@ import { numberFormRules, numberRules } from './numbers'
 import { ownerClaim, ownerRules } from './owners'
 import { peopleRules } from './people'
 import { placeRules } from './places'
+import { postingLinkRules, postingRules } from './postings'
 import { purchaseRules } from './purchases'
 import { recordRules } from './records'
 import { terminalCounts } from './terminal-counts'
-import { linkRules, trailRules } from './trail'
+import { chainRules, trailRules } from './trail'
 import { rawRules, valueRules } from './values'
 
-export { linkRules, rawRules, valueRules }
+export { closingRules, rawRules, valueRules }
+
+/** Checked for each audit record as it is read. */
+export const linkRules = [...chainRules, ...postingLinkRules]
 
 /** Checked for each order as it is read. */
 export const orderRules = [...moneyRules, ...chargeRules, ...numberFormRules]
@@ -32,12 +37,16 @@ export const keyspaceRules = [
   ...peopleRules,
   ...purchaseRules,
   ...codeRules,
+  ...drawerNumberRules,
+  ...drawerTrailRules,
+  ...drawerMoneyRules,
+  ...postingRules,
   terminalCounts,
 ]
 
 /** What each rule says, by its name. */
 export const sentences: ReadonlyMap<string, string> = new Map(
-  [rawRules, valueRules, orderRules, linkRules, keyspaceRules].flatMap(rules =>
+  [rawRules, valueRules, orderRules, linkRules, closingRules, keyspaceRules].flatMap(rules =>
     rules.map(({ name, sentence }): [string, string] => [name, sentence]),
   ),
 )

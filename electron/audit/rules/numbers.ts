@@ -130,20 +130,20 @@ class Numbers {
       for (const { kind, from, to } of skipped.get(terminalId) ?? [])
         if (kind === what) given.push({ from, n: to })
       given.sort((a, b) => a.from - b.from)
-      yield* findingsOf(given, ledger ? lastOf(ledger) : 0, keyspace.ledger.key(terminalId), what)
+      yield* gapsIn(given, ledger ? lastOf(ledger) : 0, keyspace.ledger.key(terminalId), what)
     }
   }
 }
 
-/** Where `given`, in ascending order, is not 1, 2, 3… `last`. */
-function* findingsOf(
+/** Where `given`, in ascending order, is not 1, 2, 3… `last`. `lastKey` is the key that holds `last`. */
+export function* gapsIn(
   given: readonly Given[],
   last: number,
-  ledgerKey: string,
+  lastKey: string,
   what: string,
 ): Generator<Finding> {
   const none = (from: number, to: number): Finding => ({
-    keys: [ledgerKey],
+    keys: [lastKey],
     detail: `nothing has ${what} number ${from === to ? from : `${from} to ${to}`}, and its last is ${last}`,
   })
   let reached = 0
@@ -160,7 +160,7 @@ function* findingsOf(
   const beyond = given.find(({ n }) => n > last)
   if (beyond)
     yield {
-      keys: [ledgerKey, ...(beyond.key === undefined ? [] : [beyond.key])],
+      keys: [lastKey, ...(beyond.key === undefined ? [] : [beyond.key])],
       detail: `${what} numbers up to ${reached} are given, and its last is ${last}`,
     }
 }

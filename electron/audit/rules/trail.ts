@@ -8,6 +8,7 @@ import { recordHash } from './record-hash'
 /** An audit record and the one before it in its terminal's chain. */
 export interface Link {
   evidence: Facts['evidence']
+  running: Facts['drawers']['running']
   record: Read<AuditRecord>
   /** Undefined for the first record found. */
   before: ChainEnd | undefined
@@ -64,7 +65,7 @@ export function givenBy({ numbers }: AuditRecord): Given {
 }
 
 /** Checked for each link as the records are read. */
-export const linkRules = [auditChain, auditNumbers]
+export const chainRules = [auditChain, auditNumbers]
 
 const auditLedger: Rule<Facts> = {
   name: 'audit-ledger',

@@ -32,7 +32,13 @@ export const rawRules = [unknownKey, unreadableValue]
 export type Typed = Read<unknown> & { kind: Aggregate }
 
 /** Numbers in keys, and how many digits they have so that keys sort as the numbers do. */
-const digitsOfLastPart: Readonly<Record<string, number>> = { claim: 6, checkin: 6, audit: 10 }
+const digitsOfLastPart: Readonly<Record<string, number>> = {
+  claim: 6,
+  checkin: 6,
+  audit: 10,
+  movement: 10,
+  closing: 10,
+}
 
 const keyForm: Rule<Typed> = {
   name: 'key-form',

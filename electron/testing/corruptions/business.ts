@@ -11,9 +11,13 @@ import { cash, newSale, seats, standing, startTerminal } from '../terminal'
 
 const { eventId, hall, floor } = smallHouse
 
-/** A small house after some sales, as the terminals wrote it. The string fields are etcd keys. */
-export interface Business {
+/** All keys of a house. */
+export interface Stored {
   kvs: readonly KeyValue[]
+}
+
+/** A small house after some sales without postings, as release 0.8.0 wrote it. The string fields are etcd keys. */
+export interface Business extends Stored {
   /** Sold out of a basket: seats 0 and 1. */
   seated: string
   /** Sold at once: three numbers of the floor, drawn at random. */
@@ -38,7 +42,9 @@ export async function openBusiness(cluster: TestCluster): Promise<Business> {
   await connection.txn({ compare: [], success: past.map(({ key, value }) => put(key, value)) })
 
   await using terminal = await startTerminal(cluster, { namespace })
-  const { selling, seller } = terminal
+  const { selling, seller, book } = terminal
+  const { record } = book
+  book.record = (ledger, entry) => record({ ...ledger, running: undefined }, { ...entry, posting: undefined })
   const [seated, stood, last, abandoned, open] = [newSale(), newSale(), newSale(), newSale(), newSale()]
   await selling.hold(seller, { ...seated, wanted: seats(0, 1, 2) })
   await selling.drop(seated.basketId, [{ eventId, areaId: hall.areaId, slot: 2 }])
@@ -94,7 +100,7 @@ function boughtBefore() {
   return [...entries, books.ledger()]
 }
 
-async function everything(connection: Connection): Promise<KeyValue[]> {
+export async function everything(connection: Connection): Promise<KeyValue[]> {
   const all: KeyValue[] = []
   for await (const { kvs } of connection.pages('')) all.push(...kvs)
   return all
@@ -102,7 +108,7 @@ async function everything(connection: Connection): Promise<KeyValue[]> {
 
 /** Copies the business into a fresh namespace. Keys that had a lease get `leaseId`. */
 export async function copyOf(
-  { kvs }: Business,
+  { kvs }: Stored,
   cluster: TestCluster,
 ): Promise<{ connection: Connection; leaseId: string }> {
   const connection = cluster.connection()
@@ -113,7 +119,7 @@ export async function copyOf(
 }
 
 /** The value at a key of the business. */
-export function storedAt({ kvs }: Business, key: string): string {
+export function storedAt({ kvs }: Stored, key: string): string {
   const kv = kvs.find(candidate => candidate.key === key)
   if (!kv) throw new Error(`${key} is not in the business`)
   return kv.value
@@ -123,7 +129,7 @@ export function storedAt({ kvs }: Business, key: string): string {
  * Rewrites the value at `key` with `changes`, without a lease. Each change maps a path, such as `lines.0.slot`, to its
  * new value; undefined removes the field.
  */
-export function edited(business: Business, key: string, changes: Record<string, unknown>): Op {
+export function edited(business: Stored, key: string, changes: Record<string, unknown>): Op {
   const value = changed(business, key, changes)
   if (isDeepStrictEqual(value, JSON.parse(storedAt(business, key))))
     throw new Error(`${key} says that already`)
@@ -132,27 +138,27 @@ export function edited(business: Business, key: string, changes: Record<string, 
 
 /** Rewrites the till's last audit record with `changes` (as in `edited`) and a new hash, and updates its ledger. */
 export function lastRecord(
-  business: Business,
+  business: Stored,
   changes: Record<string, unknown>,
   ledger: Record<string, unknown> = {},
 ): Op[] {
-  return sealed(business, changed(business, lastRecordKey, changes), ledger)
+  return sealed(business, changed(business, lastRecordKey(business), changes), ledger)
 }
 
 /** Appends a copy of the till's last audit record with `changes`, and updates its ledger. */
 export function oneMoreRecord(
-  business: Business,
+  business: Stored,
   changes: Record<string, unknown>,
   ledger: Record<string, unknown> = {},
 ): Op[] {
-  const before = JSON.parse(storedAt(business, lastRecordKey))
+  const before = JSON.parse(storedAt(business, lastRecordKey(business)))
   const next = { n: before.n + 1, previousHash: before.hash, 'detail.operationId': undefined }
-  return sealed(business, changed(business, lastRecordKey, { ...next, ...changes }), ledger)
+  return sealed(business, changed(business, lastRecordKey(business), { ...next, ...changes }), ledger)
 }
 
-const lastRecordKey = 'audit:T01:0000000003'
+const lastRecordKey = ({ kvs }: Stored) => kvs.findLast(({ key }) => key.startsWith('audit:T01:'))?.key ?? ''
 
-function sealed(business: Business, record: unknown, ledger: Record<string, unknown>): Op[] {
+function sealed(business: Stored, record: unknown, ledger: Record<string, unknown>): Op[] {
   const { hash: _, ...said } = record as AuditRecord
   const hash = chainHash(said)
   return [
@@ -161,7 +167,7 @@ function sealed(business: Business, record: unknown, ledger: Record<string, unkn
   ]
 }
 
-function changed(business: Business, key: string, changes: Record<string, unknown>): unknown {
+function changed(business: Stored, key: string, changes: Record<string, unknown>): unknown {
   const value: unknown = JSON.parse(storedAt(business, key))
   for (const [path, change] of Object.entries(changes)) setAt(value, path.split('.'), change)
   return value

@@ -9,7 +9,7 @@ export interface Corruption {
 }
 
 /** Something that goes wrong, by name. */
-export type NamedCorruption = [what: string, corrupt: (business: Business) => Corruption]
+export type NamedCorruption<Of = Business> = [what: string, corrupt: (business: Of) => Corruption]
 
 export const { adultMinor } = smallHouse.hall
 

@@ -1,0 +1,61 @@
+import type { Stint } from '#shared/drawer/shift'
+
+/** Amounts by name. What one key adds, another must take away again. */
+export type Sums = Record<string, number>
+
+/** A shift, closed or not, with the key that holds it. */
+interface Shift {
+  key: string
+  number: number
+  drawer: number
+  day: string
+  isOpen: boolean
+  stints: readonly Stint[]
+}
+
+interface ZReport {
+  key: string
+  z: number
+  shift: number
+  hash: string
+  previousHash: string
+}
+
+/** What the rules need to know of drawers, shifts and postings. */
+export interface DrawerFacts {
+  last: { lastShift: number; lastMovement: number; lastZ: number; zHash: string }
+  shifts: Shift[]
+  zReports: ZReport[]
+  /** `text` is what its audit record must say, if it has one of its own. */
+  movements: { key: string; number: number; text: string | undefined }[]
+  /** The shift that each ledger names, as `markText`; by terminal. */
+  trays: Map<string, string>
+  /** The running total of each terminal's last posting, by terminal and currency. */
+  running: Map<string, number>
+  /** The numbers of the audit records with a posting, by shift and terminal. */
+  postedIn: Map<number, Map<string, number[]>>
+  /** By shift: its postings and movements, less its Z report. */
+  shiftSums: Map<number, Sums>
+  /** By the order's key: its postings, less its money. `null`: a step of it may lack its posting. */
+  orderSums: Map<string, Sums | null>
+  /** What the audit trail says of movements, and the hashes of Z reports that it has. */
+  movementRecords: { key: string; number: number | undefined; text: string }[]
+  closedHashes: Set<string>
+}
+
+export const noDrawerFacts = (): DrawerFacts => ({
+  last: { lastShift: 0, lastMovement: 0, lastZ: 0, zHash: '' },
+  shifts: [],
+  zReports: [],
+  movements: [],
+  trays: new Map(),
+  running: new Map(),
+  postedIn: new Map(),
+  shiftSums: new Map(),
+  orderSums: new Map(),
+  movementRecords: [],
+  closedHashes: new Set(),
+})
+
+export const markText = ({ number, drawer, day }: Pick<Shift, 'number' | 'drawer' | 'day'>) =>
+  `shift ${number} of drawer ${drawer} on ${day}`

@@ -1,0 +1,92 @@
+import type { Order } from '#shared/domain/order'
+import type { Figures } from '#shared/drawer/posting'
+import type { Section } from '#shared/drawer/report'
+import type { Sums } from './drawer-facts'
+
+/* Figures as lists of named amounts, so that any two can be compared by subtracting. */
+
+export type Amounts = Iterable<[name: string, amount: number]>
+
+export const sumOf = (rows: readonly { amountMinor: number }[]): number =>
+  rows.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
+
+export const turnoverOf = ({ tickets, goods, feesMinor }: Figures): number =>
+  sumOf(tickets) + sumOf(goods) + feesMinor
+
+/** Adds the amounts, `sign` times, to the sums of `id`. Sums that come to nothing are forgotten, to save memory. */
+export function addTo<Id>(all: Map<Id, Sums | null>, id: Id, sign: 1 | -1, amounts: Amounts): void {
+  if (all.get(id) === null) return
+  const sums = all.get(id) ?? {}
+  for (const [name, amount] of amounts) if (amount !== 0) sums[name] = (sums[name] ?? 0) + sign * amount
+  all.set(id, Object.values(sums).some(amount => amount !== 0) ? sums : {})
+}
+
+/** The sums that did not come to nothing, as text. */
+export const restOf = (sums: Sums | null | undefined): string =>
+  Object.entries(sums ?? {})
+    .flatMap(([name, amount]) => (amount === 0 ? [] : `${name}: ${amount}`))
+    .join('; ')
+
+export function* tallyOf(
+  name: string,
+  { count, amountMinor }: { count: number; amountMinor: number },
+): Amounts {
+  yield [`${name} count`, count]
+  yield [name, amountMinor]
+}
+
+/** Every figure of a posting, or of a report's section. */
+export function* amountsIn(figures: Figures & { currency: string }): Amounts {
+  const { currency } = figures
+  for (const row of figures.money) yield* tallyOf(`${currency} ${row.method} ${row.way}`, row)
+  for (const row of figures.tickets) {
+    const marks = `${row.isFree ? ' free' : ''}${row.isAdvance ? ' in advance' : ''}`
+    yield* tallyOf(`${currency} tickets ${row.eventId} ${row.priceType} ${row.way}${marks}`, row)
+  }
+  for (const row of figures.goods) yield* tallyOf(`${currency} ${row.articleId ?? row.kind} ${row.way}`, row)
+  for (const { basisPoints, grossMinor, taxMinor } of figures.taxes) {
+    yield [`${currency} taxed at ${basisPoints}`, grossMinor]
+    yield [`${currency} tax at ${basisPoints}`, taxMinor]
+  }
+  for (const name of plainFigures) yield [`${currency} ${name}`, figures[name]]
+}
+
+const plainFigures = [
+  'feesMinor',
+  'discountsMinor',
+  'roundingMinor',
+  'heldMinor',
+  'vouchers',
+  'reprints',
+] as const
+
+/** What a section of a Z report says. Its float is in no posting and no movement. */
+export function* amountsReported(section: Section, floatMinor: number): Amounts {
+  const { currency, sellers, movements, expectedMinor = 0 } = section
+  yield* amountsIn(section)
+  for (const row of sellers) yield* tallyOf(`${currency} sold by ${row.username}`, row)
+  for (const row of movements) yield* tallyOf(`${currency} ${row.kind}`, row)
+  yield [`${currency} expected`, expectedMinor - floatMinor]
+}
+
+/** What a posting says of its order's money. */
+export function* moneyPosted(posting: Figures): Amounts {
+  for (const { method, amountMinor } of posting.money) yield [method, amountMinor]
+  yield ['rounding', posting.roundingMinor]
+  yield ['turnover', turnoverOf(posting)]
+}
+
+/** The same, from the order. A charge that is due back is in the house, and has bought nothing. */
+export function* moneyOf({ status, payments, refunds }: Order): Amounts {
+  const taken = payments.filter(own => own.status === 'captured' || own.status === 'refund-due')
+  for (const { method, amountMinor, roundingMinor = 0 } of taken) {
+    yield [method, amountMinor + roundingMinor]
+    yield ['rounding', roundingMinor]
+  }
+  for (const { method, amountMinor, roundingMinor = 0 } of refunds.filter(own => own.status !== 'due')) {
+    yield [method, -amountMinor - roundingMinor]
+    yield ['rounding', -roundingMinor]
+  }
+  if (status === 'sold' || status === 'void')
+    yield ['turnover', sumOf(payments.filter(own => own.status === 'captured')) - sumOf(refunds)]
+}

@@ -1,0 +1,109 @@
+import type { Closing } from '#shared/drawer/report'
+import { keyspace, seriesKey } from '../../keyspace'
+import { type DrawerFacts, markText } from '../reading/drawer-facts'
+import type { Facts } from '../reading/facts'
+import type { Read } from '../reading/read'
+import { restOf } from '../reading/sums'
+import type { Rule } from '../rule'
+import { gapsIn } from './numbers'
+import { recordHash } from './record-hash'
+
+function withoutGaps(
+  what: string,
+  last: 'lastShift' | 'lastMovement' | 'lastZ',
+  givenIn: (facts: DrawerFacts) => { key: string; number: number }[],
+): Rule<Facts> {
+  return {
+    name: `${what.toLowerCase()}-numbers`,
+    sentence: `The house's ${what} numbers run from 1 to its last, each given once.`,
+    findings({ drawers }) {
+      const given = givenIn(drawers).map(({ key, number: n }) => ({ key, from: n, n }))
+      given.sort((a, b) => a.n - b.n)
+      return gapsIn(given, drawers.last[last], seriesKey, what)
+    },
+  }
+}
+
+export const drawerNumberRules = [
+  withoutGaps('shift', 'lastShift', ({ shifts }) => shifts),
+  withoutGaps('movement', 'lastMovement', ({ movements }) => movements),
+  withoutGaps('Z', 'lastZ', ({ zReports }) => zReports.map(({ key, z }) => ({ key, number: z }))),
+]
+
+const zHash: Rule<Read<Closing>> = {
+  name: 'z-hash',
+  sentence: "A Z report's hash seals all that it says, but for its note, its labels and its approval.",
+  *findings({ key, text, value }) {
+    if (recordHash(text, ['since', 'note', 'labels', 'approved']) !== value.hash)
+      yield { keys: [key], detail: 'its hash is not that of what it says' }
+  },
+}
+
+/** Checked for each Z report as it is read. */
+export const closingRules = [zHash]
+
+const zChain: Rule<Facts> = {
+  name: 'z-chain',
+  sentence:
+    "Each Z report seals the one before it, and its hash is in the audit trail; the house keeps the last one's.",
+  *findings({ drawers: { zReports, last, closedHashes } }) {
+    const hashes = new Map([[0, ''], ...zReports.map(({ z, hash }): [number, string] => [z, hash])])
+    // A missing report is a gap in the numbers, which another rule reports.
+    const seals = (hash: string, z: number) => hash === (hashes.get(z) ?? hash)
+    for (const { key, z, hash, previousHash } of zReports) {
+      if (!seals(previousHash, z - 1)) yield { keys: [key], detail: 'does not seal the Z report before it' }
+      if (!closedHashes.has(hash)) yield { keys: [key], detail: 'no audit record has its hash' }
+    }
+    if (!seals(last.zHash, last.lastZ))
+      yield { keys: [seriesKey], detail: `has another hash than Z report ${last.lastZ}` }
+  },
+}
+
+const movementRecord: Rule<Facts> = {
+  name: 'movement-record',
+  sentence:
+    'A movement that somebody made has one audit record that says the same, and such a record has its movement.',
+  *findings({ drawers: { movements, movementRecords } }) {
+    const unmatched = new Map(
+      movements.flatMap(own => (own.text ? [[`${own.number} ${own.text}`, own.key]] : [])),
+    )
+    for (const { key, number, text } of movementRecords)
+      if (!unmatched.delete(`${number} ${text}`))
+        yield { keys: [key], detail: `there is no movement ${number} that says ${text}` }
+    for (const key of unmatched.values()) yield { keys: [key], detail: 'no audit record says the same' }
+  },
+}
+
+export const drawerTrailRules = [zChain, movementRecord]
+
+const trayInTill: Rule<Facts> = {
+  name: 'tray-in-till',
+  sentence:
+    "A terminal's ledger names a shift exactly while that shift is open, with its tray in that terminal.",
+  *findings({ drawers: { shifts, trays } }) {
+    const unmatched = new Map(trays)
+    for (const shift of shifts)
+      for (const { terminalId } of shift.stints.filter(({ to }) => to === undefined))
+        if (shift.isOpen && unmatched.get(terminalId) === markText(shift)) unmatched.delete(terminalId)
+        else
+          yield {
+            keys: [shift.key, keyspace.ledger.key(terminalId)],
+            detail: `${markText(shift)} is in ${terminalId}, ${shift.isOpen ? 'whose ledger does not say so' : 'and not open'}`,
+          }
+    for (const [terminalId, mark] of unmatched)
+      yield { keys: [keyspace.ledger.key(terminalId)], detail: `names ${mark}, which is not open there` }
+  },
+}
+
+const zFigures: Rule<Facts> = {
+  name: 'z-figures',
+  sentence: "Every figure of a Z report is the sum of its shift's postings and movements.",
+  *findings({ drawers: { zReports, shiftSums } }) {
+    for (const { key, shift } of zReports) {
+      const rest = restOf(shiftSums.get(shift))
+      if (rest) yield { keys: [key], detail: `the postings and movements, less the report, leave ${rest}` }
+    }
+  },
+}
+
+export const drawerMoneyRules = [trayInTill, zFigures]

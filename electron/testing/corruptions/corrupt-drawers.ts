@@ -1,0 +1,112 @@
+import type { Op } from '../../cluster/model'
+import { put, remove } from '../../cluster/txn'
+import { closingHash, seriesKey } from '../../keyspace'
+import { edited, lastRecord, storedAt } from './business'
+import { ledgerKey, type NamedCorruption, recordKey } from './corruption'
+import type { DrawerBusiness } from './drawer-business'
+
+/** Rewrites the last Z report with `changes` and a hash that fits, as a careful forger would. */
+function forged(b: DrawerBusiness, changes: Record<string, unknown>): Op[] {
+  const op = edited(b, b.z2, changes)
+  const closing = JSON.parse('value' in op ? op.value : '')
+  const hash = closingHash(closing)
+  return [put(b.z2, JSON.stringify({ ...closing, hash })), edited(b, seriesKey, { zHash: hash })]
+}
+
+/** Shifts, movements, Z reports and postings that do not add up. */
+export const corruptDrawers: NamedCorruption<DrawerBusiness>[] = [
+  [
+    'a shift number that nothing has',
+    b => ({ plant: [edited(b, seriesKey, { lastShift: 5 })], found: [`shift-numbers ${seriesKey}`] }),
+  ],
+  [
+    'a movement that vanished',
+    b => ({
+      plant: [remove(b.drop)],
+      found: [`movement-numbers ${seriesKey}`, `movement-record ${recordKey(3)}`, `z-figures ${b.z1}`],
+    }),
+  ],
+  [
+    'a movement of another amount than its record',
+    b => ({
+      plant: [edited(b, b.drop, { amountMinor: 10_00 })],
+      found: [`movement-record ${recordKey(3)}`, `movement-record ${b.drop}`, `z-figures ${b.z1}`],
+    }),
+  ],
+  [
+    'a Z report that vanished',
+    b => ({
+      plant: [remove(b.z1)],
+      found: [`z-numbers ${seriesKey}`, `shift-numbers ${seriesKey}`, `posting-stint ${recordKey(2)}`],
+    }),
+  ],
+  [
+    'a Z report at a second key',
+    b => ({
+      plant: [put(`${b.z2}0`, storedAt(b, b.z2))],
+      found: [`key-form ${b.z2}0`],
+    }),
+  ],
+  [
+    'a count that was changed after its Z report',
+    b => ({ plant: [edited(b, b.z1, { 'shift.counts.0.cash.EUR': 1 })], found: [`z-hash ${b.z1}`] }),
+  ],
+  [
+    'a Z report that seals another one than the one before it',
+    b => ({ plant: forged(b, { previousHash: '' }), found: [`z-chain ${b.z2}`, `z-chain ${b.z2}`] }),
+  ],
+  [
+    'another last hash than that of the last Z report',
+    b => ({ plant: [edited(b, seriesKey, { zHash: '' })], found: [`z-chain ${seriesKey}`] }),
+  ],
+  [
+    'a Z report that expects other cash than its shift had',
+    b => ({
+      plant: forged(b, { 'report.sections.0.expectedMinor': 99_00 }),
+      found: [`z-figures ${b.z2}`, `z-chain ${b.z2}`],
+    }),
+  ],
+  [
+    'a ledger without the tray that is in its till',
+    b => ({
+      plant: [edited(b, ledgerKey, { shift: undefined })],
+      found: [`tray-in-till drawer:1 ${ledgerKey}`],
+    }),
+  ],
+  [
+    'a sale into a tray that was taken out',
+    b => ({
+      plant: [edited(b, 'drawer:1', { 'shift.state': 'paused', 'shift.stints.0.to': 9 })],
+      found: [`tray-in-till ${ledgerKey}`, `posting-stint ${recordKey(10)} drawer:1`],
+    }),
+  ],
+  [
+    'a posting that does not balance',
+    b => ({ plant: lastRecord(b, { 'posting.heldMinor': 1 }), found: [`posting-balance ${recordKey(10)}`] }),
+  ],
+  [
+    'a running total that leaps',
+    b => ({ plant: lastRecord(b, { 'posting.runningMinor': 1 }), found: [`running-total ${recordKey(10)}`] }),
+  ],
+  [
+    'a sale without a posting',
+    b => ({ plant: lastRecord(b, { posting: undefined }), found: [`order-postings ${b.order}`] }),
+  ],
+  [
+    'cash that became a card payment without a posting',
+    b => ({
+      plant: [edited(b, b.order, { 'payments.0.method': 'card' })],
+      found: [`order-postings ${b.order}`],
+    }),
+  ],
+]
+
+/** Changes to the same keyspace that break no rule. */
+export const harmlessToDrawers: [what: string, plant: (business: DrawerBusiness) => Op[]][] = [
+  ['a day with shifts', () => []],
+  [
+    'a Z report with a note and an approval',
+    b => [edited(b, b.z1, { note: 'Fine', approved: { at: '2026-11-20T12:00:00.000Z', by: 'ada' } })],
+  ],
+  ['a sale of release 0.8.0', b => lastRecord(b, { posting: undefined, version: undefined })],
+]

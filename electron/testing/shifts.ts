@@ -1,0 +1,26 @@
+import { newId } from '#shared/domain/ids'
+import type { ShiftMark } from '#shared/domain/shift-mark'
+import type { Closing } from '#shared/drawer/report'
+import { type CashSums, markOf } from '#shared/drawer/shift'
+import type { TestTerminal } from './terminal'
+
+/** The user for steps that a cashier may not take. */
+export const manager = { username: 'manager', name: 'Manager', role: 'manager' } as const
+
+/** Opens a shift at a terminal without screens. */
+export async function openShift(till: TestTerminal, drawer: number, floatMinor: number): Promise<ShiftMark> {
+  await till.drawers.open(manager, { operationId: newId(), drawer, floatMinor })
+  const { shift } = (await till.book.latest()).ledger
+  if (!shift) throw new Error(`Drawer ${drawer} is not in ${till.id}`)
+  return markOf(shift)
+}
+
+export async function closeShift(
+  { drawers }: TestTerminal,
+  shift: ShiftMark,
+  cash: CashSums,
+  rest: { restMinor?: number } = {},
+): Promise<Closing> {
+  await drawers.count(manager, { operationId: newId(), shift, counted: { cash } })
+  return drawers.close(manager, { operationId: newId(), shift, ...rest })
+}

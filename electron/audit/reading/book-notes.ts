@@ -109,7 +109,10 @@ export const bookNotes: NamedNote[] = [
     facts.vouchers.set(code, { uses, maxUses })
   }),
 
-  noteOf(keyspace.gift, ({ parts: [code = ''], value: { balanceMinor, issuedMinor } }, { facts }) => {
-    facts.gifts.set(code, { balanceMinor, issuedMinor })
-  }),
+  noteOf(
+    keyspace.gift,
+    ({ parts: [code = ''], value: { balanceMinor, issuedMinor, orderId } }, { facts }) => {
+      facts.gifts.set(code, { balanceMinor, issuedMinor, soldIn: orderId && keyspace.order.key(orderId) })
+    },
+  ),
 ]

@@ -169,7 +169,9 @@ export interface Facts {
   purchases: Map<string, string>
   /** By code. */
   vouchers: Map<string, { uses: number; maxUses: number | undefined }>
-  gifts: Map<string, { balanceMinor: number; issuedMinor: number }>
+  gifts: Map<string, { balanceMinor: number; issuedMinor: number; soldIn: string | undefined }>
+  /** The gift cards that paid orders have and did not give back. */
+  giftsSold: { key: string; code: string; priceMinor: number }[]
   drawers: DrawerFacts
   /** Expired leases that still have keys. */
   leasesOver: Set<string>
@@ -231,6 +233,7 @@ export function noFacts(): Facts {
     purchases: new Map(),
     vouchers: new Map(),
     gifts: new Map(),
+    giftsSold: [],
     drawers: noDrawerFacts(),
     leasesOver: new Set(),
   }

@@ -50,6 +50,8 @@ export const sellingNotes: NamedNote[] = [
       const order: Read<StoredOrder> = { ...read, value }
       yield* violationsOf(orderRules, order)
       book.facts.orders.set(key, orderOf(order, book))
+      for (const { code, priceMinor, returnedIn } of value.status === 'sold' ? (value.goods ?? []) : [])
+        if (code !== undefined && !returnedIn) book.facts.giftsSold.push({ key, code, priceMinor })
       // The audit records come before the orders.
       const { orderSums } = book.facts.drawers
       if (orderSums.has(key)) addTo(orderSums, key, -1, moneyOf(value))

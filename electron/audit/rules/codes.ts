@@ -55,4 +55,28 @@ const giftBalance: Rule<Facts> = {
   },
 }
 
-export const codeRules = [voucherUses, giftBalance]
+const giftSold: Rule<Facts> = {
+  name: 'gift-sold',
+  sentence:
+    'A gift card that an order sells is issued with its price while the order is paid and has it, else with nothing.',
+  *findings({ gifts, giftsSold }) {
+    const paidFor = new Set<string>()
+    for (const { key, code, priceMinor } of giftsSold) {
+      const { soldIn, issuedMinor = 0 } = gifts.get(code) ?? {}
+      if (soldIn !== key || issuedMinor !== priceMinor || paidFor.has(code))
+        yield {
+          keys: [keyspace.gift.key(code), key],
+          detail: `was sold for ${priceMinor}, and is issued with ${issuedMinor} by ${soldIn ?? 'no order'}`,
+        }
+      paidFor.add(code)
+    }
+    for (const [code, { soldIn, issuedMinor }] of gifts)
+      if (soldIn && issuedMinor !== 0 && !paidFor.has(code))
+        yield {
+          keys: [keyspace.gift.key(code), soldIn],
+          detail: `is issued with ${issuedMinor}, which nobody has paid`,
+        }
+  },
+}
+
+export const codeRules = [voucherUses, giftBalance, giftSold]

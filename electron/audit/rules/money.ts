@@ -9,9 +9,10 @@ const sum = (amounts: readonly { amountMinor: number }[]) =>
 
 const orderTotal: Rule<Read<Order>> = {
   name: 'order-total',
-  sentence: "An order's total is its lines less discounts plus fees; the tax in it is no more than that.",
-  *findings({ key, value: { lines, discounts, fees, taxes, totalMinor } }) {
-    const linesMinor = lines.reduce((total, { priceMinor }) => total + priceMinor, 0)
+  sentence:
+    "An order's total is its lines less discounts plus fees and goods; the tax in it is no more than that.",
+  *findings({ key, value: { lines, goods = [], discounts, fees, taxes, totalMinor } }) {
+    const linesMinor = [...lines, ...goods].reduce((total, { priceMinor }) => total + priceMinor, 0)
     const owedMinor = linesMinor - sum(discounts) + sum(fees)
     if (owedMinor !== totalMinor)
       yield { keys: [key], detail: `its total is ${totalMinor}, and its lines make ${owedMinor}` }
@@ -22,10 +23,13 @@ const orderTotal: Rule<Read<Order>> = {
 
 /** Why the payments do not fit the order's status, if they do not. `captured` and `returned` are in minor units. */
 function whyNotPaid(order: Order, captured: number, returned: number): string | undefined {
-  const { status, totalMinor, refunds } = order
-  // A refund without tickets comes from an exchange for cheaper ones.
-  const withTickets = new Set(refunds.flatMap(one => (one.lines.length > 0 ? [one.operationId] : [])))
-  const lowered = sum(refunds.filter(({ operationId }) => !withTickets.has(operationId)))
+  const { status, totalMinor, refunds, goods = [] } = order
+  // A refund without tickets or goods comes from an exchange for cheaper ones, or is a deposit that was too high.
+  const returning = new Set([
+    ...refunds.flatMap(one => (one.lines.length > 0 ? [one.operationId] : [])),
+    ...goods.map(({ returnedIn }) => returnedIn),
+  ])
+  const lowered = sum(refunds.filter(({ operationId }) => !returning.has(operationId)))
   if (returned > captured) return `${returned} returned of ${captured} taken`
   switch (status) {
     case 'sold':
@@ -46,7 +50,7 @@ function whyNotPaid(order: Order, captured: number, returned: number): string | 
 const orderPaid: Rule<Read<Order>> = {
   name: 'order-paid',
   sentence:
-    'What was taken for a sold order, less what exchanges gave back, is its total; for one not paid yet it is no more; ' +
+    'What was taken for a sold order, less what went back of exchanges and deposits, is its total; for one not paid yet it is no more; ' +
     'of one that was let go nothing is kept; and no more is returned than was taken.',
   *findings({ key, value: order }) {
     const captured = sum(order.payments.filter(({ status }) => status === 'captured'))

@@ -11,6 +11,19 @@ const invoiceOf = (number: string) => ({
   buyer: { name: 'A School', street: 'Lane 1', postalCode: '1010', city: 'Town', country: 'AT' },
 })
 
+/** A gift card of 20.00 that says that this order sold it. */
+const giftOf = (orderKey: string) =>
+  put(
+    'gift:G1',
+    JSON.stringify({
+      v: 1,
+      balanceMinor: 20_00,
+      issuedMinor: 20_00,
+      currency: 'EUR',
+      orderId: orderIdOf(orderKey),
+    }),
+  )
+
 /** The audit also reports this when the ledger was changed and its last record was not. */
 const apart = `number-record ${ledgerKey} ${recordKey(3)}`
 /** The audit also reports this when an order's number was issued by no record, or by another order's record. */
@@ -375,6 +388,30 @@ export const corruptBooks: NamedCorruption[] = [
       ],
       found: [`gift-balance gift:G1 ${b.last}`],
     }),
+  ],
+  [
+    'goods that are not in the total',
+    b => ({
+      plant: [edited(b, b.last, { goods: [{ kind: 'article', priceMinor: 3_00 }] })],
+      found: [`order-total ${b.last}`],
+    }),
+  ],
+  [
+    'a gift card that was sold for less than is on it',
+    b => ({
+      plant: [
+        giftOf(b.last),
+        edited(b, b.last, {
+          'lines.0.priceMinor': adultMinor - 10_00,
+          goods: [{ kind: 'gift', code: 'G1', priceMinor: 10_00 }],
+        }),
+      ],
+      found: [`gift-sold gift:G1 ${b.last}`],
+    }),
+  ],
+  [
+    'a gift card that its order has not paid',
+    b => ({ plant: [giftOf(b.last)], found: [`gift-sold gift:G1 ${b.last}`] }),
   ],
 ]
 

@@ -40,7 +40,7 @@ function moneyMoved({ before, after }: OrderChange): Money[] {
   const known = moneyIn(before)
   return [...moneyIn(after)].flatMap(([id, now]): Money[] => {
     const was = known.get(id)
-    if (!was) return now.amountMinor === 0 ? [] : [now]
+    if (!was) return now.amountMinor === 0 && now.roundingMinor === 0 ? [] : [now]
     if (was.method === now.method) return []
     const undone = { count: -1, amountMinor: 0 - was.amountMinor, roundingMinor: 0 - was.roundingMinor }
     return [{ ...was, ...undone }, now].map(own => ({ ...own, way: 'corrected' }))

@@ -101,6 +101,17 @@ export const payment = z.looseObject({
   askedAt: id.optional(),
   /** The shift in which the money was taken. */
   shift: shiftMark.optional(),
+  /** What it was booked as before each step that corrected its method, the earliest first. */
+  corrected: z
+    .array(
+      z.looseObject({
+        operationId: id,
+        method: paymentMethod,
+        roundingMinor: z.number().int().optional(),
+        shift: shiftMark.optional(),
+      }),
+    )
+    .optional(),
   /** A part of the total, paid while the order stays reserved. */
   isDeposit: z.boolean().optional(),
   /** For a deposit: the step that took the money. */

@@ -3,6 +3,7 @@ import type { ShiftMark } from '#shared/domain/shift-mark'
 import { turnoverMinor } from '#shared/drawer/figures'
 import { figuresOf, handlesCash, type OrderChange, withMoneyMarked } from '#shared/drawer/posted-step'
 import type { Figures, Posting } from '#shared/drawer/posting'
+import { tillOf } from '#shared/drawer/shift'
 import { Refusal } from '#shared/errors/refusals'
 import { put } from '../../cluster/txn'
 import { drawerKey, keyspace, type Ledger } from '../../keyspace'
@@ -11,7 +12,7 @@ import { dayAt, houseDay } from '../house-day'
 import type { Uses } from '../uses'
 import type { Other } from './changes/step-plan'
 
-export interface PostingOptions extends Uses<'replica' | 'clock'> {
+export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'> {
   /** Whether the shift was counted at this till while the cluster did not answer. */
   isCounted?(shift: number): boolean
 }
@@ -31,8 +32,10 @@ export function shiftFor(
   // A payment that began before the day's end is finished in its shift.
   if (shift && (shift.day >= houseDay(state, options.clock.now()) || change.before?.status === 'paying'))
     return shift
-  if ((shift || drawerRulesOf(state).isRequired) && handlesCash(change))
-    throw new Refusal('NO_SHIFT', { why: shift ? 'day-over' : 'none' })
+  // A refusal compares nothing, so it would never notice that another computer has taken the old tray out.
+  const isOver = shift && tillOf(state.drawers.get(drawerKey(shift.drawer))?.shift) === options.terminalId
+  if ((isOver || drawerRulesOf(state).isRequired) && handlesCash(change))
+    throw new Refusal('NO_SHIFT', { why: isOver ? 'day-over' : 'none' })
   return undefined
 }
 

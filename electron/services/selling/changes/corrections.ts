@@ -17,17 +17,20 @@ export function correctPaymentPlan(
   step: Correction & { method: Extract<PaymentMethod, 'cash' | 'card'>; voidWithinMs: number },
 ): PlanStep {
   const { paymentId, method, agoMs, voidWithinMs } = step
-  return order => {
+  return (order, { operationId }) => {
     const payment = correctable(order, step, ['cash', 'card'])
     const {
       tenderedMinor: _cash,
-      roundingMinor: _coins,
+      roundingMinor,
       cardLastFour: _card,
       reference: _reference,
       ...kept
     } = payment
+    const before = { operationId, method: payment.method, roundingMinor, shift: payment.shift }
+    const after = { ...kept, method, corrected: [...(payment.corrected ?? []), before] }
     return {
-      order: withPayment(order, payment, { ...kept, method }),
+      // Somebody else may have corrected it a moment ago. Then its rounding must stay.
+      order: method === payment.method ? order : withPayment(order, payment, after),
       action: 'payment-corrected',
       corrects: payment,
       isLate: method === 'card' && agoMs(order, payment.at) > voidWithinMs,

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { smallHouse } from '../../testing/house'
+import { houseForEachTest } from '../../testing/house-for-each-test'
+import { closeShift, openShift } from '../../testing/shifts'
+import { cash, seats, type TestTerminal } from '../../testing/terminal'
+import { systemClock } from '../clock'
+
+const house = houseForEachTest()
+const { adultMinor } = smallHouse.hall
+
+async function start(id: string, days = () => 0) {
+  const now = Date.now()
+  return house.start(id, {
+    clock: { ...systemClock, now: () => now + days() * 86_400_000 },
+    version: '0.9.0',
+  })
+}
+
+async function sell({ selling, seller }: TestTerminal) {
+  const sale = { orderId: newId(), wanted: seats(0), expectedMinor: adultMinor, payments: cash(adultMinor) }
+  return (await selling.sellAtOnce(seller, sale)).order
+}
+
+it('takes cash without a shift once the office has closed yesterday’s, in a house that needs none', async () => {
+  let days = 0
+  const [till, office] = [await start('T01', () => days), await start('T02', () => days)]
+  const shift = await openShift(till, 1, 0)
+  days = 1
+  await closeShift(office, shift, {})
+  await till.caughtUp()
+  expect((await sell(till)).shift).toBeUndefined()
+})
+
+it('keeps what a payment was before its correction, so that its closed shift can be added up again', async () => {
+  const till = await start('T01')
+  const shift = await openShift(till, 1, 0)
+  const { orderId } = await sell(till)
+  await closeShift(till, shift, { EUR: adultMinor })
+  const step = { orderId, operationId: newId(), paymentId: `${orderId}.1` }
+  const { payments } = await till.selling.correctPayment(till.seller, { ...step, method: 'card' })
+  expect(payments).toMatchObject([
+    { method: 'card', corrected: [{ operationId: step.operationId, method: 'cash', shift }] },
+  ])
+})
+
+it('keeps the rounding of cash that is corrected to cash', async () => {
+  const { selling } = keyspace.config
+  const fee = { name: 'Fee', perTicketMinor: 2, currency: 'EUR' }
+  const settings = put(selling.key(), selling.encode({ holdTtlMs: 60_000, fee, roundsEuro: true }))
+  await house.keys.txn({ compare: [], success: [settings] })
+  const till = await start('T01')
+  const [orderId, dueMinor] = [newId(), adultMinor + 2]
+  const sale = { orderId, wanted: seats(0), expectedMinor: dueMinor, payments: cash(dueMinor, 100_00) }
+  await till.selling.sellAtOnce(till.seller, sale)
+  const step = { orderId, operationId: newId(), paymentId: `${orderId}.1`, method: 'cash' as const }
+  expect((await till.selling.correctPayment(till.seller, step)).payments).toMatchObject([
+    { roundingMinor: -2 },
+  ])
+})

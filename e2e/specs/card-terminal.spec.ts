@@ -43,7 +43,7 @@ test('a driven terminal is set up, aborted, asked again across a reload, reverse
     await expect(page.getByText('It was aborted.')).toBeVisible()
     await page.getByRole('button', { name: 'Give back now' }).click()
     await expect.poll(device.books.made).toEqual(['payment 1600', 'reversal 1600'])
-    await expect(office.getByText(`the card for ${number}`)).toBeHidden()
+    await expect(office.getByText(`€16.00 is back on the card for ${number}`)).toBeVisible()
 
     await cards.getByRole('button', { name: 'End of day' }).click()
     await cards.getByRole('button', { name: 'Close the day' }).click()

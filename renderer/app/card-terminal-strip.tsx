@@ -13,21 +13,32 @@ import { useAction } from '../ui/use-action'
 /** On every screen of a till that drives a card terminal: the money that a card is still to get, and lost receipts. */
 export function CardTerminalStrip() {
   useEffect(followCardDesk, [])
-  const { running, owed, unprinted } = useCardDesk()
+  const { running, owed, given, unprinted } = useCardDesk()
+  const [read, setRead] = useState<string>()
   const print = useAction(async () => void (await terminal.cardTerminal.printAgain({})))
-  const given = owed.find(({ taskId }) => taskId === running?.taskId)
-  if (given && running)
+  const going = owed.find(({ taskId }) => taskId === running?.taskId)
+  if (going && running)
     return (
       <Banner
         tone="ok"
-        title={text.givingBack(moneyOf(given), given.number)}
-        actions={<Button onClick={() => abortCardTask(given.taskId)}>{text.abort}</Button>}
+        title={text.givingBack(moneyOf(going), going.number)}
+        actions={<Button onClick={() => abortCardTask(going.taskId)}>{text.abort}</Button>}
       >
         {text.statuses[running.status]}
       </Banner>
     )
   const last = owed.at(-1)
   if (last) return <Owed key={last.taskId} owed={last} more={owed.length - 1} />
+  if (given && given.taskId !== read)
+    return (
+      <Banner
+        tone="ok"
+        title={text.given(moneyOf(given), given.number)}
+        actions={<Button onClick={() => setRead(given.taskId)}>{text.close}</Button>}
+      >
+        {text.givenWhy}
+      </Banner>
+    )
   if (unprinted === 0) return null
   return (
     <Banner

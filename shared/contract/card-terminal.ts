@@ -19,6 +19,8 @@ export type OwedToCard = z.infer<typeof owed>
 const desk = z.looseObject({
   running: z.looseObject({ taskId: z.string(), status: cardStatus }).optional(),
   owed: z.array(owed),
+  /** What the terminal has given back in its last task. */
+  given: owed.optional(),
   /** How many of the terminal's receipts the till's printer did not print. */
   unprinted: z.number(),
 })
@@ -40,9 +42,12 @@ export const cardTerminalContract = {
   /** What the terminal is doing, and what is left to do, live. */
   desk: reads('cashier').input(z.strictObject({ resume })).output(feedOf(desk, desk)),
 
-  /** Charges the card that the order waits for. The page then records the outcome with `orders.settlePayment`. */
+  /**
+   * Charges the card that the order waits for. The page then records the outcome with `orders.settlePayment`. With
+   * `once`, a payment that was tried before only gets that try's outcome.
+   */
   charge: reads('cashier')
-    .input(z.strictObject({ orderId: id, paymentId: id }))
+    .input(z.strictObject({ orderId: id, paymentId: id, once: z.boolean().optional() }))
     .output(cardOutcome)
     .errors(refusing('NOT_FOUND', 'ORDER_IS', 'DISK_FAILED')),
   /** How a task ended. Waits for it, or asks the terminal about it, but never begins it. */

@@ -69,6 +69,14 @@ it('charges a card once however often it is asked, one card at a time, and print
   await expect(cardTerminal.charge(other)).rejects.toMatchObject({ code: 'ORDER_IS' })
 })
 
+it('tries a card again after it was declined, unless it is to be tried only once', async () => {
+  const card = await waiting(0)
+  device.plan('declines')
+  for (const input of [card, { ...card, once: true }])
+    expect(await till.page.cardTerminal.charge(input)).toMatchObject({ why: 'declined' })
+  expect(await till.page.cardTerminal.charge(card)).toMatchObject({ is: 'done' })
+})
+
 it('finds a charge whose answer was lost, and one that was made while the till restarted', async () => {
   device.plan('cut-after-charge')
   expect(await till.page.cardTerminal.charge(await waiting(0))).toMatchObject({ is: 'done' })

@@ -1,3 +1,4 @@
+import type { CardOutcome } from '#shared/domain/card-terminal'
 import { type Entry, isDone } from './journal'
 
 /** The tasks that the terminal has done since its last end of day. */
@@ -20,4 +21,10 @@ export function reversible(entries: readonly Entry[], { order, task: back }: Ent
         : [],
     )
     .find(reference => !day.some(({ task }) => task.reverses === reference))
+}
+
+/** A terminal's total has no sign. It is negative if the till has given back more than it took. */
+export function withSignOf(tillMinor: number, outcome: CardOutcome): CardOutcome {
+  if (outcome.is !== 'done' || !outcome.totals || tillMinor >= 0) return outcome
+  return { ...outcome, totals: { ...outcome.totals, totalMinor: 0 - outcome.totals.totalMinor } }
 }

@@ -11,9 +11,9 @@ import { Feed, settingOf } from '../../replica'
 import type { DoneStep } from '../done-step'
 import { editTill } from '../till-record'
 import type { TerminalParts } from '../uses'
-import { openDayMinor, reversible } from './day'
-import { type Entry, isDone, isOwed, openCardJournal } from './journal'
-import { backOfPayment, type MoneyBack, moneyBackOf } from './money-back'
+import { openDayMinor, reversible, withSignOf } from './day'
+import { isDone, isOwed, openCardJournal } from './journal'
+import { backOfPayment, type MoneyBack, moneyBackIn, moneyBackOf } from './money-back'
 import { createReceipts } from './receipts'
 import { createTasks } from './tasks'
 import { zvtDriver } from './zvt'
@@ -72,8 +72,8 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
   })
   const now = (): CardDesk => ({
     running: tasks.running(),
-    owed: journal.all().filter(isOwed).map(owedOf),
     unprinted: receipts.unprinted(),
+    ...moneyBackIn(journal.all(), clock.now()),
   })
   const desk = new Feed<CardDesk, CardDesk>(() => ({ epoch, revision: changes, value: now() }))
 
@@ -98,6 +98,17 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     }
   }
 
+  async function chargeOf(orderId: string, paymentId: string) {
+    const order = await readOrder(orderId)
+    const { number, status, currency } = order
+    const card = openCard(order)
+    // Only the till that asked for a card can know whether it was charged.
+    if (card?.paymentId !== paymentId || card.askedAt !== terminalId)
+      throw new Refusal('ORDER_IS', { number, status })
+    const task = { does: 'charge' as const, amountMinor: card.amountMinor, currency }
+    return { taskId: paymentId, order: { orderId, number }, task }
+  }
+
   const giveBack = (taskId: string): Promise<CardOutcome> =>
     tasks.run(taskId, async () => {
       const entry = journal.get(taskId)
@@ -116,17 +127,10 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
   return {
     desk,
     after: done => void follow(done).catch(failed),
-    charge: ({ orderId, paymentId }) =>
-      tasks.run(paymentId, async () => {
-        const order = await readOrder(orderId)
-        const { number, status, currency } = order
-        const card = openCard(order)
-        // Only the till that asked for a card can know whether it was charged.
-        if (card?.paymentId !== paymentId || card.askedAt !== terminalId)
-          throw new Refusal('ORDER_IS', { number, status })
-        const task = { does: 'charge' as const, amountMinor: card.amountMinor, currency }
-        return { taskId: paymentId, order: { orderId, number }, task }
-      }),
+    charge: ({ orderId, paymentId, once }) =>
+      once && journal.get(paymentId)
+        ? tasks.outcome(paymentId)
+        : tasks.run(paymentId, () => chargeOf(orderId, paymentId)),
     outcome: ({ taskId }) => tasks.outcome(taskId),
     abort: async ({ taskId }) => tasks.abort(taskId),
     giveBack: ({ taskId }) => giveBack(taskId),
@@ -164,21 +168,4 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
       await journal.close()
     },
   }
-}
-
-function owedOf({ taskId, task, order, outcome, sentAfter }: Entry): CardDesk['owed'][number] {
-  const { amountMinor, currency } = task
-  return {
-    taskId,
-    amountMinor,
-    currency,
-    number: order?.number ?? '',
-    outcome: sentAfter ? { is: 'unknown' } : outcome,
-  }
-}
-
-/** A terminal's total has no sign. It is negative if the till has given back more than it took. */
-function withSignOf(tillMinor: number, outcome: CardOutcome): CardOutcome {
-  if (outcome.is !== 'done' || !outcome.totals || tillMinor >= 0) return outcome
-  return { ...outcome, totals: { ...outcome.totals, totalMinor: 0 - outcome.totals.totalMinor } }
 }

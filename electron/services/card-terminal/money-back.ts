@@ -1,5 +1,7 @@
 import { isAction } from '#shared/contract/actions'
+import type { CardDesk, OwedToCard } from '#shared/contract/card-terminal'
 import type { Order, Payment } from '#shared/domain/order'
+import { type Entry, isDone, isOwed } from './journal'
 
 /** An amount that goes back to a card. */
 export interface MoneyBack {
@@ -33,4 +35,25 @@ export function moneyBackOf(order: Order, operationId: string): MoneyBack[] {
     ...refunds.map(({ refundId, amountMinor }) => ({ taskId: `${refundId}.refund`, amountMinor })),
     ...payments.filter(({ method, status }) => method === 'card' && status === 'refunded').map(backOfPayment),
   ].filter(({ amountMinor }) => amountMinor > 0)
+}
+
+/** For so long, a page that opens is told what the terminal has given back. */
+const recentMs = 5 * 60_000
+
+/** What cards are still to get, and what one has just got. */
+export function moneyBackIn(entries: readonly Entry[], nowMs: number): Pick<CardDesk, 'owed' | 'given'> {
+  const last = entries.at(-1)
+  const isGiven = last?.task.does === 'give-back' && isDone(last) && last.at > nowMs - recentMs
+  return { owed: entries.filter(isOwed).map(owedOf), ...(isGiven && { given: owedOf(last) }) }
+}
+
+function owedOf({ taskId, task, order, outcome, sentAfter }: Entry): OwedToCard {
+  const { amountMinor, currency } = task
+  return {
+    taskId,
+    amountMinor,
+    currency,
+    number: order?.number ?? '',
+    outcome: sentAfter ? { is: 'unknown' } : outcome,
+  }
 }

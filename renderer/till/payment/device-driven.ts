@@ -44,8 +44,9 @@ export function createDrivenDevice(
 
   return {
     useRefused,
-    charge: ({ orderId, paymentId }: AskedCard, signal: AbortSignal) =>
-      wordOf({ orderId, paymentId }, signal, () => cardTerminal.charge({ orderId, paymentId })),
+    /** @param once a card that was tried before is not tried again */
+    charge: ({ orderId, paymentId }: AskedCard, signal: AbortSignal, once = false) =>
+      wordOf({ orderId, paymentId }, signal, () => cardTerminal.charge({ orderId, paymentId, once })),
     findOut: (card: AskedCard, signal: AbortSignal) =>
       wordOf(card, signal, () => cardTerminal.outcome({ taskId: card.paymentId })),
   }

@@ -57,6 +57,9 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
   giveBack: 'Jetzt erstatten',
   byHand: 'Von Hand erstattet',
   byHandSure: 'Ja, ist erstattet',
+  given: (amount, number) => `${amount} für ${number} sind wieder auf der Karte`,
+  givenWhy: 'Das Terminal hat es erledigt. Geben Sie dort nichts ein.',
+  close: 'Schließen',
   unprinted: 'Ein Beleg des Kartenterminals wurde nicht gedruckt',
   printAgain: 'Drucken',
 

@@ -53,6 +53,9 @@ export const cardTerminalText = {
   giveBack: 'Give back now',
   byHand: 'Given back by hand',
   byHandSure: 'Yes, the card has it',
+  given: (amount: string, number: string) => `${amount} is back on the card for ${number}`,
+  givenWhy: 'The terminal has done it. Key nothing in there.',
+  close: 'Close',
   unprinted: 'A receipt of the card terminal was not printed',
   printAgain: 'Print it',
 

@@ -54,7 +54,7 @@ function useCharge(isWanted: boolean, { orderId, paymentId }: AskedCard, onWord:
     if (!isWanted) return
     const left = new AbortController()
     const { charge, useRefused } = pageTill.drivenDevice
-    void charge({ orderId, paymentId }, left.signal).then(word => {
+    void charge({ orderId, paymentId }, left.signal, true).then(word => {
       if (left.signal.aborted) return
       const { outcome } = useRefused.getState()
       latest.current(word)

@@ -8,7 +8,7 @@ import { Button } from '../../../../ui/button'
 import { classes } from '../../../../ui/classes'
 import { MenuPanel, menuItemLook } from '../../../../ui/menu'
 import { planFilesText as text } from '../../../../ui/text/later'
-import { usePageKeys } from '../layout/use-page-keys'
+import { usePageKeys } from '../../../../ui/use-page-keys'
 import { savePlanFile, useBooksWords } from './save'
 
 /** Saves a plan as a file. `name` names the hall and the layout. */

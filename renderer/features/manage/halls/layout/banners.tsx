@@ -8,8 +8,8 @@ import { dayAndTime } from '../../../../ui/dates'
 import { failureSentence } from '../../../../ui/text/failures'
 import { hallsText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
+import { usePageKeys } from '../../../../ui/use-page-keys'
 import { type LayoutId, movePath } from '../paths'
-import { usePageKeys } from './use-page-keys'
 
 const text = hallsText.layout
 

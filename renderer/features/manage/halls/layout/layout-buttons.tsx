@@ -2,7 +2,7 @@ import { FileUp, Keyboard, Redo2, Undo2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Button, IconButton } from '../../../../ui/button'
 import { hallsText } from '../../../../ui/text/later'
-import { usePageKeys } from './use-page-keys'
+import { usePageKeys } from '../../../../ui/use-page-keys'
 
 const text = hallsText.layout
 

@@ -7,8 +7,8 @@ import { classes } from '../../../../ui/classes'
 import { controlLook } from '../../../../ui/field'
 import { planText } from '../../../../ui/text'
 import { typingText as text } from '../../../../ui/text/later'
+import { usePageKeys } from '../../../../ui/use-page-keys'
 import { PlanPreview } from '../editor/plan-preview'
-import { usePageKeys } from './use-page-keys'
 
 const typeHall = hallTyper([text.word, english.word], { ...text.usual, stage: planText.stage })
 

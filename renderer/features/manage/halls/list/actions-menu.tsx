@@ -7,7 +7,7 @@ import { FailureCallout } from '../../../../ui/failure-callout'
 import { MenuPanel, menuItemLook } from '../../../../ui/menu'
 import { hallsText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
-import { usePageKeys } from '../layout/use-page-keys'
+import { usePageKeys } from '../../../../ui/use-page-keys'
 
 interface ActionsMenuProps<Action extends string> {
   label: string

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef } from 'react'
-import { latinKey } from '../../../../ui/latin-key'
+import { latinKey } from './latin-key'
 
 /** What each key does, by the name that stands beside its button, such as `Ctrl+Z`. */
 export type PageKeys = Partial<Record<string, (() => unknown) | false | undefined>>
@@ -24,7 +24,7 @@ export function usePageKeys(keys: PageKeys): void {
       // The editor's fields take what was typed when they lose the focus.
       if (target instanceof HTMLInputElement && isTyping) target.blur()
       // A held key repeats undo, but never takes a plan and then publishes it.
-      if (isLetter || !event.repeat) act()
+      if ((isLetter && (ctrlKey || metaKey)) || !event.repeat) act()
     }
     window.addEventListener('keydown', onKey)
     return () => window.removeEventListener('keydown', onKey)

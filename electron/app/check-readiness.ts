@@ -4,6 +4,7 @@ import { lookAtAll } from '../services/readiness'
 import { clusterChecks } from '../services/readiness/cluster-checks'
 import { eventsAhead } from '../services/readiness/event-check'
 import { missingChecks } from '../services/readiness/missing-checks'
+import { shiftChecks } from '../services/readiness/shift-checks'
 import { tillChecks } from '../services/readiness/till-checks'
 import type { StatusBoard } from '../services/terminal/status'
 import type { Enrolled } from './join-cluster'
@@ -26,6 +27,7 @@ export function checkReadiness(
         reports: () => (warehouse.pid() === undefined ? undefined : warehouse.state()),
       }),
       ...missingChecks(() => missingSalesIn(replica)),
+      ...shiftChecks(terminal.drawers.state.state),
       events: () => eventsAhead(replica.state, clock.now()),
     },
     terminal,

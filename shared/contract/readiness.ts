@@ -13,6 +13,8 @@ export const readinessChecks = [
   'missing',
   'tills',
   'events',
+  'shift',
+  'unclosed',
   'printer',
   'cards',
   'disk',

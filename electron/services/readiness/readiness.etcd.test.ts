@@ -36,6 +36,8 @@ it('says of a till that is well how it is, and asks the printer', async () => {
     printer: { is: 'ready', state: 'ready' },
     cards: { is: 'ready' },
     values: { is: 'ready' },
+    shift: { is: 'ready', state: 'none' },
+    unclosed: { is: 'ready' },
     selling: { figure: expect.any(Number) },
     disk: { figure: expect.any(Number) },
     // The recital is next week.

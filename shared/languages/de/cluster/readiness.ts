@@ -138,6 +138,22 @@ export const readinessText: Catalogue['readinessText'] = {
       next: 'Öffnen Sie den Verkauf unter Verwaltung → Veranstaltungen.',
       unanswered: 'Die Veranstaltungen ließen sich nicht prüfen',
     },
+    shift: {
+      ready: ({ state, figure }) =>
+        state === 'none' ? 'Diese Kasse nimmt Bargeld ohne Schicht an' : `Lade ${figure} ist in dieser Kasse`,
+      wrong: ({ state, figure }) =>
+        state === 'none'
+          ? 'Diese Kasse hat keine offene Schicht und nimmt kein Bargeld an'
+          : `Die Schicht der Lade ${figure} ist vorbei`,
+      next: 'Öffnen Sie eine Schicht unter Lade.',
+      unanswered: 'Die Schicht dieser Kasse ließ sich nicht prüfen',
+    },
+    unclosed: {
+      ready: () => 'Alle Schichten früherer Tage sind abgeschlossen',
+      wrong: finding => `Die Schicht eines früheren Tages ist nicht abgeschlossen: Lade ${listed(finding)}`,
+      next: 'Zählen und schließen Sie sie unter Lade. Sie können weiter verkaufen.',
+      unanswered: 'Die früheren Schichten ließen sich nicht prüfen',
+    },
     printer: {
       ready: ({ state }) =>
         state === 'none'

@@ -137,6 +137,22 @@ const checks: Record<ReadinessCheck, CheckText> = {
     next: 'Open sales under Manage → Events.',
     unanswered: 'The events could not be checked',
   },
+  shift: {
+    ready: ({ state, figure }) =>
+      state === 'none' ? 'This till takes cash without a shift' : `Drawer ${figure} is in this till`,
+    wrong: ({ state, figure }) =>
+      state === 'none'
+        ? 'This till has no open shift, and takes no cash'
+        : `The shift of drawer ${figure} is over`,
+    next: 'Open a shift under Drawer.',
+    unanswered: 'This till’s shift could not be checked',
+  },
+  unclosed: {
+    ready: () => 'Every shift of earlier days is closed',
+    wrong: finding => `An earlier day’s shift is not closed: drawer ${listed(finding)}`,
+    next: 'Count and close it under Drawer. You can keep selling.',
+    unanswered: 'The earlier shifts could not be checked',
+  },
   printer: {
     ready: ({ state }) =>
       state === 'none' ? 'This till has no printer: tickets open as documents' : 'The printer is ready',

@@ -1,0 +1,20 @@
+import type { DrawersState } from '#shared/contract/drawers'
+import { safe } from '#shared/drawer/shift'
+import type { Checks } from '.'
+
+/** Checks that this till can take cash, and that no tray of an earlier day waits to be counted. */
+export const shiftChecks = (
+  drawers: () => Pick<DrawersState, 'drawers' | 'here' | 'today' | 'rules'>,
+): Pick<Checks, 'shift' | 'unclosed'> => ({
+  shift() {
+    const { drawers: all, here, today, rules } = drawers()
+    const shift = all.find(({ number }) => number === here)?.shift
+    if (!shift) return { is: rules.isRequired ? 'not-ready' : 'ready', state: 'none' }
+    return { is: shift.day < today ? 'not-ready' : 'ready', figure: shift.drawer }
+  },
+  unclosed() {
+    const { drawers: all, today } = drawers()
+    const left = all.filter(({ number, shift }) => number !== safe && shift && shift.day < today)
+    return { is: left.length > 0 ? 'mind' : 'ready', names: left.map(({ number }) => String(number)) }
+  },
+})

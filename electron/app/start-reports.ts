@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { Welcome } from '#shared/contract/system'
 import { keptIn } from '../data-folder'
+import { createAccounts } from '../services/accounts'
 import { createProof } from '../services/proof'
 import { keepSummaries } from '../services/summaries'
 import { createWarehouse } from '../warehouse'
@@ -16,6 +17,7 @@ export function startReports(terminal: Enrolled & { house(): Welcome }, running:
   )
   return {
     warehouse,
+    accounts: createAccounts(terminal),
     summaries: running.add(
       keepSummaries({
         ...terminal,

@@ -35,6 +35,7 @@ it('every command prints the JSON line and ends with the status that the manual 
     await run('check-figures'),
     await run('new-password'),
     await run('report', 'orders'),
+    await run('bookings'),
     await run('import', plan, '--as', 'plan', '--draft'),
     await run('export', 'plan', 'studio', plan),
   ])

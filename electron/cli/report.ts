@@ -1,15 +1,11 @@
-import { type ReportFilter, reportFilter } from '#shared/contract/reports'
 import { usualDayStart } from '#shared/domain/business-day'
 import { type ReportName, reportNames, reports } from '#shared/domain/reports'
 import { booksText } from '#shared/languages/en/index'
-import type { Connection } from '../cluster/model'
-import { houseDays } from '../warehouse/house-days'
 import { readNow } from '../warehouse/read-now'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
 import { foundHelp, foundOptions, statusOfFound } from './found'
-
-const dayMs = 86_400_000
+import { givenFilter, withDays } from './report-filter'
 
 /** `cli report NAME`: prints a report's rows for other programs to read. */
 export const reportCommand: Command = {
@@ -42,12 +38,7 @@ With --json the last line is {"report","revision","currency","rows":[…]}.`,
     const name = nameOf(invocation)
     const given = givenFilter(invocation)
     const { filter, page } = await withCluster(invocation, async (connection, log) => {
-      const filter = { from: '1970-01-01', until: await today(connection), ...given }
-      if (filter.from > filter.until)
-        throw new CommandFailure(
-          `--from ${filter.from} is after today's business day, ${filter.until}. Add --until.`,
-          2,
-        )
+      const filter = await withDays(connection, given)
       return { filter, page: await readNow(connection, { names: [name], filter }, log) }
     })
     const columns = Object.keys(reports[name])
@@ -68,32 +59,4 @@ function nameOf({ positionals: [asked, ...more] }: Invocation): ReportName {
   if (name === undefined || more.length > 0)
     throw new CommandFailure(`report takes one name: ${reportNames.join(', ')}.`, 2)
   return name
-}
-
-/** The flag that gives each field of the filter, and what it takes. */
-const filterFlags = [
-  ['from', 'from', 'a day such as 2026-11-20'],
-  ['until', 'until', 'a day such as 2026-11-20'],
-  ['eventId', 'event', 'an event’s id, such as salt-road-1'],
-  ['eventType', 'type', 'an event type, such as Concert'],
-  ['currency', 'currency', 'a code such as EUR'],
-] as const
-
-function givenFilter({ values }: Invocation): Partial<ReportFilter> {
-  const given: Partial<ReportFilter> = {}
-  for (const [field, flag, takes] of filterFlags) {
-    if (values[flag] === undefined) continue
-    const { data } = reportFilter.shape[field].safeParse(values[flag])
-    if (data === undefined) throw new CommandFailure(`--${flag} takes ${takes}, not "${values[flag]}".`, 2)
-    given[field] = data
-  }
-  const { from, until } = given
-  if (from && until && from > until) throw new CommandFailure(`--from ${from} is after --until ${until}.`, 2)
-  return given
-}
-
-/** The house's business day. In Auckland's morning it is a day ahead of the date in UTC. */
-async function today(connection: Connection): Promise<string> {
-  const { momentOf } = await houseDays(connection)
-  return new Date(momentOf(Date.now()).day * dayMs).toISOString().slice(0, 10)
 }

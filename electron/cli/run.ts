@@ -46,6 +46,10 @@ export const houseCommands: Commands = {
     summary: 'prints what was sold, by event, day, seller…',
     load: async () => (await import('./report')).reportCommand,
   },
+  bookings: {
+    summary: 'prints the booking lines for the accountant, as CSV',
+    load: async () => (await import('./bookings')).bookingsCommand,
+  },
   import: {
     summary: 'reads a hall’s plan from a file',
     load: async () => (await import('./transfer')).importCommand,

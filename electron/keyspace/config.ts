@@ -80,6 +80,10 @@ export const config = {
   ),
   /** Absent in a house that has updated, until a manager sets it. */
   drawers: setting('drawers', drawerRules.loose(), { since: '0.9.0' }),
+  /** The house's own names for the accounts of its booking lines. */
+  accounts: setting('accounts', z.looseObject({ names: z.record(z.string(), z.string()) }), {
+    since: '0.9.0',
+  }),
   /**
    * Present only in demonstration data, which is made from `seed` and `asOf`. The sign-in screen may show the passwords
    * of `users`. They are written last, so an empty list means that loading is unfinished.

@@ -51,8 +51,9 @@ export const approvals: Passed<'approvals'> = ({ approvals, users, pins }) => ({
   },
 })
 
-export const reports: Passed<'reports'> = ({ warehouse }) => ({
+export const reports: Passed<'reports'> = ({ warehouse, accounts }) => ({
   ...warehouse,
+  ...accounts,
   state: (_, signal) => statesOf(warehouse, signal),
   query: ({ sql }) => warehouse.query(sql),
   schema: () => ({

@@ -52,6 +52,7 @@ export interface Services {
   paper: Paper
   cardTerminal: CardTerminal
   warehouse: Warehouse
+  accounts: Service<'reports', 'accounts' | 'setAccounts'>
   cluster: ClusterPanel
   proof: Proof
   /** Runs the checks that should pass before the doors open. */

@@ -1,7 +1,7 @@
 import type { HouseMoment } from '#shared/domain/business-day'
 import type { Connection } from '../cluster/model'
 import { mirror } from '../cluster/watch'
-import { type Aggregate, keyspace } from '../keyspace'
+import { type Aggregate, keyspace, prefixEnd } from '../keyspace'
 import type { Log } from '../logging/log'
 import { type Telling, tellings } from './facts/rows'
 import type { AnyTable } from './schema/tables'
@@ -35,7 +35,8 @@ export interface Loader {
 const betweenWritesMs = 500
 /** How often the position is stored in a quiet house, so that a restart has little to catch up with. */
 const quietPositionMs = 10_000
-const claims = keyspace.claim.prefix()
+/** These are many, and few of them have rows. A rebuild reads them last, and only where they may have any. */
+const readLast = [keyspace.claim.prefix(), keyspace.audit.prefix()]
 
 /** The latest state of one key. */
 interface Latest {
@@ -109,7 +110,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
     onState: () => {},
     snapshotPrefixes: [...tellings.values()]
       .map(({ kind }) => kind.prefix())
-      .filter(prefix => prefix !== claims),
+      .filter(prefix => !readLast.includes(prefix)),
     onSnapshot() {
       let done = 0
       let total = 0
@@ -138,7 +139,10 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
         },
         async others({ revision }) {
           await turn
-          return withBlocks(store, connection, revision)
+          return [
+            ...(await withBlocks(store, connection, revision)),
+            ...(await withGifts(connection, revision)),
+          ]
         },
         done(snapshot) {
           position = snapshot
@@ -189,6 +193,13 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
 async function countOf(connection: Connection): Promise<number> {
   const { count } = await connection.range(keyspace.order.prefix(), 'order;', { countOnly: true })
   return count
+}
+
+/** The audit trail, if the house has gift cards: it says when a manager issued one. */
+async function withGifts(connection: Connection, revision: number): Promise<string[]> {
+  const gifts = keyspace.gift.prefix()
+  const { count } = await connection.range(gifts, prefixEnd(gifts), { countOnly: true, revision })
+  return count > 0 ? [keyspace.audit.prefix()] : []
 }
 
 /** The rows that replace the stored rows of these keys. */

@@ -2,11 +2,10 @@ import type { ReportPage, ReportQuestion } from '#shared/contract/reports'
 import type { Order } from '#shared/domain/order'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
-import { factsOf } from './facts/order-facts'
+import { factsOf, rowsByTable } from './facts/order-facts'
 import { type HouseDays, houseDays } from './house-days'
 import { startLoader } from './loader'
 import { readReports } from './reports/read'
-import { orders, payments, reservations, tickets } from './schema/tables'
 import { openStore, type Store } from './store'
 
 export interface Copy extends Pick<HouseDays, 'momentOf'> {
@@ -52,10 +51,5 @@ export function keepOnly(
 ): Promise<void> {
   const gone = all.map(order => order.orderId)
   const facts = kept.map(order => factsOf(order, momentOf))
-  return store.write([
-    { table: orders, gone, rows: facts.map(own => own.order) },
-    { table: tickets, gone, rows: facts.flatMap(own => own.tickets) },
-    { table: payments, gone, rows: facts.flatMap(own => own.payments) },
-    { table: reservations, gone, rows: facts.flatMap(own => own.reservations) },
-  ])
+  return store.write(rowsByTable(facts).map(([table, rows]) => ({ table, gone, rows })))
 }

@@ -175,6 +175,7 @@ const houseActions = {
   /** One of the house's lists: event types, locations, ticket types or price types. */
   'list-set': z.object({ list: text, names: z.array(text) }),
   'house-raised': fromTo(number),
+  'accounts-set': z.object({ names: z.record(text, text) }),
   'selling-set': fromTo(sellingSettings),
   'gift-issued': z.object({ amountMinor: number, currency: text }),
   /** `amountMinor` is what was taken off the card. */

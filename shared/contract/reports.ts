@@ -1,10 +1,11 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
+import { accounts } from '../domain/accounts'
 import { id, nameId } from '../domain/ids'
 import { currency } from '../domain/money'
 import { reportNames } from '../domain/reports'
 import { refusing } from '../errors/refusals'
-import { reads } from './procedure'
+import { reads, writes } from './procedure'
 
 const day = z.iso.date()
 
@@ -89,6 +90,12 @@ export const reportsContract = {
   state: reads('manager').output(eventIterator(warehouseState)),
   /** Rebuilds the copy from the cluster. The sales themselves are untouched. */
   rebuild: reads('manager').input(z.strictObject({})).output(z.looseObject({})),
+  /** The accounts of the booking lines, as the house names them. */
+  accounts: reads('manager').input(z.strictObject({})).output(accounts),
+  setAccounts: writes('manager')
+    .input(z.strictObject({ seen: accounts, wanted: accounts }))
+    .output(accounts)
+    .errors(refusing('EDITED_MEANWHILE')),
   /** Answers one SELECT over the copy, within ten seconds. */
   query: reads('admin')
     .input(z.strictObject({ sql: z.string().trim().min(1).max(20_000) }))

@@ -49,10 +49,20 @@ export function businessDays(timeZone: string, startsAt = usualDayStart): (at: n
     if (offsetAt(at - mostSetBackMs) > offsetAt(at))
       for (let end = at - modulo(at, quarterMs); end > at - mostSetBackMs; end -= quarterMs)
         day = Math.max(day, dayAt(end - 1))
-    const weekday = modulo(day + firstWeekday - 1, 7) + 1
-    return { at, day, weekday, hour: Math.floor(modulo(local, dayMs) / hourMs) }
+    return { at, day, weekday: weekdayOf(day), hour: Math.floor(modulo(local, dayMs) / hourMs) }
   }
 }
+
+/** A day such as `2026-11-20`, in days since 1970-01-01. */
+export const dayNumber = (day: string): number => Date.parse(day) / dayMs
+
+/** The same instant and hour, counted on another business day. */
+export function onDay({ at, hour }: HouseMoment, businessDay: string): HouseMoment {
+  const day = dayNumber(businessDay)
+  return { at, day, weekday: weekdayOf(day), hour }
+}
+
+const weekdayOf = (day: number) => modulo(day + firstWeekday - 1, 7) + 1
 
 /** Never negative, even for the negative day numbers before 1970. */
 const modulo = (n: number, by: number) => ((n % by) + by) % by

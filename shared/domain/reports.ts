@@ -70,6 +70,22 @@ export const reports = {
     refunds: sum('givenBack', 'money'),
     net: sum('balance', 'money'),
   },
+  /** What people paid for beside tickets. Deposits count below zero when they are used or given back. */
+  'by-goods': {
+    what: text('what'),
+    pieces: sum('pieces', 'count'),
+    gross: sum('taken', 'money'),
+    refunds: sum('givenBackOrUsed', 'money'),
+    net: sum('balance', 'money'),
+  },
+  /** Money as it changed hands, so with its rounding, and with cards that were charged in error. */
+  'by-shift': {
+    shift: { heading: 'shift', kind: 'count' },
+    terminal: id('till'),
+    name: text('name'),
+    method: text('method'),
+    net: sum('balance', 'money'),
+  },
   'by-day': { day: { heading: 'day', kind: 'day' }, ...taken },
   'by-hour': {
     weekday: { heading: 'weekday', kind: 'weekday' },
@@ -183,6 +199,17 @@ export const reports = {
     sold: { heading: 'sold', kind: 'count' },
     full: { heading: 'houseSold', kind: 'share' },
   },
+  /** shared/domain/bookings.ts gives these rows the house's accounts and their words. */
+  bookings: {
+    day: { heading: 'day', kind: 'day' },
+    account: text('account'),
+    basisPoints: { heading: 'taxRate', kind: 'count' },
+    amount: sum('amount', 'money'),
+    what: text('what'),
+    detail: text('name'),
+  },
+  owed: { account: text('account'), amount: sum('amount', 'money') },
+  safe: { atEnd: sum('atTheEnd', 'money'), now: sum('now', 'money') },
 } as const satisfies Record<string, Record<string, ReportColumn>>
 
 export type ReportName = keyof typeof reports

@@ -1,20 +1,34 @@
-import type { HouseMoment } from '#shared/domain/business-day'
-import type { Order, OrderStep } from '#shared/domain/order'
-import { paymentMethod } from '#shared/domain/order'
+import type { Order, TicketLine } from '#shared/domain/order'
 import { dueBackMinor, keptLines, nameOn } from '#shared/domain/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/domain/order-states'
-import { flowsOf, payingStep, type TicketFlow } from '#shared/domain/ticket-flows'
-import type { OrderRow, PaymentRow, ReservationRow, TicketRow } from '../schema/tables'
+import { flowsOf, type TicketFlow } from '#shared/domain/ticket-flows'
+import { deposits, goods } from '../schema/books'
+import type { RowOf } from '../schema/column'
+import {
+  type OrderRow,
+  orders,
+  payments,
+  reservations,
+  strayCharges,
+  type TicketRow,
+  tickets,
+} from '../schema/tables'
+import { depositRows, soldGoodsRows } from './goods-rows'
+import { type MomentOf, momentIn, sellerOf, shiftOf, stepOf, tillOf } from './occasions'
+import { paymentRows, strayChargeRows } from './payment-rows'
+
+/** The tables in which an order has rows. */
+export const orderTables = { orders, tickets, payments, strayCharges, goods, deposits, reservations }
+type Name = keyof typeof orderTables
 
 /** An order's rows in the warehouse. */
-export interface OrderFacts {
-  order: OrderRow
-  tickets: TicketRow[]
-  payments: PaymentRow[]
-  reservations: ReservationRow[]
-}
+export type OrderFacts = { [Own in Name]: RowOf<(typeof orderTables)[Own]['columns']>[] }
 
-type MomentOf = (at: number) => HouseMoment
+/** Each of those tables with its rows of these orders. */
+export const rowsByTable = (facts: readonly OrderFacts[]) =>
+  (Object.keys(orderTables) as Name[]).map(
+    name => [orderTables[name], facts.flatMap<Record<string, unknown>>(own => own[name])] as const,
+  )
 
 /**
  * Everything the warehouse keeps of an order as it stands. Made anew whenever the order changes. A rebuild makes
@@ -25,9 +39,12 @@ export function factsOf(order: Order, momentOf: MomentOf): OrderFacts {
   const isRevenue = countsAsRevenue(order)
   const kept = keptLines(order)
   return {
-    order: orderRow(order, kept.length, momentOf),
-    tickets: isRevenue ? flowsOf(order).map(movement => ticketRow(order, movement, momentOf)) : [],
-    payments: isRevenue ? paymentRows(order, momentOf) : [],
+    orders: [orderRow(order, kept.length, momentOf)],
+    tickets: ticketRows(order, momentOf),
+    payments: paymentRows(order, momentOf),
+    strayCharges: strayChargeRows(order, momentOf),
+    goods: soldGoodsRows(order, momentOf),
+    deposits: depositRows(order, momentOf),
     reservations: (!isRevenue && stateOf(order).keepsPlacesAs === 'reservation' ? kept : []).map(line => ({
       order_id: order.orderId,
       currency: order.currency,
@@ -41,7 +58,7 @@ export function factsOf(order: Order, momentOf: MomentOf): OrderFacts {
 
 function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderRow {
   const startedAt = Date.parse(order.startedAt)
-  const made = momentOf(order.settledAt === undefined ? startedAt : Date.parse(order.settledAt))
+  const made = momentIn(shiftOf(order), order.settledAt ?? order.startedAt, momentOf)
   return {
     order_id: order.orderId,
     number: order.number,
@@ -50,7 +67,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
     day: made.day,
     weekday: made.weekday,
     hour: made.hour,
-    terminal_id: order.settledBy ?? order.terminalId,
+    terminal_id: tillOf(order),
     seller: order.seller,
     customer: order.buyer,
     currency: order.currency,
@@ -66,10 +83,20 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
   }
 }
 
-function ticketRow(order: Order, movement: TicketFlow, momentOf: MomentOf): TicketRow {
+/** A ticket that leaves is no longer owed at all, even if the house keeps some of its price. */
+function ticketRows(order: Order, momentOf: MomentOf): TicketRow[] {
+  const owed = new Map<TicketLine, number>()
+  return flowsOf(order).map(flow => {
+    const { line, quantity, worth } = flow
+    if (quantity > 0) owed.set(line, worth.paidMinor - worth.feeMinor)
+    return ticketRow(order, flow, quantity * (owed.get(line) ?? 0), momentOf)
+  })
+}
+
+function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, momentOf: MomentOf): TicketRow {
   const { kind, line, quantity, worth, dueMinor = 0, at, operationId } = movement
-  const when = momentOf(Date.parse(at))
   const step = stepOf(order, operationId)
+  const when = momentIn(shiftOf(order, step), at, momentOf)
   const listedMinor = line.repriced?.listedMinor ?? line.priceMinor
   return {
     order_id: order.orderId,
@@ -80,7 +107,7 @@ function ticketRow(order: Order, movement: TicketFlow, momentOf: MomentOf): Tick
     day: when.day,
     weekday: when.weekday,
     hour: when.hour,
-    terminal_id: step?.terminalId ?? order.settledBy ?? order.terminalId,
+    terminal_id: tillOf(order, step),
     seller: sellerOf(order, step),
     customer: order.buyer,
     event_id: line.eventId,
@@ -103,53 +130,7 @@ function ticketRow(order: Order, movement: TicketFlow, momentOf: MomentOf): Tick
     paid_minor: worth.paidMinor - dueMinor,
     due_minor: dueMinor,
     refunded_minor: kind === 'refund' ? worth.paidMinor - dueMinor : 0,
+    owed_minor: owedMinor,
+    event_day: momentOf(Date.parse(line.eventStart)).day,
   }
 }
-
-function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
-  const row = (paid: PaidOrReturned, id: string, operationId: string, amountMinor: number): PaymentRow => {
-    const when = momentOf(Date.parse(paid.at))
-    const step = stepOf(order, operationId)
-    return {
-      order_id: order.orderId,
-      currency: order.currency,
-      payment_id: id,
-      direction: amountMinor < 0 ? 'out' : 'in',
-      method: paymentMethod.options.includes(paid.method) ? paid.method : 'other',
-      happened_at: when.at,
-      day: when.day,
-      weekday: when.weekday,
-      hour: when.hour,
-      terminal_id: step?.terminalId ?? order.settledBy ?? order.terminalId,
-      seller: sellerOf(order, step),
-      receipt: paid.receipt,
-      rounding_minor: Math.sign(amountMinor) * (paid.roundingMinor ?? 0) || 0,
-      amount_minor: amountMinor,
-    }
-  }
-  const taken = order.payments.filter(({ status, amountMinor }) => status === 'captured' && amountMinor > 0)
-  const returned = order.refunds.filter(({ status, amountMinor }) => status !== 'due' && amountMinor > 0)
-  return [
-    // A step's payments are numbered under its id.
-    ...taken.map(own => row(own, own.paymentId, own.paymentId.replace(/\.\d+$/, ''), own.amountMinor)),
-    ...returned.map(own =>
-      row(
-        own,
-        own.refundId,
-        (own.dueSince && payingStep(order.steps, own.at)) || own.operationId,
-        -own.amountMinor,
-      ),
-    ),
-  ]
-}
-
-type PaidOrReturned = Pick<Order['payments'][number], 'at' | 'method' | 'receipt' | 'roundingMinor'>
-
-/** The step that did something to the order; undefined for the sale itself, which its seller made. */
-function stepOf({ steps }: Order, operationId: string | undefined): OrderStep | undefined {
-  return operationId === undefined ? undefined : steps?.find(own => own.operationId === operationId)
-}
-
-/** A void undoes its seller's sale, whoever pressed the key. */
-const sellerOf = (order: Order, step: OrderStep | undefined) =>
-  step && order.status !== 'void' ? step.by : order.seller

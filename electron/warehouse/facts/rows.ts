@@ -4,8 +4,11 @@ import { placeCount } from '#shared/domain/event'
 import { orderStates } from '#shared/domain/order-states'
 import { rivalsIn } from '#shared/domain/rivals'
 import type { Section, Venue } from '#shared/domain/venue'
+import type { Movement } from '#shared/drawer/movement'
+import type { Closing } from '#shared/drawer/report'
 import {
   type Aggregate,
+  type AuditRecord,
   type Claim,
   keyspace,
   type StoredBasket,
@@ -13,10 +16,12 @@ import {
   type StoredTerminal,
   type User,
 } from '../../keyspace'
+import { counts, issuedGifts, movements } from '../schema/books'
 import type { AnyTable } from '../schema/tables'
 import * as tables from '../schema/tables'
+import { countRows, issuedGiftRows, movementRow } from './cash-rows'
 import { holdRows } from './hold-rows'
-import { factsOf } from './order-facts'
+import { factsOf, orderTables, rowsByTable } from './order-facts'
 
 /** One key's rows in the warehouse, in one table or several. */
 type Rows = readonly (readonly [table: AnyTable, rows: readonly object[]])[]
@@ -40,7 +45,7 @@ export interface Telling {
 const all: readonly Telling[] = [
   {
     kind: keyspace.order,
-    tables: [tables.orders, tables.tickets, tables.payments, tables.reservations],
+    tables: Object.values(orderTables),
     readWhole(text) {
       // A group's tickets are stored packed, and need the schema to unpack them.
       const isShort = text.includes('"kinds":[') || text.includes('"slots":[')
@@ -49,14 +54,7 @@ const all: readonly Telling[] = [
     },
     rows(value, momentOf) {
       const order = value as StoredOrder
-      if (order.status === 'abandoned') return []
-      const facts = factsOf(order, momentOf)
-      return [
-        [tables.orders, [facts.order]],
-        [tables.tickets, facts.tickets],
-        [tables.payments, facts.payments],
-        [tables.reservations, facts.reservations],
-      ]
+      return order.status === 'abandoned' ? [] : rowsByTable([factsOf(order, momentOf)])
     },
   },
   {
@@ -140,6 +138,22 @@ const all: readonly Telling[] = [
       const { name } = value as StoredTerminal
       return [[tables.terminals, [{ terminal_id: key, name }]]]
     },
+  },
+  {
+    kind: keyspace.movement,
+    tables: [movements],
+    rows: (value, _momentOf, key) => [[movements, [movementRow(value as Movement, key)]]],
+  },
+  {
+    kind: keyspace.closing,
+    tables: [counts],
+    rows: (value, momentOf, key) => [[counts, countRows(value as Closing, momentOf, key)]],
+  },
+  {
+    kind: keyspace.audit,
+    tables: [issuedGifts],
+    isSilent: text => !text.includes('"action":"gift-'),
+    rows: (value, momentOf, key) => [[issuedGifts, issuedGiftRows(value as AuditRecord, momentOf, key)]],
   },
 ]
 

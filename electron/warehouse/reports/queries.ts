@@ -1,6 +1,7 @@
 import type { ReportFilter } from '#shared/contract/reports'
 import { orderState, orderStates } from '#shared/domain/order-states'
 import type { ReportName } from '#shared/domain/reports'
+import { bookQueries } from './book-queries'
 import { houseQueries, lostToWheelchairs } from './house-queries'
 
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
@@ -39,6 +40,12 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
   const ofPayment = asked('method')
   const among = (table: string, is: readonly string[]) =>
     is.length > 0 ? [`order_id IN (SELECT order_id FROM ${table} ${where(...is)})`] : []
+  const besideTickets = where(
+    ...period,
+    ...ofBoth,
+    ...among('payments', ofPayment),
+    ...among('tickets', ofTicket),
+  )
   return `
   WITH chosen AS NOT MATERIALIZED (
       SELECT * FROM tickets ${where(...period, ...ofTicket, ...ofBoth, ...among('payments', ofPayment))}),
@@ -47,6 +54,8 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     chosen_orders AS NOT MATERIALIZED (
       SELECT * FROM orders
       ${where(isRevenue, ...period, ...ofBoth, ...among('payments', ofPayment), ...among('tickets', ofTicket))}),
+    chosen_goods AS NOT MATERIALIZED (SELECT * FROM goods ${besideTickets}),
+    chosen_deposits AS NOT MATERIALIZED (SELECT * FROM deposits ${besideTickets}),
     chosen_events AS (SELECT * FROM events ${where(...ofEvent)}),
     -- Of all days, and of events that were removed since, too.
     ever AS NOT MATERIALIZED (SELECT * FROM tickets ${where(...ofEvent)}),
@@ -96,6 +105,7 @@ const settled = `
 /** The query of each report, after `chosen`. Its columns are in the order of shared/domain/reports.ts. */
 export const queries: Record<ReportName, string> = {
   ...houseQueries,
+  ...bookQueries,
   overview: `
     SELECT ${summed}, (SELECT count(*) FROM chosen_orders),
       (SELECT coalesce(sum(total_minor), 0) FROM orders
@@ -132,6 +142,15 @@ export const queries: Record<ReportName, string> = {
       coalesce(sum(rounding_minor) FILTER (direction = 'out'), 0), sum(rounding_minor)
     FROM chosen_payments WHERE rounding_minor <> 0 HAVING count(*) > 0
     ORDER BY 5 DESC`,
+  'by-goods': `
+    SELECT * FROM (
+      SELECT CASE kind WHEN 'gift' THEN 'gift-cards' ELSE name END, sum(quantity), sum(greatest(paid_minor, 0)),
+        sum(least(paid_minor, 0)), sum(paid_minor)
+      FROM chosen_goods GROUP BY 1
+      UNION ALL SELECT 'deposits', NULL, sum(greatest(held_minor, 0)), sum(least(held_minor, 0) - due_minor),
+        sum(held_minor - due_minor)
+      FROM chosen_deposits HAVING count(*) > 0)
+    ORDER BY 5 DESC, 1`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,
   'by-hour': `
     SELECT weekday, hour, sum(quantity), sum(paid_minor)
@@ -215,7 +234,10 @@ export const queries: Record<ReportName, string> = {
   'due-back': `
     , owed AS (
         SELECT order_id, string_agg(DISTINCT name, ', ' ORDER BY name) AS events, -sum(due_minor) AS due
-        FROM ever LEFT JOIN events USING (event_id) WHERE due_minor <> 0 GROUP BY order_id)
+        FROM (
+          SELECT order_id, event_id, due_minor FROM ever
+          UNION ALL SELECT order_id, NULL, due_minor FROM deposits WHERE $eventId IS NULL
+        ) LEFT JOIN events USING (event_id) WHERE due_minor <> 0 GROUP BY order_id)
     SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone), events,
       coalesce(due, 0), mischarged_minor
     FROM orders LEFT JOIN owed USING (order_id) LEFT JOIN people ON username = customer

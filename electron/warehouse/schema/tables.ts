@@ -1,25 +1,6 @@
+import { counts, deposits, goods, issuedGifts, movements } from './books'
 import { count, day, flag, instant, minor, optional, type RowOf, type Table, table, text } from './column'
-
-/** When something happened, in the house's own time. */
-const when = {
-  happened_at: instant('When it happened, in UTC.'),
-  day: day(
-    'The business day it belongs to: a sale at one in the morning is the evening’s, not the next day’s.',
-  ),
-  weekday: count('The weekday of that business day: 1 is Monday, 7 is Sunday.'),
-  hour: count('The hour on the house’s clock, 0 to 23.'),
-}
-
-/** Who did it, and at which till. */
-const who = {
-  terminal_id: text('The till it was done at, such as T03.'),
-  seller: text('The username of who did it.'),
-}
-
-const ofOrder = {
-  order_id: text('The order it stands in.'),
-  currency: text('The order’s currency, such as EUR. Amounts in two currencies are never added up.'),
-}
+import { ofOrder, when, who } from './common'
 
 /** A ticket that came into an order or went out of it. Sales and refunds are told apart by `movement`. */
 export const tickets = table(
@@ -57,6 +38,8 @@ export const tickets = table(
     refunded_minor: minor(
       'paid_minor where the movement is a refund, else 0: its sum is what was given back.',
     ),
+    owed_minor: minor('How much more is owed in tickets until the performance. Fees are not part of it.'),
+    event_day: day('The business day of the performance, as the ticket says it.'),
   },
 )
 export type TicketRow = RowOf<typeof tickets.columns>
@@ -64,7 +47,7 @@ export type TicketRow = RowOf<typeof tickets.columns>
 export const payments = table(
   'payments',
   'order_id',
-  'Every sum that was taken for orders or given back, on the day it was. It adds up to the same as tickets.',
+  'Every sum that was taken for orders or given back, on the day it was. It pays for tickets, goods and deposits.',
   {
     ...ofOrder,
     payment_id: text('The payment’s own id.'),
@@ -75,9 +58,17 @@ export const payments = table(
     receipt: optional(text('The number of its receipt.')),
     rounding_minor: minor('What the drawer has more than amount_minor, for want of smaller coins.'),
     amount_minor: minor('What it settled; below zero what was given back.'),
+    shift: optional(count('The number of its shift.')),
   },
 )
 export type PaymentRow = RowOf<typeof payments.columns>
+
+export const strayCharges = table(
+  'stray_charges',
+  'order_id',
+  'Card payments that have bought nothing, and their paying back. They are not in payments.',
+  payments.columns,
+)
 
 export const orders = table('orders', 'order_id', 'Every order as it stands now, whatever became of it.', {
   order_id: text('Its id.'),
@@ -90,7 +81,7 @@ export const orders = table('orders', 'order_id', 'Every order as it stands now,
   started_at: instant('When its basket was opened.'),
   seconds: count('From the opening of its basket until it was made.'),
   ticket_count: count('How many tickets it keeps.'),
-  total_minor: minor('What its tickets cost after discounts, with fees.'),
+  total_minor: minor('What its tickets and goods cost after discounts, with fees.'),
   reserved_until: optional(instant('When its reservation ends.')),
   name: optional(text('The name on its reservation or invoice.')),
   phone: optional(text('The telephone number on its reservation.')),
@@ -220,6 +211,9 @@ export const tables: readonly AnyTable[] = [
   ...[
     tickets,
     payments,
+    strayCharges,
+    goods,
+    deposits,
     reservations,
     orders,
     holds,
@@ -231,6 +225,9 @@ export const tables: readonly AnyTable[] = [
     blocks,
     people,
     terminals,
+    movements,
+    counts,
+    issuedGifts,
   ],
 ]
 
@@ -256,4 +253,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 6
+export const schemaVersion = 7

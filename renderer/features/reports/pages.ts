@@ -30,8 +30,11 @@ export interface ReportPage {
   leadsTo?: { report: ReportName; by: Partial<Record<keyof Asked | 'day', string>> } | { order: string }
 }
 
+/** The reports that are drawn as parts of a page with a layout of its own. */
+type PartOfPage = 'overview' | 'seats-packed' | 'by-shift' | 'safe' | 'bookings' | 'owed'
+
 /** Every report with a page of its own, in the order of the navigation. */
-export const reportPages: Record<Exclude<ReportName, 'overview' | 'seats-packed'>, ReportPage> = {
+export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = {
   load: {
     group: 'today',
     period: 'today',
@@ -77,6 +80,10 @@ export const reportPages: Record<Exclude<ReportName, 'overview' | 'seats-packed'
     group: 'sales',
     chart: { as: 'bars', by: ['method'], value: 'net' },
     leadsTo: { report: 'orders', by: { method: 'method' } },
+  },
+  'by-goods': {
+    group: 'sales',
+    chart: { as: 'bars', by: ['what'], value: 'net' },
   },
   orders: {
     group: 'sales',
@@ -137,4 +144,6 @@ export const reportPages: Record<Exclude<ReportName, 'overview' | 'seats-packed'
 export const usualPeriod = ({ period }: ReportPage): NamedPeriod =>
   period === undefined ? '28-days' : period === 'none' ? 'everything' : period
 
-export const pathOf = (report: ReportName) => `/reports/${report}`
+export type PageName = ReportName | 'day'
+
+export const pathOf = (report: PageName) => `/reports/${report}`

@@ -1,18 +1,21 @@
 import { Link, useRoute } from 'wouter'
-import type { ReportName } from '#shared/domain/reports'
 import { classes } from '../../ui/classes'
 import { reportsText } from '../../ui/text/later'
-import { pathOf, reportPages } from './pages'
+import { type PageName, pathOf, reportPages } from './pages'
 import { addressOf } from './rules/asked'
 import { useAsked } from './use-asked'
 
-const overview = [['overview', reportsText.overview]] as const
+const first = [
+  ['overview', reportsText.overview],
+  ['day', reportsText.pages.day],
+  ['bookings', reportsText.pages.bookings],
+] as const
 const groups = Object.entries(reportsText.groups).map(([group, title]) => {
   const own = Object.entries(reportPages).filter(([, page]) => page.group === group)
   const names = own.map(
-    ([name]) => [name as ReportName, reportsText.pages[name as keyof typeof reportPages]] as const,
+    ([name]) => [name as PageName, reportsText.pages[name as keyof typeof reportPages]] as const,
   )
-  return { title, names: group === 'today' ? [...overview, ...names] : names }
+  return { title, names: group === 'today' ? [...first, ...names] : names }
 })
 
 /** Lists every report by its short name. The filter carries over from one report to the next. */
@@ -34,7 +37,7 @@ export function ReportsNav() {
   )
 }
 
-function NavLink({ name, shown }: { name: ReportName; shown: string }) {
+function NavLink({ name, shown }: { name: PageName; shown: string }) {
   const [isHere] = useRoute(pathOf(name))
   const [asked] = useAsked()
   return (

@@ -2,8 +2,10 @@ import { useEffect } from 'react'
 import { Redirect, Route, Switch } from 'wouter'
 import type { ReportName } from '#shared/domain/reports'
 import { followReportingCopy, useReportingCopy } from '../../stores/reporting-copy'
+import { BookingsPage } from './books/bookings-page'
 import { ChooseEvent } from './choose-event'
 import { CopyState } from './copy-state'
+import { DayPage } from './day/day-page'
 import { Overview } from './overview/overview'
 import { type ReportPage as PageOfReport, pathOf, reportPages } from './pages'
 import { ReportPage } from './report-page'
@@ -31,6 +33,12 @@ function Pages() {
     <Switch>
       <Route path={pathOf('overview')}>
         <Overview />
+      </Route>
+      <Route path={pathOf('day')}>
+        <DayPage />
+      </Route>
+      <Route path={pathOf('bookings')}>
+        <BookingsPage />
       </Route>
       <Route path={pathOf('statement')}>
         <StatementPage />

@@ -4,11 +4,13 @@ import { inPageLanguage } from './language'
 
 export const {
   accessText,
+  accountsText,
   adminText,
   backupsText,
   cardTerminalText,
   clusterText,
   codesText,
+  dayPageText,
   editorText,
   eventsText,
   hallsText,

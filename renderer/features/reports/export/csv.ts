@@ -1,22 +1,13 @@
 import type { ReportValue } from '#shared/contract/reports'
+import { csvFile, csvText } from '#shared/domain/csv'
 import { localAt } from '#shared/domain/local-time'
 import { exportedDay, type ToldReport } from '#shared/domain/report-sheet'
 import { columnsOf, type ReportName, type TableColumn, totalRow, valueInWords } from '#shared/domain/reports'
 import type { ReportRow } from '../rules/table'
 
-/** A spreadsheet reads a text that begins like this as a formula, so such a text gets a leading apostrophe. */
-const formula = /^[=+\-@\t\r]/
-
-/**
- * A table as CSV: column names, rows and sums, with amounts without a currency sign. It begins with a byte order mark,
- * without which some spreadsheets guess the wrong encoding.
- */
+/** A table as CSV: column names, rows and sums, with amounts without a currency sign. */
 export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Context): string {
   const { booksText: text, format } = told.books
-  // Spreadsheets expect semicolons where the comma is the decimal mark.
-  const separator = format.decimalMark === ',' ? ';' : ','
-  const quoted = (cell: string) =>
-    /["\r\n]/.test(cell) || cell.includes(separator) ? `"${cell.replaceAll('"', '""')}"` : cell
   const columns = columnsOf(name)
   const head = columns.map(
     ({ heading, kind }) => text.headings[heading] + (kind === 'money' ? ` (${told.currency})` : ''),
@@ -25,7 +16,7 @@ export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Contex
   const total = totalRow(columns, rows, text.total)
   if (total)
     lines.push(columns.map((column, n) => (n === 0 ? text.total : field(total[n] ?? null, column, told))))
-  return `\uFEFF${[head, ...lines].map(line => `${line.map(quoted).join(separator)}\r\n`).join('')}`
+  return csvFile([head, ...lines], format)
 }
 
 type Context = Pick<ToldReport, 'currency' | 'timeZone' | 'books'>
@@ -41,10 +32,8 @@ function field(value: ReportValue, { kind }: TableColumn, { currency, timeZone, 
       return exportedDay(localAt(Date.parse(String(value)), timeZone), books)
     case 'weekday':
       return books.booksText.weekdays[Number(value) - 1] ?? ''
-    case 'text': {
-      const text = valueInWords(value, books.booksText)
-      return formula.test(text) ? `'${text}` : text
-    }
+    case 'text':
+      return csvText(valueInWords(value, books.booksText))
     default:
       return String(value).replace('.', books.format.decimalMark)
   }

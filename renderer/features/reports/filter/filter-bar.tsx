@@ -3,6 +3,7 @@ import { Select } from '../../../ui/select'
 import { reportsText } from '../../../ui/text/later'
 import type { Asked } from '../rules/asked'
 import { daysOf, type NamedPeriod, namedPeriods, type Period } from '../rules/days'
+import { CurrencyField } from './currency-field'
 import { DayField } from './day-field'
 import { EventField } from './event-field'
 import { Narrowed } from './narrowed'
@@ -61,17 +62,7 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
           />
         </div>
       )}
-      {currencies.length > 1 && (
-        <div className="w-20">
-          <Select
-            label={text.currency}
-            labelShown={false}
-            value={currency ?? ''}
-            options={currencies.map(code => ({ value: code, label: code }))}
-            onValue={code => onAsk({ ...asked, currency: code })}
-          />
-        </div>
-      )}
+      <CurrencyField currency={currency ?? ''} currencies={currencies} />
       <Narrowed asked={asked} onAsk={onAsk} />
       {children}
     </fieldset>
@@ -80,7 +71,8 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
 
 const own = 'own'
 
-function PeriodField(props: { period: Period; today: string; onPeriod(period: Period): void }) {
+/** A named period, or two days. */
+export function PeriodField(props: { period: Period; today: string; onPeriod(period: Period): void }) {
   const { period, today, onPeriod } = props
   const isOwn = typeof period === 'object'
   return (

@@ -16,8 +16,8 @@ export const schema = {
   'Event and ticket type together.': 'Veranstaltung und Ticketart zusammen.',
   'Event, ticket type and price type with colons between them: quick to group by.':
     'Veranstaltung, Ticketart und Preisart, durch Doppelpunkte getrennt: gut zum Gruppieren.',
-  'Every sum that was taken for orders or given back, on the day it was. It adds up to the same as tickets.':
-    'Jeder eingenommene oder erstattete Betrag an seinem Tag. Die Summe gleicht der von tickets.',
+  'Every sum that was taken for orders or given back, on the day it was. It pays for tickets, goods and deposits.':
+    'Jeder eingenommene oder erstattete Betrag an seinem Tag. Er bezahlt Tickets, Waren und Anzahlungen.',
   'Every ticket that was sold, given back or exchanged: one row each time. Sums over it are what the house took.':
     'Jedes verkaufte, erstattete oder umgetauschte Ticket, je Vorgang eine Zeile. Die Summen sind die Einnahmen.',
   'From the opening of its basket until it was made.': 'Vom Öffnen des Warenkorbs bis zum Auftrag.',
@@ -91,7 +91,8 @@ export const schema = {
   'What it is listed at.': 'Der Listenpreis.',
   'What it settled; below zero what was given back.': 'Der beglichene Betrag; negativ bei Erstattung.',
   'What its tickets are priced in.': 'Die Währung der Preise.',
-  'What its tickets cost after discounts, with fees.': 'Der Preis der Tickets nach Rabatten, mit Gebühren.',
+  'What its tickets and goods cost after discounts, with fees.':
+    'Der Preis der Tickets und Waren nach Rabatten, mit Gebühren.',
   'What the drawer has more than amount_minor, for want of smaller coins.':
     'Was die Lade durch Rundung mehr hat als amount_minor.',
   'What the ticket says of the place, such as Row F, seat 9.':
@@ -128,4 +129,41 @@ export const schema = {
   'sale, refund or exchange. An exchange has a row for what went and one for what came.':
     '„sale“, „refund“ oder „exchange“. Ein Umtausch hat je eine Zeile für das alte und das neue Ticket.',
   'sold, reserved, paying, released or void.': '„sold“, „reserved“, „paying“, „released“ oder „void“.',
+  'Every article and gift card that was sold or given back.':
+    'Jeder verkaufte oder zurückgegebene Artikel und jede Geschenkkarte.',
+  'article or gift.': 'article für Artikel, gift für Geschenkkarten.',
+  '1, or -1 if it came back.': '1, oder -1 bei einer Rückgabe.',
+  'The rate of its tax, in hundredths of a percent.': 'Der Steuersatz in Hundertstel Prozent.',
+  'The tax that is in paid_minor.': 'Die Steuer in paid_minor.',
+  'Every deposit that was taken, used or returned.':
+    'Jede angenommene, verrechnete oder erstattete Anzahlung.',
+  'How much more the house holds in deposits.': 'Wie viel mehr das Haus an Anzahlungen hält.',
+  'Below zero what became due back; above zero when that was paid.':
+    'Negativ, was zu erstatten wurde; positiv bei der Auszahlung.',
+  'The business day on which it is booked.': 'Der Geschäftstag der Buchung.',
+  'Cash that moved without a sale.': 'Bargeld, das ohne Verkauf floss.',
+  'Day and number together.': 'Tag und Nummer zusammen.',
+  'Its number.': 'Die Nummer.',
+  'float, drop, petty-cash, bank-bag…': 'Die Art: float, drop, petty-cash, bank-bag…',
+  'The account that it left: cash, safe…': 'Das Konto, von dem es kam: cash, safe…',
+  'The account that it went to.': 'Das Konto, auf das es ging.',
+  'Why, in the words of who moved it.': 'Der angegebene Grund.',
+  'How much.': 'Der Betrag.',
+  'The count of each closed shift, by currency.': 'Die Zählung jeder abgeschlossenen Schicht, nach Währung.',
+  'The number of its Z report.': 'Die Nummer des Z-Berichts.',
+  'The number of its shift.': 'Die Nummer der Schicht.',
+  'cash for a tray, or safe.': 'cash für eine Lade, safe für den Tresor.',
+  'The cash that was counted, without the float and the movements.':
+    'Das gezählte Bargeld ohne Anfangsbestand und Bewegungen.',
+  'Gift cards that a manager issued or cancelled, without a sale.':
+    'Geschenkkarten, die die Leitung ohne Verkauf ausgab oder stornierte.',
+  'Till and number of its audit record together.': 'Kasse und Nummer des Protokolleintrags zusammen.',
+  'What was put on the card; below zero what was taken off.':
+    'Der aufgeladene Betrag; negativ, was abgezogen wurde.',
+  'How much more is owed in tickets until the performance. Fees are not part of it.':
+    'Wie viel mehr bis zur Vorstellung in Tickets geschuldet ist, ohne Gebühren.',
+  'The business day of the performance, as the ticket says it.':
+    'Der Geschäftstag der Vorstellung laut Ticket.',
+  'Card payments that have bought nothing, and their paying back. They are not in payments.':
+    'Kartenzahlungen ohne Kauf und ihre Erstattung. Sie stehen nicht in payments.',
 }

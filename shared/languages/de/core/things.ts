@@ -23,6 +23,7 @@ export const things = {
   shift: 'Schicht',
   movement: 'Geldbewegung',
   tray: 'Lade',
+  'the accounts': 'Konten',
   'the drawers': 'Laden',
   'print job': 'Druckauftrag',
   basket: 'Warenkorb',

@@ -1,0 +1,65 @@
+import { detailOf } from '#shared/contract/actions'
+import type { Account } from '#shared/domain/accounts'
+import { dayNumber } from '#shared/domain/business-day'
+import type { ShiftMark } from '#shared/domain/shift-mark'
+import { amountOf } from '#shared/drawer/figures'
+import type { Movement, MovementKind } from '#shared/drawer/movement'
+import { type Closing, differenceMinor } from '#shared/drawer/report'
+import { safe } from '#shared/drawer/shift'
+import type { AuditRecord } from '../../keyspace'
+import type { CountRow, IssuedGiftRow, MovementRow } from '../schema/books'
+import type { MomentOf } from './occasions'
+
+/** The account at a movement's end that names no shift. A float and takings lie in a tray that is between shifts. */
+const beyondShifts: Record<MovementKind, Account> = {
+  float: 'cash',
+  takings: 'cash',
+  'change-in': 'cash',
+  drop: 'cash',
+  'petty-cash': 'pettyCash',
+  'correction-in': 'differences',
+  'correction-out': 'differences',
+  'from-bank': 'transit',
+  'bank-bag': 'transit',
+  promoter: 'promoters',
+  other: 'differences',
+}
+
+const accountOf = ({ drawer }: ShiftMark): Account => (drawer === safe ? 'safe' : 'cash')
+
+export function movementRow(movement: Movement, key: string): MovementRow {
+  const { kind, from, to } = movement
+  return {
+    movement_key: key,
+    number: movement.number,
+    day: dayNumber(movement.day),
+    currency: movement.currency,
+    kind,
+    from_account: from ? accountOf(from) : beyondShifts[kind],
+    to_account: to ? accountOf(to) : beyondShifts[kind],
+    reason: movement.reason,
+    amount_minor: movement.amountMinor,
+  }
+}
+
+/** What the count of a closed shift found. The safe's shift lasts for days, so its count stands on the last one. */
+export const countRows = ({ z, shift, report, at }: Closing, momentOf: MomentOf, key: string): CountRow[] =>
+  report.sections.map(section => ({
+    closing_key: key,
+    z,
+    shift: shift.number,
+    day: shift.drawer === safe ? momentOf(Date.parse(at)).day : dayNumber(shift.day),
+    currency: section.currency,
+    account: accountOf(shift),
+    found_minor:
+      amountOf(section.money.filter(({ method }) => method === 'cash')) + differenceMinor(shift, section),
+  }))
+
+/** A gift card that a manager issued or cancelled. Only the audit trail knows when that was. */
+export function issuedGiftRows(record: AuditRecord, momentOf: MomentOf, key: string): IssuedGiftRow[] {
+  const issued = detailOf(record, 'gift-issued')
+  const { amountMinor, currency } = issued ?? detailOf(record, 'gift-cancelled') ?? {}
+  if (!amountMinor || !currency) return []
+  const { day } = momentOf(Date.parse(record.at))
+  return [{ audit_key: key, day, currency, amount_minor: issued ? amountMinor : -amountMinor }]
+}

@@ -1,0 +1,28 @@
+import { isAction } from '#shared/contract/actions'
+import { type HouseMoment, onDay } from '#shared/domain/business-day'
+import type { Order, OrderStep } from '#shared/domain/order'
+import type { ShiftMark } from '#shared/domain/shift-mark'
+
+export type MomentOf = (at: number) => HouseMoment
+
+/** When something happened. What was done in a shift belongs to that shift's business day, whatever the clock said. */
+export function momentIn(shift: ShiftMark | undefined, at: string, momentOf: MomentOf): HouseMoment {
+  const moment = momentOf(Date.parse(at))
+  return shift ? onDay(moment, shift.day) : moment
+}
+
+/** The step that did something to the order; undefined for the sale itself, which its seller made. */
+export function stepOf({ steps }: Order, operationId: string | undefined): OrderStep | undefined {
+  return operationId === undefined ? undefined : steps?.find(own => own.operationId === operationId)
+}
+
+/** The shift of a step. Without a step, that of the sale: a reservation is sold in the shift that collects it. */
+export const shiftOf = (order: Order, step?: OrderStep): ShiftMark | undefined =>
+  (step ?? order.steps?.findLast(({ action }) => isAction(action, 'sale')) ?? order).shift
+
+export const tillOf = (order: Order, step?: OrderStep) =>
+  step?.terminalId ?? order.settledBy ?? order.terminalId
+
+/** A void undoes its seller's sale, whoever pressed the key. */
+export const sellerOf = (order: Order, step: OrderStep | undefined) =>
+  step && order.status !== 'void' ? step.by : order.seller

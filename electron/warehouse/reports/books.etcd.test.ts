@@ -1,0 +1,299 @@
+import { expect, it } from 'vitest'
+import { usualAccounts } from '#shared/domain/accounts'
+import { newId } from '#shared/domain/ids'
+import type { Order } from '#shared/domain/order'
+import type { ReportName } from '#shared/domain/reports'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { smallHouse } from '../../testing/house'
+import { quietLog } from '../../testing/log'
+import { cash, newSale, standing } from '../../testing/terminal'
+import { withCopyNow } from '../read-now'
+import { readReport } from './read'
+
+/* Trade at the small house, where a standing place costs 15.00. The recital is on day 2, its encore on day 5. */
+
+const { eventId, floor } = smallHouse
+const step = () => ({ operationId: newId() })
+const on = ({ orderId }: Order) => ({ ...step(), orderId })
+const placesOf = ({ lines }: Order, count = 1) =>
+  lines.slice(0, count).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+const card = (amountMinor: number) => [{ method: 'card' as const, amountMinor }]
+
+async function openHouse({ needsShifts = false } = {}) {
+  const house = await startDrawerHouse()
+  const { keys } = house
+  const [event, area, type] = await Promise.all([
+    keys.get(keyspace.event.key(eventId)),
+    keys.get(keyspace.area.key(eventId, floor.areaId)),
+    keys.get(keyspace.ticketType.key(eventId, floor.ticketType)),
+  ])
+  if (!event || !area || !type) throw new Error('The small house is not there')
+  const schedule = (id: string, day: number) => {
+    const own = { eventId: id, name: id, slug: id, start: `${house.day(day)}T19:00:00.000Z` }
+    const success = [
+      put(keyspace.event.key(id), keyspace.event.encode({ ...keyspace.event.read(event), ...own })),
+      put(
+        keyspace.area.key(id, floor.areaId),
+        keyspace.area.encode({ ...keyspace.area.read(area), eventId: id }),
+      ),
+      put(
+        keyspace.ticketType.key(id, floor.ticketType),
+        keyspace.ticketType.encode({ ...keyspace.ticketType.read(type), eventId: id }),
+      ),
+    ]
+    return keys.txn({ compare: [], success })
+  }
+  await schedule(eventId, 2)
+  await schedule('encore', 5)
+  const days = Array.from({ length: 10 }, (_, n) => house.day(n))
+  const { manager: page } = await house.start()
+  await page.settings.raiseLevel({})
+  const { rules } = await drawersWhen(page, () => true)
+  await page.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: needsShifts } })
+  await drawersWhen(page, now => now.rules.isRequired === needsShifts)
+
+  /** Reads a copy that is built anew, as for a house that has just updated. */
+  const books = <T>(
+    work: (read: (name: ReportName, day: number) => ReturnType<typeof readReport>) => Promise<T>,
+  ) =>
+    withCopyNow(keys, quietLog, ({ store }) =>
+      work((name, n) =>
+        readReport(store, name, { from: days[n] ?? '', until: days[n] ?? '', currency: 'EUR' }),
+      ),
+    )
+  return {
+    ...house,
+    page,
+    days,
+    schedule,
+    books,
+    /** For each of these days, the sum booked on each account, with its tax rate if it has one. */
+    booked: (...wanted: number[]) =>
+      books(read =>
+        Promise.all(
+          wanted.map(async day => {
+            const sums: Record<string, number> = {}
+            for (const [, account, rate, minor] of await read('bookings', day)) {
+              const name = rate ? `${account} ${rate}` : String(account)
+              sums[name] = (sums[name] ?? 0) + Number(minor)
+            }
+            return sums
+          }),
+        ),
+      ),
+    /** For each of these days: tickets, gift cards, deposits and money due back. */
+    owed: (...wanted: number[]) =>
+      books(read =>
+        Promise.all(wanted.map(async day => (await read('owed', day)).map(([, minor]) => minor))),
+      ),
+    async basket(count: number, id = eventId) {
+      const sale = newSale()
+      await page.selling.hold({ ...sale, wanted: standing(count).map(own => ({ ...own, eventId: id })) })
+      return sale
+    },
+  }
+}
+
+it('owes a ticket until its performance, and earns its fee and what is kept of a refund at once', async () => {
+  await using house = await openHouse()
+  const { page } = house
+  const { selling } = await page.settings.read()
+  const fee = { name: 'Fee', perTicketMinor: 1_00, currency: 'EUR' }
+  await page.settings.setSelling({
+    seen: selling,
+    wanted: { ...selling, fee, tax: { name: 'VAT', basisPoints: 700 } },
+  })
+  await expect.poll(async () => (await page.system.welcome()).charges.fee).toBeDefined()
+  const { order } = await page.selling.commit({ ...(await house.basket(4)), payments: card(64_00) })
+  const [early, moved, late] = placesOf(order, 3).map(place => [place])
+
+  house.passDays(1)
+  await page.orders.refund({ ...on(order), places: early ?? [], amountMinor: 10_00, to: { method: 'card' } })
+  const { basketId } = await house.basket(1, 'encore')
+  await page.orders.exchange({
+    ...on(order),
+    from: moved ?? [],
+    basketId,
+    payments: [],
+    to: { method: 'card' },
+  })
+  house.passDays(2)
+  await page.orders.refund({ ...on(order), places: late ?? [], amountMinor: 15_00, to: { method: 'card' } })
+  await house.schedule('encore', 4)
+
+  expect(await house.booked(0, 1, 2, 3, 5, 7)).toEqual([
+    { card: 64_00, 'ticketsOwed 700': -60_00, 'fees 700': -4_00 },
+    { card: -10_00, 'ticketsOwed 700': 15_00, 'tickets 700': -5_00 },
+    { 'ticketsOwed 700': 30_00, 'tickets 700': -30_00 },
+    // A refund after the performance takes back what was earned.
+    { card: -15_00, 'tickets 700': 15_00 },
+    // The encore was postponed by two days.
+    {},
+    { 'ticketsOwed 700': 15_00, 'tickets 700': -15_00 },
+  ])
+  const owed = await house.owed(0, 1, 2, 6, 7)
+  expect(owed.map(([tickets]) => tickets)).toEqual([60_00, 45_00, 15_00, 15_00, 0])
+})
+
+it('owes gift cards, deposits and the money of a cancelled event, and books an invoice when it is paid', async () => {
+  await using house = await openHouse()
+  const { page } = house
+  const article = { articleId: 'book', name: 'Programme', priceMinor: 5_00, currency: 'EUR' }
+  await page.codes.setArticle({
+    ...step(),
+    article: { ...article, tax: { name: 'VAT', basisPoints: 1_900 } },
+  })
+  await page.codes.issueGift({ ...step(), code: 'PRIZE', amountMinor: 20_00, currency: 'EUR' })
+  const goods = [
+    { kind: 'gift', code: 'SOLD', priceMinor: 50_00 },
+    { kind: 'article', articleId: 'book', priceMinor: 5_00 },
+  ] as const
+  await page.selling.sellGoods({
+    orderId: newId(),
+    goods: [...goods],
+    currency: 'EUR',
+    payments: cash(55_00),
+  })
+  const until = `${house.day(2)}T12:00:00.000Z`
+  const reserve = async () => (await page.selling.reserve({ ...(await house.basket(2)), until })).order
+  const [collected, dropped] = [await reserve(), await reserve()]
+  for (const order of [collected, dropped])
+    await page.orders.deposit({ ...on(order), payment: { method: 'transfer', amountMinor: 10_00 } })
+  const to = { name: 'The School', street: '1 Hill Road', postalCode: '1000', city: 'Lisbon', country: 'PT' }
+  const invoiced = await page.selling.invoice({ ...(await house.basket(3)), to, dueAt: until })
+
+  house.passDays(1)
+  await page.codes.cancelGift({ ...step(), code: 'PRIZE' })
+  await page.orders.collect({ ...on(collected), payments: cash(20_00) })
+  await page.orders.releaseReservation(on(dropped))
+  await page.orders.collect({ ...on(invoiced.order), payments: [{ method: 'transfer', amountMinor: 45_00 }] })
+  const payments = [{ method: 'gift' as const, code: 'SOLD', amountMinor: 20_00 }, ...card(10_00)]
+  const { order } = await page.selling.commit({ ...(await house.basket(2, 'encore')), payments })
+
+  house.passDays(2)
+  await page.events.cancel({ eventId: 'encore' })
+  await expect.poll(async () => (await page.orders.get({ orderId: order.orderId })).refunds).toHaveLength(2)
+  house.passDays(1)
+  for (const own of [order, dropped]) await page.orders.paidBack(on(own))
+
+  expect(await house.booked(0, 1, 2, 3, 4, 5)).toEqual([
+    {
+      cash: 55_00,
+      bank: 20_00,
+      giftsOwed: -70_00,
+      deposits: -20_00,
+      'articles 1900': -5_00,
+      giftsIssued: 20_00,
+    },
+    {
+      cash: 20_00,
+      bank: 45_00,
+      card: 10_00,
+      giftsIssued: -20_00,
+      ticketsOwed: -105_00,
+      giftsOwed: 40_00,
+      deposits: 20_00,
+      dueBack: -10_00,
+    },
+    { ticketsOwed: 75_00, tickets: -75_00 },
+    { ticketsOwed: 30_00, giftsOwed: -20_00, dueBack: -10_00 },
+    { bank: -10_00, card: -10_00, dueBack: 20_00 },
+    {},
+  ])
+  expect(await house.owed(0, 1, 3, 4)).toEqual([
+    [0, 70_00, 20_00, 0],
+    [105_00, 30_00, 0, 10_00],
+    [0, 50_00, 0, 20_00],
+    [0, 50_00, 0, 0],
+  ])
+  expect(await page.codes.giftsOwed({})).toEqual({ owedMinor: { EUR: 50_00 } })
+  await house.books(async read => {
+    expect(await read('by-method', 0)).toEqual([
+      ['cash', 1, 55_00, 0, 55_00],
+      ['transfer', 2, 20_00, 0, 20_00],
+    ])
+    expect(await read('by-goods', 0)).toEqual([
+      ['gift-cards', 1, 50_00, 0, 50_00],
+      ['deposits', null, 20_00, 0, 20_00],
+      ['Programme', 1, 5_00, 0, 5_00],
+    ])
+    expect(await read('by-event', 0)).toEqual([])
+  })
+})
+
+it('books movements and differences, so that the accounts hold the cash that was counted', async () => {
+  await using house = await openHouse({ needsShifts: true })
+  const { page } = house
+  const move = (kind: 'from-bank' | 'petty-cash' | 'bank-bag', amountMinor: number, more = {}) =>
+    page.drawers.move({ ...step(), kind, amountMinor, currency: 'EUR', reason: 'Flowers', ...more })
+  await move('from-bank', 300_00)
+  const shift = await openShift(page, 1, 100_00)
+  await sellFor(page, 'cash', 3)
+  const paidByCard = await sellFor(page, 'cash')
+  await move('petty-cash', 8_00, { shift })
+  await closeWith(page, shift, 135_00)
+  const ofCash = { cash: 100_00, safe: 235_00, transit: -300_00, pettyCash: 8_00, ticketsOwed: -60_00 }
+  expect(await house.booked(0)).toEqual([{ ...ofCash, differences: 17_00 }])
+
+  const paymentId = paidByCard.payments[0]?.paymentId ?? ''
+  await page.orders.correctPayment({ ...on(paidByCard), paymentId, method: 'card' })
+  house.passDays(1)
+  await drawersWhen(page, ({ today }) => today === house.days[1])
+  await move('bank-bag', 200_00)
+  expect(await house.booked(0, 1)).toEqual([
+    { ...ofCash, card: 15_00, differences: 2_00 },
+    { safe: -200_00, transit: 200_00 },
+  ])
+  await house.books(async read => {
+    expect(await read('safe', 0)).toEqual([[235_00, 35_00]])
+    expect((await read('by-shift', 0)).map(([number, , , ...taken]) => [number, ...taken])).toEqual([
+      [shift.number, 'card', 15_00],
+      [shift.number, 'cash', 45_00],
+    ])
+  })
+})
+
+it('counts a card that is answered after the day’s end on the day of its shift, and a stray charge as due back', async () => {
+  await using house = await openHouse({ needsShifts: true })
+  const { page } = house
+  await openShift(page, 1, 0)
+  const begin = async () =>
+    (await page.selling.beginPayment({ ...(await house.basket(1)), payments: card(15_00) })).order
+  const [late, stray] = [await begin(), await begin()]
+  const answer = (order: Order, outcome: 'charged' | 'refund-due') =>
+    page.orders.settlePayment({
+      ...on(order),
+      paymentId: order.payments[0]?.paymentId ?? '',
+      by: 'device',
+      outcome,
+    })
+  await answer(stray, 'refund-due')
+  house.passDays(1)
+  await drawersWhen(page, ({ today }) => today === house.days[1])
+  await answer(late, 'charged')
+  await page.orders.paidBack(on(stray))
+
+  await house.books(async read => {
+    for (const name of ['by-day', 'by-method', 'by-hour', 'load'] as const)
+      expect([(await read(name, 0)).length, (await read(name, 1)).length], name).toEqual([1, 0])
+  })
+  expect(await house.booked(0, 1)).toEqual([
+    { card: 30_00, ticketsOwed: -15_00, dueBack: -15_00 },
+    { card: -15_00, dueBack: 15_00 },
+  ])
+})
+
+it('keeps the house’s names for its accounts, and refuses an empty one or one that a colleague has changed', async () => {
+  await using house = await startDrawerHouse()
+  const { reports } = (await house.start()).manager
+  const seen = await reports.accounts({})
+  expect(seen).toEqual(usualAccounts)
+  const name = (own: object) => reports.setAccounts({ seen, wanted: { ...seen, ...own } })
+  await name({ tickets: '8300' })
+  await name({ cash: ' Till ' })
+  await expect(name({ tickets: '8400' })).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
+  await expect(name({ fees: ' ' })).rejects.toThrow()
+  expect(await reports.accounts({})).toEqual({ ...usualAccounts, tickets: '8300', cash: 'Till' })
+})

@@ -1,0 +1,21 @@
+import type { ReportValue } from '#shared/contract/reports'
+import type { Account } from '#shared/domain/accounts'
+import { sum } from '#shared/domain/worth'
+import { booksText } from '../../../ui/text'
+import { accountsText } from '../../../ui/text/later'
+import { dayText } from '../rules/value-text'
+import { SumsCard } from '../table/table-card'
+
+/** What the house owed its customers at the end of a day. @param props.rows of the report `owed` */
+export function OwedCard(props: {
+  rows: readonly (readonly ReportValue[])[]
+  day: string
+  currency: string
+}) {
+  const { rows, day, currency } = props
+  const sums = rows.map(
+    ([account, minor]) => [accountsText.accounts[account as Account], Number(minor)] as const,
+  )
+  const total = [booksText.total, sum(sums.map(([, minor]) => minor))] as const
+  return <SumsCard title={accountsText.owedAt(dayText(day))} sums={[...sums, total]} currency={currency} />
+}

@@ -1,0 +1,115 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { type ReactNode, useEffect, useState } from 'react'
+import { Link } from 'wouter'
+import type { DrawersState } from '#shared/contract/drawers'
+import { followStates } from '../../../stores/follow-states'
+import { useTerminal } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { Button, IconButton } from '../../../ui/button'
+import { dayAndYear } from '../../../ui/dates'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { dayPageText as text } from '../../../ui/text/later'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { OwedCard } from '../books/owed-card'
+import { CurrencyField } from '../filter/currency-field'
+import { DayField } from '../filter/day-field'
+import { pathOf } from '../pages'
+import { ReportHead } from '../report-head'
+import { addressOf } from '../rules/asked'
+import { daysOf, placeInDay, plusDays } from '../rules/days'
+import { Stamp } from '../stamp'
+import { useAsked } from '../use-asked'
+import { useHouseMoment, useTelling } from '../use-house'
+import { rowsOf } from '../use-reports'
+import { SafeCard } from './safe-card'
+import { ShiftsCard } from './shifts-card'
+import { CardsCard, MovementsCard, WithoutShiftCard } from './tables'
+import { useDay } from './use-day'
+import { Verdict } from './verdict'
+
+/** In this many hours after a business day begins, the page opens with the day before. */
+const morningHours = 8
+
+/** One business day of the whole house: whether it was right, and everything that a manager signs for. */
+export function DayPage() {
+  const [asked, ask] = useAsked()
+  const [drawers, setDrawers] = useState<DrawersState>()
+  useEffect(() => followStates(signal => terminal.drawers.state(undefined, { signal }), setDrawers), [])
+  const { day: today, hour } = useHouseMoment()
+  const isMorning = placeInDay(hour, useTelling()) < morningHours
+  const day = daysOf(asked.period ?? (isMorning ? 'yesterday' : 'today'), today).until
+  const show = (next: string) => next <= today && ask({ ...asked, period: { from: next, until: next } })
+  const [earlier, later] = [() => show(plusDays(day, -1)), () => show(plusDays(day, 1))]
+  usePageKeys({ 'Alt+PageUp': earlier, 'Alt+PageDown': later, P: () => window.print() })
+  if (!drawers) return null
+  const currency = asked.currency ?? drawers.currency
+  return (
+    <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:h-auto print:overflow-visible print:p-0">
+      <fieldset className="order-2 flex items-center gap-2 print:hidden">
+        <legend className="sr-only">{text.day}</legend>
+        <IconButton label={text.earlier} onClick={earlier}>
+          <ChevronLeft size={16} aria-hidden />
+        </IconButton>
+        <DayField label={text.day} day={day} most={today} onDay={show} />
+        <IconButton label={text.later} disabled={day >= today} onClick={later}>
+          <ChevronRight size={16} aria-hidden />
+        </IconButton>
+        <Link
+          href={addressOf(pathOf('bookings'), { period: { from: day, until: day }, currency })}
+          className="ml-auto text-accent text-label hover:underline"
+        >
+          {text.toBookings}
+        </Link>
+      </fieldset>
+      <OneDay key={`${day} ${currency}`} {...{ currency, drawers }} of={day} />
+    </div>
+  )
+}
+
+function OneDay({ of, currency, drawers }: { of: string; currency: string; drawers: DrawersState }) {
+  const { day, page, state, again } = useDay(of, currency, drawers)
+  const house = useTerminal(({ welcome }) => welcome?.venueName)
+  const [atEndMinor = 0, nowMinor = 0] = rowsOf(page, 'safe')[0]?.map(Number) ?? []
+  return (
+    <>
+      <ReportHead
+        title={text.title}
+        about={text.about}
+        when={[house, dayAndYear(of, 'UTC')].filter(Boolean).join(', ')}
+      >
+        <CurrencyField currency={currency} currencies={[currency, ...(page?.currencies ?? [])]} />
+        <Stamp page={page} onAgain={again} />
+        <Button keys="P" className="print:hidden" onClick={() => window.print()}>
+          {text.print}
+        </Button>
+      </ReportHead>
+      <div className="order-3 grid grid-cols-1 gap-3">
+        <FailureCallout state={state} />
+        {day && (
+          <>
+            <Verdict day={day} />
+            <ShiftsCard day={day} people={drawers.people} onApproved={again} />
+            <Beside>
+              <SafeCard {...{ day, atEndMinor, nowMinor }} rules={drawers.rules} onMoved={again} />
+              <OwedCard rows={rowsOf(page, 'owed')} day={of} currency={currency} />
+              <CardsCard day={day} />
+              <WithoutShiftCard day={day} />
+            </Beside>
+            <MovementsCard day={day} people={drawers.people} />
+            <div className="hidden break-inside-avoid grid-cols-2 gap-12 pt-14 print:grid">
+              {text.signatures.map(who => (
+                <p key={who} className="border-ink border-t pt-1 text-meta">
+                  {who}
+                </p>
+              ))}
+            </div>
+          </>
+        )}
+      </div>
+    </>
+  )
+}
+
+const Beside = ({ children }: { children: ReactNode }) => (
+  <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-2 print:grid-cols-2">{children}</div>
+)

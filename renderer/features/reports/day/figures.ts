@@ -1,0 +1,93 @@
+import type { ReportValue } from '#shared/contract/reports'
+import { amountOf, merged } from '#shared/drawer/figures'
+import type { Movement } from '#shared/drawer/movement'
+import { type Closing, differenceMinor } from '#shared/drawer/report'
+import { type Shift, safe } from '#shared/drawer/shift'
+
+/** What the orders say was taken in one way, at one till, in one shift or in none. */
+export interface Taken {
+  shift: number | undefined
+  terminalId: string
+  till: string
+  method: string
+  amountMinor: number
+}
+
+/** Everything that the page knows of one business day. `taken` is in `currency`. */
+export interface Day {
+  day: string
+  isOver: boolean
+  currency: string
+  closings: readonly Closing[]
+  /** The trays' shifts of this day and of earlier ones that nobody has closed. */
+  unclosed: readonly Shift[]
+  movements: readonly Movement[]
+  taken: readonly Taken[]
+}
+
+/** The rows of the report `by-shift`. */
+export const takenIn = (rows: readonly (readonly ReportValue[])[]): Taken[] =>
+  rows.map(([shift, terminalId, till, method, amountMinor]) => ({
+    shift: shift === null ? undefined : Number(shift),
+    terminalId: String(terminalId),
+    till: String(till),
+    method: String(method),
+    amountMinor: Number(amountMinor),
+  }))
+
+export const withoutShift = ({ taken }: Day): Taken[] =>
+  taken.filter(({ shift, amountMinor }) => shift === undefined && amountMinor !== 0)
+
+export const sectionOf = ({ report }: Closing, currency: string) =>
+  report.sections.find(own => own.currency === currency)
+
+/** The currencies in which a count found more or less than was expected. */
+export const differencesOf = ({ shift, report }: Closing) =>
+  report.sections
+    .map(section => ({ currency: section.currency, minor: differenceMinor(shift, section) }))
+    .filter(({ minor }) => minor !== 0)
+
+/** For each way of paying in which they differ, how much more the orders say than the Z report. */
+export function apartFromOrders(closing: Closing, { taken, currency }: Day) {
+  const reported = (sectionOf(closing, currency)?.money ?? []).map(({ method, amountMinor }) => ({
+    method: String(method),
+    amountMinor: -amountMinor,
+  }))
+  const ordered = taken.filter(({ shift }) => shift === closing.shift.number)
+  return merged([...reported, ...ordered], ['amountMinor'], ({ method }) => method).filter(
+    ({ amountMinor }) => amountMinor !== 0,
+  )
+}
+
+/** A till's card payments of the day. `machineMinor` is its machine's total, as `countedIn` last read it. */
+export interface Cards {
+  terminalId: string
+  till: string
+  amountMinor: number
+  machineMinor?: number
+  countedIn?: Closing
+}
+
+export function cardsByTill({ taken, closings, currency }: Day): Cards[] {
+  const tills = new Map<string, Cards>()
+  for (const { terminalId, till } of taken.filter(({ method }) => method === 'card')) {
+    const own = taken.filter(row => row.method === 'card' && row.terminalId === terminalId)
+    tills.set(terminalId, { terminalId, till, amountMinor: amountOf(own) })
+  }
+  for (const countedIn of inOrderOfClosing(closings).filter(({ shift }) => shift.currency === currency))
+    for (const { terminalId, amountMinor: machineMinor } of countedIn.shift.counts.at(-1)?.cardMachines ??
+      []) {
+      const known = tills.get(terminalId) ?? { terminalId, till: terminalId, amountMinor: 0 }
+      tills.set(terminalId, { ...known, machineMinor, countedIn })
+    }
+  return [...tills.values()]
+}
+
+/** What each tray's last shift of the day left in it, by the tray's number. */
+export function floatsLeft({ closings, currency }: Day): [drawer: number, minor: number][] {
+  const trays = inOrderOfClosing(closings).filter(({ shift }) => shift.drawer !== safe)
+  const last = new Map(trays.map(({ shift, rest }) => [shift.drawer, rest[currency] ?? 0]))
+  return [...last].sort(([one], [other]) => one - other)
+}
+
+const inOrderOfClosing = (closings: readonly Closing[]) => closings.toSorted((one, other) => one.z - other.z)

@@ -1,0 +1,95 @@
+import { expect, it } from 'vitest'
+import type { Closing } from '#shared/drawer/report'
+import type { Shift } from '#shared/drawer/shift'
+import { type Day, floatsLeft } from './figures'
+import { findingsOf } from './findings'
+
+const approved = { at: '2026-11-21T09:00:00Z', by: 'ana' }
+const shift = (own: object = {}) =>
+  ({ number: 2, drawer: 1, day: '2026-11-20', currency: 'EUR', ...own }) as Shift
+
+/** A shift with a float of 100.00 that took 40.00 in cash and 25.00 by card. */
+function closing({ cash = 140_00, machine = 25_00, ...own }: Record<string, unknown> = {}) {
+  const counts = [{ cash: { EUR: cash }, cardMachines: [{ terminalId: 'T01', amountMinor: machine }] }]
+  const money = [
+    { method: 'cash', amountMinor: 40_00 },
+    { method: 'card', amountMinor: 25_00 },
+  ]
+  const report = { sections: [{ currency: 'EUR', money, expectedMinor: 140_00 }] }
+  return { z: 7, shift: shift({ counts }), report, rest: { EUR: 100_00 }, ...own } as unknown as Closing
+}
+const taken = (method: string, amountMinor: number, own: object = {}) => ({
+  shift: 2,
+  terminalId: 'T01',
+  till: 'Foyer',
+  method,
+  amountMinor,
+  ...own,
+})
+const [inCash, byCard] = [taken('cash', 40_00), taken('card', 25_00)]
+const day = (own: Partial<Day>): Day => ({
+  day: '2026-11-20',
+  isOver: true,
+  currency: 'EUR',
+  unclosed: [],
+  movements: [],
+  closings: [closing({ approved })],
+  taken: [inCash, byCard],
+  ...own,
+})
+const found = (own: Partial<Day>) => findingsOf(day(own))
+
+it('calls a day right once its shifts add up and are approved', () => {
+  expect(found({ closings: [closing()] })).toEqual([{ is: 'unapproved', of: 1 }])
+  expect(found({ taken: [inCash, byCard, taken('transfer', 9_00, { shift: undefined })] })).toEqual([
+    { is: 'right' },
+  ])
+  expect(found({ closings: [], taken: [] })).toEqual([{ is: 'empty' }])
+})
+
+it('names a difference in cash, also after it was approved', () => {
+  expect(found({ closings: [closing({ cash: 135_00 })] })[0]).toMatchObject({
+    is: 'difference',
+    of: 7,
+    minor: -5_00,
+  })
+  expect(found({ closings: [closing({ cash: 141_00, approved })] })).toMatchObject([
+    { is: 'accepted', minor: 1_00 },
+  ])
+})
+
+it('puts a shift that nobody closed first, even a week later, but lets today’s go on', () => {
+  const unclosed = [shift({ drawer: 3, day: '2026-11-13' }), shift({ drawer: 4 })]
+  expect(found({ unclosed, isOver: false })).toEqual([
+    { is: 'unclosed', of: 3, day: '2026-11-13' },
+    { is: 'going', of: 1 },
+  ])
+  expect(found({ unclosed }).map(({ is }) => is)).toEqual(['unclosed', 'unclosed'])
+})
+
+it('compares a card machine with all cards of its till, also those without a shift', () => {
+  const byTelephone = taken('card', 10_00, { shift: undefined })
+  expect(found({ taken: [inCash, byCard, byTelephone] })).toEqual([
+    { is: 'machine', of: 'Foyer', minor: -10_00 },
+  ])
+})
+
+it('tells a Z report that disagrees with its orders from a payment that was rebooked later', () => {
+  expect(found({ taken: [byCard] })).toEqual([{ is: 'disagrees', of: 7, minor: -40_00 }])
+  const closings = [closing({ machine: 65_00, approved })]
+  expect(found({ closings, taken: [taken('card', 65_00)] }).map(({ is }) => is)).toEqual([
+    'right',
+    'rebooked',
+  ])
+})
+
+it('does not call a day right whose cash nobody counted', () => {
+  const loose = taken('cash', 12_00, { shift: undefined })
+  expect(found({ closings: [], taken: [loose] })).toEqual([{ is: 'uncounted', minor: 12_00 }])
+})
+
+it('takes tomorrow’s float from a tray’s last shift', () => {
+  expect(floatsLeft(day({ closings: [closing({ z: 9, rest: { EUR: 80_00 } }), closing()] }))).toEqual([
+    [1, 80_00],
+  ])
+})

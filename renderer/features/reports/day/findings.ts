@@ -1,0 +1,75 @@
+import { amountOf } from '#shared/drawer/figures'
+import { apartFromOrders, cardsByTill, type Day, differencesOf, withoutShift } from './figures'
+
+/** The things that can be said of a day, the most urgent first, each with how bad it is. */
+export const tones = {
+  unclosed: 'danger',
+  disagrees: 'danger',
+  difference: 'warn',
+  machine: 'warn',
+  uncounted: 'warn',
+  going: 'warn',
+  unapproved: 'ok',
+  accepted: 'ok',
+  right: 'ok',
+  rebooked: 'ok',
+  empty: 'ok',
+} as const
+
+/** `of` is the number of a drawer, the number of a Z report, a count of shifts, or a till's name. */
+export interface Finding {
+  is: keyof typeof tones
+  of?: number | string
+  minor?: number
+  currency?: string
+  /** For a shift of an earlier day. */
+  day?: string
+}
+
+const urgency = Object.keys(tones)
+
+/** Whether a day was right. The first finding is the answer, and there is always one. */
+export function findingsOf(day: Day): Finding[] {
+  const found = [...ofOpenShifts(day), ...ofClosings(day), ...ofMachines(day), ...ofLooseCash(day)]
+  const isSettled = found.every(({ is }) => is === 'rebooked')
+  if (isSettled) found.push({ is: day.taken.length + day.closings.length === 0 ? 'empty' : 'right' })
+  return found.sort((one, other) => urgency.indexOf(one.is) - urgency.indexOf(other.is))
+}
+
+function ofOpenShifts({ unclosed, day, isOver }: Day): Finding[] {
+  const late = unclosed.filter(shift => isOver || shift.day < day)
+  const going = unclosed.length - late.length
+  return [
+    ...late.map((shift): Finding => ({ is: 'unclosed', of: shift.drawer, day: shift.day })),
+    ...(going > 0 ? [{ is: 'going', of: going } as const] : []),
+  ]
+}
+
+function ofClosings(day: Day): Finding[] {
+  const found = day.closings.flatMap(closing => {
+    const { z: of, approved } = closing
+    const own = differencesOf(closing).map(
+      (difference): Finding => ({ is: approved ? 'accepted' : 'difference', of, ...difference }),
+    )
+    const apart = apartFromOrders(closing, day)
+    const minor = amountOf(apart)
+    // A payment that is booked to another method after the closing leaves the sum as it was.
+    if (apart.length > 0) own.push({ is: minor === 0 ? 'rebooked' : 'disagrees', of, minor })
+    return own
+  })
+  const waiting = day.closings.filter(({ approved }) => !approved).length
+  return waiting > 0 ? [...found, { is: 'unapproved', of: waiting }] : found
+}
+
+/** A machine's total is only final when nothing more can be sold. */
+const ofMachines = (day: Day): Finding[] =>
+  cardsByTill(day).flatMap(({ till, amountMinor, machineMinor = amountMinor }) =>
+    machineMinor === amountMinor || day.unclosed.some(shift => shift.day === day.day)
+      ? []
+      : [{ is: 'machine', of: till, minor: machineMinor - amountMinor }],
+  )
+
+function ofLooseCash(day: Day): Finding[] {
+  const cash = withoutShift(day).filter(({ method }) => method === 'cash')
+  return cash.length > 0 ? [{ is: 'uncounted', minor: amountOf(cash) }] : []
+}

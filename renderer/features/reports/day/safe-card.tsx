@@ -1,0 +1,114 @@
+import { useRef, useState } from 'react'
+import { typedMinor } from '#shared/domain/money'
+import type { DrawerRules } from '#shared/drawer/shift'
+import { useSession } from '../../../stores/session'
+import { createTryIds } from '../../../stores/try-ids'
+import { terminal } from '../../../transport'
+import { ApprovalFields } from '../../../ui/approval-fields'
+import { Button } from '../../../ui/button'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { TextField } from '../../../ui/field'
+import { Kbd } from '../../../ui/kbd'
+import { MoneyField } from '../../../ui/money-field'
+import { dayPageText } from '../../../ui/text/later'
+import { useForm } from '../../../ui/use-form'
+import { useRead } from '../../../ui/use-latest'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { moneyText } from '../rules/value-text'
+import { SumsCard } from '../table/table-card'
+import { type Day, floatsLeft } from './figures'
+
+const text = dayPageText.safe
+
+interface SafeProps {
+  day: Day
+  /** What the books say is in the safe. */
+  nowMinor: number
+  rules: DrawerRules
+  onMoved(): void
+}
+
+/** Where the cash is after the day, and the bag for the bank. */
+export function SafeCard({ atEndMinor, ...props }: SafeProps & { atEndMinor: number }) {
+  const { day, nowMinor } = props
+  const sums = [
+    ...floatsLeft(day).map(([drawer, minor]) => [text.float(drawer), minor] as const),
+    ...(day.isOver ? [[text.atEnd, atEndMinor] as const] : []),
+    [text.now, nowMinor] as const,
+  ]
+  return (
+    <SumsCard title={text.title} sums={sums} currency={day.currency}>
+      {nowMinor < 0 && <p className="px-4 pb-3 text-ink-soft">{text.belowZero}</p>}
+      <BankBag {...props} />
+    </SumsCard>
+  )
+}
+
+function BankBag({ day: { currency }, nowMinor, rules, onMoved }: SafeProps) {
+  const [ids] = useState(createTryIds)
+  const me = useSession(session => (session.status === 'signed-in' ? session.user.username : undefined))
+  const others =
+    useRead(() => terminal.approvals.approvers()).answer?.filter(own => own.username !== me) ?? []
+  const minorOf = (amount: string) => typedMinor(amount, currency) ?? 0
+  const needsWitness = (amount: string) =>
+    minorOf(amount) >= Math.max(1, rules.witnessFromMinor ?? Number.POSITIVE_INFINITY)
+  const witnessOf = ({ username, pin }: { username: string; pin: string }) => ({
+    username: username || (others[0]?.username ?? ''),
+    pin,
+  })
+  const form = useForm({
+    blank: () => ({ amount: '', bag: '', witness: { username: '', pin: '' } }),
+    problemsOf: ({ amount, bag }) => ({
+      ...(minorOf(amount) > nowMinor && { amount: text.tooMuch }),
+      ...(minorOf(amount) <= 0 && { amount: text.noAmount }),
+      ...(!bag.trim() && { bag: text.noBag }),
+    }),
+    async send({ amount, bag, witness }) {
+      const moved = { kind: 'bank-bag', amountMinor: minorOf(amount), currency, reason: bag } as const
+      const isWitnessed = needsWitness(amount) && others.length > 0
+      await terminal.drawers.move({
+        ...moved,
+        operationId: ids.idFor(moved),
+        ...(isWitnessed && { witness: witnessOf(witness) }),
+      })
+      ids.done()
+      onMoved()
+      return moved.amountMinor
+    },
+  })
+  const fields = useRef<HTMLFormElement>(null)
+  usePageKeys({ B: () => fields.current?.querySelector('input')?.focus() })
+  return (
+    <form
+      ref={fields}
+      aria-label={text.bag}
+      noValidate
+      onSubmit={form.submit}
+      className="grid gap-2 border-line border-t px-4 py-3 print:hidden"
+    >
+      <h3 className="flex items-center gap-2 text-label">
+        {text.bag} <Kbd>B</Kbd>
+      </h3>
+      <div className="grid grid-cols-2 items-start gap-2">
+        <MoneyField label={text.amount} currency={currency} {...form.field('amount')} />
+        <TextField label={text.bagNumber} maxLength={300} autoComplete="off" {...form.field('bag')} />
+      </div>
+      {needsWitness(form.draft.amount) && others.length > 0 && (
+        <ApprovalFields
+          approvers={others}
+          value={witnessOf(form.draft.witness)}
+          onValue={witness => form.set({ witness })}
+        />
+      )}
+      <FailureCallout state={form.action.state} />
+      <div className="flex items-center justify-between gap-3">
+        <p role="status" className="text-ok">
+          {form.made !== undefined && text.made(moneyText(form.made, currency))}
+        </p>
+        <Button type="submit" keys="Enter" busy={form.action.busy}>
+          {text.make}
+        </Button>
+      </div>
+    </form>
+  )
+}

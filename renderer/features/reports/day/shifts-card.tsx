@@ -1,0 +1,95 @@
+import { useState } from 'react'
+import { Link } from 'wouter'
+import { amountOf } from '#shared/drawer/figures'
+import { type Closing, differenceMinor } from '#shared/drawer/report'
+import { markOf, type Shift } from '#shared/drawer/shift'
+import { createTryIds } from '../../../stores/try-ids'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Tag } from '../../../ui/chip'
+import { FailureCallout } from '../../../ui/failure-callout'
+import type { Column } from '../../../ui/table'
+import { dayPageText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { moneyColumn, TableCard } from '../table/table-card'
+import { type Day, sectionOf } from './figures'
+import { closedShiftPath, drawerPath } from './paths'
+
+const text = dayPageText.shifts
+
+interface Row {
+  shift: Shift
+  closing?: Closing
+}
+
+/** The day's shifts with their counts. A approves the first that waits. */
+export function ShiftsCard(props: { day: Day; people: Record<string, string>; onApproved(): void }) {
+  const { day, people, onApproved } = props
+  const { currency, closings, unclosed, taken } = day
+  const [ids] = useState(createTryIds)
+  const { state, run: approve } = useAction(async ({ shift }: Closing) => {
+    await ids.send(terminal.drawers.approve, { shift: markOf(shift) })
+    onApproved()
+  })
+  const next = closings.find(({ approved }) => !approved)
+  usePageKeys({ A: next && (() => approve(next)) })
+
+  const nameOf = (username: string) => people[username] ?? username
+  const status = ({ shift, closing }: Row) => {
+    if (!closing) return <Tag tone="warn">{text.states[shift.state]}</Tag>
+    if (closing.approved) return <Tag tone="ok">{text.approvedBy(nameOf(closing.approved.by))}</Tag>
+    const keys = closing === next ? 'A' : undefined
+    return (
+      <Button size="small" keys={keys} className="print:hidden" onClick={() => void approve(closing)}>
+        {text.approve}
+      </Button>
+    )
+  }
+  const takenMinor = ({ shift, closing }: Row) => {
+    if (closing) return amountOf(sectionOf(closing, currency)?.money ?? [])
+    return shift.day === day.day ? amountOf(taken.filter(own => own.shift === shift.number)) : undefined
+  }
+  const columns: Column<Row>[] = [
+    { id: 'shift', title: text.shift, cell: row => <Named {...row} cashier={nameOf(row.shift.cashier)} /> },
+    moneyColumn(text.taken, currency, takenMinor),
+    moneyColumn(text.counted, currency, ({ closing }) => closing?.shift.counts.at(-1)?.cash[currency]),
+    moneyColumn(dayPageText.difference, currency, row => differenceIn(row, currency), 'text-danger'),
+    { id: 'status', title: text.status, align: 'end', cell: status },
+  ]
+  const rows = [
+    ...closings.map(closing => ({ shift: closing.shift, closing })),
+    ...unclosed.map(shift => ({ shift })),
+  ]
+  return (
+    <>
+      <TableCard<Row>
+        title={text.title}
+        {...{ columns, rows }}
+        rowKey={({ shift }) => String(shift.number)}
+        empty={text.none}
+      />
+      <FailureCallout state={state} />
+    </>
+  )
+}
+
+function differenceIn({ shift, closing }: Row, currency: string): number | undefined {
+  const section = closing && sectionOf(closing, currency)
+  return section && differenceMinor(shift, section)
+}
+
+function Named({ shift, closing, cashier }: Row & { cashier: string }) {
+  return (
+    <>
+      <Link
+        href={closing ? closedShiftPath(shift) : drawerPath}
+        className="whitespace-nowrap font-[550] text-accent hover:underline"
+      >
+        {[dayPageText.drawer(shift.drawer), closing && text.report(closing.z)].filter(Boolean).join(' · ')}
+      </Link>{' '}
+      <span className="text-ink-soft">{cashier}</span>
+      {closing?.note && <p className="wrap-anywhere text-ink-soft text-meta">{closing.note}</p>}
+    </>
+  )
+}

@@ -1,0 +1,52 @@
+import { useEffect, useState } from 'react'
+import type { DrawersState } from '#shared/contract/drawers'
+import { safe } from '#shared/drawer/shift'
+import { terminal } from '../../../transport'
+import { useRead } from '../../../ui/use-latest'
+import { plusDays } from '../rules/days'
+import { rowsOf, useReports } from '../use-reports'
+import { type Day, takenIn } from './figures'
+
+/**
+ * Reads a day from the drawers and from the reports, and again whenever either changes.
+ * @returns `day` once the reports have caught up with every Z report, so that the two can be compared
+ */
+export function useDay(day: string, currency: string, drawers: DrawersState) {
+  const filter = { from: day, until: day, currency }
+  const { pages: [page] = [], state, again } = useReports([{ names: ['by-shift', 'safe', 'owed'], filter }])
+  const open = drawers.drawers.flatMap(({ shift }) => shift ?? [])
+  // The day after has the bank bag that is made in the morning.
+  const closed = useRead(
+    async () => ({ ...(await terminal.drawers.days({ from: day, until: plusDays(day, 1) })), open }),
+    `${page?.revision} ${open.map(({ number, state }) => `${number} ${state}`)}`,
+  )
+  const [shown, setShown] = useState<Day>()
+  useEffect(() => {
+    if (!page || !closed.answer) return
+    const closings = closed.answer.closings.filter(({ shift }) => shift.day === day)
+    if (closings.some(({ revision }) => revision > page.revision)) return
+    const isClosed = (number: number) => closings.some(({ shift }) => shift.number === number)
+    setShown({
+      day,
+      currency,
+      closings,
+      isOver: day < drawers.today,
+      unclosed: closed.answer.open.filter(
+        own => own.drawer !== safe && own.day <= day && !isClosed(own.number),
+      ),
+      movements: closed.answer.movements.filter(
+        own => own.currency === currency && (own.day === day || own.kind === 'bank-bag'),
+      ),
+      taken: takenIn(rowsOf(page, 'by-shift')),
+    })
+  }, [page, closed.answer, day, currency, drawers.today])
+  return {
+    day: shown,
+    page,
+    state: state.status === 'failed' ? state : closed.state,
+    again() {
+      again()
+      void closed.run()
+    },
+  }
+}

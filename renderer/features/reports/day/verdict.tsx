@@ -1,0 +1,41 @@
+import { Link } from 'wouter'
+import { Callout } from '../../../ui/banner'
+import { dayPageText as text } from '../../../ui/text/later'
+import { dayText, moneyText } from '../rules/value-text'
+import type { Day } from './figures'
+import { type Finding, findingsOf, tones } from './findings'
+import { drawerPath } from './paths'
+
+/** One sentence says whether the day was right, and the next what to do. Further findings stand below. */
+export function Verdict({ day }: { day: Day }) {
+  const [first, ...others] = findingsOf(day)
+  if (!first) return null
+  const said = ({ is, of = '', minor = 0, currency = day.currency, day: ofShift = day.day }: Finding) =>
+    text.findings[is].says({
+      of: String(of),
+      sum: moneyText(Math.abs(minor), currency),
+      isLess: minor < 0,
+      day: dayText(ofShift),
+    })
+  // Beside a fault, "all adds up" would be wrong, and the table shows what waits for approval.
+  const more = others.filter(({ is }) => is !== 'unapproved').map(said)
+  return (
+    <Callout tone={tones[first.is]} title={said(first)}>
+      <p className="print:hidden">
+        {text.findings[first.is].next}{' '}
+        {first.is === 'unclosed' && (
+          <Link href={drawerPath} className="text-accent underline">
+            {text.toDrawers}
+          </Link>
+        )}
+      </p>
+      {more.length > 0 && (
+        <ul className="mt-1 list-inside list-disc">
+          {more.map(sentence => (
+            <li key={sentence}>{sentence}</li>
+          ))}
+        </ul>
+      )}
+    </Callout>
+  )
+}

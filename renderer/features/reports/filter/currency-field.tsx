@@ -1,0 +1,21 @@
+import { Select } from '../../../ui/select'
+import { reportsText } from '../../../ui/text/later'
+import { useAsked } from '../use-asked'
+
+/** Chooses the page's currency, in a house that has more than one. */
+export function CurrencyField({ currency, currencies }: { currency: string; currencies: readonly string[] }) {
+  const [asked, ask] = useAsked()
+  const codes = [...new Set(currencies)]
+  if (codes.length < 2) return null
+  return (
+    <div className="w-20 shrink-0 print:hidden">
+      <Select
+        label={reportsText.filter.currency}
+        labelShown={false}
+        value={currency}
+        options={codes.map(code => ({ value: code, label: code }))}
+        onValue={code => ask({ ...asked, currency: code })}
+      />
+    </div>
+  )
+}

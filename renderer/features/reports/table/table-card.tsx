@@ -1,0 +1,68 @@
+import type { ReactNode } from 'react'
+import { Card } from '../../../ui/card'
+import { type Column, Table, type TableProps } from '../../../ui/table'
+import { moneyText } from '../rules/value-text'
+
+const cardLook = 'overflow-hidden print:break-inside-avoid print:shadow-none'
+
+/** A short table in a card. Without rows it shows only a sentence. */
+export function TableCard<Row>({
+  title,
+  empty,
+  ...table
+}: Omit<TableProps<Row>, 'caption'> & { title: string }) {
+  return (
+    <Card className={cardLook}>
+      <h2 className="flex min-h-11 items-center border-line border-b px-4 text-panel">{title}</h2>
+      {table.rows.length > 0 ? (
+        <Table caption={title} {...table} />
+      ) : (
+        <p className="px-4 py-3 text-ink-soft">{empty}</p>
+      )}
+    </Card>
+  )
+}
+
+/** A column of amounts. @param look of those that are not zero */
+export const moneyColumn = <Row,>(
+  title: string,
+  currency: string,
+  minorOf: (row: Row) => number | undefined,
+  look?: string,
+): Column<Row> => ({
+  id: title,
+  title,
+  align: 'end',
+  className: 'whitespace-nowrap',
+  cell(row) {
+    const minor = minorOf(row)
+    return minor === undefined ? (
+      '–'
+    ) : (
+      <span className={minor === 0 ? undefined : look}>{moneyText(minor, currency)}</span>
+    )
+  },
+})
+
+/** A card with named amounts. */
+export function SumsCard(props: {
+  title: string
+  sums: readonly (readonly [name: string, minor: number])[]
+  currency: string
+  children?: ReactNode
+}) {
+  const { title, sums, currency, children } = props
+  return (
+    <Card title={title} className={cardLook}>
+      <dl className="grid gap-1.5 px-4 py-3">
+        {sums.map(([name, minor]) => (
+          <div key={name} className="flex justify-between gap-4">
+            <dt>{name}</dt>
+            <dd className="figures whitespace-nowrap">{moneyText(minor, currency)}</dd>
+          </div>
+        ))}
+      </dl>
+      {children}
+    </Card>
+  )
+}

@@ -1,0 +1,39 @@
+import { z } from 'zod'
+
+/** The accounts that booking lines use, each with the number that it has until the house names its own. */
+export const usualAccounts = {
+  cash: '1000',
+  safe: '1010',
+  bank: '1200',
+  card: '1300',
+  transit: '1360',
+  otherMoney: '1390',
+  ticketsOwed: '2100',
+  giftsOwed: '2200',
+  deposits: '2300',
+  dueBack: '2400',
+  promoters: '2500',
+  tickets: '4000',
+  fees: '4100',
+  articles: '4200',
+  giftsIssued: '6100',
+  pettyCash: '6200',
+  rounding: '6800',
+  differences: '6900',
+}
+
+export type Account = keyof typeof usualAccounts
+export type Accounts = Record<Account, string>
+export const accountNames = Object.keys(usualAccounts) as Account[]
+
+/** What the house owes to its customers. */
+export const owedAccounts = ['ticketsOwed', 'giftsOwed', 'deposits', 'dueBack'] as const satisfies Account[]
+
+export const accountLength = 40
+
+/** The house's number or name for each account. */
+export const accounts = z.record(z.enum(accountNames), z.string().trim().min(1).max(accountLength))
+
+/** The house's accounts: those that it has named, and the usual ones for the others. */
+export const accountsOf = (named: Partial<Accounts> = {}): Accounts =>
+  Object.fromEntries(accountNames.map(name => [name, named[name] ?? usualAccounts[name]])) as Accounts

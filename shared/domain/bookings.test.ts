@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest'
+import { catalogues } from '../languages/all'
+import { accountsOf } from './accounts'
+import { bookingsCsv, bookingsOf } from './bookings'
+
+const rows = [
+  ['2026-11-20', 'pettyCash', null, 1_208_50, 'petty-cash', '#4 Tape; "black", wide'],
+  ['2026-11-20', 'tickets', 810, -1_208_50, 'tickets', null],
+]
+const fileIn = (language: 'en' | 'de') => {
+  const books = catalogues[language]
+  const lines = bookingsOf(rows, accountsOf({ tickets: '=8300' }), books.accountsText)
+  return bookingsCsv(lines, 'CHF', books).split('\r\n')
+}
+
+it('writes the house’s accounts into the accountant’s file, and keeps what people typed as text', () => {
+  expect(fileIn('en')).toEqual([
+    '\uFEFFDate,Account,Tax rate (%),Amount (CHF),Text',
+    '2026-11-20,6200,,1208.50,"Petty cash: #4 Tape; ""black"", wide"',
+    "2026-11-20,'=8300,8.1,-1208.50,Tickets earned",
+    '',
+  ])
+})
+
+it('writes German books with semicolons and decimal commas', () => {
+  expect(fileIn('de')[2]).toBe("20.11.2026;'=8300;8,1;-1208,50;Erlöse aus Tickets")
+})

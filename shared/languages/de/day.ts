@@ -1,0 +1,152 @@
+import type { Catalogue } from '..'
+import { count, counted } from './format'
+
+export const dayPageText: Catalogue['dayPageText'] = {
+  title: 'Stimmt der Tag?',
+  about: 'Alle Schichten eines Geschäftstags, verglichen mit seinen Aufträgen.',
+  day: 'Geschäftstag',
+  earlier: 'Der Tag davor (Alt+Bild auf)',
+  later: 'Der Tag danach (Alt+Bild ab)',
+  print: 'Drucken',
+  toBookings: 'Buchungen dieses Tages',
+  toDrawers: 'Zu den Laden',
+  difference: 'Differenz',
+  drawer: number => (number === 0 ? 'Tresor' : `Lade ${number}`),
+  signatures: ['Datum, erstellt von', 'Datum, geprüft von'],
+  findings: {
+    unclosed: {
+      says: ({ of, day }) => `Niemand hat die Schicht der Lade ${of} vom ${day} abgeschlossen.`,
+      next: 'Zählen Sie ihr Bargeld, und schließen Sie sie ab.',
+    },
+    disagrees: {
+      says: ({ of, sum, isLess }) =>
+        `Die Aufträge ergeben ${sum} ${isLess ? 'weniger' : 'mehr'} als Z-Bericht ${of}.`,
+      next: 'Unterschreiben Sie nicht. Ein Admin startet die Prüfung unter Cluster.',
+    },
+    difference: {
+      says: ({ of, sum, isLess }) => `Z-Bericht ${of} hat ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
+      next: 'Öffnen Sie die Schicht, und fragen Sie nach. Mit der Freigabe nehmen Sie die Differenz an.',
+    },
+    machine: {
+      says: ({ of, sum, isLess }) =>
+        `Das Kartenterminal an ${of} hat ${sum} ${isLess ? 'weniger' : 'mehr'} als die Aufträge.`,
+      next: 'Vergleichen Sie seine Belege mit den Aufträgen, und buchen Sie eine falsch erfasste Zahlung um.',
+    },
+    uncounted: {
+      says: ({ sum, isLess }) =>
+        `${sum} in bar wurden ohne Schicht ${isLess ? 'ausgezahlt' : 'eingenommen'} und daher nicht gezählt.`,
+      next: 'Zählen Sie von Hand. Schichten für alles Bargeld verlangen Sie unter Verwaltung → Einstellungen.',
+    },
+    going: {
+      says: ({ of }) =>
+        `Der Tag läuft noch: ${counted(Number(of), 'Schicht ist', 'Schichten sind')} nicht abgeschlossen.`,
+      next: 'Eine Lade wird verglichen, sobald sie gezählt ist.',
+    },
+    unapproved: {
+      says: ({ of }) =>
+        `Alles stimmt. ${counted(Number(of), 'Schicht wartet', 'Schichten warten')} auf Ihre Freigabe.`,
+      next: 'A gibt die nächste frei.',
+    },
+    accepted: {
+      says: ({ of, sum, isLess }) =>
+        `Z-Bericht ${of} wurde mit ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld freigegeben.`,
+      next: 'Die Differenz hat ihre eigene Buchung. Es ist nichts mehr zu tun.',
+    },
+    right: { says: () => 'Alles stimmt.', next: 'Es ist nichts mehr zu tun.' },
+    rebooked: {
+      says: ({ of }) => `Eine Zahlung aus Z-Bericht ${of} wurde später auf eine andere Zahlart umgebucht.`,
+      next: '',
+    },
+    empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },
+  },
+  shifts: {
+    title: 'Schichten',
+    shift: 'Schicht',
+    taken: 'Alle Zahlungen',
+    counted: 'Bar gezählt',
+    status: 'Stand',
+    report: z => `Z ${z}`,
+    states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Zu zählen' },
+    approve: 'Freigeben',
+    approvedBy: name => `Freigabe: ${name}`,
+    none: 'Es wurde keine Schicht geöffnet.',
+  },
+  cards: { title: 'Karten nach Kasse', machine: 'Gerät', none: 'Niemand hat mit Karte bezahlt.' },
+  withoutShift: { title: 'Ohne Schicht eingenommen', none: 'Nichts.' },
+  movements: { title: 'Bewegungen', when: 'Wann', who: 'Wer', none: 'Ohne Verkauf floss kein Bargeld.' },
+  safe: {
+    title: 'Tresor und Anfangsbestände',
+    float: number => `Für morgen in Lade ${number}`,
+    atEnd: 'Im Tresor nach diesem Tag',
+    now: 'Jetzt im Tresor',
+    belowZero:
+      'Der Tresor gab Bargeld aus, das nie gebucht wurde. Erfassen Sie es unter Lade als Geld von der Bank.',
+    bag: 'Geldtasche für die Bank',
+    amount: 'Betrag',
+    bagNumber: 'Nummer der Tasche',
+    make: 'Aus dem Tresor nehmen',
+    made: sum => `${sum} sind in der Tasche.`,
+    noAmount: 'Geben Sie einen Betrag über null ein.',
+    tooMuch: 'So viel ist nicht im Tresor.',
+    noBag: 'Geben Sie ihre Nummer oder eine Notiz ein.',
+  },
+}
+
+export const accountsText: Catalogue['accountsText'] = {
+  accounts: {
+    cash: 'Bargeld in den Laden',
+    safe: 'Tresor',
+    bank: 'Überweisungen',
+    card: 'Kartenzahlungen',
+    transit: 'Geldtransit',
+    otherMoney: 'Sonstige Zahlungen',
+    ticketsOwed: 'Tickets für spätere Vorstellungen',
+    giftsOwed: 'Geschenkkarten',
+    deposits: 'Anzahlungen',
+    dueBack: 'Offene Erstattungen',
+    promoters: 'Veranstalter',
+    tickets: 'Erlöse aus Tickets',
+    fees: 'Gebühren',
+    articles: 'Artikel',
+    giftsIssued: 'Geschenkkarten ohne Verkauf',
+    pettyCash: 'Barauslagen',
+    rounding: 'Barrundung',
+    differences: 'Kassendifferenzen',
+  },
+  movements: {
+    'change-in': 'Wechselgeld',
+    drop: 'Abschöpfung',
+    'petty-cash': 'Barauslage',
+    'correction-in': 'Korrektur, Einlage',
+    'correction-out': 'Korrektur, Entnahme',
+    'from-bank': 'Von der Bank',
+    'bank-bag': 'Zur Bank',
+    promoter: 'An Veranstalter',
+    float: 'Anfangsbestand',
+    takings: 'Einnahmen in den Tresor',
+    other: 'Sonstiges',
+  },
+  occasions: { performed: 'Vorverkauf, jetzt gespielt', 'gift-cards': 'Verkaufte Geschenkkarten' },
+  columns: {
+    date: 'Datum',
+    account: 'Konto',
+    rate: 'Steuersatz (%)',
+    amount: 'Betrag',
+    text: 'Buchungstext',
+  },
+  fileName: 'buchungen',
+  save: 'Als CSV speichern',
+  lines: 'Buchungszeilen',
+  firstLines: (shown, all) => `Die ersten ${count(shown)} von ${count(all)} Zeilen; die Datei hat alle`,
+  none: 'An diesen Tagen wurde nichts gebucht.',
+  owedAt: day => `Kunden geschuldet nach ${day}`,
+  form: {
+    title: 'Die Konten des Hauses',
+    about:
+      'Tragen Sie die Nummern Ihrer Buchhaltung ein. Sie gelten an jeder Kasse, auch für vergangene Tage.',
+    change: 'Ändern',
+    cancel: 'Abbrechen',
+    save: 'Speichern',
+    empty: 'Geben Sie eine Nummer oder einen Namen ein.',
+  },
+}

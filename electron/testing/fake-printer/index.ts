@@ -33,6 +33,8 @@ export interface Make {
   lacks?: readonly ('real-time' | 'marks')[]
   /** It takes nothing more from the network once so many commands wait in its buffer. */
   bufferCommands?: number
+  /** How long each cut takes. Default: no time. */
+  cutMs?: number
 }
 
 export interface FakePrinter extends AsyncDisposable {
@@ -76,6 +78,7 @@ export async function startFakePrinter(make: Make = {}): Promise<FakePrinter> {
   })
   let memory = switchedOn()
   let mood: Mood = 'well'
+  let isCutting = false
   let sheetsBeforeMood = 0
   let coming: { atSheets: number; mood: Mood } | undefined
 
@@ -104,10 +107,17 @@ export async function startFakePrinter(make: Make = {}): Promise<FakePrinter> {
     else if (command.does === 'tell-when-printed' && !lacks.includes('marks') && !isStuck())
       answer(paperStatus(sensors()))
     const sheet = memory.paper.take(command)
-    if (sheet) sheets.push(sheet)
+    if (!sheet) return
+    sheets.push(sheet)
+    if (!make.cutMs) return
+    isCutting = true
+    setTimeout(() => {
+      isCutting = false
+      work()
+    }, make.cutMs)
   }
   const work = () => {
-    while (isOnLine()) {
+    while (isOnLine() && !isCutting) {
       const command = memory.buffer.shift()
       if (!command) break
       carryOut(command)

@@ -12,6 +12,8 @@ export interface Known {
   /** Empty if the printer does not tell. */
   model?: string
   paperLow?: boolean
+  /** A job was given up while the printer had pieces of it. Their confirmations may come on a later connection. */
+  hasLeftovers?: boolean
 }
 
 /** How long a printer may take to answer while it has nothing to print. */
@@ -32,6 +34,7 @@ export class Conversation {
   #read = createAnswerReader()
   #statusByte: number | undefined
   #awaitsModel = false
+  #modelsTold = 0
   readonly #waiting = new Set<() => void>()
 
   private constructor(known: Known) {
@@ -98,6 +101,20 @@ export class Conversation {
     this.#read = createAnswerReader()
   }
 
+  /**
+   * Lets the confirmations of an earlier connection pass. The printer tells its model only after it has printed
+   * everything before that question; one that does not tell gets `ms`.
+   */
+  async passLeftovers(ms: number, signal: AbortSignal): Promise<void> {
+    const before = this.#modelsTold
+    this.#awaitsModel = true
+    this.#post(modelQuestion)
+    const hasTold = await this.until(() => this.#modelsTold > before, ms, signal)
+    this.#awaitsModel = false
+    if (!hasTold) this.#read = createAnswerReader()
+    this.known.hasLeftovers = false
+  }
+
   /** Waits at most `ms` for something that the printer's answers make true. @returns whether it is true */
   async until(isSo: () => boolean, ms: number, signal?: AbortSignal): Promise<boolean> {
     const endAt = performance.now() + ms
@@ -143,8 +160,10 @@ export class Conversation {
   }
 
   #take(answer: Answer): void {
-    if (answer.is === 'model') this.known.model = answer.name
-    else if (answer.is === 'status') {
+    if (answer.is === 'model') {
+      this.known.model = answer.name
+      this.#modelsTold++
+    } else if (answer.is === 'status') {
       this.#statusByte = answer.byte
       this.known.tellsStatus = true
       this.hasAnswered = true

@@ -46,6 +46,7 @@ export async function printOn(talk: Conversation, asking: Asking, job: PrintJob,
   const { known } = talk
   const { signal } = job
   await getReady(talk, asking, job)
+  if (known.hasLeftovers) await talk.passLeftovers(patience.slowMs, signal)
   const markedBefore = talk.marked
   let sent = 0
   let presumed = 0
@@ -82,6 +83,7 @@ export async function printOn(talk: Conversation, asking: Asking, job: PrintJob,
     if (!(keepsUp && (await untilOut(sent))) && out() < sent) throw new PrinterFailure('unconfirmed')
     presumed = sent
   } finally {
+    if (signal.aborted && known.confirms && talk.confirmed < talk.marked) known.hasLeftovers = true
     job.printed?.(out())
   }
 }

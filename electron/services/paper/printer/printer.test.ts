@@ -26,13 +26,13 @@ async function start(make: Make = {}, patience = usualPatience) {
 }
 
 /** Starts a job with one piece of paper for each letter. `done` resolves with the failure, if there is one. */
-function print(printer: Printer, letters: string) {
+function print(printer: Printer, letters: string, signal = new AbortController().signal) {
   const seen = { sent: 0, printed: 0, delay: undefined as Delay | undefined }
   const done = printer
     .print({
       pieces: [...letters].map(letter => async () => Buffer.from(`${letter}\n\u001dV\u0001`)),
       needsModel: false,
-      signal: new AbortController().signal,
+      signal,
       sending: async () => void seen.sent++,
       printed: printed => Object.assign(seen, { printed }),
       delayed: delay => Object.assign(seen, { delay }),
@@ -46,6 +46,22 @@ const gapsMs = ({ askedAt }: FakePrinter) => askedAt.slice(1).map((time, n) => t
 
 // Time is the subject of these tests: a printer is asked once a second. So they wait side by side.
 describe.concurrent('a printer', () => {
+  it('that confirms a dismissed job late has not confirmed the next one', async ({ expect }) => {
+    await using own = await start({ cutMs: 800 })
+    const { fake, printer } = own
+    const dismissal = new AbortController()
+    fake.becomeAfter(2, 'out-of-paper')
+    const dismissed = print(printer, 'AB', dismissal.signal)
+    await expect.poll(() => dismissed.seen.sent, soon).toBe(2)
+    dismissal.abort()
+    await dismissed.done
+    const { seen, done } = print(printer, 'C')
+    await expect.poll(() => seen, soon).toEqual({ sent: 1, printed: 0, delay: 'out-of-paper' })
+    await fake.become('well')
+    await done
+    expect([seen.printed, paperOf(fake)]).toEqual([1, 'ABC'])
+  })
+
   it.for([false, true])(
     'with paper for one of three has printed one, and opens the drawer at once (automatic status: %s)',
     async (hasAutomaticStatus, { expect }) => {

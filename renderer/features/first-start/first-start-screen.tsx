@@ -3,6 +3,7 @@ import { Card } from '../../ui/card'
 import { JoinForm } from '../../ui/join-form'
 import { ComputerLanguage } from '../../ui/language-select'
 import { joinText, firstStartText as text } from '../../ui/text'
+import { Countries } from './countries'
 import { DemoHouse } from './demo-house'
 import { FirstAdminForm } from './first-admin-form'
 
@@ -16,6 +17,7 @@ export function FirstStartScreen() {
           <h1 className="mt-6 font-bold text-[28px] leading-9 tracking-[-0.02em]">{text.title}</h1>
           <p className="mt-1 text-ink-soft">{text.intro}</p>
         </header>
+        <Countries />
         <FirstAdminForm />
         <div className="grid content-start gap-4">
           <Card title={joinText.title}>

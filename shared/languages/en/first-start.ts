@@ -1,8 +1,12 @@
-import { counted } from './format'
+import { counted, listOf } from './format'
 
 export const firstStartText = {
   title: 'Welcome to your new box office',
   intro: 'Set up your own house, join tills that are already selling, or try a demonstration house first.',
+
+  barred: (countries: readonly string[]) => `This till may not be used in ${listOf(countries)}.`,
+  barredWhy: 'Their laws ask for a certified device or program. Elsewhere, ask your tax adviser.',
+  sources: 'Sources',
 
   own: 'Set up your house',
   ownIntro: 'You become the first admin. Add other users later, under Admin.',

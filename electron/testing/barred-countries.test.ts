@@ -1,0 +1,10 @@
+import { readFile } from 'node:fs/promises'
+import { expect, it } from 'vitest'
+import { barredCountries } from '#shared/domain/fiscal-duties'
+
+it('has the README name every country that the first start names, with the same source', async () => {
+  const readme = await readFile(new URL('../../README.md', import.meta.url), 'utf8')
+  const names = new Intl.DisplayNames('en', { type: 'region' })
+  for (const { country, source } of barredCountries)
+    expect(readme).toContain(`[${names.of(country)}](${source})`)
+})

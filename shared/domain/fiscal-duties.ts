@@ -1,0 +1,16 @@
+/**
+ * The countries whose rules for tills this application does not meet, each with the page that says so. The README
+ * names the same pages.
+ */
+export const barredCountries = [
+  { country: 'AT', source: 'https://docs.pretix.eu/trust/fiscal/austria/' },
+  { country: 'FR', source: 'https://pasteque.org/Retour-des-attestations-individuelles-de-conformite' },
+  { country: 'DE', source: 'https://docs.pretix.eu/trust/fiscal/germany/' },
+  {
+    country: 'IT',
+    source:
+      'https://www.siae.it/it/cosa-facciamo/servizi-collaborazione-altri-enti/agenzia-delle-entrate/biglietterie-automatizzate-controllo-accessi/',
+  },
+  { country: 'PT', source: 'https://portal.occ.pt/en/node/12748' },
+  { country: 'SE', source: 'https://docs.pretix.eu/trust/fiscal/sweden/' },
+] as const

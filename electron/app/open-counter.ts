@@ -16,6 +16,7 @@ import { changeLimits } from '../services/selling/changes/change-limits'
 import { freeToAll } from '../services/selling/places/free-to-all'
 import { keepTime } from '../services/selling/time/expiry'
 import { createSettings } from '../services/settings'
+import { createSigning } from '../services/signing'
 import { createUsers } from '../services/users'
 import { createApprovals } from '../services/users/approvals'
 import { createPins } from '../services/users/pins'
@@ -42,6 +43,9 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
   const selling = running.add(
     await createSelling({ ...terminal, dataDir, isCounted, holdTtlMs: () => limits().holdTtlMs }),
   )
+  const signing = running.add(await untilReached(() => createSigning(terminal), options))
+  selling.onDone(signing.wake)
+  drawers.onDone(signing.wake)
   const paper = running.add(
     await untilReached(
       () =>
@@ -50,6 +54,7 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
           dataDir,
           ticketKey,
           drawers,
+          signing,
           readOrder: orderId => readOrder(connection, orderId),
         }),
       options,
@@ -71,12 +76,14 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
     await selling.recover()
     for (const { order } of selling.recovered()) await paper.recovered(order)
     await paper.recoverClosings()
+    signing.wake()
   }, options)
   running.add(keepTime({ ...terminal, selling, random: Math.random }))
 
   const customers = running.add(createCustomers({ connection, book, log }))
   return {
     paper,
+    signing,
     cardTerminal,
     customers,
     selling,

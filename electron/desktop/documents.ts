@@ -11,7 +11,7 @@ interface Download {
   fileName: string
 }
 
-const nameOfOurs = /^(tickets|receipt|invoice|drawer|gifts)-[\w., -]{1,200}\.pdf$/
+const nameOfOurs = /^(tickets|receipt|invoice|drawer)-[\w., -]{1,200}\.pdf$/
 /** The MIME types of exported reports and plans, by file extension. */
 const exportTypes: Record<string, string | undefined> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',

@@ -4,6 +4,7 @@ import { closing, drawer, movement, series } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
 import { basket, checkin, claim, gift, ledger, order, voucher } from './inventory'
 import { email, favourite, inbox, notification, purchase, user } from './people'
+import { signature, signer } from './signing'
 import { audit, lost, presence, proof, shown, step, task, terminal } from './terminals'
 
 export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
@@ -22,6 +23,7 @@ export { levels, releaseLevel } from './level'
 export { claimKey, claimsOf, purchasesOf } from './order-texts'
 export { passwordMark, type User } from './people'
 export { printable } from './printable'
+export type { StoredSigner } from './signing'
 export type {
   AuditRecord,
   RunningTask,
@@ -57,6 +59,8 @@ export const keyspace = {
   movement,
   closing,
   series,
+  signer,
+  signature,
   checkin,
   terminal,
   presence,

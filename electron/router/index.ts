@@ -32,6 +32,7 @@ export function createRouter(options: RouterOptions): AppRouter {
     drawers: passOn('drawers', drawers),
     paper: passOn('paper', paper),
     cardTerminal: passOn('cardTerminal', cardTerminal),
+    signing: passOn('signing', ({ signing }) => signing),
     reports: passOn('reports', reports),
     codes: passOn('codes', ({ codes }) => codes),
     approvals: passOn('approvals', approvals),

@@ -22,6 +22,7 @@ import type { Paper } from '../services/paper'
 import type { Proof } from '../services/proof'
 import type { Selling } from '../services/selling'
 import type { Settings } from '../services/settings'
+import type { Signing } from '../services/signing'
 import type { Summaries } from '../services/summaries'
 import type { StatusBoard } from '../services/terminal/status'
 import type { Updates } from '../services/updates'
@@ -50,6 +51,7 @@ export interface Services {
   selling: Selling
   drawers: Drawers
   paper: Paper
+  signing: Signing
   cardTerminal: CardTerminal
   warehouse: Warehouse
   accounts: Service<'reports', 'accounts' | 'setAccounts'>

@@ -185,6 +185,7 @@ const houseActions = {
   'voucher-set': z.object(voucherSettings.shape),
   'drawer-opened': z.object({ reason: text }),
   'printer-set': z.object({ printer: printerSettings.nullable() }),
+  'signing-device-set': z.object({ device: text.nullable() }),
   'card-device-set': z.object({ kind: text }),
   'summary-folder-set': folder,
   'backup-folder-set': folder,

@@ -23,6 +23,7 @@ import { rescueContract } from './rescue'
 import { sellingContract } from './selling'
 import { sessionContract } from './session'
 import { settingsContract } from './settings'
+import { signingContract } from './signing'
 import { summariesContract } from './summaries'
 import { systemContract } from './system'
 import { updatesContract } from './updates'
@@ -43,6 +44,7 @@ type Contract = {
   drawers: typeof drawersContract
   paper: typeof paperContract
   cardTerminal: typeof cardTerminalContract
+  signing: typeof signingContract
   reports: typeof reportsContract
   codes: typeof codesContract
   approvals: typeof approvalsContract
@@ -75,6 +77,7 @@ export const contract: Contract = {
   drawers: drawersContract,
   paper: paperContract,
   cardTerminal: cardTerminalContract,
+  signing: signingContract,
   reports: reportsContract,
   codes: codesContract,
   approvals: approvalsContract,

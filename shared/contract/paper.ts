@@ -27,7 +27,7 @@ const drawerPaperName = z.discriminatedUnion('is', [
 export type DrawerPaperName = z.infer<typeof drawerPaperName>
 
 /**
- * A print job of an order: tickets first, then the receipt. `printed` pieces are certainly out, and up to `sent` may
+ * A print job of an order: tickets, gift cards, then the receipt. `printed` pieces are certainly out, and up to `sent` may
  * be. `unsure`: the terminal or the connection failed midway, so a person has to check. `failed`: none of the rest was
  * sent. Neither is retried automatically.
  */
@@ -37,6 +37,7 @@ const job = z.looseObject({
   number: z.string(),
   at: z.string(),
   tickets: z.number(),
+  gifts: z.number().optional(),
   receipt: z.boolean(),
   sent: z.number(),
   printed: z.number(),
@@ -160,7 +161,8 @@ export const paperContract = {
     .errors(refusing('NOT_FOUND')),
   /**
    * A document, as base64, for the page to open or save. `tickets` puts each ticket on a page of its own size; `sheets`
-   * puts three on an A4 page to be cut, for printing a group's tickets on an office printer.
+   * puts three on an A4 page to be cut, for printing a group's tickets on an office printer. Without `places`, both
+   * include the order's gift cards; an order with neither gives its receipt.
    */
   pdf: reads('cashier')
     .input(

@@ -14,6 +14,7 @@ import type { DrawerDone } from '../drawer-done'
 import { found } from '../edit-record'
 import type { TerminalParts } from '../uses'
 import { headedPaper } from './documents/drawer'
+import type { Signatures } from './documents/signatures'
 import { drawerJob } from './drawer-job'
 import { drawerPdf } from './drawing/pdf'
 import { isDone, type PrintJournal, type StoredJob } from './journal'
@@ -35,6 +36,7 @@ export interface DrawerSources extends Service<'drawers', 'closing'> {
 
 interface Options extends TerminalParts {
   drawers: DrawerSources
+  signing: Signatures
   journal: PrintJournal
   spool: Spool
   settings(): PrinterSettings | undefined
@@ -44,7 +46,7 @@ interface Options extends TerminalParts {
 const lastRecords = 20
 
 export function createDrawerPapers(options: Options): DrawerPapers {
-  const { connection, replica, book, terminalId, drawers, journal, spool, settings, log } = options
+  const { connection, book, terminalId, drawers, journal, spool, settings, log } = options
   const jobFor = (subject: PaperSubject) => drawerJob(options, subject)
 
   async function subjectOf(
@@ -117,7 +119,7 @@ export function createDrawerPapers(options: Options): DrawerPapers {
       const job = jobFor(await subjectOf(by, operationId, paper))
       const { subject, isCopy } = job.drawer
       if (!isCopy && subject.is !== 'x') await spool.handedOut(job)
-      const bytes = await drawerPdf(headedPaper(replica.state, subject, isCopy))
+      const bytes = await drawerPdf(await headedPaper(options, subject, isCopy))
       return { fileName: `drawer-${subject.is}-${job.number}.pdf`, base64: bytes.toString('base64') }
     },
   }

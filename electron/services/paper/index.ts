@@ -19,6 +19,8 @@ import { openTerminalKey } from './code/terminal-key'
 import { revokeTicketKey, ticketKeysOf } from './code/ticket-keys'
 import { type Documents, documentsOf } from './documents'
 import { headedPaper } from './documents/drawer'
+import { giftsOf } from './documents/gift'
+import type { Signatures } from './documents/signatures'
 import { wasOut } from './drawer-job'
 import { createDrawerPapers, type DrawerPapers, type DrawerSources } from './drawer-papers'
 import { loadCanvas } from './drawing/canvas'
@@ -62,6 +64,7 @@ export interface PaperOptions extends TerminalParts {
   ticketKey: Kept<string>
   readOrder(orderId: string): Promise<Order>
   drawers: DrawerSources
+  signing: Signatures
 }
 
 /** How many requests to open the drawer are remembered, so that a repeated one gets the first one's answer. */
@@ -73,7 +76,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   const ticketKey = await openTerminalKey(options)
   const settings = await createSettings(options)
   const journal = await openPrintJournal(join(dataDir, 'paper.ndjson'), log, clock.now())
-  const documents = documentsOf({ replica, signer: ticketKey.signer, readOrder })
+  const documents = documentsOf({ ...options, signer: ticketKey.signer })
   const epoch = randomUUID()
   let changes = 0
   const publish = () => desk.publish(++changes, now())
@@ -85,7 +88,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     settings: () => settings.current,
     render: async (job, piece, width, order) =>
       job.drawer
-        ? rollDrawerPaper(headedPaper(replica.state, job.drawer.subject, wasOut(journal, job.jobId)), width)
+        ? rollDrawerPaper(await headedPaper(options, job.drawer.subject, wasOut(journal, job.jobId)), width)
         : documents.piece(job, piece, order ?? (await readOrder(job.orderId)), width),
   })
   const now = (): PaperDesk => ({
@@ -112,6 +115,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   const saleOf = (order: Order, { printsTickets, printsReceipt }: PrinterSettings) =>
     jobOf(options, order, printsTickets ? keptLines(order) : [], {
       jobId: `${order.orderId}.sale`,
+      gifts: printsTickets ? giftsOf(order) : [],
       receipt: printsReceipt,
     })
   const printTest = (piece: Piece) =>
@@ -126,13 +130,23 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   /** Prints what the settings say of these papers and opens the drawer for cash: once for each `jobId`. */
   const byItself = (
     order: Order,
-    papers: { jobId: string; lines: readonly TicketLine[]; receipt: boolean; movesCash: boolean },
+    papers: {
+      jobId: string
+      lines: readonly TicketLine[]
+      gifts?: number[]
+      receipt: boolean
+      isDeposit?: boolean
+      movesCash: boolean
+    },
   ) => {
     const printing = settings.current
     const { jobId, movesCash } = papers
     if (!printing || journal.jobs.has(jobId)) return
     const lines = printing.printsTickets ? papers.lines.filter(line => !isPrinted(order, line)) : []
-    const job = jobOf(options, order, lines, { jobId, receipt: printing.printsReceipt && papers.receipt })
+    const gifts = printing.printsTickets ? papers.gifts : []
+    // A deposit brings no tickets, so its receipt is all that the customer has.
+    const receipt = papers.isDeposit || (printing.printsReceipt && papers.receipt)
+    const job = jobOf(options, order, lines, { jobId, gifts, receipt })
     const kick = printing.opensDrawer && movesCash
     // A job without paper is recorded too, so that its drawer stays shut when the sale is repeated after a restart.
     if (kick || piecesOf(job) > 0)
@@ -143,8 +157,11 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     byItself(order, {
       jobId: `${order.orderId}.sale`,
       lines: keptLines(order),
+      gifts: giftsOf(order),
       receipt: true,
-      movesCash: order.payments.some(({ method, status }) => method === 'cash' && status === 'captured'),
+      movesCash: order.payments.some(
+        own => own.method === 'cash' && own.status === 'captured' && !own.isDeposit,
+      ),
     })
   }
 
@@ -159,10 +176,10 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     after({ order, operationId, isUnattended, swapped }) {
       if (isUnattended) return
       if (operationId === undefined) return sold(order)
-      const { isSale, lines, hasReceipt, movesCash } = stepPaper(order, operationId)
+      const { isSale, hasReceipt, ...ofStep } = stepPaper(order, operationId)
       if (isSale) return sold(order)
       if (!swapped)
-        byItself(order, { jobId: `${order.orderId}.${operationId}`, lines, receipt: hasReceipt, movesCash })
+        byItself(order, { jobId: `${order.orderId}.${operationId}`, receipt: hasReceipt, ...ofStep })
       for (const { orderId, place } of swapped ?? []) {
         const papers = { jobId: `${orderId}.${operationId}`, receipt: false, movesCash: false }
         readOrder(orderId)
@@ -182,7 +199,8 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       const lines = what === 'receipt' ? [] : documents.ticketsOf(order, places)
       if (lines.some(line => isPrinted(order, line)))
         throw new Refusal('ALREADY_PRINTED', { number: order.number })
-      const job = jobOf(options, order, lines, { receipt: what !== 'tickets' })
+      const gifts = what === 'receipt' || places ? [] : giftsOf(order)
+      const job = jobOf(options, order, lines, { gifts, receipt: what !== 'tickets' })
       await spool.add(job, { kick: false, order })
       return { jobId: job.jobId }
     },
@@ -251,7 +269,7 @@ function jobOf(
   { clock }: PaperOptions,
   { orderId, number }: Order,
   lines: readonly TicketLine[],
-  more: { jobId?: string; receipt: boolean },
+  { gifts = [], ...more }: { jobId?: string; gifts?: number[] | undefined; receipt: boolean },
 ): StoredJob {
   return {
     jobId: newId(),
@@ -259,6 +277,7 @@ function jobOf(
     number,
     at: instantOf(clock),
     places: lines.map(({ eventId, areaId, slot, issue = 1 }) => ({ eventId, areaId, slot, issue })),
+    ...(gifts.length > 0 && { gifts }),
     ...more,
   }
 }

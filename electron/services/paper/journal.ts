@@ -4,13 +4,15 @@ import { cutTornLine, linesOf, openJournalFile } from '../../files/journal-file'
 import { writeWhole } from '../../files/write-whole'
 import type { Log } from '../../logging/log'
 
-/** A print job for an order. Its pieces of paper are the tickets for these places, then the receipt. */
+/** A print job for an order. Its pieces of paper are the tickets for these places, the gift cards, then the receipt. */
 export interface StoredJob {
   jobId: string
   orderId: string
   number: string
   /** With the issue each was printed at. */
   places: (Place & { issue?: number })[]
+  /** Positions in the order's goods. */
+  gifts?: number[]
   receipt: boolean
   at: string
   /** The job is for a paper of the drawer instead: `orderId` is empty, and this takes the place of the receipt. */
@@ -51,7 +53,8 @@ export interface PrintJournal {
   close(): Promise<void>
 }
 
-export const piecesOf = ({ places, receipt }: StoredJob) => places.length + (receipt ? 1 : 0)
+export const piecesOf = ({ places, gifts = [], receipt }: StoredJob) =>
+  places.length + gifts.length + (receipt ? 1 : 0)
 
 /** Whether the job is fully printed or dismissed. */
 export const isDone = ({ job, printed, dismissed }: JobRecord) => dismissed || printed >= piecesOf(job)

@@ -245,7 +245,7 @@ export function createSpool(options: {
 
 function viewOf(record: JobRecord, state: PaperJob['state'], problem: PaperJob['problem']): PaperJob {
   const { job, sent, printed } = record
-  const { jobId, orderId, number, at, receipt, places, drawer } = job
+  const { jobId, orderId, number, at, receipt, places, gifts, drawer } = job
   return {
     jobId,
     orderId,
@@ -253,6 +253,7 @@ function viewOf(record: JobRecord, state: PaperJob['state'], problem: PaperJob['
     at,
     receipt,
     tickets: places.length,
+    ...(gifts && { gifts: gifts.length }),
     state,
     sent,
     printed,

@@ -11,6 +11,8 @@ export interface StepPaper {
   lines: TicketLine[]
   /** Money went in or out: it has a receipt. */
   hasReceipt: boolean
+  /** It took a deposit. */
+  isDeposit: boolean
   /** Cash went in or out, so the drawer must open. */
   movesCash: boolean
 }
@@ -21,7 +23,9 @@ export interface StepPaper {
  */
 export function stepPaper(order: Order, operationId: string): StepPaper {
   const mark = order.steps?.find(step => step.operationId === operationId)
-  const payments = order.payments.filter(({ paymentId }) => paymentId.startsWith(`${operationId}.`))
+  const payments = order.payments.filter(({ paymentId, takenIn }) =>
+    takenIn ? takenIn === operationId : paymentId.startsWith(`${operationId}.`),
+  )
   const refunds = order.refunds.filter(
     refund =>
       refund.status !== 'due' &&
@@ -34,6 +38,7 @@ export function stepPaper(order: Order, operationId: string): StepPaper {
   return {
     isSale: isAction(mark?.action, 'sale') && hasValidTickets(order),
     lines: linesAt(order, order.exchanges?.find(exchange => exchange.operationId === operationId)?.to ?? []),
+    isDeposit: payments.some(({ takenIn }) => takenIn !== undefined),
     hasReceipt: money.length > 0,
     movesCash: money.some(({ method }) => method === 'cash'),
   }

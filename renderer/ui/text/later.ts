@@ -28,6 +28,7 @@ export const {
   rescueText,
   settingsText,
   setupText,
+  signingText,
   tillsText,
   typingText,
 } = inPageLanguage(english)

@@ -62,9 +62,9 @@ export function xReport(interim: Interim, words: PaperWords): DrawerPaper {
 const isBlind = ({ sections }: ShiftReport) =>
   sections.some(({ expectedMinor }) => expectedMinor === undefined)
 
-const shiftFacts = (shift: Shift, { text, day, time, person }: Writer): PaperLine[] => [
+const shiftFacts = (shift: Shift, { text, day, time, person, drawerOf }: Writer): PaperLine[] => [
   ...fact(text.day, day(shift.day)),
-  ...fact(text.drawer, text.drawerNamed(shift.drawer)),
+  ...fact(text.drawer, drawerOf(shift)),
   ...fact(text.shift, String(shift.number)),
   ...fact(text.till, [...new Set(shift.stints.map(({ terminalId }) => terminalId))].join(', ')),
   ...fact(text.cashier, person(shift.cashier)),
@@ -102,7 +102,7 @@ function figureSections(
 
 const withoutAmounts = ({ title, lines }: PaperSection): PaperSection => ({
   title,
-  lines: lines.map(({ value: _hidden, ...shown }) => shown),
+  lines: lines.map(line => (line.count ? { label: line.label, value: line.count } : line)),
 })
 
 function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLine[] {

@@ -77,7 +77,7 @@ export function ticketSections(figures: Section, labels: Closing['labels'], writ
         soldWith(row => row.isFree),
       ),
       ...tally(text.ticketsBack, back(tickets)),
-      ...(reprints > 0 ? [{ label: text.reprints, count: format.count(reprints) }] : []),
+      ...(reprints > 0 ? [{ label: text.reprints, value: format.count(reprints) }] : []),
     ]),
     ...section(text.byPerformance, events.flatMap(ofEvent)),
   ]
@@ -87,13 +87,14 @@ type Ticket = Section['tickets'][number]
 
 function performanceLines(rows: Ticket[], label: Closing['labels'][string] | undefined, writer: Writer) {
   const { text, named, tally, time } = writer
-  const name = label ? `${named(label.name)} · ${time(label.start)}` : (rows[0]?.eventId ?? '')
+  const name: PaperLine = { label: named(label?.name ?? rows[0]?.eventId ?? ''), look: 'head' }
+  const start: PaperLine[] = label ? [{ label: time(label.start), look: 'text' }] : []
   const lines = [...sold(rows), ...back(rows)].flatMap(row => {
     const price = named(label?.prices[row.priceType] ?? row.priceType)
     const kind = row.isFree ? text.freeOf(price) : price
     return tally(row.way === 'back' ? text.backOf(kind) : kind, [row])
   })
-  return [{ label: name, look: 'head' as const }, ...lines]
+  return [name, ...start, ...lines]
 }
 
 /** By how much the house's debt on gift cards has grown. Paying with a card lowers it. */

@@ -19,7 +19,7 @@ export function provisionalSlip(count: ProvisionalCount, currency: string, words
     remarks: [text.remarks.provisional],
     facts: [
       ...fact(text.day, day(shift.day)),
-      ...fact(text.drawer, text.drawerNamed(shift.drawer)),
+      ...fact(text.drawer, writer.drawerOf(shift)),
       ...fact(text.countedBy, person(by)),
       ...fact(text.time, time(at)),
     ],

@@ -1,5 +1,7 @@
+import type { ShiftMark } from '../../domain/shift-mark'
 import { sum } from '../../domain/worth'
 import { amountOf } from '../figures'
+import { safe } from '../shift'
 import type { PaperLine, PaperSection, PaperWords } from './model'
 
 type Tally = { count: number; amountMinor: number }
@@ -20,6 +22,7 @@ export function writerOf(words: PaperWords, currency: string) {
     /** One line for all these rows; none without rows. */
     tally: (label: string, rows: readonly Tally[]): PaperLine[] =>
       rows.length === 0 ? [] : [{ ...amount(label, amountOf(rows)), count: format.count(countOf(rows)) }],
+    drawerOf: ({ drawer }: ShiftMark) => (drawer === safe ? text.drawerNamed(safe) : String(drawer)),
     person: (username: string) => (Object.hasOwn(people, username) && people[username]) || username,
     time: (instant: string) => format.date(instant, timeZone, { dateStyle: 'medium', timeStyle: 'short' }),
     day: (day: string) => format.date(day, 'UTC', { dateStyle: 'medium' }),

@@ -1,9 +1,12 @@
-import { handedMinor } from '#shared/domain/cash'
+import { handedMinor, movedMinor } from '#shared/domain/cash'
+import { depositedMinor, restMinor } from '#shared/domain/deposits'
+import { goodsRows } from '#shared/domain/goods'
 import { noPostalCode } from '#shared/domain/invoice'
 import type { Order, Payment, TicketLine } from '#shared/domain/order'
 import { ticketsMinor } from '#shared/domain/order'
-import { taxesIn } from '#shared/domain/order-rules'
-import { hasValidTickets, orderStates, stateOf } from '#shared/domain/order-states'
+import { goodsMinor, taxesIn } from '#shared/domain/order-rules'
+import { hasValidTickets, stateOf } from '#shared/domain/order-states'
+import type { PaperLine } from '#shared/drawer/paper/index'
 import { issuerOf, type PaperHouse } from './house'
 import { whereabouts } from './places'
 import { wordingOf } from './wording'
@@ -14,7 +17,7 @@ export interface Sum {
   amount: string
 }
 
-/** Tickets of one kind. */
+/** Tickets or goods of one kind. */
 export interface Item {
   quantity: number
   name: string
@@ -34,6 +37,8 @@ export interface BillPaper {
   facts: { label: string; value: string }[]
   /** Who it is made out to, a line each. */
   billTo: string[]
+  /** What the items are, as the head of their column. */
+  itemsName: string
   items: Item[]
   /** Tickets, discounts and fees; none where the total is the tickets alone. */
   sums: Sum[]
@@ -42,6 +47,10 @@ export interface BillPaper {
   taxes: Sum[]
   /** How it was paid, given back, or is still to be paid. */
   settlement: Sum[]
+  /** What the signing device made of each receipt. */
+  signatures?: PaperLine[]
+  /** The application and its version. */
+  madeWith?: string | undefined
   closing: string
   /** The order's number, for a scanner. */
   code: string
@@ -50,11 +59,14 @@ export interface BillPaper {
 /** The receipt of an order, as it stands. */
 export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
   const { text, stateWords, shortDate, timeOfDay } = wordingOf(house)
-  const at = order.settledAt ?? order.startedAt
+  const deposit = stateOf(order).owes
+    ? order.payments.findLast(own => own.isDeposit && own.receipt)
+    : undefined
+  const at = deposit?.at ?? order.settledAt ?? order.startedAt
   return {
     ...common(order, house),
-    title: hasValidTickets(order) ? text.receipt : stateWords[order.status],
-    number: receiptNumbers(order) || order.number,
+    title: hasValidTickets(order) ? text.receipt : deposit ? text.depositReceipt : stateWords[order.status],
+    number: deposit?.receipt ?? (receiptNumbers(order) || order.number),
     facts: [
       { label: text.order, value: order.number },
       { label: text.date, value: `${shortDate(at)}, ${timeOfDay(at)}` },
@@ -104,7 +116,8 @@ function common(order: Order, house: PaperHouse) {
   return {
     house,
     issuer: issuerOf(house),
-    items: itemsOf(order, house),
+    itemsName: order.goods ? text.items : text.tickets,
+    items: [...itemsOf(order, house), ...goodsItemsOf(order, house)],
     sums: adjusted
       ? [
           { name: text.subtotal, amount: money(ticketsMinor(order.lines)) },
@@ -113,12 +126,13 @@ function common(order: Order, house: PaperHouse) {
             amount: less(amountMinor),
           })),
           ...order.fees.map(({ name, amountMinor }) => ({ name: named(name), amount: money(amountMinor) })),
+          ...(order.goods ? [{ name: text.goods, amount: money(goodsMinor(order.goods)) }] : []),
         ]
       : [],
     total: { name: text.total, amount: money(order.totalMinor) },
-    taxes: taxesIn(order).flatMap(({ name, basisPoints, amountMinor }) => [
+    taxes: taxesIn(order).flatMap(({ name, basisPoints, amountMinor, grossMinor }) => [
       { name: text.includes(named(name), basisPoints), amount: money(amountMinor) },
-      { name: text.net, amount: money(order.totalMinor - amountMinor) },
+      { name: text.net, amount: money(grossMinor - amountMinor) },
     ]),
     settlement: settlementOf(order, house),
     code: order.number,
@@ -148,25 +162,40 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
   })
 }
 
+function goodsItemsOf({ goods = [], currency }: Order, house: PaperHouse): Item[] {
+  const { text, methodWords, formatMoney, named } = wordingOf(house)
+  return goodsRows(goods).map(({ line: { name, code, tax, priceMinor }, count, sumMinor }) => ({
+    quantity: count,
+    name: name ? named(name) : methodWords.gift,
+    detail: code ? text.giftDetail(tailOf(code)) : tax ? text.includes(named(tax.name), tax.basisPoints) : '',
+    each: formatMoney(priceMinor, currency),
+    amount: formatMoney(sumMinor, currency),
+  }))
+}
+
 /** Payments with change, refunds, and what is still to be paid. */
-function settlementOf({ payments, refunds, currency, status, totalMinor }: Order, house: PaperHouse): Sum[] {
+function settlementOf(order: Order, house: PaperHouse): Sum[] {
+  const { payments, refunds, currency } = order
   const { text, methodWords, formatMoney } = wordingOf(house)
   const money = (minor: number) => formatMoney(minor, currency)
   const taken = payments.filter(payment => payment.status !== 'declined' && payment.status !== 'pending')
-  const changeMinor = taken.reduce(
-    (sum, { tenderedMinor, amountMinor }) => sum + (tenderedMinor ?? amountMinor) - amountMinor,
-    0,
-  )
+  // A deposit shows what was kept, not the notes that were handed over for it.
+  const changeMinor = taken
+    .filter(({ isDeposit }) => !isDeposit)
+    .reduce((sum, { tenderedMinor, amountMinor }) => sum + (tenderedMinor ?? amountMinor) - amountMinor, 0)
   const refundName = (method: Payment['method'], isDue: boolean) =>
     (isDue ? text.refundDue : text.refunded)(methodWords[method])
-  const isOpen = orderStates[status].owes
+  const toPay = {
+    name: depositedMinor(order) > 0 ? text.leftToPay : text.toPay,
+    amount: money(restMinor(order)),
+  }
   const rounding = (minor = 0) =>
     minor === 0 ? [] : [{ name: text.rounding, amount: `${minor < 0 ? '−' : '+'}${money(Math.abs(minor))}` }]
   return [
     ...taken.flatMap(({ roundingMinor }) => rounding(roundingMinor)),
     ...taken.map(payment => ({
-      name: paymentName(payment, house),
-      amount: money(handedMinor(payment)),
+      name: payment.isDeposit ? text.deposit(paymentName(payment, house)) : paymentName(payment, house),
+      amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
     })),
     ...(changeMinor > 0 ? [{ name: text.change, amount: money(changeMinor) }] : []),
     ...payments.flatMap(({ method, status: stands, amountMinor }) =>
@@ -179,14 +208,16 @@ function settlementOf({ payments, refunds, currency, status, totalMinor }: Order
       amount: `−${money(amountMinor)}`,
     })),
     ...refunds.flatMap(({ roundingMinor = 0 }) => rounding(-roundingMinor)),
-    ...(isOpen ? [{ name: text.toPay, amount: money(totalMinor) }] : []),
+    ...(stateOf(order).owes ? [toPay] : []),
   ]
 }
 
 /** A gift card's code is money, so print only enough of it to tell two cards apart. */
+const tailOf = (code: string) => code.slice(-4)
+
 function paymentName({ method, cardLastFour, reference }: Payment, house: PaperHouse): string {
   const { methodWords } = wordingOf(house)
-  const tail = method === 'gift' ? reference?.slice(-4) : cardLastFour
+  const tail = method === 'gift' ? reference && tailOf(reference) : cardLastFour
   if (method === 'transfer' && reference) return `${methodWords[method]} ${reference}`
   return tail ? `${methodWords[method]} ···· ${tail}` : methodWords[method]
 }

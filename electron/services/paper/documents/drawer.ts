@@ -1,7 +1,8 @@
 import { type DrawerPaper, drawerPaper, type PaperSubject } from '#shared/drawer/paper/index'
 import { catalogues } from '#shared/languages/all'
-import type { ReplicaState } from '../../../replica'
+import type { Replica } from '../../../replica'
 import { issuerOf, type PaperHouse, paperHouse } from './house'
+import { type Signatures, zSignature } from './signatures'
 import { wordingOf } from './wording'
 
 /** A paper of the drawer under the house's name. */
@@ -12,14 +13,21 @@ export interface HeadedPaper extends DrawerPaper {
   copy?: string
 }
 
-export function headedPaper(state: ReplicaState, subject: PaperSubject, isCopy: boolean): HeadedPaper {
+export async function headedPaper(
+  { replica: { state }, signing }: { replica: Replica; signing: Signatures },
+  subject: PaperSubject,
+  isCopy: boolean,
+): Promise<HeadedPaper> {
   const house = paperHouse(state)
   const { drawerPaperText, methodWords, format } = catalogues[house.language]
   const people = Object.fromEntries([...state.staff.values()].map(({ username, name }) => [username, name]))
   const { timeZone } = house
-  const { named } = wordingOf(house)
+  const { text, named } = wordingOf(house)
+  const paper = drawerPaper(subject, { drawerPaperText, methodWords, format, timeZone, people, named })
+  const lines = subject.is === 'z' ? await zSignature(signing, subject.closing, house) : []
   return {
-    ...drawerPaper(subject, { drawerPaperText, methodWords, format, timeZone, people, named }),
+    ...paper,
+    sections: [...paper.sections, ...(lines.length > 0 ? [{ title: text.signature.title, lines }] : [])],
     house,
     issuer: issuerOf({ ...house, bankAccount: undefined }),
     ...(isCopy && { copy: drawerPaperText.copy }),

@@ -8,14 +8,18 @@ import { Refusal } from '#shared/errors/refusals'
 import { knownLanguage } from '#shared/languages/index'
 import type { Replica } from '../../../replica'
 import { withEventsNow } from '../../../replica'
+import type { Book } from '../../book'
 import type { Signer } from '../code/signature'
 import { billPdf, ticketsPdf } from '../drawing/pdf'
 import type { StoredJob } from '../journal'
-import { rollBill, rollTest, rollTicket } from '../roll/papers'
+import { rollBill, rollGift, rollTest, rollTicket } from '../roll/papers'
 import type { RollWidth } from '../roll/roll'
-import { invoicePaper, receiptPaper } from './bill'
-import { paperHouse } from './house'
+import { type BillPaper, invoicePaper, receiptPaper } from './bill'
+import { giftPaper, giftsOf } from './gift'
+import { type PaperHouse, paperHouse } from './house'
+import { receiptSignatures, type Signatures } from './signatures'
 import { type TicketPaper, testTicketPaper, ticketPaper } from './ticket'
+import { wordingOf } from './wording'
 
 /** An order's papers, as this terminal makes them. */
 export interface Documents extends Service<'paper', 'sheets'> {
@@ -36,20 +40,36 @@ export interface Documents extends Service<'paper', 'sheets'> {
 
 export function documentsOf(options: {
   replica: Replica
+  book: Pick<Book, 'version'>
+  signing: Signatures
   /** @throws Refusal `TICKET_KEY_REVOKED` */
   signer(): Signer
   readOrder(orderId: string): Promise<Order>
 }): Documents {
-  const { replica, signer, readOrder } = options
+  const { replica, book, signing, signer, readOrder } = options
   const houseOf = (order: Order) => {
     const event = replica.state.houses.get(order.lines[0]?.eventId ?? '')?.event?.value
     return paperHouse(replica.state, event?.venueId)
   }
+  /** Tickets and gift cards are in the guest's language. */
+  const forGuest = (order: Order, house: PaperHouse): PaperHouse => ({
+    ...house,
+    language: knownLanguage(order.language) ?? languageFor('tickets', house.languages),
+  })
+  const giftOf = (order: Order, position: number) =>
+    giftPaper(order, position, forGuest(order, houseOf(order)))
+  const receiptOf = async (order: Order): Promise<BillPaper> => {
+    const house = houseOf(order)
+    return {
+      ...receiptPaper(order, house),
+      signatures: await receiptSignatures(signing, order, house),
+      madeWith: book.version && wordingOf(house).text.version(book.version),
+    }
+  }
   const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketPaper => {
     const event = replica.state.houses.get(line.eventId)?.event?.value
-    const house = paperHouse(replica.state, event?.venueId)
     return ticketPaper(order, line, {
-      house: { ...house, language: knownLanguage(order.language) ?? languageFor('tickets', house.languages) },
+      house: forGuest(order, paperHouse(replica.state, event?.venueId)),
       event: event ?? {},
       signer: signer(),
       validOn: replica.state.houses.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value.validOn,
@@ -67,9 +87,12 @@ export function documentsOf(options: {
   }
   return {
     ticketsOf,
-    async piece({ places }, piece, order, width) {
+    async piece({ places, gifts }, piece, order, width) {
       const place = places[piece]
-      if (!place) return rollBill(receiptPaper(withEventsNow(replica.state, order), houseOf(order)), width)
+      const gift = gifts?.[piece - places.length]
+      if (gift !== undefined)
+        return giftsOf(order).includes(gift) ? rollGift(giftOf(order, gift), width) : new Uint8Array()
+      if (!place) return rollBill(await receiptOf(withEventsNow(replica.state, order)), width)
       const line = keptLines(order).find(
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
@@ -93,19 +116,21 @@ export function documentsOf(options: {
     async pdf({ orderId, what, places }) {
       const order = withEventsNow(replica.state, await readOrder(orderId))
       if (what === 'tickets' || what === 'sheets') {
-        const lines = ticketsOf(order, places)
         const paid = paidPricesMinor(order)
-        const bytes = await ticketsPdf(
-          lines.map(line => ticketOf(order, line, paid)),
-          what === 'sheets',
-        )
-        return { fileName: `tickets-${order.number}.pdf`, base64: bytes.toString('base64') }
+        const papers = [
+          ...ticketsOf(order, places).map(line => ticketOf(order, line, paid)),
+          ...(places ? [] : giftsOf(order).map(position => giftOf(order, position))),
+        ]
+        if (papers.length > 0) {
+          const bytes = await ticketsPdf(papers, what === 'sheets')
+          return { fileName: `tickets-${order.number}.pdf`, base64: bytes.toString('base64') }
+        }
       }
-      const house = houseOf(order)
-      const paper = what === 'receipt' ? receiptPaper(order, house) : invoicePaper(order, house)
+      const kind = what === 'invoice' ? what : 'receipt'
+      const paper = kind === 'invoice' ? invoicePaper(order, houseOf(order)) : await receiptOf(order)
       if (!paper) throw new Refusal('NOT_FOUND', { what: 'invoice', id: order.number })
       const bytes = await billPdf(paper)
-      return { fileName: `${what}-${paper.number}.pdf`, base64: bytes.toString('base64') }
+      return { fileName: `${kind}-${paper.number}.pdf`, base64: bytes.toString('base64') }
     },
   }
 }

@@ -22,6 +22,7 @@ export function wordingOf({ language, languages, timeZone }: PaperHouse) {
     /** `20 Nov 2026` */
     shortDate: dated({ dateStyle: 'medium' }),
     timeOfDay: dated({ hour: '2-digit', minute: '2-digit' }),
+    exactTime: dated({ timeStyle: 'medium' }),
     countryName: (code: string) => new Intl.DisplayNames(format.locale, { type: 'region' }).of(code) ?? code,
   }
 }

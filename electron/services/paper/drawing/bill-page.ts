@@ -43,6 +43,13 @@ export function drawBill(nextPage: () => Pen, paper: BillPaper): void {
   for (const sum of paper.taxes) y = drawSum(pen, sum, y, { size: 9, color: ink.faint })
   if (paper.settlement.length > 0) y += 8
   for (const sum of paper.settlement) y = drawSum(pen, sum, y, { size: 10, color: ink.strong })
+  for (const { label: name, value, look } of paper.signatures ?? []) {
+    if (look === 'head') y += 12
+    room(look === 'head' ? 72 : 0)
+    const style = { size: 8.5, color: ink.soft, weight: look === 'head' ? (700 as const) : (400 as const) }
+    pen.line(value ? `${name}: ${value}` : name, left, y, width, style)
+    y += 12
+  }
 }
 
 function drawHead(pen: Pen, paper: BillPaper): number {
@@ -86,7 +93,7 @@ function drawColumns(pen: Pen, paper: BillPaper, y: number): number {
   const { text } = wordingOf(paper.house)
   pen.box(left, y - 14, width, 22, ink.ground, 4)
   pen.line(text.quantity.toUpperCase(), left + 8, y, 30, label)
-  pen.line(text.tickets.toUpperCase(), left + 44, y, 200, label)
+  pen.line(paper.itemsName.toUpperCase(), left + 44, y, 200, label)
   pen.line(text.each.toUpperCase(), right - 168, y, 80, { ...label, align: 'right' })
   pen.line(text.amount.toUpperCase(), right - 88, y, 80, { ...label, align: 'right' })
   return y + 26
@@ -127,7 +134,7 @@ function drawTotal(pen: Pen, { total, house }: BillPaper, y: number): number {
   return y + 48
 }
 
-function drawFoot(pen: Pen, { house, closing, code }: BillPaper, page: number): void {
+function drawFoot(pen: Pen, { house, closing, code, madeWith }: BillPaper, page: number): void {
   const y = billPage.height - 64
   pen.code(code, left, y, 36)
   pen.lines(
@@ -139,5 +146,9 @@ function drawFoot(pen: Pen, { house, closing, code }: BillPaper, page: number): 
     },
   )
   pen.line(house.name, right - 200, y + 14, 200, { size: 8.5, color: ink.faint, align: 'right' })
-  pen.line(`${code}  ·  ${page}`, right - 200, y + 27, 200, { size: 8.5, color: ink.faint, align: 'right' })
+  pen.line([madeWith, code, page].filter(Boolean).join('  ·  '), right - 200, y + 27, 200, {
+    size: 8.5,
+    color: ink.faint,
+    align: 'right',
+  })
 }

@@ -1,25 +1,33 @@
 import { setImmediate as breathe } from 'node:timers/promises'
 import type { BillPaper } from '../documents/bill'
 import type { HeadedPaper } from '../documents/drawer'
+import type { GiftPaper } from '../documents/gift'
 import type { TicketPaper } from '../documents/ticket'
 import { billPage, drawBill } from './bill-page'
 import { loadCanvas } from './canvas'
 import { drawDrawerPaper } from './drawer-page'
 import { createPen, type Pen } from './pen'
 import { createShapedLines } from './shaped-lines'
-import { drawCut, drawTicket, ticketPage } from './ticket-page'
+import { drawCut, drawGift, drawTicket, ticketPage } from './ticket-page'
 
 /** A ticket is a third of A4. */
 const ticketsOnSheet = 3
 
+const isGift = (paper: TicketPaper | GiftPaper): paper is GiftPaper => 'amount' in paper
+
 /**
- * A document with one ticket a page; on `sheets`, three on a page of A4, to be cut. Its text can be selected, searched
+ * A document with one ticket or gift card a page; on `sheets`, three on a page of A4, to be cut. Its text can be selected, searched
  * and read out.
  */
-export async function ticketsPdf(papers: readonly TicketPaper[], sheets = false): Promise<Buffer> {
+export async function ticketsPdf(
+  papers: readonly (TicketPaper | GiftPaper)[],
+  sheets = false,
+): Promise<Buffer> {
   const { PDFDocument } = await loadCanvas(JSON.stringify(papers))
   const [first] = papers
-  const title = first ? `${first.eventName.slice(0, 200)} · ${first.orderNumber}` : ''
+  const title = first
+    ? `${isGift(first) ? first.title : first.eventName.slice(0, 200)} · ${first.orderNumber}`
+    : ''
   const document = new PDFDocument({ title, author: first?.house.name ?? '', creator: 'TickETCD Box Office' })
   const shaped = createShapedLines()
   const { width, height } = ticketPage
@@ -29,7 +37,8 @@ export async function ticketsPdf(papers: readonly TicketPaper[], sheets = false)
     for (const [n, paper] of papers.slice(at, at + perPage).entries()) {
       page.save()
       page.translate(0, n * height)
-      drawTicket(createPen(page, shaped), paper)
+      if (isGift(paper)) drawGift(createPen(page, shaped), paper)
+      else drawTicket(createPen(page, shaped), paper)
       if (n > 0) drawCut(page)
       page.restore()
       // A ticket is a few milliseconds' work. Sales go on between two.

@@ -1,3 +1,4 @@
+import type { GiftPaper } from '../documents/gift'
 import type { TicketPaper } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import type { Sheet } from './canvas'
@@ -24,6 +25,24 @@ export function drawTicket(pen: Pen, paper: TicketPaper): void {
   drawStub(pen, paper)
 }
 
+/** Draws a gift card over a page of a ticket's size. */
+export function drawGift(pen: Pen, paper: GiftPaper): void {
+  const { house, title, amount, code, orderNumber, issued, note } = paper
+  const width = stub - left - 20
+  pen.box(0, 0, ticketPage.width, ticketPage.height, '#ffffff')
+  drawBand(pen, paper)
+  pen.line(title, left, 60, width, { size: 26, weight: 800, spacing: -0.5 })
+  const size = Math.min(60, (60 * width * 0.98) / pen.measure(amount, { size: 60, weight: 800 }))
+  pen.line(amount, left, 140, width, { size, weight: 800, color: house.accent })
+  pen.lines(note, { x: left, y: 180, width, most: 3, lead: 15 }, { size: 11, color: ink.soft })
+  pen.line(`${issued} · ${orderNumber}`, left, 244, width, { size: 9, weight: 500 })
+  const where = [house.name, ...(house.address ? [house.address] : [])].join(', ')
+  pen.line(where, left, 258, width, { size: 8, weight: 500, color: ink.soft })
+  pen.code(code, stub + 10, 62, right - stub - 20)
+  const at = { x: stub - 6, y: 208, width: right - stub + 12, most: 4, lead: 14 }
+  pen.lines(code, at, { size: 11, weight: 700, align: 'center' })
+}
+
 /** Where a sheet is cut above a ticket. */
 export function drawCut(sheet: Sheet): void {
   dashed(sheet, [0, 0], [ticketPage.width, 0])
@@ -40,7 +59,7 @@ function dashed(sheet: Sheet, [fromX, fromY]: [number, number], [toX, toY]: [num
   sheet.setLineDash([])
 }
 
-function drawBand({ sheet, box, line }: Pen, { house: { name, accent } }: TicketPaper): void {
+function drawBand({ sheet, box, line }: Pen, { house: { name, accent } }: TicketPaper | GiftPaper): void {
   const { height } = ticketPage
   box(0, 0, band, height, accent)
   sheet.save()

@@ -1,7 +1,9 @@
 import type { BillPaper } from '../documents/bill'
+import type { GiftPaper } from '../documents/gift'
 import type { PaperHouse } from '../documents/house'
 import type { TicketPaper } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
+import { rollLine } from './drawer'
 import { createRoll } from './roll'
 import { type RollWidth, rollWidth } from './width'
 
@@ -67,7 +69,7 @@ export async function rollBill(paper: BillPaper, width: RollWidth): Promise<Uint
   if (house.address) await roll.text(house.address, { align: 'center' }, 2)
   for (const line of paper.issuer) await roll.text(line, { align: 'center' }, 5)
   roll.space()
-  await roll.pair(title, number, { bold: true })
+  await rollLine(roll, { label: title, value: number, look: 'sum' }, width)
   for (const { label, value } of facts) await roll.pair(label, value)
   for (const line of paper.billTo) await roll.text(line, {}, 5)
   roll.rule()
@@ -81,11 +83,38 @@ export async function rollBill(paper: BillPaper, width: RollWidth): Promise<Uint
   for (const sum of paper.taxes) await roll.pair(sum.name, sum.amount)
   if (paper.settlement.length > 0) roll.rule()
   for (const sum of paper.settlement) await roll.pair(sum.name, sum.amount)
+  for (const line of paper.signatures ?? []) {
+    if (line.look === 'head') roll.space()
+    await rollLine(roll, line, width)
+  }
   roll.space()
   await roll.text(paper.closing, { align: 'center' }, 4)
   roll.space()
   roll.code(paper.code, 5)
   await roll.text(paper.code, { align: 'center' })
+  await roll.text(paper.madeWith ?? '', { align: 'center' })
+  return roll.cut()
+}
+
+export async function rollGift(paper: GiftPaper, width: RollWidth): Promise<Uint8Array> {
+  const roll = createRoll(width)
+  const { house, amount, code } = paper
+  await roll.banner(house.name.toUpperCase())
+  roll.space()
+  await roll.text(paper.title, { size: 2, bold: true, align: 'center' }, 2)
+  roll.space()
+  await roll.text(
+    amount,
+    { size: amount.length * 3 > rollWidth[width].columns ? 2 : 3, bold: true, align: 'center' },
+    2,
+  )
+  roll.rule()
+  roll.code(code)
+  await roll.text(code, { bold: true, align: 'center' }, 4)
+  roll.rule()
+  await roll.text(paper.note, { align: 'center' }, 6)
+  await roll.text(`${paper.issued} · ${paper.orderNumber}`, { align: 'center' }, 2)
+  if (house.address) await roll.text(house.address, { align: 'center' }, 2)
   return roll.cut()
 }
 

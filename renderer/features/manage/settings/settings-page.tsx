@@ -10,6 +10,7 @@ import { FreeTicketsCard } from './free-tickets-card'
 import { HouseCard } from './house-card'
 import { LanguagesCard } from './languages-card'
 import { PrinterCard } from './printer-card'
+import { SigningCard } from './signing-card'
 import { SummariesCard } from './summaries-card'
 import { TicketKeysCard } from './ticket-keys-card'
 import { TimesCard } from './times-card'
@@ -49,6 +50,7 @@ export function SettingsPage() {
           )}
           <PrinterCard />
           <CardDeviceCard />
+          <SigningCard />
           <SummariesCard />
           {mayCall('admin', user?.role) && <TicketKeysCard />}
         </div>

@@ -1,11 +1,17 @@
 import type { PaperJob } from '../../../contract/paper'
 import type { Catalogue } from '../..'
-import { count, counted, isOne, tickets } from '../format'
+import { count, counted, isOne, listOf, tickets } from '../format'
 
 const papers = (job: PaperJob) =>
-  job.tickets === 0 ? 'Beleg' : `${tickets(job.tickets)}${job.receipt ? ' und Beleg' : ''}`
+  listOf(
+    [
+      job.tickets && tickets(job.tickets),
+      job.gifts && counted(job.gifts, 'Geschenkkarte', 'Geschenkkarten'),
+      job.receipt && 'Beleg',
+    ].flatMap(own => own || []),
+  )
 
-const all = (job: PaperJob) => job.tickets + (job.receipt ? 1 : 0)
+const all = (job: PaperJob) => job.tickets + (job.gifts ?? 0) + (job.receipt ? 1 : 0)
 
 const problems = {
   off: 'Der Drucker ist aus oder nicht angeschlossen.',

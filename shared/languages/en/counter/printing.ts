@@ -1,13 +1,15 @@
 import type { PaperJob } from '../../../contract/paper'
-import { count, counted, isOne } from '../format'
+import { count, counted, isOne, listOf } from '../format'
 
 type LastDocument = 'tickets' | 'receipt' | 'invoice'
 
-const papers = (job: PaperJob) => {
-  const tickets = counted(job.tickets, 'ticket')
-  return job.tickets === 0 ? 'Receipt' : job.receipt ? `${tickets} and receipt` : tickets
+const papers = ({ tickets, gifts, receipt }: PaperJob) => {
+  const pieces = [tickets && counted(tickets, 'ticket'), gifts && counted(gifts, 'gift card')].flatMap(
+    own => own || [],
+  )
+  return pieces.length === 0 ? 'Receipt' : listOf(receipt ? [...pieces, 'receipt'] : pieces)
 }
-const all = (job: PaperJob) => job.tickets + (job.receipt ? 1 : 0)
+const all = (job: PaperJob) => job.tickets + (job.gifts ?? 0) + (job.receipt ? 1 : 0)
 const problems: Record<NonNullable<PaperJob['problem']>, string> = {
   off: 'The printer is off or not connected.',
   slow: 'The printer is slow.',

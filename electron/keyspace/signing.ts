@@ -1,0 +1,24 @@
+import { z } from 'zod'
+import * as signing from '#shared/domain/signing'
+import { aggregate } from './aggregate'
+
+const format = { since: '0.9.0' }
+const last = z.number().int().min(0)
+
+/** A till's signing device, and how far it has come. Absent for a till that has never had one. */
+export const signer = aggregate(
+  'signer',
+  ['terminalId'],
+  z.looseObject({
+    /** Absent while it is switched off. */
+    device: z.string().optional(),
+    /** The till's audit records up to this one need no more signing. */
+    lastRecord: last,
+    lastCounter: last,
+  }),
+  format,
+)
+export type StoredSigner = ReturnType<typeof signer.read>
+
+/** The signature of a receipt or a Z report, or the note that it has none. It is written once and never removed. */
+export const signature = aggregate('signature', ['terminalId', 'name'], signing.signature, format)

@@ -1,0 +1,40 @@
+import { keptGoods } from '#shared/domain/goods'
+import type { Order } from '#shared/domain/order'
+import { hasValidTickets } from '#shared/domain/order-states'
+import type { PaperHouse } from './house'
+import { wordingOf } from './wording'
+
+/** The text of a gift card. */
+export interface GiftPaper {
+  house: PaperHouse
+  title: string
+  amount: string
+  /** What pays with it, for a scanner and for typing. */
+  code: string
+  orderNumber: string
+  issued: string
+  note: string
+}
+
+/** Where in `order.goods` the gift cards stand that are paid and kept, and that the till must print. */
+export function giftsOf(order: Order): number[] {
+  const kept = hasValidTickets(order) ? keptGoods(order) : []
+  return (order.goods ?? []).flatMap((line, n) =>
+    line.kind === 'gift' && !line.isPreprinted && kept.includes(line) ? [n] : [],
+  )
+}
+
+/** @param position one of `giftsOf(order)` */
+export function giftPaper(order: Order, position: number, house: PaperHouse): GiftPaper {
+  const { text, methodWords, formatMoney, shortDate } = wordingOf(house)
+  const { code = '', priceMinor = 0 } = order.goods?.[position] ?? {}
+  return {
+    house,
+    title: methodWords.gift,
+    amount: formatMoney(priceMinor, order.currency),
+    code,
+    orderNumber: order.number,
+    issued: `${text.issued} ${shortDate(order.settledAt ?? order.startedAt)}`,
+    note: text.giftNote,
+  }
+}

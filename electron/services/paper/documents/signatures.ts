@@ -1,0 +1,48 @@
+import type { Order } from '#shared/domain/order'
+import { type Signature, signedName } from '#shared/domain/signing'
+import type { PaperLine } from '#shared/drawer/paper/index'
+import type { Closing } from '#shared/drawer/report'
+import { ClusterFailure } from '../../../cluster/model'
+import type { PaperHouse } from './house'
+import { wordingOf } from './wording'
+
+export interface Signatures {
+  /** @returns undefined if that till had no signing device @throws ClusterFailure */
+  signatureOf(terminalId: string, name: string): Promise<Signature | undefined>
+}
+
+/** The signatures of all receipts of an order, for payments and refunds. */
+export async function receiptSignatures(signing: Signatures, order: Order, house: PaperHouse) {
+  const numbers = new Set([...order.payments, ...order.refunds].flatMap(({ receipt }) => receipt ?? []))
+  const blocks = [...numbers].map(async (number): Promise<PaperLine[]> => {
+    const dash = number.lastIndexOf('-')
+    const lines = await linesOf(signing.signatureOf(number.slice(0, dash), number.slice(dash + 1)), house)
+    const label = wordingOf(house).text.signature.of(number)
+    return lines.length > 0 ? [{ label, look: 'head' }, ...lines] : []
+  })
+  return (await Promise.all(blocks)).flat()
+}
+
+export const zSignature = (signing: Signatures, { terminalId, z }: Closing, house: PaperHouse) =>
+  linesOf(signing.signatureOf(terminalId, signedName('Z', z)), house)
+
+/** A paper is printed even if its signature is missing, and says why. */
+async function linesOf(reading: Promise<Signature | undefined>, house: PaperHouse): Promise<PaperLine[]> {
+  const { text, shortDate, exactTime } = wordingOf(house)
+  const words = text.signature
+  const signature = await reading.catch((error: unknown) => {
+    if (error instanceof ClusterFailure) return 'unread' as const
+    throw error
+  })
+  if (!signature) return []
+  if (signature === 'unread') return [{ label: words.unread, look: 'text' }]
+  const { signed, at } = signature
+  if (!signed) return [{ label: words.failed, look: 'text' }]
+  return [
+    ...(signed.hasLegalValue ? [] : [{ label: words.noLegalValue, look: 'text' as const }]),
+    { label: words.device, value: signed.serial },
+    { label: words.counter, value: String(signed.counter) },
+    { label: words.time, value: `${shortDate(at)}, ${exactTime(at)}` },
+    { label: signed.value, look: 'code' },
+  ]
+}

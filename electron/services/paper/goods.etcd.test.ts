@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import type { PrinterSettings } from '#shared/domain/printer'
+import { type PrintingTill, seatMinor, startPrintingTill, until } from '../../testing/printing-till'
+import { cash, newSale, seats } from '../../testing/terminal'
+
+const step = () => ({ operationId: newId() })
+const textsOf = ({ printer }: PrintingTill) => printer.sheets.map(({ lines }) => lines.join('\n'))
+
+async function startRaised(printing: Partial<PrinterSettings> = {}) {
+  const till = await startPrintingTill(printing)
+  await till.page.settings.raiseLevel({})
+  await expect.poll(async () => (await till.page.system.welcome()).goods?.isRaised).toBe(true)
+  return till
+}
+
+it('prints a sold gift card with its code, and a receipt with the tax of each rate and without that code', async () => {
+  await using till = await startRaised({ printsReceipt: true })
+  const { page, printer } = till
+  const articleOf = async (articleId: string, priceMinor: number, basisPoints: number) => {
+    const article = {
+      articleId,
+      name: articleId,
+      priceMinor,
+      currency: 'EUR',
+      tax: { name: 'VAT', basisPoints },
+    }
+    await page.codes.setArticle({ ...step(), article })
+    return { kind: 'article' as const, articleId, priceMinor }
+  }
+  const [book, bag] = [await articleOf('Programme', 5_35, 700), await articleOf('Bag', 11_90, 1_900)]
+  await expect.poll(async () => (await page.system.welcome()).goods?.articles).toHaveLength(2)
+  const gift = { kind: 'gift' as const, code: 'K7M4-92XP-AB3D', priceMinor: 50_00 }
+  const goods = [book, book, bag, gift, { ...gift, code: 'PLASTIC-1', isPreprinted: true }]
+  const { order } = await page.selling.sellGoods({
+    orderId: newId(),
+    goods,
+    currency: 'EUR',
+    payments: cash(122_60),
+  })
+  await printer.printed(2)
+
+  const [card, receipt] = textsOf(till)
+  expect(card).toMatch(/Gift card.*€50\.00/s)
+  expect(printer.sheets[0]).toMatchObject({ code: gift.code, fits: true })
+  expect(receipt).toMatch(
+    /2 × Programme +€10\.70.*VAT 7 % +€0\.70\nNet +€10\.00.*VAT 19 % +€1\.90\nNet +€10\.00/s,
+  )
+  expect(receipt).toMatch(/Gift card +€50\.00\n···· AB3D/)
+  expect(receipt).not.toContain('K7M4')
+  const pdf = await page.paper.pdf({ orderId: order.orderId, what: 'tickets' })
+  expect(pdf.fileName).toBe(`tickets-${order.number}.pdf`)
+})
+
+it('gives a deposit a receipt that says what is left, and keeps the drawer shut when the rest is no cash', async () => {
+  await using till = await startRaised()
+  const { page, printer } = till
+  const sale = newSale()
+  const { orderId } = sale
+  await page.selling.hold({ ...sale, wanted: seats(0) })
+  await page.selling.reserve({ ...sale, until: new Date(Date.now() + 3_600_000).toISOString() })
+  await page.orders.deposit({
+    ...step(),
+    orderId,
+    payment: { method: 'cash', amountMinor: 15_00, tenderedMinor: 20_00 },
+  })
+  await page.orders.collect({
+    ...step(),
+    orderId,
+    payments: [{ method: 'transfer', amountMinor: seatMinor - 15_00 }],
+  })
+  await until(page, ({ jobs }) => jobs.filter(({ state }) => state === 'printed').length === 2)
+  await printer.hungUp()
+  expect(textsOf(till)[0]).toMatch(/Deposit +T01-R000001.*Deposit, Cash +€15\.00\nLeft to pay +€25\.00/s)
+  expect(printer.kicks).toBe(1)
+})

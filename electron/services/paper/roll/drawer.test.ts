@@ -1,0 +1,196 @@
+import { expect, it } from 'vitest'
+import { allEnglish } from '#shared/domain/house-languages'
+import { drawerPaper, type PaperSubject } from '#shared/drawer/paper/index'
+import { blinded, type Closing, type Section } from '#shared/drawer/report'
+import { catalogues } from '#shared/languages/all'
+import type { Language } from '#shared/languages/index'
+import { createDecoder } from '../../../testing/fake-printer/decode'
+import { createPaper } from '../../../testing/fake-printer/paper'
+import type { HeadedPaper } from '../documents/drawer'
+import { rollDrawerPaper } from './drawer'
+import { rollWidth } from './width'
+
+const at = '2026-11-20T22:40:00Z'
+const mark = { number: 7, drawer: 2, day: '2026-11-20' }
+const of = (count: number, amountMinor: number) => ({ count, amountMinor })
+const hash = (letter: string) => letter.repeat(64)
+
+const euros: Section = {
+  currency: 'EUR',
+  money: [
+    { way: 'in', method: 'card', ...of(20, 1_200_00) },
+    { way: 'in', method: 'cash', ...of(30, 900_00) },
+    { way: 'in', method: 'gift', ...of(1, 40_00) },
+    { way: 'out', method: 'cash', ...of(1, -30_00) },
+  ],
+  tickets: [
+    { eventId: 'figaro', priceType: 'adult', way: 'sold', isAdvance: true, ...of(20, 1_000_00) },
+    { eventId: 'salt', priceType: 'adult', way: 'back', ...of(1, -30_00) },
+    { eventId: 'salt', priceType: 'adult', way: 'sold', ...of(30, 900_00) },
+    { eventId: 'salt', priceType: 'carer', way: 'sold', isFree: true, ...of(2, 0) },
+  ],
+  goods: [
+    { kind: 'article', articleId: 'programme', way: 'sold', ...of(10, 40_00) },
+    { kind: 'gift-card', way: 'sold', ...of(2, 100_00) },
+  ],
+  taxes: [
+    { basisPoints: 700, grossMinor: 1_920_00, taxMinor: 125_61 },
+    { basisPoints: 1_900, grossMinor: 40_00, taxMinor: 6_39 },
+  ],
+  feesMinor: 50_00,
+  discountsMinor: 12_00,
+  roundingMinor: 0,
+  heldMinor: 50_00,
+  vouchers: 2,
+  reprints: 1,
+  sellers: [{ username: 'mia', ...of(52, 2_060_00) }],
+  movements: [{ kind: 'drop', ...of(1, -500_00) }],
+  expectedMinor: 520_00,
+}
+const pieces = [
+  { currency: 'EUR', valueMinor: 5_00, count: 3 },
+  { currency: 'EUR', valueMinor: 50_00, count: 10 },
+  { currency: 'EUR', valueMinor: 1, count: 0 },
+]
+const counted = {
+  cash: { EUR: 515_00 },
+  pieces,
+  vouchers: 1,
+  cardMachines: [{ terminalId: 'T02', amountMinor: 1_205_00 }],
+}
+const closing: Closing = {
+  z: 12,
+  shift: {
+    ...mark,
+    state: 'counting',
+    cashier: 'mia',
+    openedAt: '2026-11-20T16:00:00Z',
+    currency: 'EUR',
+    float: { EUR: 150_00 },
+    stints: [{ terminalId: 'T02', from: 1, to: 90 }],
+    counts: [
+      { cash: { EUR: 465_00 }, at, by: 'mia' },
+      { ...counted, cardsExpected: { T02: 1_200_00 }, at, by: 'mia' },
+    ],
+  },
+  report: {
+    sections: [euros],
+    tills: [{ terminalId: 'T02', receipts: [101, 152], running: { EUR: 1_234_567_89 }, hash: hash('a') }],
+    openings: 1,
+  },
+  revision: 900,
+  at,
+  by: 'mia',
+  terminalId: 'T02',
+  rest: { EUR: 150_00 },
+  version: '0.9.0',
+  previousHash: hash('b'),
+  hash: hash('c'),
+  note: 'A five may have gone out as change.',
+  labels: {
+    figaro: { name: 'Le nozze di Figaro', start: '2026-11-27T19:30:00Z', prices: { adult: 'Adult' } },
+    salt: {
+      name: 'The Salt Road',
+      start: '2026-11-20T19:30:00Z',
+      prices: { adult: 'Adult', carer: 'Carer' },
+    },
+  },
+}
+const z: PaperSubject = { is: 'z', closing }
+
+function paperOf(subject: PaperSubject, language: Language = 'en'): HeadedPaper {
+  const house = {
+    name: 'Théâtre Aurora',
+    timeZone: 'UTC',
+    accent: '#1f4fd6',
+    language,
+    languages: allEnglish,
+  }
+  const words = { ...catalogues[language], ...house, people: { mia: 'Mia Costa' }, named: String }
+  return { ...drawerPaper(subject, words), house, issuer: [] }
+}
+
+const sectionsOf = (subject: PaperSubject) =>
+  Object.fromEntries(
+    paperOf(subject).sections.map(({ title, lines }) => [
+      title,
+      lines.map(({ count, label, value }) => [count, label, value].filter(Boolean).join(' ')),
+    ]),
+  )
+
+it('shows refunds apart, gift cards as a debt, the day against advance sales, and every count', () => {
+  expect(sectionsOf(z)).toMatchObject({
+    'Payments taken': ['20 Card €1,200.00', '30 Cash €900.00', '1 Gift card €40.00', 'Total €2,140.00'],
+    'Refunds paid': ['1 Cash −€30.00'],
+    Sales: expect.arrayContaining([
+      'Revenue €1,960.00',
+      'Gift cards €100.00',
+      'Payments less refunds €2,110.00',
+    ]),
+    Tickets: [
+      '32 Sold for the day €900.00',
+      '20 Sold in advance €1,000.00',
+      '2 Of these, free €0.00',
+      '1 Tickets returned −€30.00',
+      'Printed again 1',
+    ],
+    'Gift cards: owed, not earned': ['2 Sold €100.00', '1 Redeemed −€40.00', 'Change in what is owed €60.00'],
+    Cash: expect.arrayContaining(['Expected €520.00', 'Difference, short −€5.00', 'To the safe €365.00']),
+    'Notes and coins': ['10 €50.00 €500.00', '3 €5.00 €15.00'],
+    Counts: expect.arrayContaining(['Count 1 €465.00', 'Count 2 €515.00']),
+    'Card machine at T02': ['Expected €1,200.00', 'Counted €1,205.00', 'Difference, over €5.00'],
+    Record: expect.arrayContaining(['Running total €1,234,567.89', hash('c'), 'Version 0.9.0']),
+  })
+})
+
+it('gives each currency its own sections', () => {
+  const yen = { ...euros, currency: 'JPY', expectedMinor: 900 }
+  const report = { ...closing.report, sections: [euros, yen] }
+  expect(sectionsOf({ is: 'z', closing: { ...closing, report } })).toMatchObject({
+    'Cash · EUR': expect.arrayContaining(['Counted €515.00']),
+    'Cash · JPY': expect.arrayContaining(['Float ¥0', 'Difference, short −¥900']),
+  })
+})
+
+it('leaves out of a blind X report every amount from which the cash would follow', () => {
+  const interim = { ...closing, shift: { ...closing.shift, counts: [] }, report: blinded(closing.report) }
+  const amounts = JSON.stringify(sectionsOf({ is: 'x', interim })).match(/€[\d,.]+/g)
+  expect(amounts).toEqual(['€1,200.00', '€40.00', '€1,240.00', '€150.00', '€500.00'])
+})
+
+const movement = {
+  number: 3,
+  day: mark.day,
+  kind: 'petty-cash' as const,
+  drawer: 2,
+  from: mark,
+  at,
+  terminalId: 'T02',
+  currency: 'EUR',
+  amountMinor: 999_999_99,
+  by: 'mia',
+  witness: 'ines',
+  reason: 'Flowers. '.repeat(33),
+}
+const others: PaperSubject[] = [
+  { is: 'slip', movement },
+  {
+    is: 'provisional',
+    currency: 'EUR',
+    count: { operationId: 'count', shift: mark, counted, at, by: 'mia' },
+  },
+]
+
+it.each([58, 80, '80/42'] as const)('fits every paper on a roll of %s and shortens nothing', async width => {
+  for (const subject of [z, ...others])
+    for (const language of ['en', 'de'] as const) {
+      const roll = createPaper(rollWidth[width].dots)
+      const bytes = await rollDrawerPaper(paperOf(subject, language), width)
+      const sheets = createDecoder()
+        .take(bytes)
+        .flatMap(command => roll.take(command) ?? [])
+      expect(sheets).toMatchObject([{ fits: true, pictures: 0 }])
+      expect(sheets[0]?.lines.join('\n')).not.toContain('…')
+      expect(sheets[0]?.lines.filter(line => line.startsWith('___'))).toHaveLength(2)
+    }
+})

@@ -1,0 +1,33 @@
+import { hash as hashOf } from 'node:crypto'
+import { once } from 'node:events'
+import type { Signed, SigningDeviceKind } from '#shared/domain/signing'
+
+/** What is to be signed. A certified device keeps its own counter and clock, and needs only the hash. */
+export interface ToSign {
+  terminalId: string
+  hash: string
+  at: string
+  lastCounter: number
+}
+
+export interface SigningDevice {
+  /** Rejects if the device cannot sign, at the latest when `signal` aborts. */
+  sign(what: ToSign, signal: AbortSignal): Promise<Signed>
+}
+
+export const signingDevices: Record<SigningDeviceKind, SigningDevice> = {
+  // It has no secret: its signature is a checksum that anybody can work out.
+  'stand-in': {
+    async sign({ terminalId, hash, at, lastCounter }) {
+      const [serial, counter] = [`STAND-IN-${terminalId}`, lastCounter + 1]
+      const value = hashOf('sha256', [serial, counter, at, hash].join('\n'))
+      return { serial, counter, value, hasLegalValue: false }
+    },
+  },
+  'silent-stand-in': {
+    async sign(_what, signal) {
+      if (!signal.aborted) await once(signal, 'abort')
+      throw signal.reason
+    },
+  },
+}

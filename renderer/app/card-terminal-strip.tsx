@@ -20,7 +20,7 @@ export function CardTerminalStrip() {
   if (going && running)
     return (
       <Banner
-        tone="ok"
+        tone="warn"
         title={text.givingBack(moneyOf(going), going.number)}
         actions={<Button onClick={() => abortCardTask(going.taskId)}>{text.abort}</Button>}
       >
@@ -64,7 +64,8 @@ function Owed({ owed, more }: { owed: OwedToCard; more: number }) {
       actions={
         <>
           <Button
-            onClick={() => (isAsked ? void act.run('givenByHand') : setAsked(true))}
+            // A double click must not answer the question that its first click has opened.
+            onClick={({ detail }) => (isAsked && detail < 2 ? void act.run('givenByHand') : setAsked(true))}
             onBlur={() => setAsked(false)}
           >
             {isAsked ? text.byHandSure : text.byHand}

@@ -3,6 +3,7 @@ import type { CardDesk } from '#shared/contract/card-terminal'
 import { newId } from '#shared/domain/ids'
 import { keyspace } from '../../keyspace'
 import { startApp } from '../../testing/app'
+import { openShift } from '../../testing/drawer-house'
 import { deviceId, type FakeCardTerminal, startFakeCardTerminal } from '../../testing/fake-card-terminal'
 import { admin, type PrintingTill, seatMinor, startPrintingTill } from '../../testing/printing-till'
 import { newSale, seats } from '../../testing/terminal'
@@ -163,7 +164,11 @@ it('keeps the receipts that a printer did not print', async () => {
   expect(till.printer.sheets).toHaveLength(2)
 })
 
-it('is stored as a manual terminal with one more field, which choosing another device removes', async () => {
+it('is stored as a manual terminal with one more field, and is counted by hand only without it', async () => {
+  const shift = await openShift(till.page, 1, 0)
+  await sold(0)
+  const counted = async () => (await till.page.drawers.toCount({ shift })).cardMachines
+  expect(await counted()).toEqual([])
   const connection = (await workerCluster()).connection(till.namespace)
   const stored = async () => {
     const { kvs } = await connection.range(keyspace.terminal.prefix(), 'terminal;')
@@ -172,4 +177,5 @@ it('is stored as a manual terminal with one more field, which choosing another d
   expect(await stored()).toMatchObject([{ cardDevice: 'manual', cardTerminal: device.settings }])
   await till.page.settings.setCardDevice({ operationId: newId(), kind: 'manual' })
   expect((await stored())[0]).not.toHaveProperty('cardTerminal')
+  await expect.poll(counted).toHaveLength(1)
 })

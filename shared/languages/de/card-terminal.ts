@@ -27,7 +27,7 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
     },
     refused: {
       what: 'Das Terminal lehnt ab.',
-      next: 'Lesen Sie seine Anzeige. Die Leitung kann das Passwort prüfen.',
+      next: 'Lesen Sie seine Anzeige. Vielleicht ist das Kassenpasswort falsch.',
     },
     unreachable: { what: 'Das Terminal ist nicht erreichbar.', next: 'Prüfen Sie Strom, Kabel und Adresse.' },
     silent: {
@@ -76,7 +76,7 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
   },
 
   day: {
-    close: 'Kassenschnitt',
+    close: 'Kassenschnitt am Kartenterminal',
     sure: 'Den Tag des Terminals abschließen?',
     sureWhy: 'Es übergibt seine Zahlungen der Bank. Danach sind Gutschriften möglich, aber kein Storno mehr.',
     confirm: 'Tag abschließen',

@@ -20,7 +20,10 @@ const problems: Record<CardProblem, Sentence> = {
   busy: { what: 'The terminal is busy.', next: 'Finish what its display shows, and try again.' },
   currency: { what: 'The terminal does not take this currency.', next: 'Choose another way to pay.' },
   'no-bank': { what: 'The terminal cannot reach the bank.', next: 'Check its internet connection.' },
-  refused: { what: 'The terminal refuses.', next: 'Read its display. A manager can check its password.' },
+  refused: {
+    what: 'The terminal refuses.',
+    next: 'Read its display. The password in the settings may be wrong.',
+  },
   unreachable: {
     what: 'The terminal cannot be reached.',
     next: 'Check its power, its cable and its address.',
@@ -72,7 +75,7 @@ export const cardTerminalText = {
   },
 
   day: {
-    close: 'End of day',
+    close: 'End of day at the card terminal',
     sure: 'Close the terminal’s day?',
     sureWhy: 'It hands its payments to the bank. After that they can be refunded, but not reversed.',
     confirm: 'Close the day',

@@ -4,6 +4,7 @@ import { type CardTerminalSettings, cardTerminalSettings } from '#shared/domain/
 import { newId } from '#shared/domain/ids'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
+import { CardTerminalDay } from '../../../ui/card-terminal-day'
 import { CheckBox } from '../../../ui/check-box'
 import { TextField } from '../../../ui/field'
 import { NumberField } from '../../../ui/number-field'
@@ -11,7 +12,7 @@ import { Select } from '../../../ui/select'
 import { cardTerminalText, settingsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import type { Problems } from '../../../ui/use-form'
-import { CardTerminalActs } from './card-terminal-acts'
+import { CardTerminalTrial } from './card-terminal-trial'
 import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
 
@@ -77,11 +78,11 @@ export function CardDeviceCard() {
           {draft.kind === 'driven' && (
             <>
               <TerminalFields {...{ draft, problems, set }} />
-              <CardTerminalActs
+              <CardTerminalTrial
                 key={JSON.stringify(draft)}
                 settings={isValid ? terminalFrom(draft) : undefined}
-                isSaved={!isDirty}
               />
+              {!isDirty && <CardTerminalDay />}
             </>
           )}
         </>

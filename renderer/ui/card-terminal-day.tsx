@@ -1,0 +1,75 @@
+import { useState } from 'react'
+import type { ClosedCardDay } from '#shared/contract/card-terminal'
+import type { NotDone } from '#shared/domain/card-terminal'
+import { newId } from '#shared/domain/ids'
+import { terminal } from '../transport'
+import { Callout } from './banner'
+import { Button } from './button'
+import { FailureCallout } from './failure-callout'
+import { formatMoney } from './text'
+import { cardProblemSentence } from './text/card-terminal'
+import { cardTerminalText } from './text/later'
+import { useAction } from './use-action'
+
+const text = cardTerminalText.day
+
+/** Closes the day of the card terminal that this till drives, after one question, and shows its totals. */
+export function CardTerminalDay() {
+  const [told, setTold] = useState<'question' | ClosedCardDay>()
+  /** Kept until the day is closed, so that a second try cannot close a second day. */
+  const [operationId, setOperationId] = useState(newId)
+  const close = useAction(async () => {
+    setTold(undefined)
+    const day = await terminal.cardTerminal.endOfDay({ operationId })
+    if (day.outcome.is === 'done') setOperationId(newId())
+    setTold(day)
+  })
+  const isAsked = told === 'question'
+  return (
+    <div className="grid content-start gap-2">
+      <Button
+        className="justify-self-start"
+        busy={close.busy}
+        // A double click must not answer the question that its first click has opened.
+        onClick={({ detail }) => (isAsked && detail < 2 ? void close.run() : setTold('question'))}
+      >
+        {isAsked ? text.confirm : text.close}
+      </Button>
+      {isAsked ? (
+        <Callout tone="warn" title={text.sure}>
+          {text.sureWhy}
+        </Callout>
+      ) : (
+        told && <ClosedDay {...told} />
+      )}
+      <FailureCallout state={close.state} />
+    </div>
+  )
+}
+
+/** Says why a card terminal did not do something. */
+export function CardProblemCallout({ outcome }: { outcome: NotDone }) {
+  const { what, next } = cardProblemSentence(outcome)
+  return (
+    <Callout tone="danger" title={what}>
+      {next}
+    </Callout>
+  )
+}
+
+function ClosedDay({ outcome, currency, tillMinor }: ClosedCardDay) {
+  if (outcome.is === 'not-done') return <CardProblemCallout outcome={outcome} />
+  if (outcome.is === 'unknown') return <Callout tone="warn" title={text.unknown} />
+  if (!outcome.totals) return <Callout tone="ok" title={text.closedPlain} />
+  const { totalMinor, brands } = outcome.totals
+  const money = (minor: number) => formatMoney(minor, currency)
+  const isEven = totalMinor === tillMinor
+  return (
+    <Callout tone={isEven ? 'ok' : 'warn'} title={text.closed(money(totalMinor))}>
+      {brands.map(({ brand, count, totalMinor: minor }) => (
+        <p key={brand}>{text.brand(brand, count, money(minor))}</p>
+      ))}
+      <p>{isEven ? text.even : text.uneven(money(tillMinor))}</p>
+    </Callout>
+  )
+}

@@ -112,7 +112,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
   const giveBack = (taskId: string): Promise<CardOutcome> =>
     tasks.run(taskId, async () => {
       const entry = journal.get(taskId)
-      if (!entry || !isOwed(entry)) throw new Refusal('NOT_FOUND', { what: 'refund', id: taskId })
+      if (!entry || !isOwed(entry)) throw new Refusal('NOT_FOUND', { what: 'payment', id: taskId })
       return { ...entry, task: { ...entry.task, reverses: reversible(journal.all(), entry) } }
     })
 

@@ -209,6 +209,21 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     const [receipt] = await Promise.all([counter.page.waitForEvent('popup'), press('Shift+D')])
     await receipt.close()
   },
+  async tray(desk) {
+    await desk.press('s')
+    await form(desk, 'Float')
+    await desk.press('Escape')
+  },
+  async handOver(desk) {
+    await desk.press('Shift+S')
+    await form(desk, 'Float')
+    await desk.press('Escape')
+  },
+  async noSale(desk) {
+    await desk.press('o')
+    await form(desk, 'Reason')
+    await desk.press('Escape')
+  },
   async lastOrder(desk) {
     await desk.press('c')
     await expect(desk.counter.page.getByRole('textbox', { name: 'Cash really received' })).toBeFocused()

@@ -66,6 +66,9 @@ test('a new house types its 314 places and its studio, puts both on sale, and se
   )
   await expect(page.getByRole('button', { name: /Cash, exact.*76\.00/ })).toBeEnabled()
   await keys.press('Enter')
+  // A new house takes no cash without a shift.
+  await expect(page.getByLabel('Float')).toBeFocused()
+  await keys.press(...'100', 'Enter')
   await expect(page.getByRole('option', { name: /Hamlet.*308 left/ })).toBeVisible()
 })
 

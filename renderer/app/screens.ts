@@ -12,6 +12,10 @@ const OrdersScreen = lazy(async () => ({
   default: (await import('../features/orders/orders-screen')).OrdersScreen,
 }))
 
+const DrawerScreen = lazy(async () => ({
+  default: (await import('../features/drawer/drawer-screen')).DrawerScreen,
+}))
+
 const ManageScreen = lazy(async () => ({
   default: (await import('../features/manage/manage-screen')).ManageScreen,
 }))
@@ -36,6 +40,7 @@ export interface Screen {
 const screens: readonly Screen[] = [
   { path: '/counter', name: appText.screens.counter, needs: 'cashier', Component: CounterScreen },
   { path: '/orders', name: appText.screens.orders, needs: 'cashier', Component: OrdersScreen },
+  { path: '/drawer', name: appText.screens.drawer, needs: 'cashier', Component: DrawerScreen },
   { path: '/reports', name: appText.screens.reports, needs: 'manager', Component: ReportsScreen },
   { path: '/manage', name: appText.screens.manage, needs: 'manager', Component: ManageScreen },
   { path: '/cluster', name: appText.screens.cluster, needs: 'admin', Component: ClusterScreen },

@@ -2,6 +2,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/domain/ids'
 import { reportNames } from '#shared/domain/reports'
 import { first } from './first'
+import { recordDrawers } from './record-drawers'
 import { recordHalls } from './record-halls'
 
 /** A Thursday morning. The recording is made at this time, and the gallery's clock stands a little later. */
@@ -29,12 +30,14 @@ export async function record(till: TerminalClient) {
     return { wanted: { eventId: event.eventId, ticketType: type?.type ?? '', priceType }, priceMinor }
   }
   const { wanted, priceMinor } = offerOf(standing)
-  const sale = await till.selling.sellAtOnce({
-    orderId: newId(),
-    wanted: [{ ...wanted, pick: 'any', count: 2 }],
-    expectedMinor: 2 * priceMinor,
-    payments: [{ method: 'cash', amountMinor: 2 * priceMinor, tenderedMinor: 100_00 }],
-  })
+  const sell = () =>
+    till.selling.sellAtOnce({
+      orderId: newId(),
+      wanted: [{ ...wanted, pick: 'any', count: 2 }],
+      expectedMinor: 2 * priceMinor,
+      payments: [{ method: 'cash', amountMinor: 2 * priceMinor, tenderedMinor: 100_00 }],
+    })
+  const sale = await sell()
   const seats = [{ ...offerOf(await houseOf('The Salt Road')).wanted, pick: 'best', count: 3 } as const]
   const sold = { basketId: newId(), orderId: newId() }
   const { totalMinor } = await till.selling.hold({ ...sold, wanted: seats })
@@ -50,6 +53,7 @@ export async function record(till: TerminalClient) {
     'selling.overdue': await till.selling.overdue({ eventId: wanted.eventId }),
     'baskets.aside': await snapshot(till.baskets.aside({})),
     'paper.jobs': await snapshot(till.paper.jobs({})),
+    'drawers.state': await first(till.drawers.state()),
     'approvals.approvers': await till.approvals.approvers(),
     'orders.find': await till.orders.find({ of: { by: 'recent', at: 'all' } }),
     'orders.view': await snapshot(till.orders.view({ orderId: sold.orderId })),
@@ -59,10 +63,11 @@ export async function record(till: TerminalClient) {
   const seated = await houseOf('The Salt Road')
   const { eventId } = seated.value.event
   const reports = await reportsOf(till, eventId)
-  // Last, because it moves the recorded event to another plan.
+  // Last, because they sell more, and move the recorded event to another plan.
+  const drawers = await recordDrawers(till, sell)
   await till.selling.release({ basketId: basket.basketId })
   const { beforeMove, ...withHall } = await recordHalls(till, eventId)
-  return { answers: { ...answers, ...beforeMove }, seated, standing, basket, reports, withHall }
+  return { answers: { ...answers, ...beforeMove }, seated, standing, basket, reports, withHall, drawers }
 }
 
 async function ofOffice(till: TerminalClient) {

@@ -30,9 +30,9 @@ export async function signIn(username: string, password: string): Promise<void> 
 
 const setUps = createTryIds()
 
-/** Makes the first admin of an empty cluster and signs them in. */
+/** Makes the first admin of an empty cluster and signs them in. The new house takes no cash without a shift. */
 export async function setUp(input: { username: string; name: string; password: string }): Promise<void> {
-  begin(await terminal.session.setUp({ operationId: setUps.idFor(input), ...input }))
+  begin(await terminal.session.setUp({ operationId: setUps.idFor(input), ...input, needsShifts: true }))
   setUps.done()
 }
 

@@ -2,6 +2,7 @@ import { mayCall, type Role } from '#shared/domain/roles'
 import { startConnection, terminal, useConnection } from '../transport'
 import { followAside } from './aside'
 import { followBaskets } from './baskets'
+import { followDrawers } from './drawers'
 import { followEvents } from './events'
 import { followStates } from './follow-states'
 import { showHouse } from './house'
@@ -37,7 +38,9 @@ function feedsFor(role: Role | undefined): (() => void)[] {
   const stops: (() => void)[] = []
   if (role) stops.push(followStanding())
   if (mayCall('cashier', role))
-    stops.push(followBaskets(), followAside(), followPaper(), followMissing(), () => showHouse(undefined))
+    stops.push(followBaskets(), followAside(), followPaper(), followDrawers(), followMissing(), () =>
+      showHouse(undefined),
+    )
   if (mayCall('admin', role)) stops.push(followUnreadable())
   return stops
 }

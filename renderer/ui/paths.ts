@@ -1,3 +1,5 @@
+import type { ShiftMark } from '#shared/domain/shift-mark'
+
 /** The address of the counter with an event on it. */
 export const counterPath = (eventId: string) => `/counter/${encodeURIComponent(eventId)}`
 
@@ -16,5 +18,14 @@ export const backupsPath = '/cluster/backups'
 
 /** The address at which admins see what the cluster has at a key. */
 export const keyPath = (key: string) => `/admin/keyspace?key=${encodeURIComponent(key)}`
+
+export const drawerPath = (number: number) => `/drawer/${number}`
+
+/** The address at which a shift is counted. */
+export const countPath = ({ day, number, drawer }: ShiftMark) => `/drawer/count/${day}/${number}/${drawer}`
+
+/** The address of a closed shift's Z report. */
+export const closedShiftPath = ({ day, number, drawer }: ShiftMark) =>
+  `/drawer/closed/${day}/${number}/${drawer}`
 
 export const setupPath = '/manage/setup'

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { usualDayStart } from '../domain/business-day'
 import { answeredDeviceKind } from '../domain/card-device'
 import { houseLanguages } from '../domain/house-languages'
 import { id } from '../domain/ids'
@@ -25,6 +26,8 @@ export const houseSettings = z.strictObject({
   /** The currency of new events; existing events keep theirs. */
   currency,
   timeZone: z.string().min(1).max(60).refine(isTimeZone, { message: 'no such time zone' }),
+  /** When one business day ends and the next begins. A caller that names it nowhere leaves it as it is. */
+  businessDayStartsAt: z.iso.time({ precision: -1 }).default(usualDayStart),
 })
 export type HouseSettings = z.infer<typeof houseSettings>
 

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Service } from '#shared/contract/service'
 import type { HouseSettings, SellingSettings } from '#shared/contract/settings'
-import { usualDayStart } from '#shared/domain/business-day'
 import { allEnglish } from '#shared/domain/house-languages'
 import type { Venue } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
@@ -108,7 +107,6 @@ export function createSettings(options: SettingsOptions): Settings {
             venueId,
             capacity: 0,
             stages: [],
-            businessDayStartsAt: usualDayStart,
             ...venue,
             ...named,
             address: address || undefined,
@@ -161,9 +159,20 @@ async function chosenHouse({ connection, replica }: SettingsOptions) {
 }
 
 function houseOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaState): HouseSettings {
-  const { name, city, address = '', taxNumber = '', bankAccount = '', timeZone } = venue
+  const { name, city, address = '', taxNumber = '', bankAccount = '', timeZone, businessDayStartsAt } = venue
   const { paperNote = '', accent = '', currency = houseCurrency(state) } = choice ?? {}
-  return { name, city, address, taxNumber, bankAccount, paperNote, accent, currency, timeZone }
+  return {
+    name,
+    city,
+    address,
+    taxNumber,
+    bankAccount,
+    paperNote,
+    accent,
+    currency,
+    timeZone,
+    businessDayStartsAt,
+  }
 }
 
 function sellingOf(stored: Partial<StoredSelling>, defaults: SellingDefaults): SellingSettings {

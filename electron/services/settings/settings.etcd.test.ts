@@ -17,6 +17,7 @@ const house = {
   accent: '',
   currency: 'EUR',
   timeZone: 'Europe/Dublin',
+  businessDayStartsAt: '04:00',
 }
 
 let cluster: TestCluster
@@ -58,6 +59,21 @@ describe('the settings of the house', () => {
     expect(await page.settings.setHouse(other).catch(code)).toBe('EDITED_MEANWHILE')
     const nowhere = { seen: house, wanted: { ...house, timeZone: 'Europe/Atlantis' } }
     expect(await page.settings.setHouse(nowhere).catch(code)).toBe('BAD_REQUEST')
+  })
+
+  it('move the end of the business day, only to a time of day, and keep it for a caller that names none', async () => {
+    await using app = await start()
+    const page = app.page()
+    await page.session.setUp({ ...admin, operationId: newId() })
+    await page.settings.setHouse({ wanted: house })
+    const endAt = (businessDayStartsAt: string) =>
+      page.settings.setHouse({ seen: house, wanted: { ...house, businessDayStartsAt } })
+    expect(await endAt('25:00').catch(code)).toBe('BAD_REQUEST')
+    await endAt('06:00')
+    await expect.poll(() => page.system.welcome()).toMatchObject({ businessDayStartsAt: '06:00' })
+    const { businessDayStartsAt: _unknown, ...seen } = house
+    const moved = await page.settings.setHouse({ seen, wanted: { ...seen, city: 'Cobh' } })
+    expect(moved).toMatchObject({ city: 'Cobh', businessDayStartsAt: '06:00' })
   })
 
   it('change at another till in the moment they are set, and what was seen before is refused', async () => {

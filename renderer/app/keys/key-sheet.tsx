@@ -9,7 +9,7 @@ import { closeOverlay } from '../../ui/overlay'
 import { appText, counterText } from '../../ui/text'
 
 const rows: readonly KeyRow[] = keyTable
-const groups: readonly KeyGroup[] = ['sell', 'places', 'basket', 'tender', 'everywhere']
+const groups: readonly KeyGroup[] = ['sell', 'places', 'basket', 'tender', 'drawer', 'everywhere']
 
 /**
  * Lists every key with its action. The sheet covers the events and the house, but not the keys, the basket or the

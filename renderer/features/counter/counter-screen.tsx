@@ -15,6 +15,7 @@ import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
 import { leaveEvent } from './seating/seat-keys'
 
+const DrawerLine = loadedLater(async () => (await import('./drawer/drawer-line')).DrawerLine)
 const MissingStrip = loadedLater(async () => (await import('./missing/missing-strip')).MissingStrip)
 
 /** The cashier's main screen. The event's id is in the URL, so that it survives a reload. */
@@ -50,7 +51,12 @@ export function CounterScreen() {
         <MissingStrip />
         <ExchangeStrip />
       </div>
-      <EventsPanel chosenId={eventId} onChoose={open} />
+      <div className="row-span-2 narrow:row-span-1 flex min-h-0 min-w-0 flex-col border-line border-r bg-surface">
+        <EventsPanel chosenId={eventId} onChoose={open} />
+        <div className="min-h-9 shrink-0 box-content border-line border-t">
+          <DrawerLine />
+        </div>
+      </div>
       <HousePanel />
       <BasketPanel />
     </div>

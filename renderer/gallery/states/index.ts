@@ -1,10 +1,11 @@
 import { clusterStates } from './cluster'
 import { counterStates } from './counter'
+import { drawerStates } from './drawer'
 import { hallStates } from './halls'
 import { officeStates } from './office'
 
 /** Every state that the gallery shows and e2e/looks tests, as `screen/state`. */
-export const states = { ...counterStates, ...officeStates, ...hallStates, ...clusterStates }
+export const states = { ...counterStates, ...drawerStates, ...officeStates, ...hallStates, ...clusterStates }
 
 export const sizes = [
   { width: 1280, height: 720 },

@@ -4,6 +4,7 @@ import type { TicketType } from '#shared/domain/event'
 import { newId } from '#shared/domain/ids'
 import { stateOf } from '#shared/domain/order-states'
 import { isRefusal } from '#shared/errors/refusals'
+import { askAtCounter } from '../../stores/drawers'
 import { inCash } from '../../stores/terminal'
 import { tillText } from '../../ui/text'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
@@ -95,6 +96,10 @@ export function createPayments(options: PaymentsOptions) {
     if (basketId === attempt.basketId && !basket()) till.setState({ basketId: undefined })
     if (isRefusal(outcome.refused, 'APPROVAL_NEEDED')) {
       askYes({ step: 'sale', about: attempt.orderId, go: yes => void take(ask, agreedMinor, yes) })
+      return
+    }
+    if (isRefusal(outcome.refused, 'NO_SHIFT')) {
+      askAtCounter({ is: 'shift', go: () => void take(ask, agreedMinor, approval) })
       return
     }
     if (isRefusal(outcome.refused, 'PRICE_CHANGED'))

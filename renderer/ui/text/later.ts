@@ -11,6 +11,8 @@ export const {
   clusterText,
   codesText,
   dayPageText,
+  drawerPaperText,
+  drawerText,
   editorText,
   eventsText,
   hallsText,

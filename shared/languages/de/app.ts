@@ -7,6 +7,7 @@ export const appText: Catalogue['appText'] = {
   screens: {
     counter: 'Verkauf',
     orders: 'Aufträge',
+    drawer: 'Lade',
     reports: 'Berichte',
     manage: 'Verwaltung',
     cluster: 'Cluster',

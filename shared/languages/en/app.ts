@@ -6,6 +6,7 @@ export const appText = {
   screens: {
     counter: 'Counter',
     orders: 'Orders',
+    drawer: 'Drawer',
     reports: 'Reports',
     manage: 'Manage',
     cluster: 'Cluster',

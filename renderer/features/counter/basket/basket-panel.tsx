@@ -1,4 +1,5 @@
 import { ShoppingBasket } from 'lucide-react'
+import { useDrawerQuestion } from '../../../stores/drawers'
 import {
   useAskedYes,
   useAsking,
@@ -8,6 +9,7 @@ import {
   useLastSale,
   useTill,
 } from '../../../till/page-till'
+import { loadedLater } from '../../../ui/loaded-later'
 import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
@@ -34,6 +36,8 @@ import { BasketTools, RecallButton } from './tools'
 import { UndoStrip } from './undo-strip'
 import { YesForm } from './yes-form'
 
+const DrawerQuestion = loadedLater(async () => (await import('../drawer/drawer-question')).DrawerQuestion)
+
 /** The right side of the counter: the sale before this one, what this customer takes, and what they pay. */
 export function BasketPanel() {
   const { sale, undo } = useTill()
@@ -46,10 +50,11 @@ export function BasketPanel() {
   const toldSale = exchange && whole.itemCount > 0 ? undefined : lastSale
   const done = useExchange(state => state.done)
   const asked = useAskedYes(state => state.asked)
+  const isDrawerAsking = useDrawerQuestion(state => state.question !== undefined)
   const corrected = useCorrecting(state => state.orderId)
   const tool = useBasketTool(state => state.tool)
   // A payment form replaces the tools: together they would leave no room for the lines.
-  const isForm = useTender(state => state.panel !== 'notes')
+  const isForm = useTender(state => state.panel !== 'notes') || isDrawerAsking
   const isLost = sale.step === 'checking' || sale.step === 'not-sold'
   // The lost-answer card shows the tickets while the sale is checked; the order shows them during a card payment.
   const isElsewhere = sale.step === 'checking' || sale.step === 'device' || sale.step === 'settling'
@@ -109,7 +114,8 @@ export function BasketPanel() {
       )}
       {tool === 'goods' && <GoodsList />}
       <TrainingStrip />
-      {asked ? <YesForm asked={asked} /> : <Tender bill={bill} />}
+      <DrawerQuestion />
+      {asked ? <YesForm asked={asked} /> : !isDrawerAsking && <Tender bill={bill} />}
     </aside>
   )
 }

@@ -43,10 +43,7 @@ export function EventsPanel({
   const early = useEarlyEnter(isSettled, suggestedId, choose)
 
   return (
-    <aside
-      aria-label={counterText.events}
-      className="row-span-2 narrow:row-span-1 flex min-h-0 flex-col overflow-hidden border-line border-r bg-surface"
-    >
+    <aside aria-label={counterText.events} className="flex min-h-0 grow flex-col overflow-hidden">
       <SearchField
         text={text}
         onText={next => {

@@ -23,6 +23,7 @@ import { correctCash } from '../basket/correcting'
 import { nextTicketLanguage } from '../basket/ticket-language'
 import { currentChoice } from '../choice'
 import { useDesk } from '../desk'
+import { toggleQuestion, trayInOrOut } from '../drawer/acts'
 import { nextPerformance } from '../events/next-performance'
 import { searchFieldId } from '../events/search-field'
 import { exchangeNow } from '../exchange'
@@ -74,6 +75,9 @@ const acts: Record<CommandName, (given: Command) => void> = {
   gift: () => togglePanel('gift'),
   reserve: () => togglePanel('reserve'),
   invoice: () => togglePanel('invoice'),
+  tray: trayInOrOut,
+  handOver: () => toggleQuestion('shift'),
+  noSale: () => toggleQuestion('no-sale'),
   undo: undoing.ask,
   lastOrder: correctLastSale,
   printAgain: () => void printAgain(),

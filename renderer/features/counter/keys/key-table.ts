@@ -9,7 +9,7 @@ import type { Situation } from './situation'
 export type FocusPlace = 'page' | 'control' | 'text' | 'apart'
 
 /** The parts of the sheet of keys, in its order. */
-export type KeyGroup = 'sell' | 'places' | 'basket' | 'tender' | 'everywhere'
+export type KeyGroup = 'sell' | 'places' | 'basket' | 'tender' | 'drawer' | 'everywhere'
 
 export interface KeyRow {
   /** The command's name; `commands.ts` has its action. Commands in the group `everywhere` work on all screens. */
@@ -219,6 +219,15 @@ export const keyTable = [
     when: now => now.hasPapers && now.sale === 'open',
     inPalette: true,
   }),
+
+  row('tray', 'drawer', ['S'], { says: says.tray, reach: 'control', when: canChange, inPalette: true }),
+  row('handOver', 'drawer', ['Shift+S'], {
+    says: says.handOver,
+    reach: 'control',
+    when: canChange,
+    inPalette: true,
+  }),
+  row('noSale', 'drawer', ['O'], { says: says.noSale, reach: 'control', when: canChange, inPalette: true }),
 
   row('palette', 'everywhere', ['Ctrl+K'], { says: says.palette, reach: 'text', when: always }),
   row('keys', 'everywhere', ['?'], { says: says.keys, reach: 'control', when: always, inPalette: true }),

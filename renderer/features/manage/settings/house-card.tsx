@@ -1,10 +1,12 @@
 import { type HouseSettings, houseSettings } from '#shared/contract/settings'
+import { usualDayStart } from '#shared/domain/business-day'
 import { isTimeZone } from '#shared/domain/local-time'
 import { mayCall } from '#shared/domain/roles'
 import { useUser } from '../../../stores/session'
 import { terminal } from '../../../transport'
 import { CurrencySelect } from '../../../ui/currency-select'
 import { TextField } from '../../../ui/field'
+import { Select } from '../../../ui/select'
 import { SuggestField } from '../../../ui/suggest-field'
 import { settingsText } from '../../../ui/text/later'
 import { textProblem } from '../../../ui/text-problem'
@@ -17,6 +19,8 @@ const text = settingsText.house
 const { problems: say } = settingsText
 const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone
 const zones = Intl.supportedValuesOf('timeZone')
+/** Nights end before noon. */
+const hours = Array.from({ length: 12 }, (_, hour) => `${String(hour).padStart(2, '0')}:00`)
 const noHouse: HouseSettings = {
   name: '',
   city: '',
@@ -27,9 +31,10 @@ const noHouse: HouseSettings = {
   accent: '',
   currency: 'EUR',
   timeZone: ownZone,
+  businessDayStartsAt: usualDayStart,
 }
 
-/** Sets the house's printed details, time zone and currency. */
+/** Sets the house's printed details, time zone, business day and currency. */
 export function HouseCard({
   now,
   onSaved,
@@ -82,6 +87,13 @@ export function HouseCard({
               spellCheck={false}
             />
           </div>
+          <Select
+            {...field('businessDayStartsAt', problems)}
+            options={[...new Set([...hours, draft.businessDayStartsAt])].map(value => ({
+              value,
+              label: value,
+            }))}
+          />
         </>
       )}
     </SettingsCard>

@@ -1,4 +1,5 @@
 import { mayCall } from '#shared/domain/roles'
+import { useDrawers } from '../../../stores/drawers'
 import { useUser } from '../../../stores/session'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
@@ -6,6 +7,7 @@ import { Page } from '../../../ui/page'
 import { settingsText } from '../../../ui/text/later'
 import { CardDeviceCard } from './card-device-card'
 import { ChargesCard } from './charges-card'
+import { DrawersCard } from './drawers-card'
 import { FreeTicketsCard } from './free-tickets-card'
 import { HouseCard } from './house-card'
 import { LanguagesCard } from './languages-card'
@@ -21,6 +23,7 @@ const text = settingsText
 /** The settings of the house, and those of this till. */
 export function SettingsPage() {
   const { settings, setSettings, state, run } = useSettings()
+  const drawers = useDrawers()
   const user = useUser()
   return (
     <Page title={text.title} intro={text.intro}>
@@ -45,6 +48,7 @@ export function SettingsPage() {
                 now={settings.selling}
                 onSaved={selling => setSettings({ ...settings, selling })}
               />
+              {drawers && <DrawersCard now={drawers.rules} currency={drawers.currency} />}
               <LanguagesCard />
             </>
           )}

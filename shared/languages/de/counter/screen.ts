@@ -108,6 +108,7 @@ export const counterText: Catalogue['counterText'] = {
     places: 'Veranstaltungen und Plätze',
     basket: 'Warenkorb',
     tender: 'Zahlung und Druck',
+    drawer: 'Lade',
     everywhere: 'Überall',
   },
   commands: {
@@ -149,6 +150,9 @@ export const counterText: Catalogue['counterText'] = {
     document: 'Letzte Tickets als PDF',
     receipt: 'Letzter Beleg als PDF',
     ticketLanguage: 'Tickets in anderer Sprache',
+    tray: 'Lade einsetzen oder entnehmen',
+    handOver: 'Übergabe: andere Lade einsetzen',
+    noSale: 'Lade ohne Verkauf öffnen',
   },
   priceTypes: 'Preisarten',
   otherPrices: 'Weitere Preisarten',

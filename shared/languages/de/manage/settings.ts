@@ -22,6 +22,7 @@ export const settingsText: Catalogue['settingsText'] = {
     accentHint: 'Zum Beispiel #1f4fd6',
     currency: 'Standardwährung',
     timeZone: 'Zeitzone',
+    businessDayStartsAt: 'Der Geschäftstag endet um',
   },
   times: {
     title: 'Fristen',

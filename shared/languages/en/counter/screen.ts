@@ -120,6 +120,7 @@ export const counterText = {
     places: 'Events and places',
     basket: 'Basket',
     tender: 'Payment and paper',
+    drawer: 'Drawer',
     everywhere: 'Everywhere',
   },
   /** What each command of the table of keys does. */
@@ -162,6 +163,9 @@ export const counterText = {
     document: 'The last sale’s tickets as PDF',
     receipt: 'The last sale’s receipt as PDF',
     ticketLanguage: 'Tickets in another language',
+    tray: 'Put the drawer in, or take it out',
+    handOver: 'Hand over: put another drawer in',
+    noSale: 'Open the drawer without a sale',
   },
   priceTypes: 'Price types',
   otherPrices: 'Other price types',

@@ -24,6 +24,7 @@ export const settingsText = {
     accentHint: 'For example #1f4fd6',
     currency: 'Currency of new events',
     timeZone: 'Time zone',
+    businessDayStartsAt: 'The business day ends at',
   },
 
   times: {

@@ -1,0 +1,52 @@
+import { Inbox } from 'lucide-react'
+import { useDrawers } from '../../../stores/drawers'
+import { usePaper } from '../../../stores/paper'
+import { useTimeZone } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
+import { classes } from '../../../ui/classes'
+import { timeOfDay } from '../../../ui/dates'
+import { drawerText } from '../../../ui/text/later'
+import { sellingShift } from '../../drawer/rules/trays'
+import { drawerName } from '../../drawer/words'
+import { carryOut } from '../keys/commands'
+import { inTurn } from '../keys/in-turn'
+
+const text = drawerText.line
+
+/** Says which drawer is in this till. It stands out only while cash cannot be taken, or the drawer stays shut. */
+export function DrawerLine() {
+  const house = useDrawers()
+  const shutAt = usePaper(paper => (paper.known ? paper.drawerShutAt : undefined))
+  const timeZone = useTimeZone()
+  if (!house) return null
+  const shift = sellingShift(house)
+  const isSpent = !shift && house.here !== undefined
+  const lacksOne = isSpent || (!shift && house.rules.isRequired)
+  return (
+    <section
+      aria-label={text.label}
+      className={classes(
+        'flex min-h-9 flex-wrap items-center gap-x-2 pr-1.5 pl-3 text-meta',
+        lacksOne || shutAt ? 'bg-warn-soft text-warn' : 'text-ink-soft',
+      )}
+    >
+      {shutAt && (
+        <p role="alert" className="w-full pt-2">
+          {text.shut(timeOfDay(shutAt, timeZone))}
+        </p>
+      )}
+      <Inbox size={16} aria-hidden className="narrow:hidden shrink-0" />
+      <p aria-live="polite" className="min-w-0 flex-1 leading-3.5">
+        {shift ? drawerName(shift.drawer) : isSpent ? text.needsNew : text.none}
+      </p>
+      <Button
+        kind="quiet"
+        size="tight"
+        keys="S"
+        onClick={() => inTurn(() => carryOut({ does: 'tray', key: '', at: 0 }))}
+      >
+        {shift ? drawerText.acts.takeOut : drawerText.acts.putIn}
+      </Button>
+    </section>
+  )
+}

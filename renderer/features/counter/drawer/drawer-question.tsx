@@ -1,0 +1,65 @@
+import { useEffect, useState } from 'react'
+import type { DrawersState } from '#shared/contract/drawers'
+import type { Drawer } from '#shared/drawer/shift'
+import { askAtCounter, useDrawerQuestion, useDrawers } from '../../../stores/drawers'
+import { useUser } from '../../../stores/session'
+import { useBill, useTill } from '../../../till/page-till'
+import { drawerText } from '../../../ui/text/later'
+import { NoSaleForm } from '../../drawer/no-sale-form'
+import { OpeningForm } from '../../drawer/opening-form'
+import { traysToPutIn } from '../../drawer/rules/trays'
+import { useTender } from '../tender/tender-store'
+import { shiftToResume } from './acts'
+
+const leave = () => askAtCounter(undefined)
+
+/** The drawer's forms at the counter. They stand in place of the ways to pay, so the basket stays in view. */
+export function DrawerQuestion() {
+  const question = useDrawerQuestion(state => state.question)
+  const house = useDrawers()
+  if (!question || !house) return null
+  return (
+    <div className="border-line border-t bg-sunken px-4 py-3">
+      <LeaveOnChange />
+      {question.is === 'shift' ? <AskShift house={house} go={question.go} /> : <NoSaleForm onLeave={leave} />}
+    </div>
+  )
+}
+
+/** The cashier has gone on selling. A sale that waited must not be sent for another basket. */
+function LeaveOnChange() {
+  const { totalMinor, ticketCount } = useBill()
+  const now = [
+    totalMinor,
+    ticketCount,
+    useTill(({ sale }) => sale.step),
+    useTender(({ panel }) => panel),
+  ].join()
+  const [asked] = useState(now)
+  useEffect(() => {
+    if (now !== asked) leave()
+  }, [now, asked])
+  return null
+}
+
+function AskShift({ house, go }: { house: DrawersState; go: (() => void) | undefined }) {
+  const resumed = shiftToResume()?.drawer
+  const isResumed = ({ number }: Drawer) => Number(number === resumed)
+  const trays = traysToPutIn(house, useUser()?.username).sort(
+    (one, other) => isResumed(other) - isResumed(one),
+  )
+  const { needed, dayOver } = drawerText.opening
+  return (
+    <OpeningForm
+      house={house}
+      trays={trays}
+      why={go && (house.here === undefined ? needed : dayOver)}
+      onLeave={leave}
+      onDone={() => {
+        const isStillAsked = useDrawerQuestion.getState().question !== undefined
+        leave()
+        if (isStillAsked) go?.()
+      }}
+    />
+  )
+}

@@ -1,0 +1,44 @@
+import { Link } from 'wouter'
+import type { Cause } from '#shared/drawer/causes'
+import { differenceMinor, type Section } from '#shared/drawer/report'
+import type { Shift } from '#shared/drawer/shift'
+import { Callout } from '../../ui/banner'
+import { orderPath } from '../../ui/paths'
+import { formatMoney } from '../../ui/text'
+import { drawerText } from '../../ui/text/later'
+
+const text = drawerText.verdict
+
+/** Says whether the cash of one currency is right. With `causes`, also what may explain a difference. */
+export function CashVerdict(props: { shift: Shift; section: Section; causes?: readonly Cause[] }) {
+  const { shift, section, causes } = props
+  const { currency } = section
+  const minor = differenceMinor(shift, section)
+  if (minor === 0)
+    return <Callout tone="ok" title={text.right(currency === shift.currency ? '' : currency)} />
+  const sum = formatMoney(Math.abs(minor), currency)
+  return (
+    <Callout tone="warn" title={minor < 0 ? text.short(sum) : text.over(sum)}>
+      {causes?.length === 0 && text.noCause}
+      {causes?.map((cause, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: one order can be a cause twice, and none ever moves
+        <p key={at} className="pt-1">
+          <Likely cause={cause} currency={currency} />
+        </p>
+      ))}
+    </Callout>
+  )
+}
+
+function Likely({ cause, currency }: { cause: Cause; currency: string }) {
+  if (cause.is === 'piece') return text.piece(formatMoney(cause.valueMinor, currency, 'short'))
+  if (cause.is === 'movement') return text.movement(cause.number)
+  return (
+    <>
+      <Link href={orderPath(cause.orderId)} className="text-accent underline">
+        {cause.orderNumber}
+      </Link>
+      : {text.orders[cause.is]}
+    </>
+  )
+}

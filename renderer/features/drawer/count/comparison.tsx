@@ -1,0 +1,53 @@
+import type { ReactNode } from 'react'
+import type { CountResult, DrawersState } from '#shared/contract/drawers'
+import { sum } from '#shared/domain/worth'
+import { cashSections, otherCountSections } from '#shared/drawer/paper/cash'
+import { writerOf } from '#shared/drawer/paper/writer'
+import { differenceMinor } from '#shared/drawer/report'
+import { CashVerdict } from '../cash-verdict'
+import { Figures } from '../report/figures'
+import { paperWords } from '../words'
+import { CloseForm } from './close-form'
+
+interface ComparisonProps {
+  house: DrawersState
+  result: Extract<CountResult, { is: 'counted' }>
+  onAgain(): void
+  /** Stands below the form. */
+  children: ReactNode
+}
+
+/** What the drawer should hold, beside what was counted, and what may explain a difference. */
+export function Comparison({ house, result: { shift, report, causes }, onAgain, children }: ComparisonProps) {
+  const words = paperWords(house)
+  const count = shift.counts.at(-1)
+  const redeemed = sum(report.sections.map(({ vouchers }) => vouchers))
+  const { vouchers = redeemed, cardMachines = [], cardsExpected = {} } = count ?? {}
+  const isRight =
+    report.sections.every(section => differenceMinor(shift, section) === 0) &&
+    vouchers === redeemed &&
+    cardMachines.every(({ terminalId, amountMinor }) => amountMinor === cardsExpected[terminalId])
+  return (
+    <div className="grid grid-cols-2 items-start gap-3">
+      <div className="grid gap-3">
+        {report.sections.map(section => {
+          const { currency } = section
+          const [cash] = cashSections(shift, section, writerOf(words, currency))
+          return (
+            <div key={currency} className="grid gap-3">
+              <CashVerdict shift={shift} section={section} causes={causes[currency] ?? []} />
+              {cash && <Figures {...cash} />}
+            </div>
+          )
+        })}
+        {otherCountSections(count, redeemed, writerOf(words, shift.currency)).map(section => (
+          <Figures key={section.title} {...section} />
+        ))}
+      </div>
+      <div className="grid gap-3">
+        <CloseForm shift={shift} isRight={isRight} onAgain={onAgain} />
+        {children}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,111 @@
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import type { DrawersState, Interim } from '#shared/contract/drawers'
+import type { SessionUser } from '#shared/contract/session'
+import { type Drawer, markOf, safe, tillOf } from '#shared/drawer/shift'
+import { createTryIds } from '../../stores/try-ids'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { FailureCallout } from '../../ui/failure-callout'
+import { countPath } from '../../ui/paths'
+import { drawerText as text } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useOwnKeys } from '../counter/tender/use-own-keys'
+import { DrawerFacts } from './drawer-facts'
+import { MovementForm } from './movement-form'
+import { NoSaleForm } from './no-sale-form'
+import { OpeningForm } from './opening-form'
+import { InterimReport } from './report/interim-report'
+import { type Act, allowedWith, movementKinds } from './rules/allowed'
+import { ScrollingPage } from './scrolling-page'
+import { StandingTag } from './standing-tag'
+import { drawerName } from './words'
+
+/** The key of each act, in the order of the buttons. Those that share a key exclude each other. */
+const keys: Record<Act, string> = {
+  open: 'S',
+  putIn: 'S',
+  takeOut: 'S',
+  count: 'C',
+  move: 'M',
+  interim: 'X',
+  noSale: 'O',
+  takeOver: 'T',
+}
+
+/** What stands below the buttons. */
+type Shown =
+  | { is: 'open' | 'move' | 'noSale' }
+  | { is: 'moved'; told: string }
+  | { is: 'x'; interim: Interim }
+
+/** One drawer: its shift, and all that can be done with it. */
+export function DrawerPage({
+  house,
+  user,
+  drawer,
+}: {
+  house: DrawersState
+  user: SessionUser
+  drawer: Drawer
+}) {
+  const [, navigate] = useLocation()
+  const [shown, show] = useState<Shown>()
+  const leave = () => show(undefined)
+  const [tries] = useState(createTryIds)
+  const { state, run } = useAction(async (act: Act) => {
+    leave()
+    if (act === 'open' || act === 'move' || act === 'noSale') return show({ is: act })
+    if (!drawer.shift) return
+    const shift = markOf(drawer.shift)
+    const step = { shift, operationId: tries.idFor([act, shift]) }
+    if (act === 'count') navigate(countPath(shift))
+    else if (act === 'interim') show({ is: 'x', interim: await terminal.drawers.interim(step) })
+    else if (act === 'takeOut') await terminal.drawers.takeOut({ ...step, to: 'paused' })
+    else await terminal.drawers[act](step)
+    tries.done()
+  })
+  const allowed = allowedWith(drawer, house, user)
+  const acts = (Object.keys(keys) as Act[]).filter(act => allowed[act])
+  useOwnKeys(Object.fromEntries(acts.map(act => [keys[act], () => void run(act)])))
+
+  const form =
+    shown?.is === 'open' && allowed.open ? (
+      <OpeningForm house={house} trays={[drawer]} onLeave={leave} onDone={leave} />
+    ) : shown?.is === 'move' && allowed.move ? (
+      <MovementForm
+        house={house}
+        drawer={drawer}
+        kinds={movementKinds(drawer, house, user)}
+        onLeave={leave}
+        onDone={told => show({ is: 'moved', told })}
+      />
+    ) : (
+      shown?.is === 'noSale' && <NoSaleForm onLeave={leave} />
+    )
+  return (
+    <ScrollingPage title={drawerName(drawer.number)} actions={<StandingTag drawer={drawer} house={house} />}>
+      <DrawerFacts house={house} drawer={drawer} />
+      <div className="flex flex-wrap gap-1.5">
+        {acts.map(act => (
+          <Button key={act} size="touch" keys={keys[act]} onClick={() => void run(act)}>
+            {text.acts[act]}
+          </Button>
+        ))}
+      </div>
+      {drawer.number !== safe && tillOf(drawer.shift) && acts.length === 0 && (
+        <p className="text-ink-soft">{text.elsewhere}</p>
+      )}
+      <FailureCallout state={state} />
+      {form && <Card className="max-w-120 p-4">{form}</Card>}
+      {shown?.is === 'moved' && (
+        <Callout tone="ok" title={text.movement.recorded}>
+          {shown.told}
+        </Callout>
+      )}
+      {shown?.is === 'x' && <InterimReport house={house} interim={shown.interim} />}
+    </ScrollingPage>
+  )
+}

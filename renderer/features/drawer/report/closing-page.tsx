@@ -1,0 +1,62 @@
+import { useState } from 'react'
+import type { DrawersState } from '#shared/contract/drawers'
+import { mayCall } from '#shared/domain/roles'
+import type { ShiftMark } from '#shared/domain/shift-mark'
+import { drawerPaper } from '#shared/drawer/paper/index'
+import { useUser } from '../../../stores/session'
+import { createTryIds } from '../../../stores/try-ids'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Tag } from '../../../ui/chip'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { drawerPaperText, drawerText as text } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useOwnKeys } from '../../counter/tender/use-own-keys'
+import { useSelling } from '../../counter/use-selling'
+import { CashVerdict } from '../cash-verdict'
+import { ScrollingPage } from '../scrolling-page'
+import { useAnswer } from '../use-answer'
+import { dayInWords, drawerName, paperWords } from '../words'
+import { PaperButtons } from './paper-buttons'
+import { PaperView } from './paper-view'
+
+/** A closed shift's Z report, which a manager approves here. */
+export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark: ShiftMark }) {
+  const read = useAnswer(() => terminal.drawers.closing({ shift }), useSelling().is)
+  const closing = read.answer
+  const [tries] = useState(createTryIds)
+  const { state, busy, run } = useAction(async () =>
+    read.setAnswer(await tries.send(terminal.drawers.approve, { shift })),
+  )
+  const mayApprove = mayCall('manager', useUser()?.role) && closing && !closing.approved
+  useOwnKeys({ A: mayApprove ? () => void run() : undefined })
+  const { titles, numbered } = drawerPaperText
+  return (
+    <ScrollingPage
+      title={closing ? `${titles.z} ${numbered(closing.z)}` : titles.z}
+      intro={`${drawerName(shift.drawer)} · ${dayInWords(shift.day)}`}
+      actions={
+        closing && (closing.approved ? <Tag tone="ok">{text.approved}</Tag> : <Tag>{text.notApproved}</Tag>)
+      }
+    >
+      {closing ? (
+        <>
+          {closing.report.sections.map(section => (
+            <CashVerdict key={section.currency} shift={closing.shift} section={section} />
+          ))}
+          <PaperButtons paper={{ is: 'z', shift }}>
+            {mayApprove && (
+              <Button kind="primary" size="touch" keys="A" busy={busy} onClick={() => void run()}>
+                {text.approve}
+              </Button>
+            )}
+          </PaperButtons>
+          <FailureCallout state={state} />
+          <PaperView paper={drawerPaper({ is: 'z', closing }, paperWords(house))} />
+        </>
+      ) : (
+        <FailureCallout state={read.state} />
+      )}
+    </ScrollingPage>
+  )
+}

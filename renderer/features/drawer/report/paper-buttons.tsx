@@ -1,0 +1,49 @@
+import type { ReactNode } from 'react'
+import type { DrawerPaperName } from '#shared/contract/paper'
+import { newId } from '#shared/domain/ids'
+import { usePaper } from '../../../stores/paper'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { showDocument } from '../../../ui/documents'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { printingText } from '../../../ui/text'
+import { drawerText as text } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { needsHelp } from '../../counter/paper/shown-job'
+import { useOwnKeys } from '../../counter/tender/use-own-keys'
+
+type ShiftPaper = Extract<DrawerPaperName, { shift: unknown }>
+
+/** Prints a shift's paper or opens it as a PDF, and says how its last print went. */
+export function PaperButtons({ paper, children }: { paper: ShiftPaper; children?: ReactNode }) {
+  const desk = usePaper()
+  const hasPrinter = desk.known && desk.printer.state !== 'none'
+  const job = (desk.known ? desk.jobs : []).find(
+    ({ drawerPaper: own }) => own?.is === paper.is && own.shift.number === paper.shift.number,
+  )
+  const { state, run } = useAction(async (as: 'roll' | 'pdf') => {
+    const step = { operationId: newId(), paper }
+    if (as === 'roll') await terminal.paper.printDrawerPaper(step)
+    else showDocument(await terminal.paper.drawerPdf(step))
+  })
+  useOwnKeys({ P: hasPrinter ? () => void run('roll') : undefined, D: () => void run('pdf') })
+  return (
+    <>
+      <div className="flex flex-wrap items-center gap-1.5 print:hidden">
+        {children}
+        {hasPrinter && (
+          <Button size="touch" keys="P" onClick={() => void run('roll')}>
+            {text.print}
+          </Button>
+        )}
+        <Button size="touch" keys="D" onClick={() => void run('pdf')}>
+          {printingText.document}
+        </Button>
+        <p role="status" className={job && needsHelp(job) ? 'pl-2 text-warn' : 'pl-2 text-ink-soft'}>
+          {job && [printingText.title(job), printingText.detail(job)].filter(Boolean).join('. ')}
+        </p>
+      </div>
+      <FailureCallout state={state} />
+    </>
+  )
+}

@@ -1,0 +1,42 @@
+import type { DrawersState } from '#shared/contract/drawers'
+import type { SessionUser } from '#shared/contract/session'
+import { mayCall } from '#shared/domain/roles'
+import { type MadeKind, madeKind, movementWays } from '#shared/drawer/movement'
+import { type Drawer, safe, tillOf } from '#shared/drawer/shift'
+import { standingOf } from './trays'
+
+type User = Pick<SessionUser, 'username' | 'role'>
+
+/** The movements that a user may make for a drawer. */
+export function movementKinds({ number, shift }: Drawer, { here }: DrawersState, { role }: User): MadeKind[] {
+  if (number !== safe && !shift) return []
+  return madeKind.options.filter(kind => {
+    const { from, to, needs } = movementWays[kind]
+    const ends: string[] = [from, to]
+    const fits =
+      number === safe ? !(ends.includes('drawer') && ends.includes('safe')) : ends.includes('drawer')
+    return fits && mayCall(here === number ? needs : 'manager', role)
+  })
+}
+
+/** What a user at this till may do with a drawer. The terminal checks it again. */
+export function allowedWith(drawer: Drawer, house: DrawersState, user: User) {
+  const { number, shift } = drawer
+  const standing = standingOf(drawer, house)
+  const isManager = mayCall('manager', user.role)
+  const isTray = number !== safe
+  const isInTill = tillOf(shift) !== undefined
+  const isAtHand = isManager || (isTray && (!isInTill || house.here === number))
+  const isLive = shift !== undefined && standing !== 'provisional' && isAtHand
+  return {
+    open: isTray && standing === 'closed',
+    putIn: standing === 'paused',
+    takeOut: isLive && isInTill,
+    takeOver: isLive && isTray && isManager && shift.cashier !== user.username,
+    move: standing !== 'provisional' && movementKinds(drawer, house, user).length > 0,
+    noSale: house.here === number,
+    interim: isLive,
+    count: isLive,
+  }
+}
+export type Act = keyof ReturnType<typeof allowedWith>

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest'
+import type { DrawersState } from '#shared/contract/drawers'
+import { type Drawer, type Shift, usualRules } from '#shared/drawer/shift'
+import { allowedWith, movementKinds } from './allowed'
+import { daysUnclosed, sellingShift, traysToPutIn, usualFloatMinor } from './trays'
+
+const today = '2026-11-20'
+const shiftOf = (drawer: number, more: Partial<Shift> = {}): Shift => ({
+  number: drawer,
+  drawer,
+  day: today,
+  state: 'paused',
+  cashier: 'nora',
+  openedAt: `${today}T17:00:00.000Z`,
+  currency: 'EUR',
+  float: { EUR: 150_00 },
+  stints: [],
+  counts: [],
+  ...more,
+})
+const tray = (number: number, more?: Partial<Shift>): Drawer => ({
+  number,
+  rest: {},
+  shift: shiftOf(number, more),
+})
+const inTill = { state: 'open' as const, stints: [{ terminalId: 'T02', from: 1 }] }
+const houseOf = (drawers: Drawer[], here?: number): DrawersState => ({
+  rules: usualRules,
+  today,
+  currency: 'EUR',
+  drawers,
+  here,
+  provisional: [],
+  people: {},
+})
+const nora = { username: 'nora', role: 'cashier' } as const
+const aoife = { username: 'aoife', role: 'manager' } as const
+
+it('suggests the user’s own tray, then a closed one, then a new one, and never yesterday’s', () => {
+  const closed = { number: 2, rest: { EUR: 80_00 } }
+  const house = houseOf([tray(1, { cashier: 'tom' }), closed, tray(3), tray(4, { day: '2026-11-19' })])
+  const trays = traysToPutIn(house, 'nora')
+  expect(trays.map(({ number }) => number)).toEqual([3, 2, 5, 1])
+  expect(trays.slice(1, 3).map(own => usualFloatMinor(house, own))).toEqual([80_00, 150_00])
+})
+
+it('sells nothing into a shift that nobody closed for a week, but counts it', () => {
+  const old = { ...inTill, day: '2026-11-13' }
+  const house = houseOf([tray(1, old)], 1)
+  expect([sellingShift(house), daysUnclosed(shiftOf(1, old), house)]).toEqual([undefined, 7])
+  expect(allowedWith(tray(1, old), house, nora)).toMatchObject({ count: true, putIn: false })
+})
+
+it('leaves a tray in another till, and the safe, to managers', () => {
+  const [other, safe] = [tray(1, inTill), tray(0, { state: 'open' })]
+  const house = houseOf([safe, other])
+  for (const drawer of [other, safe])
+    expect(Object.values(allowedWith(drawer, house, nora))).not.toContain(true)
+  expect(allowedWith(other, house, aoife)).toMatchObject({ takeOut: true, takeOver: true, count: true })
+  expect(movementKinds(safe, house, aoife)).toContain('bank-bag')
+  expect(movementKinds(other, houseOf([other], 1), nora)).toEqual(['change-in', 'drop', 'petty-cash'])
+})

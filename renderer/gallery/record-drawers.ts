@@ -1,0 +1,31 @@
+import type { TerminalClient } from '#shared/contract/index'
+import { newId } from '#shared/domain/ids'
+import { markOf } from '#shared/drawer/shift'
+import { first } from './first'
+
+/**
+ * An evening of two trays: the first is handed over, counted 20 short and closed, while the second is in the till.
+ * @param sell sells something for cash
+ * @returns the answers of the screen Drawer while the first tray waits to be counted
+ */
+export async function recordDrawers(till: TerminalClient, sell: () => Promise<unknown>) {
+  const { drawers } = till
+  await drawers.open({ operationId: newId(), drawer: 1, floatMinor: 150_00 })
+  await sell()
+  await drawers.open({ operationId: newId(), drawer: 2, floatMinor: 150_00 })
+  const state = await first(drawers.state(), ({ here }) => here === 2)
+  const handedOver = state.drawers.find(({ number }) => number === 1)?.shift
+  if (!handedOver) throw new Error('Drawer 1 has no shift')
+  const shift = markOf(handedOver)
+  const step = () => ({ operationId: newId(), shift })
+  const interim = await drawers.interim(step())
+  const counted = { cash: { [state.currency]: (interim.report.sections[0]?.expectedMinor ?? 0) - 20_00 } }
+  return {
+    'drawers.state': state,
+    'drawers.interim': interim,
+    'drawers.toCount': await drawers.toCount({ shift }),
+    'drawers.count': await drawers.count({ ...step(), counted }),
+    'drawers.closing': await drawers.close(step()),
+    'drawers.days': await drawers.days({ from: shift.day, until: shift.day }),
+  }
+}

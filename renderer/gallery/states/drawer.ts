@@ -1,0 +1,45 @@
+import type { Recording } from '../recording'
+import type { State } from '../state'
+import { refused } from './troubles'
+
+/** The first tray's shift. The safe's is the second. */
+const shift = '2026-03-12/1/1'
+const inUse = ({ answers, drawers }: Recording) => Object.assign(answers, drawers)
+
+export const drawerStates: Record<string, State> = {
+  'counter/opening': {
+    path: '/counter/:seated',
+    hasBasket: true,
+    keys: ['s'],
+    shows: ({ drawerText }) => drawerText.opening.title,
+  },
+  'drawer/empty': { path: '/drawer', role: 'cashier', shows: ({ drawerText }) => drawerText.acts.open },
+  'drawer/full': {
+    path: '/drawer/1',
+    change: inUse,
+    keys: ['x'],
+    shows: ({ drawerPaperText }) => drawerPaperText.remarks.x,
+  },
+  'drawer/unclosed': {
+    path: '/drawer/2',
+    change: recording => Object.assign(inUse(recording)['drawers.state'], { today: '2026-03-19' }),
+    keys: ['m'],
+    shows: ({ drawerText }) => drawerText.facts.unclosed(7),
+  },
+  'drawer/count': {
+    path: `/drawer/count/${shift}`,
+    change: inUse,
+    shows: ({ drawerText }) => drawerText.counting.how,
+  },
+  'drawer/closed': {
+    path: `/drawer/closed/${shift}`,
+    change: inUse,
+    shows: ({ drawerText }) => drawerText.notApproved,
+  },
+  'drawer/failing': {
+    path: `/drawer/closed/${shift}`,
+    change: inUse,
+    answers: { 'drawers.closing': refused },
+    shows: ({ drawerPaperText }) => drawerPaperText.titles.z,
+  },
+}

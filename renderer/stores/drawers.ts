@@ -1,0 +1,29 @@
+import { create } from 'zustand'
+import type { DrawersState } from '#shared/contract/drawers'
+import { terminal } from '../transport'
+import { followStates } from './follow-states'
+
+/** The house's drawers; undefined until the terminal has told them. */
+export const useDrawers = create<DrawersState | undefined>(() => undefined)
+
+export function followDrawers(): () => void {
+  const stop = followStates(
+    signal => terminal.drawers.state(undefined, { signal }),
+    now => useDrawers.setState(now, true),
+  )
+  return () => {
+    stop()
+    useDrawers.setState(undefined, true)
+    askAtCounter(undefined)
+  }
+}
+
+/** A form of the drawer at the counter. `go` sends the sale again that waits for the shift. */
+export type DrawerQuestion = { is: 'shift'; go?(): void } | { is: 'no-sale' }
+
+export const useDrawerQuestion = create<{ question: DrawerQuestion | undefined }>(() => ({
+  question: undefined,
+}))
+
+export const askAtCounter = (question: DrawerQuestion | undefined): void =>
+  useDrawerQuestion.setState({ question })

@@ -10,10 +10,11 @@ import { sellingShift } from '../../drawer/rules/trays'
 import { drawerName } from '../../drawer/words'
 import { carryOut } from '../keys/commands'
 import { inTurn } from '../keys/in-turn'
+import { shiftToResume } from './acts'
 
 const text = drawerText.line
 
-/** Says which drawer is in this till. It stands out only while cash cannot be taken, or the drawer stays shut. */
+/** Says which drawer is in this till. It stands out only while one is lacking, or stays shut. */
 export function DrawerLine() {
   const house = useDrawers()
   const shutAt = usePaper(paper => (paper.known ? paper.drawerShutAt : undefined))
@@ -21,7 +22,9 @@ export function DrawerLine() {
   if (!house) return null
   const shift = sellingShift(house)
   const isSpent = !shift && house.here !== undefined
-  const lacksOne = isSpent || (!shift && house.rules.isRequired)
+  // Where cash needs no shift, it would pass a tray that was taken out by a slip of the hand.
+  const isOut = !shift && shiftToResume() !== undefined
+  const lacksOne = isSpent || isOut || (!shift && house.rules.isRequired)
   return (
     <section
       aria-label={text.label}

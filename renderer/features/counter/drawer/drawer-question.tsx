@@ -17,6 +17,8 @@ const leave = () => askAtCounter(undefined)
 export function DrawerQuestion() {
   const question = useDrawerQuestion(state => state.question)
   const house = useDrawers()
+  // A sale that waits must not be sent after the cashier was on another screen.
+  useEffect(() => leave, [])
   if (!question || !house) return null
   return (
     <div className="border-line border-t bg-sunken px-4 py-3">

@@ -10,13 +10,15 @@ type User = Pick<SessionUser, 'username' | 'role'>
 /** The movements that a user may make for a drawer. */
 export function movementKinds({ number, shift }: Drawer, { here }: DrawersState, { role }: User): MadeKind[] {
   if (number !== safe && !shift) return []
-  return madeKind.options.filter(kind => {
+  const kinds = madeKind.options.filter(kind => {
     const { from, to, needs } = movementWays[kind]
     const ends: string[] = [from, to]
     const fits =
       number === safe ? !(ends.includes('drawer') && ends.includes('safe')) : ends.includes('drawer')
     return fits && mayCall(here === number ? needs : 'manager', role)
   })
+  // The safe's usual movement comes first.
+  return kinds.sort((one, other) => Number(other === 'bank-bag') - Number(one === 'bank-bag'))
 }
 
 /** What a user at this till may do with a drawer. The terminal checks it again. */

@@ -24,6 +24,9 @@ export function answersIn(state: State): Record<string, unknown> {
     'signing.device': { device: null },
     ...(user && { 'session.resume': { token: 'gallery', user }, 'session.standing': { is: 'open', user } }),
     'selling.quote': { ...basket, discounts: [] },
+    'codes.giftsOwed': {
+      owedMinor: { [basket.currency]: answers['codes.gifts'].gifts[0]?.balanceMinor ?? 0 },
+    },
     'events.house': ({ eventId }: { eventId: string }) =>
       eventId === standing.value.event.eventId ? standing : seated,
     'orders.view': ({ orderId }: { orderId: string }) => {

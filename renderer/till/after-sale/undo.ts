@@ -6,7 +6,7 @@ import { currency } from '#shared/domain/money'
 import type { Order } from '#shared/domain/order'
 import { isRefusal } from '#shared/errors/refusals'
 import type { Outcomes, StepEnd } from '../outcomes'
-import { type MoneyBack, moneyBack } from '../payment/sale'
+import { canBeUndone, type MoneyBack, moneyBack } from '../payment/sale'
 import type { AskedYes } from '../prompts'
 import type { TillStore } from '../till-store'
 
@@ -77,7 +77,7 @@ export function createUndoing({ till, orders, outcomes, askYes, onRefused }: Und
     /** Asks whether the last sale is to be taken back. */
     ask() {
       const { lastSale, undo, sale } = till.getState()
-      if (!lastSale || undo || sale.step !== 'open' || lastSale.as === 'invoice') return
+      if (!lastSale || undo || sale.step !== 'open' || !canBeUndone(lastSale)) return
       const { orderId, number, about, back, currency: code } = lastSale
       till.setState({
         undo: { orderId, operationId: newId(), number, about, currency: code, is: 'asking', back },

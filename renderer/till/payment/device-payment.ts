@@ -1,11 +1,12 @@
 import { z } from 'zod'
 import { handedMinor, movedMinor } from '#shared/domain/cash'
+import { depositedMinor } from '#shared/domain/deposits'
 import { instant } from '#shared/domain/event'
 import { id } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
-import { type Order, ticketLine } from '#shared/domain/order'
+import { goodsLine, type Order, ticketLine } from '#shared/domain/order'
 import { isCollected, openCard } from '#shared/domain/order-rules'
-import { billOf, labelOf } from '../rules/bill'
+import { billOfOrder, labelOf } from '../rules/bill'
 
 /** The details that the cashier needs of an order that waits for a card device. */
 export const devicePayment = z.object({
@@ -26,24 +27,27 @@ export const devicePayment = z.object({
   label: z.string(),
   begunAt: instant,
   lines: z.array(ticketLine),
+  goods: z.array(goodsLine).optional(),
 })
 export type DevicePayment = z.infer<typeof devicePayment>
 
 export function devicePaymentOf(order: Order): DevicePayment {
-  const { orderId, number, currency: code, totalMinor, lines, startedAt } = order
+  const { orderId, number, currency: code, lines, goods, startedAt } = order
   const card = openCard(order)
   const cash = order.payments.filter(({ method, status }) => method === 'cash' && status === 'pending')
   const cashMinor = cash.reduce((sum, paid) => sum + handedMinor(paid), 0)
   const ofCards = order.payments.filter(
-    ({ method, status }) =>
-      method === 'card' && (status === 'pending' || (status === 'captured' && order.status === 'paying')),
+    ({ method, status, isDeposit }) =>
+      method === 'card' &&
+      (status === 'pending' || (status === 'captured' && order.status === 'paying' && !isDeposit)),
   )
   return {
     orderId,
     number,
     currency: code,
-    totalMinor,
+    totalMinor: askedMinor(order),
     lines,
+    ...(goods && { goods }),
     paymentId: card?.paymentId ?? orderId,
     cardMinor: card?.amountMinor ?? 0,
     cards: ofCards.map(({ amountMinor: minor, status }) => ({
@@ -53,9 +57,16 @@ export function devicePaymentOf(order: Order): DevicePayment {
     cashMinor,
     changeMinor: cash.reduce((left, paid) => left - movedMinor(paid), cashMinor),
     isCollected: isCollected(order),
-    label: labelOf(billOf({ lines, currency: code }, [])),
+    label: labelOf(billOfOrder(order)),
     begunAt: card?.at ?? startedAt,
   }
+}
+
+/** What the customer is paying now: a deposit, or what the deposits have left of the total. */
+function askedMinor(order: Order): number {
+  const deposits = order.payments.filter(({ isDeposit, status }) => isDeposit && status === 'pending')
+  if (deposits.length === 0) return order.totalMinor - depositedMinor(order)
+  return deposits.reduce((sum, { amountMinor: minor }) => sum + minor, 0)
 }
 
 /**

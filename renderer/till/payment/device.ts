@@ -94,7 +94,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
   }
 
   /** @param elsewhere somebody else recorded the result first, and may already have tried the next card */
-  function told({ cashMinor }: DevicePayment, order: Order, elsewhere = false) {
+  function told({ cashMinor, paymentId }: DevicePayment, order: Order, elsewhere = false) {
     if (order.status === 'paying') {
       const next = devicePaymentOf(order)
       happened({ on: 'next-card', payment: next, is: elsewhere ? 'unanswered' : 'asking' })
@@ -103,7 +103,11 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     }
     happened({ on: 'settled' })
     const { lines, number, currency, status } = order
-    if (status !== 'released' && status !== 'reserved') {
+    // The card's own payment, or one that replaced it.
+    const isDeposited = order.payments
+      .slice(order.payments.findIndex(own => own.paymentId === paymentId))
+      .some(own => own.takenIn)
+    if (isDeposited || (status !== 'released' && status !== 'reserved')) {
       till.setState({ lastSale: lastSaleOf({ order, changeMinor: changeMinorOf(order) }, false) })
       return
     }

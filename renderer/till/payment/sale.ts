@@ -124,19 +124,28 @@ export const lastSale = z.object({
   /** A reservation's end, or an invoice's due date. */
   until: instant.optional(),
   invoice: z.string().optional(),
+  /** What was paid in advance, and is not part of `totalMinor`. */
+  depositMinor: amountMinor.optional(),
+  /** Goods without tickets. */
+  isGoodsOnly: z.boolean().optional(),
   /** A short description of the tickets, and the money that an undo would return. */
   about: z.string().default(''),
   back: z.array(moneyBack).default([]),
 })
 export type LastSale = z.infer<typeof lastSale>
 
+/** An invoice, and a reservation with a deposit, are taken back on their order's page. */
+export const canBeUndone = ({ as, depositMinor }: LastSale): boolean =>
+  as !== 'invoice' && !(as === 'reserved' && depositMinor)
+
 /** Summarizes a receipt for the screen. */
 export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean): LastSale {
   const { orderId, number, currency } = order
   const payments = order.payments.filter(({ status }) => status !== 'declined')
+  const depositMinor = depositedMinor(order)
   // Deposits changed hands earlier, so the sums are about the rest.
   const rest = payments.filter(({ isDeposit }) => !isDeposit)
-  const totalMinor = order.totalMinor - depositedMinor(order) + roundingIn({ ...order, payments: rest })
+  const totalMinor = order.totalMinor - depositMinor + roundingIn({ ...order, payments: rest })
   const tenderedMinor = rest.reduce((sum, paid) => sum + handedMinor(paid), 0)
   const known = {
     orderId,
@@ -146,6 +155,8 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
     tenderedMinor,
     changeMinor,
     checked,
+    ...(depositMinor > 0 && { depositMinor }),
+    ...(order.lines.length === 0 && { isGoodsOnly: true }),
     about: aboutOf(order),
     back: payments.flatMap(paid =>
       paid.status === 'captured' && paid.amountMinor > 0

@@ -1,15 +1,17 @@
+import { goodsRows } from '#shared/domain/goods'
 import type { DevicePayment } from '../../../till/payment/device-payment'
 import { type BillLine, billOf } from '../../../till/rules/bill'
-import { counterText, named } from '../../../ui/text'
+import { goodsName } from '../../../till/rules/goods'
+import { basketText, counterText, named } from '../../../ui/text'
 import { EventHeading } from './event-heading'
 
-/** The tickets being paid at a card device. They are already an order, so they are read-only. */
+/** The tickets and goods being paid at a card device. They are already an order, so they are read-only. */
 export function AtDevice({ payment }: { payment: DevicePayment }) {
-  const { lines, number, currency } = payment
+  const { lines, goods = [], number, currency } = payment
   return (
     <section aria-label={number}>
       <h2 className="flex h-11 items-center gap-2 px-4 text-panel">
-        {counterText.tickets(lines.length)}
+        {lines.length > 0 ? counterText.tickets(lines.length) : basketText.goods.count(goods.length)}
         <span className="select-text font-normal text-ink-faint text-meta">{number}</span>
       </h2>
       {billOf({ lines, currency }, []).groups.map(group => (
@@ -23,6 +25,11 @@ export function AtDevice({ payment }: { payment: DevicePayment }) {
             ))}
           </ul>
         </div>
+      ))}
+      {goodsRows(goods).map(({ line, count }) => (
+        <p key={`${line.articleId} ${line.code}`} className="truncate px-4 pb-1 text-ink-soft">
+          {`${count} × ${goodsName(line)}`}
+        </p>
       ))}
     </section>
   )

@@ -2,7 +2,7 @@ import { Pencil } from 'lucide-react'
 import { Link } from 'wouter'
 import { useTimeZone } from '../../../stores/terminal'
 import { undoing, useTill } from '../../../till/page-till'
-import type { LastSale } from '../../../till/payment/sale'
+import { canBeUndone, type LastSale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { dayAndTime, shortDay } from '../../../ui/dates'
@@ -21,7 +21,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
   const timeZone = useTimeZone()
   // A sale recovered after a restart can be undone only on its order's page, where the cashier can inspect it.
   const isOwn = useTill(state => state.lastSale?.orderId === sale.orderId && state.sale.step === 'open')
-  const canUndo = isOwn && sale.as !== 'invoice'
+  const canUndo = isOwn && canBeUndone(sale)
   const hasChange = changeMinor > 0
   const isUnpaid = sale.as === 'reserved' || sale.as === 'invoice'
   const isLarge = !useIsKeyPressed() && !hasNext && hasChange && !isUnpaid
@@ -59,7 +59,9 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
           {' · '}
           <span className="whitespace-nowrap">
             {isUnpaid
-              ? tenderText.notPaidYet
+              ? sale.depositMinor
+                ? tenderText.deposited(formatMoney(sale.depositMinor, currency))
+                : tenderText.notPaidYet
               : counterText.paid(hasChange ? tenderedMinor : totalMinor, currency)}
           </span>
         </p>

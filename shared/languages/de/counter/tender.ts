@@ -156,6 +156,7 @@ export const tenderText: Catalogue['tenderText'] = {
   lastPaid: 'Letzter Verkauf, bezahlt',
   lastReserved: until => `Reserviert bis ${until}`,
   lastInvoiced: (number, due) => `Rechnung ${number}, fällig ${due}`,
+  deposited: sum => `${sum} angezahlt`,
   notPaidYet: 'noch nicht bezahlt',
   undo: 'Storno',
   undoKey: 'Strg Z',

@@ -169,6 +169,7 @@ export const tenderText = {
   lastPaid: 'Last sale, paid',
   lastReserved: (until: string) => `Reserved until ${until}`,
   lastInvoiced: (number: string, due: string) => `Invoice ${number}, due ${due}`,
+  deposited: (sum: string) => `${sum} deposit`,
   notPaidYet: 'not paid yet',
   undo: 'Undo',
   undoKey: 'Ctrl Z',

@@ -87,6 +87,8 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
   const isToolOpen = useBasketTool(
     ({ tool }) => tool === 'goods' || (tool !== undefined && bill.ticketCount > 0),
   )
+  // In the list of goods, G sells a gift card, and so does not pay with one.
+  const isChoosingGoods = useBasketTool(({ tool }) => tool === 'goods')
   const tender = typedTender(typed, bill.totalMinor, currency)
   return (
     <>
@@ -119,7 +121,7 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
             />
             <CashButton bill={bill} currency={currency} tender={tender} />
           </div>
-          <Ways disabled={!canPay} hasTickets={bill.ticketCount > 0} />
+          {!isChoosingGoods && <Ways disabled={!canPay} hasTickets={bill.ticketCount > 0} />}
         </>
       )}
     </>

@@ -45,7 +45,7 @@ export function ArticlesPage() {
                 id: 'tax',
                 title: text.tax,
                 cell: ({ tax }) => tax?.name ?? text.noTax,
-                className: 'text-ink-soft',
+                className: 'whitespace-nowrap text-ink-soft',
               },
               {
                 id: 'change',

@@ -23,16 +23,13 @@ export function GiftUndoing({ gift, onDone }: { gift: GiftCard; onDone(): unknow
   })
   if (orderId)
     return (
-      <Link
-        href={orderPath(orderId)}
-        className="px-2.5 text-ink-soft underline underline-offset-2 hover:text-ink"
-      >
+      <Link href={orderPath(orderId)} className="text-ink-soft underline underline-offset-2 hover:text-ink">
         {text.order}
       </Link>
     )
   if (state || balanceMinor === 0) return null
   return (
-    <div className="flex flex-wrap justify-end gap-1.5">
+    <div className="-mx-2.5 flex flex-wrap gap-1.5">
       <Button kind="quiet" size="small" onClick={() => setAsking(!isAsking)}>
         {isAsking ? text.keep : text.cancel}
       </Button>

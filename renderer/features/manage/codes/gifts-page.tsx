@@ -53,8 +53,12 @@ export function GiftsPage() {
                 {
                   id: 'code',
                   title: text.columns.code,
-                  cell: ({ code }) => code,
-                  className: 'font-mono whitespace-nowrap',
+                  cell: gift => (
+                    <div className="flex flex-wrap items-center justify-between gap-x-3 py-1">
+                      <span className="whitespace-nowrap font-mono">{gift.code}</span>
+                      <GiftUndoing gift={gift} onDone={reload} />
+                    </div>
+                  ),
                 },
                 {
                   id: 'left',
@@ -73,12 +77,6 @@ export function GiftsPage() {
                   align: 'end',
                   className: 'text-ink-soft',
                   cell: ({ issuedMinor, currency }) => <Money minor={issuedMinor} currency={currency} />,
-                },
-                {
-                  id: 'undo',
-                  title: '',
-                  align: 'end',
-                  cell: gift => <GiftUndoing gift={gift} onDone={reload} />,
                 },
               ]}
             />

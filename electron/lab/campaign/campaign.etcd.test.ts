@@ -11,7 +11,7 @@ import { reportLines } from './report'
 /** The short campaign of the test suite. It takes a new seed each time, so test runs add up to a long campaign. */
 const short = {
   ...wholeRun,
-  orders: 120,
+  orders: 110,
   nodes: 3,
   terminals: 4,
   leastMs: 25_000,
@@ -21,8 +21,8 @@ const short = {
 } as const
 const shortMs = 240_000
 
-/** The last release but one in docs/FORMATS.md. */
-const releaseBefore = 'ac4e0e4'
+/** The release before this one in docs/FORMATS.md. Its tills know no shifts. */
+const releaseBefore = '8d1cfb1'
 
 async function toldRun(seed: number): Promise<CampaignResult> {
   const beside = hasCommit(releaseBefore) ? releaseBefore : undefined

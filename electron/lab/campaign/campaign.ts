@@ -7,7 +7,7 @@ import { trailOf } from './checker/trail'
 import { startCampaignCluster } from './cluster'
 import type { Arena } from './faults/fault'
 import type { Attempt } from './history'
-import { openHouse } from './house'
+import { openHouse, requireShifts } from './house'
 import { observe } from './observer'
 import type { CampaignOptions } from './options'
 import { unpackRelease } from './other-release'
@@ -80,6 +80,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
     }),
   )
   await openHouse(direct, orders)
+  if (options.operations?.includes('open a shift') ?? true) await requireShifts(direct)
   const copy = stack.use(await keepReportingCopy(direct))
 
   const lateMessages = keepLate(direct)

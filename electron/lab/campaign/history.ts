@@ -18,6 +18,10 @@ export type Subject =
   | { does: 'change-order'; orderId: string; operationId: string }
   /** Identified by its id in the audit trail. */
   | { does: 'administer'; operationId: string }
+  /** Identified by its `step:` key. */
+  | { does: 'drawer-step'; operationId: string }
+  /** Several tills may close one shift, and all succeed. */
+  | { does: 'close-shift'; shift: string }
   | { does: 'make-customer'; username: string }
   | { does: 'open-basket' | 'change-basket' | 'close-basket'; basketId: string }
   /** Such as an edit: only its effects on others are checked. */
@@ -40,7 +44,7 @@ export interface Attempt {
   endedAt: number | undefined
   outcome: Outcome
   code: string | undefined
-  /** The mark that an acknowledged change of a basket left in it. */
+  /** The mark that an acknowledged change of a basket left in it, or the hash of a Z report. */
   stepId: string | undefined
 }
 

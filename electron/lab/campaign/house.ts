@@ -1,6 +1,7 @@
 import type { Voucher } from '#shared/domain/discount'
 import type { TicketType } from '#shared/domain/event'
 import type { Section } from '#shared/domain/venue'
+import { usualRules } from '#shared/drawer/shift'
 import { seatCountOf } from '#shared/hall/plan'
 import type { Connection, Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
@@ -107,6 +108,15 @@ export async function openHouse(connection: Connection, orders: number): Promise
       ticketType(eventId, clubType, { by: 'zones', zones: ['A'] }, pricesMinor[2]),
       ...floors,
     ],
+  })
+}
+
+/** Switches on the rule "no cash without a shift". */
+export async function requireShifts(connection: Connection): Promise<void> {
+  const { drawers } = keyspace.config
+  await connection.txn({
+    compare: [],
+    success: [put(drawers.key(), drawers.encode({ ...usualRules, isRequired: true }))],
   })
 }
 

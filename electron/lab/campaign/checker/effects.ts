@@ -21,6 +21,8 @@ export interface Effects {
   changed: Map<string, Effect[]>
   /** Each time the audit trail says that a step was carried out, by its id. */
   administered: Map<string, Effect[]>
+  /** Each time a step's key was written, by its id. */
+  keyed: Map<string, Effect[]>
   /** Each time a user was created, by username. */
   people: Map<string, Effect[]>
   opened: Map<string, Opening[]>
@@ -33,6 +35,7 @@ export const noEffects = (): Effects => ({
   made: new Map(),
   changed: new Map(),
   administered: new Map(),
+  keyed: new Map(),
   people: new Map(),
   opened: new Map(),
   closed: new Map(),
@@ -75,6 +78,7 @@ export function noteEffects(effects: Effects, step: Step, before: World, after: 
       const { operationId } = (is?.detail ?? {}) as { operationId?: unknown }
       if (operationId !== undefined) note(effects.administered, String(operationId))
     }
+    if (isKind('step', key) && is) note(effects.keyed, key.slice('step:'.length))
     if (isKind('user', key) && !was) note(effects.people, key.slice('user:'.length))
     if (isKind('basket', key)) {
       const basketId = key.split(':')[2] ?? ''

@@ -1,5 +1,6 @@
 import type { History, Picture } from '../history'
 import { Cancelled } from './cancelled'
+import { Cash } from './cash'
 import { codeViolations } from './codes'
 import { noEffects, noteEffects } from './effects'
 import { Ends } from './ends'
@@ -31,6 +32,7 @@ export function check(history: History): Verdict {
   const places = new Places()
   const ends = new Ends()
   const cancelled = new Cancelled()
+  const cash = new Cash()
   const violations: Violation[] = []
   const before: World = new Map()
   const after: World = new Map()
@@ -44,6 +46,7 @@ export function check(history: History): Verdict {
       ...codeViolations(step, before, after),
       ...ends.violations(step, after),
       ...cancelled.violations(step, after),
+      ...cash.violations(step, before, after),
     )
     noteEffects(effects, step, before, after)
     applied(before, step)
@@ -52,6 +55,7 @@ export function check(history: History): Verdict {
   violations.push(
     ...outcomes,
     ...orderViolations(acknowledged),
+    ...cash.toldViolations(attempts),
     ...forgottenViolations(history),
     ...endViolations(history, after),
   )

@@ -88,6 +88,8 @@ function mattersOf(attempts: readonly Attempt[], effects: Effects): Matter[] {
       add(`operation ${change}`, attempt, effects.changed.get(change))
     } else if (subject.does === 'administer')
       add(`step ${subject.operationId}`, attempt, effects.administered.get(subject.operationId))
+    else if (subject.does === 'drawer-step')
+      add(`step ${subject.operationId}`, attempt, effects.keyed.get(subject.operationId))
     else if (subject.does === 'make-customer')
       add(`customer ${subject.username}`, attempt, effects.people.get(subject.username))
     else if (subject.does === 'open-basket')

@@ -93,6 +93,21 @@ export const contestedCodes: Hunting = {
   leastMs: 10_000,
 }
 
+/** Shifts are short, and every till wants to close them. */
+export const closingTills: Hunting = {
+  faults: ['answers delayed'],
+  operations: [
+    'open a shift',
+    'sell standing places at once',
+    'move cash',
+    'count a drawer that is in use',
+    'close a shift',
+  ],
+  thinkMs: 200,
+  orders: 0,
+  leastMs: 10_000,
+}
+
 /** Tills sell all the time, so any data that a restart loses includes sales. */
 const busyTills: Hunting = { thinkMs: 50, orders: 0, leastMs: 10_000 }
 

@@ -1,5 +1,6 @@
 import { cardMutants } from './cards'
 import { codeAndClockMutants } from './codes-and-clocks'
+import { drawerMutants } from './drawers'
 import { messageMutants } from './messages'
 import type { Mutant } from './mutant'
 import { silenceMutants } from './silence'
@@ -13,5 +14,6 @@ export const mutants: Readonly<Record<string, Mutant>> = {
   ...watchMutants,
   ...codeAndClockMutants,
   ...cardMutants,
+  ...drawerMutants,
   ...startMutants,
 }

@@ -79,7 +79,7 @@ async function startUntilReady(input: StartInput, random: Random): Promise<TestT
       })
       const started = await startTerminal(
         { connection: () => connection },
-        { id, namespace, dataDir, holdTtlMs, clock, ordersAtOnce: 2 },
+        { id, namespace, dataDir, holdTtlMs, clock, ordersAtOnce: 2, version: 'campaign' },
       )
       life.recovering = false
       return started
@@ -160,6 +160,7 @@ const tasks = {
   async stop(): Promise<void> {
     working = false
     await Promise.all(work)
+    await terminal?.drawers.stop()
     terminal?.expiry.close()
     terminal?.events.close()
     terminal?.moves.close()

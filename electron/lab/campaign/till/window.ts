@@ -38,8 +38,7 @@ export interface Sold {
   lines: readonly TicketLine[]
 }
 
-/** The user for operations that a cashier may not do. */
-export const manager = { username: 'manager', name: 'Manager', role: 'manager' } as const
+export { manager } from '../../../testing/shifts'
 
 export const hasBasket = ({ held }: Window) => held.length > 0
 export const aBasket = ({ held, random }: Window): Held => random.pick(held)

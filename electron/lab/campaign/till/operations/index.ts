@@ -2,6 +2,7 @@ import { afterwardOperations } from './afterwards'
 import { basketOperations } from './baskets'
 import { blockOperations } from './blocks'
 import { customerOperations } from './customers'
+import { drawerOperations } from './drawers'
 import { houseOperations } from './house'
 import { moveOperations } from './moves'
 import type { Operation } from './operation'
@@ -20,4 +21,5 @@ export const operations: readonly Operation[] = [
   ...blockOperations,
   ...houseOperations,
   ...planOperations,
+  ...drawerOperations,
 ]

@@ -20,7 +20,7 @@ import {
 import type { Operation } from './operation'
 
 /** Refusals that leave the basket open: the cashier can retry, or take another payment. */
-const laterPerhaps = ['NO_QUORUM', 'STORAGE_FULL', 'VOUCHER_UNUSABLE', 'GIFT_TOO_LOW']
+const laterPerhaps = ['NO_QUORUM', 'STORAGE_FULL', 'VOUCHER_UNUSABLE', 'GIFT_TOO_LOW', 'NO_SHIFT']
 
 /** Operations that create orders. */
 export const saleOperations: readonly Operation[] = [

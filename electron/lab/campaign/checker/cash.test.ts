@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest'
+import type { Attempt, Written } from '../history'
+import { Cash } from './cash'
+import { applied, type World } from './world'
+
+const put = (key: string, value: object): Written => ({
+  key,
+  value: JSON.stringify(value),
+  leaseId: undefined,
+})
+const shift = { number: 1, float: { EUR: 100_00 } }
+const required = [put('config:drawers', { isRequired: true })]
+const trayIn = [put('ledger:T01', { shift })]
+const sale = (method: string, record: object = { version: '0.9.0' }) => [
+  put('order:o1', { payments: [{ method, status: 'captured', amountMinor: 15_00 }] }),
+  put('audit:T01:1', { terminalId: 'T01', action: 'sale', ...record }),
+]
+const drop = [put('movement:day:1', { from: shift, amountMinor: 10_00 })]
+const closing = (expectedMinor: number, hash = 'a') => [
+  put('closing:day:1', { shift, report: { sections: [{ expectedMinor }] }, hash }),
+]
+
+function broken(revisions: Written[][], attempts: Attempt[] = []): string[] {
+  const cash = new Cash()
+  const [before, after]: [World, World] = [new Map(), new Map()]
+  const violations = [required, ...revisions].flatMap((changes, n) => {
+    const step = { revision: n + 2, at: 0, changes }
+    applied(after, step)
+    const found = cash.violations(step, before, after)
+    applied(before, step)
+    return found
+  })
+  return [...violations, ...cash.toldViolations(attempts)].map(({ rule }) => rule)
+}
+
+describe('every cent', () => {
+  it('goes into the tray that is in its till, and is expected by its Z report', () => {
+    expect(broken([trayIn, sale('cash'), drop, closing(105_00)])).toEqual([])
+    expect(broken([trayIn, sale('cash'), drop, closing(90_00)])).toEqual(['z-report-differs'])
+  })
+
+  it('needs a tray, unless it is no cash or an older till took it', () => {
+    expect(broken([sale('cash')])).toEqual(['cash-without-drawer'])
+    expect(broken([sale('card')])).toEqual([])
+    expect(broken([sale('cash', {})])).toEqual([])
+  })
+
+  it('stays out of a closed shift, and moves once', () => {
+    expect(broken([trayIn, closing(100_00), sale('cash')])).toEqual(['cash-after-closing'])
+    expect(broken([drop, drop])).toEqual(['movement-rewritten'])
+  })
+})
+
+describe('a Z report', () => {
+  it('exists once, and stays', () => {
+    expect(broken([closing(100_00), closing(100_00, 'b')])).toEqual(['closed-twice'])
+    const gone = { key: 'closing:day:1', value: undefined, leaseId: undefined }
+    expect(broken([closing(100_00), [gone]])).toEqual(['z-report-gone'])
+  })
+
+  it('is what every till that closed its shift was given', () => {
+    const given = (stepId: string) =>
+      ({ subject: { does: 'close-shift', shift: '1' }, outcome: 'ok', stepId }) as Attempt
+    expect(broken([closing(100_00)], [given('a'), given('a')])).toEqual([])
+    expect(broken([closing(100_00)], [given('a'), given('b')])).toEqual(['other-z-report'])
+  })
+})

@@ -1,0 +1,118 @@
+import type { Attempt, Step } from '../history'
+import { isKind, type Violation, type World } from './world'
+
+/*
+ * Follows the cash through the history. What an order takes or gives back in a revision goes into the tray that is then
+ * in its till, and a Z report expects exactly what went into its tray. Postings are not read: the audit does that.
+ */
+
+type Value = Record<string, unknown> | undefined
+
+interface Money {
+  method: string
+  status?: string
+  amountMinor: number
+  roundingMinor?: number
+}
+type Mark = { number: number } | undefined
+
+/** The cash that an order has brought in so far. */
+function cashIn(order: Value): number {
+  const { payments = [], refunds = [] } = (order ?? {}) as Partial<Record<'payments' | 'refunds', Money[]>>
+  const sum = (all: Money[]) =>
+    all.reduce(
+      (total, own) => total + (own.method === 'cash' ? own.amountMinor + (own.roundingMinor ?? 0) : 0),
+      0,
+    )
+  const taken = payments.filter(({ status }) => status === 'captured' || status === 'refund-due')
+  return sum(taken) - sum(refunds.filter(({ status }) => status !== 'due'))
+}
+
+const violation = (rule: string, about: string): Violation => ({ rule, counts: 'other', about })
+
+export class Cash {
+  /** What went into each shift's tray after its float, by the shift's number. */
+  readonly #inTray = new Map<number, number>()
+  /** The hash of each closed shift's Z report. */
+  readonly #closed = new Map<number, string>()
+
+  /** `before` and `after` are the store before and after this revision. */
+  violations({ revision, changes }: Step, before: World, after: World): Violation[] {
+    const written = (kind: string) => changes.map(({ key }) => key).filter(key => isKind(kind, key))
+    const record = after.get(written('audit')[0] ?? '')?.value
+    return [
+      ...written('order').flatMap(key => this.#sold(key, record, before, after)),
+      ...written('movement').flatMap(key => this.#moved(key, before, after)),
+      ...written('closing').flatMap(key => this.#closing(key, after.get(key)?.value)),
+    ].map(own => ({ ...own, revision }))
+  }
+
+  /** Every till that was told of a Z report was told of the one that is stored. */
+  toldViolations(attempts: readonly Attempt[]): Violation[] {
+    return attempts.flatMap(({ id, subject, outcome, stepId }) =>
+      subject.does === 'close-shift' && outcome === 'ok' && stepId !== this.#closed.get(Number(subject.shift))
+        ? violation(
+            'other-z-report',
+            `${id} was given a Z report of shift ${subject.shift} that is not the stored one`,
+          )
+        : [],
+    )
+  }
+
+  #sold(key: string, record: Value, before: World, after: World): Violation[] {
+    const order = after.get(key)?.value
+    const cashMinor = cashIn(order) - cashIn(before.get(key)?.value)
+    // A till whose records name no version is of a release without shifts.
+    if (cashMinor === 0 || (record && record.version === undefined)) return []
+    // A correction moves no cash. It joins its payment's shift, or none if that is closed.
+    if (record?.action === 'payment-corrected') {
+      const { shift } = (order?.steps as { shift: Mark }[] | undefined)?.at(-1) ?? {}
+      return this.#add(shift, cashMinor, key)
+    }
+    const tray = before.get(`ledger:${record?.terminalId}`)?.value.shift as Mark
+    if (!tray && after.get('config:drawers')?.value.isRequired)
+      return [violation('cash-without-drawer', `${key} moved ${cashMinor} in cash at a till without a tray`)]
+    return this.#add(tray, cashMinor, key)
+  }
+
+  #moved(key: string, before: World, after: World): Violation[] {
+    if (before.has(key)) return [violation('movement-rewritten', key)]
+    const { from, to, amountMinor } = after.get(key)?.value ?? {}
+    return [
+      ...this.#add(from as Mark, -Number(amountMinor), key),
+      ...this.#add(to as Mark, Number(amountMinor), key),
+    ]
+  }
+
+  #add(shift: Mark, cashMinor: number, key: string): Violation[] {
+    if (!shift) return []
+    const { number } = shift
+    this.#inTray.set(number, (this.#inTray.get(number) ?? 0) + cashMinor)
+    return this.#closed.has(number)
+      ? [violation('cash-after-closing', `${key} is in closed shift ${number}`)]
+      : []
+  }
+
+  #closing(key: string, value: Value): Violation[] {
+    if (!value) return [violation('z-report-gone', key)]
+    const { shift, report, hash } = value as {
+      shift: { number: number; float: Record<string, number> }
+      report: { sections: { expectedMinor: number }[] }
+      hash: string
+    }
+    const first = this.#closed.get(shift.number) ?? hash
+    this.#closed.set(shift.number, hash)
+    if (first !== hash) return [{ ...violation('closed-twice', key), counts: 'duplicated' }]
+    // A campaign's house has one currency.
+    const heldMinor = (shift.float.EUR ?? 0) + (this.#inTray.get(shift.number) ?? 0)
+    const expectedMinor = report.sections[0]?.expectedMinor
+    return expectedMinor === heldMinor
+      ? []
+      : [
+          violation(
+            'z-report-differs',
+            `${key} expects ${expectedMinor}, and ${heldMinor} went into its drawer`,
+          ),
+        ]
+  }
+}

@@ -30,6 +30,10 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'a second npm start to a counter that answers, beside bare etcd and a bare page',
     load: async () => (await import('./start')).benchStart,
   },
+  closing: {
+    summary: 'a Z report over --sold orders, beside reading its audit records',
+    load: async () => (await import('./closing')).benchClosing,
+  },
   search: {
     summary: 'a search among 100,000 customers, letter by letter, beside a plain scan of their names',
     load: async () => (await import('./search')).benchSearch,
@@ -64,7 +68,8 @@ ${Object.entries(benches)
   --clients N        how many at once, where that can be chosen
   --pairs N          how many pairs, at least 12 for a figure to be quoted (12)
   --nodes N          how many nodes, where that can be chosen: 1, 3 or 5 (3)
-  --sold N           for slope: how many orders the fullest cluster has (500000); for report: how many there are (100000)
+  --sold N           for slope: how many orders the fullest cluster has (500000); for report: how many there are (100000);
+                     for closing: how many the shift has (10000)
   --rate N           for copy: orders a second (200)
   --tickets N        for report: over how many tickets each is read (5000000)`,
   options: {

@@ -1,28 +1,42 @@
 import { expect, it } from 'vitest'
 import { allEnglish } from '#shared/domain/house-languages'
+import { newId } from '#shared/domain/ids'
 import type { Order } from '#shared/domain/order'
 import { put } from '../cluster/txn'
 import { seededRandom } from '../demo/random'
 import { keyspace } from '../keyspace'
-import { systemClock } from '../services/clock'
+import { type Clock, systemClock } from '../services/clock'
 import { invoicePaper, receiptPaper } from '../services/paper/documents/bill'
+import { smallHouse } from '../testing/house'
 import { houseForEachTest } from '../testing/house-for-each-test'
 import { quietLog } from '../testing/log'
+import { closeAll, handleCash } from '../testing/random-shifts'
 import { changeSomehow, sellSome, tradingHouse } from '../testing/random-trade'
+import { closeShift, openShift } from '../testing/shifts'
+import { cash, seats } from '../testing/terminal'
 import { checkFigures } from '.'
 import { ticketEntries, total } from './entries'
 import { includedTax } from './figures'
+import { goodsEntries, withoutGoods } from './goods'
 
+const { adultMinor } = smallHouse.hall
+const dayMs = 86_400_000
 const house = houseForEachTest()
 const seeds = Array.from({ length: Number(process.env.BOOK_SEEDS ?? 3) }, (_, n) => n + 1)
 
-/** Five days at two tills, each day with another tax, fee and rounding. */
+/** Begins at noon, so that no business day ends by itself during a test. */
+function clockFromNoon(days = () => 0): Clock {
+  const aheadMs = dayMs / 2 - (Date.now() % dayMs)
+  return { ...systemClock, now: () => Date.now() + aheadMs + days() * dayMs }
+}
+
+/** Five days at two tills, each day with another tax, fee and rounding, and with shifts for most of the time. */
 async function trade(seed: number): Promise<Order[]> {
   const random = seededRandom(seed)
   let day = 0
-  const clock = { ...systemClock, now: () => Date.now() + day * 86_400_000 }
+  const clock = clockFromNoon(() => day)
   await house.keys.txn({ compare: [], success: tradingHouse(random) })
-  const tills = [await house.start('T01', { clock }), await house.start('T02', { clock })]
+  const tills = await Promise.all(['T01', 'T02'].map(id => house.start(id, { clock, version: '0.9.0' })))
   const orders = new Map<string, Order>()
   for (; day < 5; day++) {
     const tax = { name: 'VAT', basisPoints: random.pick([700, 810, 1_900]) }
@@ -31,17 +45,28 @@ async function trade(seed: number): Promise<Order[]> {
     await house.keys.txn({
       compare: [],
       success: [
-        put(selling.key(), selling.encode({ holdTtlMs: 60_000, tax, fee, roundsEuro: day % 2 === 0 })),
+        put(
+          selling.key(),
+          selling.encode({
+            holdTtlMs: 60_000,
+            correctWithinMs: 9 * dayMs,
+            tax,
+            fee,
+            roundsEuro: day % 2 === 0,
+          }),
+        ),
       ],
     })
     for (let step = 0; step < 30; step++) {
       const till = random.pick(tills)
       await till.caughtUp()
+      if (step % 3 === 1) await handleCash(till, random)
       const order = await (step % 3 === 0
         ? sellSome(till, random)
         : changeSomehow(till, random, random.pick([...orders.values()])))
       orders.set(order.orderId, order)
     }
+    await closeAll(tills, random)
   }
   return [...orders.values()]
 }
@@ -49,8 +74,22 @@ async function trade(seed: number): Promise<Order[]> {
 const minorOf = ({ amount }: { amount: string }) =>
   Number(amount.replace(/\D/g, '')) * (amount.startsWith('−') ? -1 : 1)
 
+/** The tax and the net sum of each rate. The tickets are taxed together, and so are the articles of one rate. */
+function taxLines(order: Order): number[] {
+  const { taxes, goods = [] } = order
+  const rates = new Set([...taxes, ...goods.flatMap(({ tax }) => tax ?? [])].map(tax => tax.basisPoints ?? 0))
+  return [...rates].flatMap(rate => {
+    const sums = [
+      taxes[0]?.basisPoints === rate ? withoutGoods(order).totalMinor : 0,
+      total(goods.map(({ tax, priceMinor }) => (tax?.basisPoints === rate ? priceMinor : 0))),
+    ]
+    const taxMinor = total(sums.map(minor => includedTax(minor, rate)))
+    return [taxMinor, total(sums) - taxMinor]
+  })
+}
+
 it.each(seeds)(
-  'finds every figure of reports, summaries, receipts and invoices again in random trade (seed %i)',
+  'finds every figure of reports, summaries, Z reports, receipts and invoices again in random trade (seed %i)',
   async seed => {
     const orders = await trade(seed)
     const { differences, figures } = await checkFigures(house.keys, quietLog)
@@ -71,15 +110,17 @@ it.each(seeds)(
     )
     for (const { order, paper } of papers) {
       const grossMinor = minorOf(paper.total)
-      const taxMinor = includedTax(grossMinor, order.taxes[0]?.basisPoints ?? 0)
       const lines = (names: RegExp) =>
         total(paper.settlement.filter(({ name }) => names.test(name)).map(minorOf))
-      expect(total([...paper.items, ...paper.sums.slice(1)].map(minorOf))).toBe(grossMinor)
-      expect(paper.taxes.map(minorOf)).toEqual([taxMinor, grossMinor - taxMinor])
+      // The first sum repeats the tickets, and the last one the goods.
+      const adjustments = paper.sums.slice(1, order.goods && -1)
+      expect(total([...paper.items, ...adjustments].map(minorOf))).toBe(grossMinor)
+      expect(paper.taxes.map(minorOf)).toEqual(taxLines(order))
       if (order.status !== 'sold') continue
       const roundedMinor = total(order.payments.map(({ roundingMinor = 0 }) => roundingMinor))
+      const tickets = ticketEntries(withoutGoods(order)).map(({ kept }) => kept)
       expect(lines(/^(?!Change|Cash rounding)/) - lines(/^Change/) - roundedMinor).toBe(
-        total(ticketEntries(order).map(({ kept }) => kept)),
+        total([...tickets, ...goodsEntries(order).map(({ net }) => net)]),
       )
       if (order.currency === 'CHF') expect(lines(/^Change/) % 5).toBe(0)
     }
@@ -119,4 +160,29 @@ it('names the order because of which a figure differs', async () => {
     right: -7,
     orders: [order.number],
   })
+})
+
+it('names a Z report that its orders do not bear out, and a float that came from nowhere', async () => {
+  const till = await house.start('T01', { clock: clockFromNoon() })
+  const shift = await openShift(till, 1, 100_00)
+  const sale = { orderId: newId(), wanted: seats(0), expectedMinor: adultMinor, payments: cash(adultMinor) }
+  const { order } = await till.selling.sellAtOnce(till.seller, sale)
+  await closeShift(till, shift, { EUR: 100_00 + adultMinor })
+  await openShift(till, 1, 100_00)
+  const changed = async (key: string, from: string, to: string) => {
+    const { value = '' } = (await house.keys.get(key)) ?? {}
+    const store = (text: string) => house.keys.txn({ compare: [], success: [put(key, text)] })
+    await store(value.replace(from, to))
+    return (await checkFigures(house.keys, quietLog).finally(() => store(value))).differences
+  }
+  expect(
+    await changed(keyspace.order.key(order.orderId), '"method":"cash"', '"method":"card"'),
+  ).toMatchObject([
+    { report: 'z-report', row: 'Z 1', column: 'expected', says: 100_00 + adultMinor, right: 100_00 },
+    { column: 'cash', says: adultMinor, right: 0 },
+    { column: 'card', says: 0, right: adultMinor },
+  ])
+  expect(await changed('drawer:1', '"float":{"EUR":10000}', '"float":{"EUR":12000}')).toMatchObject([
+    { report: 'drawer', row: `1 on ${shift.day}`, column: 'float', says: 220_00, right: 200_00 },
+  ])
 })

@@ -1,13 +1,19 @@
 import type { Order, Place, Refund, TicketLine } from '#shared/domain/order'
+import type { ShiftMark } from '#shared/domain/shift-mark'
 
 /*
  * The second book-keeper's journal: what each order means, worked out from its stored fields. It shares no arithmetic
  * with selling, the reports or the papers, so that it finds their mistakes.
  */
 
-/** When something was booked, and to whom. */
-export interface Booked {
+/** When something was done. In a shift, it belongs to that shift's business day. */
+export interface Dated {
   at: string
+  shift?: ShiftMark | undefined
+}
+
+/** When something was booked, and to whom. */
+export interface Booked extends Dated {
   seller: string
   till: string
 }
@@ -40,7 +46,9 @@ function shareOut(amount: number, weights: readonly number[]): number[] {
 export function bookedAs(order: Order, at: string, operationId?: string): Booked {
   const step = order.steps?.find(own => own.operationId === operationId)
   const seller = step && order.status !== 'void' ? step.by : order.seller
-  return { at, seller, till: step?.terminalId ?? order.settledBy ?? order.terminalId }
+  // A reservation is sold in the step that pays it.
+  const { shift } = step ?? order.steps?.find(({ action }) => action === 'sale') ?? order
+  return { at, shift, seller, till: step?.terminalId ?? order.settledBy ?? order.terminalId }
 }
 
 const isAt = (place: Place) => (line: Place) =>

@@ -1,17 +1,18 @@
 import type { HouseMoment } from '#shared/domain/business-day'
 import type { Order } from '#shared/domain/order'
 import type { ReportName } from '#shared/domain/reports'
-import { type Booked, bookedAs, type TicketEntry, ticketEntries, total } from './entries'
+import { type Booked, bookedAs, type Dated, type TicketEntry, ticketEntries, total } from './entries'
+import { depositEntries, goodsEntries, withoutGoods } from './goods'
 import { addTo, type Figures } from './reported'
 
 type Amounts = Record<string, number>
 
 interface Books {
-  /** Adds to a row; with `at`, only if that is on the day that is asked for. */
-  add(report: ReportName, row: string, amounts: Amounts, at?: string): void
+  /** Adds to a row; with `dated`, only if that is on the day that is asked for. */
+  add(report: ReportName, row: string, amounts: Amounts, dated?: Dated): void
   /** Adds to every report that groups whole orders. */
   book(order: Order, booked: Booked, amounts: Amounts): void
-  when(at: string): HouseMoment
+  when(dated: Dated): HouseMoment
 }
 
 export const dayName = ({ day }: HouseMoment): string => new Date(day * 86_400_000).toISOString().slice(0, 10)
@@ -27,11 +28,16 @@ export function figuresOf(
   day?: string,
 ): Figures {
   const figures: Figures = new Map()
-  const when = (at: string) => momentOf(Date.parse(at))
-  const add: Books['add'] = (report, row, amounts, at) => {
-    if (!day || (at && dayName(when(at)) === day)) addTo(figures, report, row, amounts)
+  const when: Books['when'] = ({ at, shift }) => {
+    const moment = momentOf(Date.parse(at))
+    if (!shift) return moment
+    const midnight = new Date(shift.day)
+    return { ...moment, day: midnight.getTime() / 86_400_000, weekday: midnight.getUTCDay() || 7 }
   }
-  const book: Books['book'] = ({ orderId }, { at, seller, till }, amounts) => {
+  const add: Books['add'] = (report, row, amounts, dated) => {
+    if (!day || (dated && dayName(when(dated)) === day)) addTo(figures, report, row, amounts)
+  }
+  const book: Books['book'] = ({ orderId }, { seller, till, ...at }, amounts) => {
     add('overview', '', amounts, at)
     add('by-event-type', '', amounts, at)
     add('by-day', dayName(when(at)), amounts, at)
@@ -42,14 +48,21 @@ export function figuresOf(
     add('corrections', 'Due back', { amount: amounts.due ?? 0 }, at)
   }
   const books = { add, book, when }
-  const paid = orders.filter(wasPaid).map(order => ({ order, entries: ticketEntries(order) }))
+  const paid = orders
+    .filter(wasPaid)
+    .map(withoutGoods)
+    .map(order => ({ order, entries: ticketEntries(order) }))
   for (const { order, entries } of paid) {
     bookTaken(order, books)
     bookGivenBack(order, books)
     for (const entry of entries) bookTicket(order, entry, books)
   }
-  for (const { status, totalMinor } of orders)
-    add('overview', '', { reserved: status === 'reserved' ? totalMinor : 0 })
+  for (const order of orders) {
+    add('overview', '', { reserved: order.status === 'reserved' ? order.totalMinor : 0 })
+    bookMoney(order, books)
+    const goods = [...(wasPaid(order) ? goodsEntries(order) : []), ...depositEntries(order, wasPaid(order))]
+    for (const { what, pieces, net, ...dated } of goods) add('by-goods', what, { pieces, net }, dated)
+  }
   bookTax(paid, books)
   return figures
 }
@@ -66,9 +79,9 @@ function bookTicket(
 ): void {
   const { eventId, ticketType, priceType } = line
   book(order, booked, { tickets, net: kept })
-  add('by-event', eventId, { tickets, net: kept }, booked.at)
-  add('by-ticket-type', [eventId, ticketType, priceType].join(':'), { tickets, net: kept }, booked.at)
-  add('corrections', 'Fees, in what was kept', { amount: fee }, booked.at)
+  add('by-event', eventId, { tickets, net: kept }, booked)
+  add('by-ticket-type', [eventId, ticketType, priceType].join(':'), { tickets, net: kept }, booked)
+  add('corrections', 'Fees, in what was kept', { amount: fee }, booked)
   for (const report of ['statement', 'settlement'] as const)
     add(report, eventId, { tickets, gross: kept, fees: fee, net: kept - fee })
   for (const report of ['occupancy', 'stock', 'seats'] as const) add(report, eventId, { sold: tickets })
@@ -95,11 +108,10 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
   }
 }
 
-/** Computes taken, given back and due back from the order's money alone. The reports derive them from the tickets. */
-function bookTaken(order: Order, { add, book, when }: Books): void {
-  const { exchanges = [], settledAt = order.startedAt } = order
-  for (const { method, status, amountMinor, roundingMinor = 0, at } of order.payments) {
-    if (status !== 'captured') continue
+/** The whole order's payments and refunds. Of an order that is not paid, only deposits count. */
+function bookMoney(order: Order, { add }: Books): void {
+  for (const { method, status, amountMinor, roundingMinor = 0, isDeposit, ...at } of order.payments) {
+    if (status !== 'captured' || !(isDeposit || wasPaid(order))) continue
     add(
       'by-method',
       method,
@@ -108,30 +120,37 @@ function bookTaken(order: Order, { add, book, when }: Books): void {
     )
     add('by-method', 'rounding', { gross: roundingMinor, net: roundingMinor }, at)
   }
-  const take = (gross: number, at: string, operationId?: string) => {
-    book(order, bookedAs(order, at, operationId), { gross, refunds: 0, due: 0 })
-    add('by-hour', `${when(at).weekday} ${when(at).hour}`, { gross }, at)
-  }
-  take(order.totalMinor - total(exchanges.map(own => own.differenceMinor)), settledAt)
-  add('overview', '', { orders: 1 }, settledAt)
-  add('load', String(when(settledAt).hour), { orders: 1 }, settledAt)
-  for (const { at, operationId, differenceMinor } of exchanges) {
-    take(differenceMinor, at, operationId)
-    add('corrections', 'Exchanges', { amount: differenceMinor }, at)
-  }
-}
-
-function bookGivenBack(order: Order, { add, book }: Books): void {
-  add('due-back', order.orderId, {
-    due: total(order.refunds.map(own => (own.status === 'due' ? own.amountMinor : 0))),
-  })
-  for (const { method, status, amountMinor, roundingMinor = 0, at, dueSince, operationId } of order.refunds) {
-    if (status === 'due' || dueSince)
-      book(order, bookedAs(order, dueSince ?? at, operationId), { due: -amountMinor })
+  for (const { method, status, amountMinor, roundingMinor = 0, ...at } of order.refunds) {
+    add('due-back', order.orderId, { due: status === 'due' ? amountMinor : 0 })
     if (status === 'due') continue
     add('by-method', method, { refunds: -amountMinor, net: -amountMinor }, at)
     add('by-method', 'rounding', { refunds: -roundingMinor, net: -roundingMinor }, at)
-    if (order.exchanges?.some(own => own.operationId === operationId)) continue
+  }
+}
+
+/** Computes taken, given back and due back from the order's money alone. The reports derive them from the tickets. */
+function bookTaken(order: Order, { add, book, when }: Books): void {
+  const { exchanges = [], settledAt = order.startedAt } = order
+  const take = (gross: number, booked: Booked) => {
+    book(order, booked, { gross, refunds: 0, due: 0 })
+    add('by-hour', `${when(booked).weekday} ${when(booked).hour}`, { gross }, booked)
+  }
+  const sold = bookedAs(order, settledAt)
+  take(order.totalMinor - total(exchanges.map(own => own.differenceMinor)), sold)
+  add('overview', '', { orders: 1 }, sold)
+  add('load', String(when(sold).hour), { orders: 1 }, sold)
+  for (const { at, operationId, differenceMinor } of exchanges) {
+    const booked = bookedAs(order, at, operationId)
+    take(differenceMinor, booked)
+    add('corrections', 'Exchanges', { amount: differenceMinor }, booked)
+  }
+}
+
+function bookGivenBack(order: Order, { book }: Books): void {
+  for (const { status, amountMinor, at, dueSince, operationId } of order.refunds) {
+    if (status === 'due' || dueSince)
+      book(order, bookedAs(order, dueSince ?? at, operationId), { due: -amountMinor })
+    if (status === 'due' || order.exchanges?.some(own => own.operationId === operationId)) continue
     const paying = dueSince
       ? order.steps?.find(step => step.at === at && step.action === 'paid-back')
       : undefined

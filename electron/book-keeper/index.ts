@@ -1,10 +1,11 @@
 import type { Order } from '#shared/domain/order'
 import type { ReportName } from '#shared/domain/reports'
 import type { Connection } from '../cluster/model'
-import { keyspace } from '../keyspace'
+import { type Decoded, keyspace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { type Copy, keepOnly, withCopyNow } from '../warehouse/read-now'
 import { summarySheets } from '../warehouse/summary/workbook'
+import { type CashFigure, cashFigures } from './drawers'
 import { dayName, figuresOf } from './figures'
 import { checks, reported, type Scope } from './reported'
 
@@ -18,7 +19,8 @@ interface Compared extends Scope {
 }
 
 /** A figure on which the report and the orders disagree. */
-export interface Difference extends Compared {
+export interface Difference extends Omit<Compared, 'report'> {
+  report: ReportName | CashFigure['report']
   /** The numbers of the first orders that cause it. */
   orders: string[]
 }
@@ -28,13 +30,20 @@ const summaryDays = 7
 /** Limits how many differences are traced, and to how many orders each: tracing reads the reports many times. */
 export const traced = { differences: 5, orders: 3 }
 
-/** Works the reports out again from the orders alone, and compares figure by figure. */
+/** Works the reports out again from the orders alone, and the drawers from the orders and movements. Compares figure by figure. */
 export function checkFigures(
   connection: Connection,
   log: Log,
 ): Promise<{ orders: number; figures: number; differences: Difference[] }> {
   return withCopyNow(connection, log, async copy => {
-    const all = await ordersAt(connection, copy.revision)
+    const read = <Value>(kind: Kind<Value>) => valuesAt(connection, kind, copy.revision)
+    const all = (await read(keyspace.order)).filter(order => order.status !== 'abandoned')
+    const cash = cashFigures({
+      orders: all,
+      movements: await read(keyspace.movement),
+      closings: await read(keyspace.closing),
+      drawers: await read(keyspace.drawer),
+    })
     const inScope = ({ currency }: Scope) => all.filter(order => order.currency === currency)
     const days = [...new Set(all.map(order => dayName(copy.momentOf(Date.parse(order.startedAt)))))]
       .sort()
@@ -56,11 +65,16 @@ export function checkFigures(
       })
       wrong.orders = causes.map(order => order.number)
     }
-    return { orders: all.length, figures: compared.length, differences }
+    const ofCash = cash.filter(isWrong).map((own): Difference => ({ ...own, orders: [] }))
+    return {
+      orders: all.length,
+      figures: compared.length + cash.length,
+      differences: [...differences, ...ofCash],
+    }
   })
 }
 
-const isWrong = ({ says, right }: Compared) => says !== right
+const isWrong = ({ says, right }: Compared | CashFigure) => says !== right
 
 async function compare(
   { store, momentOf }: Copy,
@@ -98,12 +112,22 @@ async function causesAmong(
   return [...first, ...(await causesAmong(orders.slice(half), most - first.length, showsIt))]
 }
 
-async function ordersAt(connection: Connection, revision: number): Promise<Order[]> {
-  const orders: Order[] = []
-  for await (const { kvs } of connection.pages(keyspace.order.prefix(), { revision }))
+interface Kind<Value> {
+  prefix(): string
+  decode(text: string): Decoded<Value>
+}
+
+/** Leaves out what cannot be read: the audit reports that. */
+async function valuesAt<Value>(
+  connection: Connection,
+  kind: Kind<Value>,
+  revision: number,
+): Promise<Value[]> {
+  const values: Value[] = []
+  for await (const { kvs } of connection.pages(kind.prefix(), { revision }))
     for (const { value } of kvs) {
-      const decoded = keyspace.order.decode(value)
-      if (decoded.ok && decoded.value.status !== 'abandoned') orders.push(decoded.value)
+      const decoded = kind.decode(value)
+      if (decoded.ok) values.push(decoded.value)
     }
-  return orders
+  return values
 }

@@ -42,7 +42,7 @@ export const checks: Record<ReportName, Checked | null> = {
   settlement: { isOfEvent: true },
   statement: { by: ['eventId'] },
   'due-back': { by: ['orderId'] },
-  'by-goods': null,
+  'by-goods': { by: ['what'] },
   'by-shift': null,
   bookings: null,
   owed: null,

@@ -5,8 +5,9 @@ import { type Command, CommandFailure } from './command'
 /** `cli check-figures`: has the book-keeper recompute a house's reports from its orders. */
 export const checkFiguresCommand: Command = {
   usage: '',
-  help: `Works the reports out again from the orders alone, with other code, and names each figure that differs. The first
-${traced.differences} are traced to the orders that cause them. Amounts are in minor units. The exit status is 0 only if none differs.
+  help: `Works the reports out again from the orders alone, with other code, and the Z reports and floats from the orders
+and movements. Names each figure that differs. The first ${traced.differences} of the reports are traced to the orders that cause them.
+Amounts are in minor units. The exit status is 0 only if none differs.
 
 With --json the last line is {"ok","orders","figures","differences":[{"currency","day","report","row","column","says","right","orders"}]}.`,
   options: {},

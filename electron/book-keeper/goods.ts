@@ -1,0 +1,49 @@
+import type { GoodsLine, Order } from '#shared/domain/order'
+import { bookedAs, type Dated, total } from './entries'
+
+const priceOf = (goods: readonly GoodsLine[]) => total(goods.map(({ priceMinor }) => priceMinor))
+
+/** The order without its goods, and without the money that went back for goods or as a deposit. */
+export function withoutGoods(order: Order): Order {
+  const { goods = [] } = order
+  const others = order.refunds.filter(({ isDeposit }) => !isDeposit)
+  const refunds = others.map((refund, n) => {
+    const isOfStep = (operationId: string | undefined) => operationId === refund.operationId
+    // A step that gives money back in several ways pays for the goods first.
+    const earlier = others.slice(0, n).filter(own => isOfStep(own.operationId))
+    const leftMinor =
+      priceOf(goods.filter(line => isOfStep(line.returnedIn))) - total(earlier.map(own => own.amountMinor))
+    return { ...refund, amountMinor: Math.max(0, refund.amountMinor - Math.max(0, leftMinor)) }
+  })
+  return { ...order, goods: [], totalMinor: order.totalMinor - priceOf(goods), refunds }
+}
+
+/** What an order brought in or gave back beside its tickets. `what` is an article's name, `gift-cards` or `deposits`. */
+interface GoodsEntry extends Dated {
+  what: string
+  pieces: number
+  net: number
+}
+
+/** The goods of a paid order. Each piece is sold with it, and may come back in a later step. */
+export function goodsEntries(order: Order): GoodsEntry[] {
+  return (order.goods ?? []).flatMap(({ kind, name = '', priceMinor, returnedIn }) => {
+    const what = kind === 'gift' ? 'gift-cards' : name
+    const sold = { ...bookedAs(order, order.settledAt ?? order.startedAt), what, pieces: 1, net: priceMinor }
+    const step = order.steps?.find(({ operationId }) => operationId === returnedIn)
+    return step ? [sold, { at: step.at, shift: step.shift, what, pieces: -1, net: -priceMinor }] : [sold]
+  })
+}
+
+/** The house holds a deposit until it is paid back, or until its order is paid. */
+export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
+  const entry = ({ at, shift }: Dated, net: number) => ({ at, shift, what: 'deposits', pieces: 0, net })
+  const taken = order.payments.filter(({ isDeposit, status }) => isDeposit && status === 'captured')
+  const returned = order.refunds.filter(({ isDeposit }) => isDeposit)
+  const usedMinor = total(taken.map(own => own.amountMinor)) - total(returned.map(own => own.amountMinor))
+  return [
+    ...taken.map(own => entry(own, own.amountMinor)),
+    ...returned.filter(({ status }) => status !== 'due').map(own => entry(own, -own.amountMinor)),
+    ...(isPaid ? [entry(bookedAs(order, order.settledAt ?? order.startedAt), -usedMinor)] : []),
+  ]
+}

@@ -1,0 +1,49 @@
+import type { Order, OrderStep, Payment, Refund } from '#shared/domain/order'
+import type { ShiftMark } from '#shared/domain/shift-mark'
+
+/** Money that changed hands, with its rounding, or was booked to another method. Negative if it went out. */
+interface MoneyEntry {
+  shift: ShiftMark | undefined
+  method: string
+  minor: number
+}
+
+/** All money of an order, each part in the shift in which it moved. */
+export function moneyEntries({ payments, refunds, steps = [] }: Order): MoneyEntry[] {
+  // What a sale took before it was lost and brought back is in no Z report: its shift was restored without it.
+  const isKnown = ({ at }: Payment | Refund) =>
+    steps[0]?.action !== 'brought-back' || steps.some(step => step.at === at)
+  const taken = payments.filter(({ status }) => status !== 'pending' && status !== 'declined')
+  return [
+    ...taken.filter(isKnown).map(own => entry(own.corrected?.[0] ?? own, own.amountMinor)),
+    ...taken.flatMap(own => [...corrections(own, steps), ...paidBack(own, steps)]),
+    ...refunds
+      .filter(own => own.status !== 'due' && isKnown(own))
+      .map(own => undone(entry(own, own.amountMinor))),
+  ]
+}
+
+const entry = (
+  { shift, method, roundingMinor = 0 }: Pick<Payment, 'shift' | 'method' | 'roundingMinor'>,
+  amountMinor: number,
+): MoneyEntry => ({ shift, method, minor: amountMinor + roundingMinor })
+
+const undone = (own: MoneyEntry): MoneyEntry => ({ ...own, minor: -own.minor })
+
+/** Each correction takes the payment out of one method and into the next, in the shift of its own step. */
+function corrections(payment: Payment, steps: readonly OrderStep[]): MoneyEntry[] {
+  const { corrected = [], amountMinor } = payment
+  return corrected.flatMap((before, n) => {
+    const shift = steps.find(({ operationId }) => operationId === before.operationId)?.shift
+    const after = corrected[n + 1] ?? payment
+    return [undone(entry({ ...before, shift }, amountMinor)), entry({ ...after, shift }, amountMinor)]
+  })
+}
+
+/** A charge that bought nothing goes back with the first paying back after the step that asked for it. */
+function paidBack(payment: Payment, steps: readonly OrderStep[]): MoneyEntry[] {
+  if (payment.status !== 'refunded') return []
+  const asked = steps.findIndex(({ operationId }) => payment.paymentId.startsWith(`${operationId}.`))
+  const shift = steps.find(({ action }, n) => n > asked && action === 'paid-back')?.shift
+  return [undone(entry({ ...payment, shift }, payment.amountMinor))]
+}

@@ -4,9 +4,11 @@ import { mayCall } from '#shared/domain/roles'
 import type { ShiftMark } from '#shared/domain/shift-mark'
 import { drawerPaper } from '#shared/drawer/paper/index'
 import { useUser } from '../../../stores/session'
+import { useTerminal } from '../../../stores/terminal'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
+import { CardTerminalDay } from '../../../ui/card-terminal-day'
 import { Tag } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { drawerPaperText, drawerText as text } from '../../../ui/text/later'
@@ -30,6 +32,7 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
   )
   const mayApprove = mayCall('manager', useUser()?.role) && closing && !closing.approved
   useOwnKeys({ A: mayApprove ? () => void run() : undefined })
+  const isDriven = useTerminal(({ welcome }) => welcome?.cardDevice === 'driven')
   const { titles, numbered } = drawerPaperText
   return (
     <ScrollingPage
@@ -52,6 +55,7 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
             )}
           </PaperButtons>
           <FailureCallout state={state} />
+          {isDriven && <CardTerminalDay />}
           <PaperView paper={drawerPaper({ is: 'z', closing }, paperWords(house))} />
         </>
       ) : (

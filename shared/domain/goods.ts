@@ -6,6 +6,10 @@ import { countsAsRevenue, stateOf } from './order-states'
 export const keptGoods = (order: Pick<Order, 'status' | 'goods'>): GoodsLine[] =>
   stateOf(order).keepsPlacesAs === 'none' ? [] : (order.goods ?? []).filter(line => !line.returnedIn)
 
+/** Whether an order has a gift card whose paper the till prints. */
+export const hasPrintedGift = (order: Pick<Order, 'status' | 'goods'>): boolean =>
+  keptGoods(order).some(({ kind, isPreprinted }) => kind === 'gift' && !isPreprinted)
+
 /** The most that can still go back for tickets: the money that is left, less the price of the goods that are kept. */
 export const leftForTicketsMinor = (order: Order): number => leftMinor(order) - goodsMinor(keptGoods(order))
 

@@ -3,6 +3,7 @@ import type { SaleReceipt } from '#shared/contract/selling'
 import { handedMinor, movedMinor, roundingIn } from '#shared/domain/cash'
 import { depositedMinor } from '#shared/domain/deposits'
 import { instant } from '#shared/domain/event'
+import { hasPrintedGift } from '#shared/domain/goods'
 import { id } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
 import { type Order, paymentMethod } from '#shared/domain/order'
@@ -126,8 +127,8 @@ export const lastSale = z.object({
   invoice: z.string().optional(),
   /** What was paid in advance, and is not part of `totalMinor`. */
   depositMinor: amountMinor.optional(),
-  /** Goods without tickets. */
-  isGoodsOnly: z.boolean().optional(),
+  /** It has neither tickets nor a gift card to print. */
+  hasOnlyReceipt: z.boolean().optional(),
   /** A short description of the tickets, and the money that an undo would return. */
   about: z.string().default(''),
   back: z.array(moneyBack).default([]),
@@ -156,7 +157,7 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
     changeMinor,
     checked,
     ...(depositMinor > 0 && { depositMinor }),
-    ...(order.lines.length === 0 && { isGoodsOnly: true }),
+    ...(order.lines.length === 0 && !hasPrintedGift(order) && { hasOnlyReceipt: true }),
     about: aboutOf(order),
     back: payments.flatMap(paid =>
       paid.status === 'captured' && paid.amountMinor > 0

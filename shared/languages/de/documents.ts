@@ -6,6 +6,8 @@ export const documentsText: Catalogue['documentsText'] = {
   tickets: chosen => (isOne(chosen) ? 'Ticket' : tickets(chosen)),
   sheets: 'Drei je Seite',
   receipt: { paid: 'Beleg', reserved: 'Reservierung' },
+  gifts: 'Geschenkkarten',
+  withGifts: 'Tickets und Geschenkkarten',
   invoice: 'Rechnung',
   opens: (what, name) => (what === 'sheets' ? 'Tickets, drei je Seite, als PDF' : `${name} als PDF`),
 }

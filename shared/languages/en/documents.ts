@@ -7,6 +7,8 @@ export const documentsText = {
   tickets: (chosen: number) => (isOne(chosen) ? 'Ticket' : ordersText.tickets(chosen)),
   sheets: 'Three on a page',
   receipt: { paid: 'Receipt', reserved: 'Reservation' },
+  gifts: 'Gift cards',
+  withGifts: 'Tickets and gift cards',
   invoice: 'Invoice',
   opens: (what: DocumentKind, name: string) =>
     what === 'sheets' ? 'Tickets, three on a page, as PDF' : `${name} as PDF`,

@@ -14,9 +14,9 @@ export type LastDocument = Exclude<DocumentKind, 'sheets'>
 /** Whether a document is being made: the tickets of a large group take seconds. */
 export const useMaking = create<{ making: boolean }>(() => ({ making: false }))
 
-/** A sale's main document: its tickets, or the invoice or reservation receipt while it is unpaid. Goods alone have a receipt. */
-export const documentOf = ({ as, isGoodsOnly }: Pick<LastSale, 'as' | 'isGoodsOnly'>): LastDocument =>
-  as === 'invoice' ? 'invoice' : as === 'reserved' || isGoodsOnly ? 'receipt' : 'tickets'
+/** A sale's main document: its tickets, or the invoice or reservation receipt while it is unpaid. Articles have a receipt. */
+export const documentOf = ({ as, hasOnlyReceipt }: Pick<LastSale, 'as' | 'hasOnlyReceipt'>): LastDocument =>
+  as === 'invoice' ? 'invoice' : as === 'reserved' || hasOnlyReceipt ? 'receipt' : 'tickets'
 
 /** Creates and shows a document of an order. Reports failures in the notice line. */
 export const openDocument = (orderId: string, what: LastDocument): Promise<void> =>
@@ -48,7 +48,7 @@ export function openLastDocument(wanted?: 'receipt'): void {
 }
 
 /** The order whose documents this page offers: the last exchange, else the last sale. */
-export function lastPapers(): Pick<LastSale, 'orderId' | 'as' | 'isGoodsOnly'> | undefined {
+export function lastPapers(): Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt'> | undefined {
   const { done } = useExchange.getState()
   return done ? { orderId: done.orderId, as: 'paid' } : useTill.getState().lastSale
 }

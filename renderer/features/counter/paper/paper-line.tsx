@@ -14,7 +14,7 @@ import { printAgain } from './print-again'
 import { mayPrint, needsHelp, printedTogether, shownJob } from './shown-job'
 
 /** A sale, or an order whose tickets were exchanged. */
-type Sale = Pick<LastSale, 'orderId' | 'as' | 'isGoodsOnly'>
+type Sale = Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt'>
 
 const dismiss = async (jobs: readonly PaperJob[]) => {
   for (const { jobId } of jobs) await terminal.paper.dismiss({ jobId })

@@ -1,5 +1,6 @@
 import { FileText } from 'lucide-react'
 import type { DocumentKind } from '#shared/contract/paper'
+import { hasPrintedGift } from '#shared/domain/goods'
 import { seatOnPaper } from '#shared/domain/moved-tickets'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { hasValidTickets } from '#shared/domain/order-states'
@@ -29,6 +30,9 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
     ...(hasValidTickets(order) && places.length > 1
       ? [{ what: 'sheets' as const, name: text.sheets, places }]
       : []),
+    ...(hasValidTickets(order) && hasPrintedGift(order)
+      ? [{ what: 'tickets' as const, name: order.lines.length > 0 ? text.withGifts : text.gifts }]
+      : []),
     ...(hasReceipt ? [{ what: 'receipt' as const, name: receiptName(order) }] : []),
     ...(invoice ? [{ what: 'invoice' as const, name: text.invoice }] : []),
   ]
@@ -38,7 +42,7 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
       <div className="flex flex-wrap gap-2 p-4">
         {offers.map(({ what, name, places: asked }) => (
           <Button
-            key={what}
+            key={name}
             icon={<FileText size={16} aria-hidden />}
             disabled={open.busy}
             aria-label={text.opens(what, name)}

@@ -10,7 +10,7 @@ import type { Figures } from './posting'
 
 /** A sale, or a step on an order. */
 export interface OrderChange {
-  /** Absent for the sale that makes the order. */
+  /** Absent if the order is new to the books. */
   before?: Order
   after: Order
   operationId?: string
@@ -55,7 +55,7 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
   const { before, after, operationId } = change
   const isSold = countsAsRevenue(after) && !(before && countsAsRevenue(before))
   const isNow = (flow: TicketFlow | GoodsFlow) =>
-    flow.operationId ? flow.operationId === operationId : isSold
+    !before || (flow.operationId ? flow.operationId === operationId : isSold)
   const flows = flowsOf(after).filter(isNow)
   const money = moneyMoved(change)
   const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))

@@ -98,3 +98,7 @@ export const markOf = ({ number, drawer, day }: ShiftMark): ShiftMark => ({ numb
 /** The till that a shift's tray is in. */
 export const tillOf = (of: Shift | undefined): string | undefined =>
   of?.stints.find(({ to }) => to === undefined)?.terminalId
+
+/** After a restore, a lost shift's number can be given to another one. */
+export const isSameShift = (one: ShiftMark, other: ShiftMark | undefined): boolean =>
+  one.number === other?.number && one.drawer === other.drawer && one.day === other.day

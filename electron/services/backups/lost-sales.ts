@@ -9,6 +9,7 @@ import { placeAt, rivalsOf } from '../../replica'
 import { instantOf } from '../clock'
 import { freeingTxn, keptFor } from '../lost-places'
 import type { Uses } from '../uses'
+import { bookedAgain } from './booked-again'
 
 /** What people decide about sales that the cluster has forgotten. */
 export type LostSales = Service<'backups', 'settleLost' | 'bringBack'>
@@ -90,25 +91,37 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       const settled = { at, by, broughtBack: true }
       const orderKey = keyspace.order.key(order.orderId)
       const action = 'brought-back'
-      const { succeeded, results } = await book.administer({
-        operationId,
-        compare: [
-          ...[unchanged(kv.key, kv.modRevision), absent(orderKey)],
-          ...others.map(absent),
-          ...ticketTypesOf(order),
-        ],
-        success: [
-          put(kv.key, keyspace.lost.encode({ ...rest, number, order, settled })),
-          ...[...claims, ...purchasesOf(order)].map(([key, text]) => put(key, text)),
-        ],
-        recorded(record) {
-          // The audit records of the earlier steps were lost with the old cluster.
-          const steps = [{ operationId, action, at, by, terminalId, record }]
-          const operations = [...order.operations, operationId]
-          return [put(orderKey, keyspace.order.encode({ ...order, operations, steps }))]
-        },
-        failure: others.map(key => get(key)),
-        entry: { actor: by, action, subject: orderKey, detail: { number, operationId } },
+      const { succeeded, results } = await book.inTurn(async () => {
+        const booked = await bookedAgain(options, order)
+        return book.administerInTurn({
+          operationId,
+          ...(booked && { ledger: booked.ledger }),
+          compare: [
+            ...(booked?.compare ?? []),
+            ...[unchanged(kv.key, kv.modRevision), absent(orderKey)],
+            ...others.map(absent),
+            ...ticketTypesOf(order),
+          ],
+          success: [
+            ...(booked?.success ?? []),
+            put(kv.key, keyspace.lost.encode({ ...rest, number, order, settled })),
+            ...[...claims, ...purchasesOf(order)].map(([key, text]) => put(key, text)),
+          ],
+          recorded(record) {
+            // The audit records of the earlier steps were lost with the old cluster.
+            const steps = [{ operationId, action, at, by, terminalId, record, shift: booked?.shift }]
+            const operations = [...order.operations, operationId]
+            return [put(orderKey, keyspace.order.encode({ ...order, operations, steps }))]
+          },
+          failure: others.map(key => get(key)),
+          entry: {
+            actor: by,
+            action,
+            subject: orderKey,
+            detail: { number, operationId },
+            posting: booked?.posting,
+          },
+        })
       })
       if (succeeded) return
       const taken = new Set(

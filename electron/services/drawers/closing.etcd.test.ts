@@ -8,6 +8,7 @@ import { reportOf } from '#shared/drawer/report'
 import { closingHash } from '../../keyspace'
 import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
 import { startFaultProxy } from '../../testing/fault-proxy'
+import { forgetfulFromNow } from '../../testing/forgetting'
 import { readRecords } from './records'
 
 const step = () => ({ operationId: newId() })
@@ -134,4 +135,32 @@ it('keeps a count without the cluster through a restart, and makes it the Z repo
     shift: { counts: [{ cash: { EUR: 114_00 }, wasProvisional: true }] },
     report: { sections: [{ expectedMinor: 115_00 }] },
   })
+})
+
+it('books a sale that the cluster had lost into its shift again, at whichever till it is brought back', async () => {
+  const dataDir = await mkdtemp(join(tmpdir(), 'box-office-lost-'))
+  onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
+  await using house = await startDrawerHouse()
+  const before = await house.start({ dataDir })
+  const shift = await openShift(before.cashier, 1, 100_00)
+  await sellFor(before.cashier, 'cash')
+  const forget = await forgetfulFromNow(house.keys)
+  const lost = await sellFor(before.cashier, 'cash', 3)
+  await before.manager.orders.refund(refundOf(lost, 'cash'))
+  await house.stop(before)
+  await forget()
+
+  const { cashier } = await house.start({ dataDir })
+  const office = await house.start()
+  for await (const { sales } of await office.manager.backups.missing()) if (sales.length > 0) break
+  await office.manager.backups.bringBack({ ...step(), terminalId: 'T01', lostId: lost.orderId })
+  expect((await closeWith(cashier, shift, 145_00)).report.sections).toMatchObject([
+    {
+      expectedMinor: 145_00,
+      tickets: [
+        { way: 'back', count: 1 },
+        { way: 'sold', count: 4 },
+      ],
+    },
+  ])
 })

@@ -9,9 +9,9 @@ import { keyspace, type Ledger } from '../../../keyspace'
 import { houseCharges } from '../../../replica'
 import type { Entry, LedgerSnapshot } from '../../book'
 import { instantOf } from '../../clock'
+import { joinShift, type PostingOptions, posted, shiftFor } from '../../posting'
 import type { Uses } from '../../uses'
 import { dealOfStep } from '../journal/deals'
-import { type PostingOptions, posted, shiftFor, shiftOfCorrection } from '../posting'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
 import { giftsChanged } from './sold-gifts'
@@ -85,10 +85,10 @@ async function shiftOfStep(
   ledger: Ledger,
   { corrects, isUnattended }: StepPlan,
   change: OrderChange,
-): ReturnType<typeof shiftOfCorrection> {
+): ReturnType<typeof joinShift> {
   // A payment that was made in no shift joins this till's when it becomes cash.
   if (corrects && (corrects.shift || corrects.method === 'cash'))
-    return shiftOfCorrection(options, ledger, corrects)
+    return joinShift(options, ledger, corrects.shift)
   return isUnattended ? {} : { shift: shiftFor(options, ledger, change) }
 }
 

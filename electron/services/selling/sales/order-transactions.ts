@@ -8,13 +8,13 @@ import type { Op, Txn, TxnResult } from '../../../cluster/model'
 import { absent, get, packed, put, remove, unchanged } from '../../../cluster/txn'
 import { claimsOf, keyspace, type Ledger, purchasesOf } from '../../../keyspace'
 import type { Book, LedgerSnapshot } from '../../book'
+import { type PostingOptions, posted, shiftFor } from '../../posting'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
 import { withAsked } from '../changes/asked-cards'
 import type { Other } from '../changes/step-plan'
 import { paymentsOf, type Tender } from '../changes/tenders'
 import { type OneOf, oneOf } from '../places/best-transaction'
 import type { Choice } from '../places/choose'
-import { type PostingOptions, posted, shiftFor } from '../posting'
 
 type Booking = PostingOptions & { book: Book }
 

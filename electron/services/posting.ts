@@ -3,14 +3,14 @@ import type { ShiftMark } from '#shared/domain/shift-mark'
 import { turnoverMinor } from '#shared/drawer/figures'
 import { figuresOf, handlesCash, type OrderChange, withMoneyMarked } from '#shared/drawer/posted-step'
 import type { Figures, Posting } from '#shared/drawer/posting'
-import { tillOf } from '#shared/drawer/shift'
+import { isSameShift, tillOf } from '#shared/drawer/shift'
 import { Refusal } from '#shared/errors/refusals'
-import { put } from '../../cluster/txn'
-import { drawerKey, keyspace, type Ledger } from '../../keyspace'
-import { drawerRulesOf, type ReplicaState } from '../../replica'
-import { dayAt, houseDay } from '../house-day'
-import type { Uses } from '../uses'
-import type { Other } from './changes/step-plan'
+import type { Op } from '../cluster/model'
+import { put } from '../cluster/txn'
+import { drawerKey, keyspace, type Ledger } from '../keyspace'
+import { drawerRulesOf, type ReplicaState } from '../replica'
+import { dayAt, houseDay } from './house-day'
+import type { Uses } from './uses'
 
 export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'> {
   /** Whether the shift was counted at this till while the cluster did not answer. */
@@ -40,19 +40,20 @@ export function shiftFor(
 }
 
 /**
- * The shift of a payment that is booked to another method. The cash is, or is not, in the tray that the payment was
- * made into, so the correction joins that shift. Once that is closed, the correction belongs to no shift.
+ * Lets this till's next audit record join the shift in which a payment was taken, wherever its tray is now. That is
+ * for a payment that is booked to another method, or brought back after a restore. No record joins a closed shift.
+ * @returns the shift, and what the transaction must compare and write for it
  */
-export async function shiftOfCorrection(
+export async function joinShift(
   { connection, terminalId }: Uses<'connection' | 'terminalId'>,
   ledger: Ledger,
-  { shift }: Payment,
-): Promise<{ shift?: ShiftMark | undefined; other?: Other }> {
+  shift: ShiftMark | undefined,
+): Promise<{ shift?: ShiftMark | undefined; other?: { key: string; modRevision: number; ops: Op[] } }> {
   if (!shift) return {}
-  if (shift.number === ledger.shift?.number) return { shift }
+  if (isSameShift(shift, ledger.shift)) return { shift }
   const kv = await connection.get(drawerKey(shift.drawer))
   const drawer = kv && keyspace.drawer.edit(kv)
-  if (!kv || drawer?.shift?.number !== shift.number) return {}
+  if (!kv || !drawer?.shift || !isSameShift(shift, drawer.shift)) return {}
   const record = ledger.lastAudit + 1
   const stints = [...drawer.shift.stints, { terminalId, from: record, to: record, isCorrection: true }]
   const text = keyspace.drawer.encode({ ...drawer, shift: { ...drawer.shift, stints } })

@@ -74,6 +74,7 @@ export async function printOn(talk: Conversation, asking: Asking, job: PrintJob,
     for (const piece of job.pieces) {
       const bytes = await piece(known.model)
       await talk.pause(0, signal)
+      job.printed?.(out())
       await job.sending?.(sent)
       sent++
       await talk.sendMarked(bytes, signal)

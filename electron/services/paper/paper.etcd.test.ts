@@ -262,7 +262,7 @@ describe('a second paper', () => {
     const door = await doorOf(till.namespace)
     expect(door(sheet?.code)).toMatchObject({ outcome: 'genuine', ticket: { slot: 4, issue: 2 } })
     const { rows } = await page.admin.query({ prefix: 'audit:' })
-    expect(JSON.stringify(rows).match(/"reprint/g)).toHaveLength(1)
+    expect(JSON.stringify(rows).match(/"reprint\b/g)).toHaveLength(1)
   })
 
   it('is refused for tickets that are not the order’s, or not sold', async () => {

@@ -1,7 +1,7 @@
 import type { Catalogue } from '..'
 
 export const signingText: Catalogue['signingText'] = {
-  title: 'Signatureinheit',
+  title: 'Signatureinheit dieser Kasse',
   kind: 'Belege und Z-Berichte signiert',
   kinds: {
     none: 'Kein Gerät',

@@ -1,5 +1,5 @@
 export const signingText = {
-  title: 'Signing device',
+  title: 'This till’s signing device',
   kind: 'Receipts and Z reports are signed by',
   kinds: { none: 'No device', 'stand-in': 'A stand-in', 'silent-stand-in': 'A stand-in that fails' },
   hints: {

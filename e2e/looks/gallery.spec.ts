@@ -27,6 +27,7 @@ const pictured = [
   'counter/long-names',
   'counter/right-to-left',
   'orders/full',
+  'drawer/count',
   'reports/seats',
   'event/full',
   'plan/full',

@@ -24,7 +24,7 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
     <header className="grid h-12 shrink-0 grid-cols-[var(--list-width)_minmax(0,1fr)_var(--basket-width)] narrow:grid-cols-[auto_minmax(0,1fr)_auto] items-center border-line border-b bg-surface print:hidden">
       <p className="flex min-w-0 items-center gap-2.5 pl-4">
         <BrandMark />
-        <span className="text-panel">{commonText.product}</span>
+        <span className="narrow:sr-only text-panel">{commonText.product}</span>
         <span className="narrow:hidden truncate text-ink-faint">
           {welcome?.venueName ?? commonText.productTail}
         </span>
@@ -90,7 +90,7 @@ function ScreenLink({ screen }: { screen: Screen }) {
       // After a mouse click, drop the focus so that the next key goes to the screen.
       onClick={event => event.detail > 0 && event.currentTarget.blur()}
       className={classes(
-        'flex h-8 items-center rounded-control px-2.5 text-label transition-colors',
+        'flex h-8 items-center rounded-control px-2.5 narrow:px-2 text-label transition-colors',
         isHere ? 'bg-hover text-ink' : 'text-ink-soft hover:bg-hover/60 hover:text-ink',
       )}
     >

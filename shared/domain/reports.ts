@@ -209,7 +209,7 @@ export const reports = {
     detail: text('name'),
   },
   owed: { account: text('account'), amount: sum('amount', 'money') },
-  safe: { atEnd: sum('atTheEnd', 'money'), now: sum('now', 'money') },
+  safe: { atEnd: sum('atTheEnd', 'money'), now: sum('now', 'money'), difference: sum('difference', 'money') },
 } as const satisfies Record<string, Record<string, ReportColumn>>
 
 export type ReportName = keyof typeof reports

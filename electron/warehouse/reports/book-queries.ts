@@ -119,10 +119,11 @@ export const bookQueries = {
     FROM unnest([${quoted(owedAccounts)}]) AS owed(account) LEFT JOIN lines USING (account)
     GROUP BY account ORDER BY ${inOrder(owedAccounts)}`,
   safe: `
-    SELECT coalesce(sum(amount) FILTER (day <= $until::DATE), 0), coalesce(sum(amount), 0)
+    SELECT coalesce(sum(amount) FILTER (day <= $until::DATE), 0), coalesce(sum(amount), 0),
+      coalesce(sum(amount) FILTER (is_count AND day BETWEEN $from::DATE AND $until::DATE), 0)
     FROM (
-      SELECT currency, day, amount_minor AS amount FROM movements WHERE to_account = 'safe'
-      UNION ALL SELECT currency, day, -amount_minor FROM movements WHERE from_account = 'safe'
-      UNION ALL SELECT currency, day, found_minor FROM counts WHERE account = 'safe')
+      SELECT currency, day, amount_minor AS amount, false AS is_count FROM movements WHERE to_account = 'safe'
+      UNION ALL SELECT currency, day, -amount_minor, false FROM movements WHERE from_account = 'safe'
+      UNION ALL SELECT currency, day, found_minor, true FROM counts WHERE account = 'safe')
     WHERE currency = $currency`,
 }

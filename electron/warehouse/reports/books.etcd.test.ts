@@ -3,6 +3,7 @@ import { usualAccounts } from '#shared/domain/accounts'
 import { newId } from '#shared/domain/ids'
 import type { Order } from '#shared/domain/order'
 import type { ReportName } from '#shared/domain/reports'
+import { markOf } from '#shared/drawer/shift'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
@@ -242,12 +243,15 @@ it('books movements and differences, so that the accounts hold the cash that was
   house.passDays(1)
   await drawersWhen(page, ({ today }) => today === house.days[1])
   await move('bank-bag', 200_00)
+  const { drawers } = await drawersWhen(page, () => true)
+  await closeWith(page, markOf(drawers[0]?.shift ?? shift), 34_00)
   expect(await house.booked(0, 1)).toEqual([
     { ...ofCash, card: 15_00, differences: 2_00 },
-    { safe: -200_00, transit: 200_00 },
+    { safe: -201_00, transit: 200_00, differences: 1_00 },
   ])
   await house.books(async read => {
-    expect(await read('safe', 0)).toEqual([[235_00, 35_00]])
+    expect(await read('safe', 0)).toEqual([[235_00, 34_00, 0]])
+    expect(await read('safe', 1)).toEqual([[34_00, 34_00, -1_00]])
     expect((await read('by-shift', 0)).map(([number, , , ...taken]) => [number, ...taken])).toEqual([
       [shift.number, 'card', 15_00],
       [shift.number, 'cash', 45_00],

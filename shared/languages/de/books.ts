@@ -206,6 +206,7 @@ export const booksText: Catalogue['booksText'] = {
     taxRate: 'Steuersatz',
     atTheEnd: 'Am Ende',
     now: 'Jetzt',
+    difference: 'Differenz',
     daysToGo: 'Tage vorher',
     earlier: 'Früher',
     from90Days: '31–90 Tage',

@@ -3,7 +3,7 @@ import { count, counted } from './format'
 
 export const dayPageText: Catalogue['dayPageText'] = {
   title: 'Stimmt der Tag?',
-  about: 'Alle Schichten eines Geschäftstags, verglichen mit seinen Aufträgen.',
+  about: 'Alle Schichten, verglichen mit den Aufträgen.',
   day: 'Geschäftstag',
   earlier: 'Der Tag davor (Alt+Bild auf)',
   later: 'Der Tag danach (Alt+Bild ab)',
@@ -26,6 +26,10 @@ export const dayPageText: Catalogue['dayPageText'] = {
     difference: {
       says: ({ of, sum, isLess }) => `Z-Bericht ${of} hat ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
       next: 'Öffnen Sie die Schicht, und fragen Sie nach. Mit der Freigabe nehmen Sie die Differenz an.',
+    },
+    safe: {
+      says: ({ sum, isLess }) => `Die Zählung des Tresors ergab ${sum} zu ${isLess ? 'wenig' : 'viel'}.`,
+      next: 'Prüfen Sie die Bewegungen seit der letzten Zählung.',
     },
     machine: {
       says: ({ of, sum, isLess }) =>
@@ -68,6 +72,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     report: z => `Z ${z}`,
     states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Zu zählen' },
     approve: 'Freigeben',
+    notApproved: 'Nicht freigegeben',
     approvedBy: name => `Freigabe: ${name}`,
     none: 'Es wurde keine Schicht geöffnet.',
   },

@@ -208,6 +208,7 @@ export const booksText = {
     taxRate: 'Tax rate',
     atTheEnd: 'At the end',
     now: 'Now',
+    difference: 'Difference',
     daysToGo: 'Days to go',
     earlier: 'Earlier',
     from90Days: '31–90 days',

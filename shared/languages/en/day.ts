@@ -40,6 +40,10 @@ export const dayPageText = {
       about => `The cash of Z report ${about.of} is ${shortOrOver(about)}.`,
       'Open the shift and ask its cashier. Approve it to accept the difference.',
     ),
+    safe: finding(
+      about => `The count of the safe was ${shortOrOver(about)}.`,
+      'Check the movements since its last count.',
+    ),
     machine: finding(
       ({ of, sum, isLess }) =>
         `The card machine at ${of} has ${sum} ${isLess ? 'less' : 'more'} than the orders.`,
@@ -76,6 +80,7 @@ export const dayPageText = {
     report: (z: number) => `Z ${z}`,
     states: { open: 'Open', paused: 'Paused', counting: 'To be counted' },
     approve: 'Approve',
+    notApproved: 'Not approved',
     approvedBy: (name: string) => `Approved by ${name}`,
     none: 'No shift was opened.',
   },

@@ -17,5 +17,12 @@ export function OwedCard(props: {
     ([account, minor]) => [accountsText.accounts[account as Account], Number(minor)] as const,
   )
   const total = [booksText.total, sum(sums.map(([, minor]) => minor))] as const
-  return <SumsCard title={accountsText.owedAt(dayText(day))} sums={[...sums, total]} currency={currency} />
+  return (
+    <SumsCard
+      title={accountsText.owedAt(dayText(day))}
+      sums={[...sums, total]}
+      currency={currency}
+      hasTotal
+    />
+  )
 }

@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { Link } from 'wouter'
 import type { DrawersState } from '#shared/contract/drawers'
 import { followStates } from '../../../stores/follow-states'
@@ -69,7 +69,6 @@ export function DayPage() {
 function OneDay({ of, currency, drawers }: { of: string; currency: string; drawers: DrawersState }) {
   const { day, page, state, again } = useDay(of, currency, drawers)
   const house = useTerminal(({ welcome }) => welcome?.venueName)
-  const [atEndMinor = 0, nowMinor = 0] = rowsOf(page, 'safe')[0]?.map(Number) ?? []
   return (
     <>
       <ReportHead
@@ -89,12 +88,14 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
           <>
             <Verdict day={day} />
             <ShiftsCard day={day} people={drawers.people} onApproved={again} />
-            <Beside>
-              <SafeCard {...{ day, atEndMinor, nowMinor }} rules={drawers.rules} onMoved={again} />
+            <div className="grid grid-cols-1 gap-3 xl:grid-cols-2 print:grid-cols-2">
+              <SafeCard day={day} rules={drawers.rules} onMoved={again} />
               <OwedCard rows={rowsOf(page, 'owed')} day={of} currency={currency} />
+            </div>
+            <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-2 print:grid-cols-1">
               <CardsCard day={day} />
               <WithoutShiftCard day={day} />
-            </Beside>
+            </div>
             <MovementsCard day={day} people={drawers.people} />
             <div className="hidden break-inside-avoid grid-cols-2 gap-12 pt-14 print:grid">
               {text.signatures.map(who => (
@@ -109,7 +110,3 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
     </>
   )
 }
-
-const Beside = ({ children }: { children: ReactNode }) => (
-  <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-2 print:grid-cols-2">{children}</div>
-)

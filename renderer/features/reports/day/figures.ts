@@ -23,6 +23,8 @@ export interface Day {
   unclosed: readonly Shift[]
   movements: readonly Movement[]
   taken: readonly Taken[]
+  /** What the books say is in the safe, and the difference that a count of it found on this day. */
+  safe: { atEndMinor: number; nowMinor: number; differenceMinor: number }
 }
 
 /** The rows of the report `by-shift`. */
@@ -59,13 +61,12 @@ export function apartFromOrders(closing: Closing, { taken, currency }: Day) {
   )
 }
 
-/** A till's card payments of the day. `machineMinor` is its machine's total, as `countedIn` last read it. */
+/** A till's card payments of the day. `machineMinor` is its machine's total at the last count. */
 export interface Cards {
   terminalId: string
   till: string
   amountMinor: number
   machineMinor?: number
-  countedIn?: Closing
 }
 
 export function cardsByTill({ taken, closings, currency }: Day): Cards[] {
@@ -74,11 +75,10 @@ export function cardsByTill({ taken, closings, currency }: Day): Cards[] {
     const own = taken.filter(row => row.method === 'card' && row.terminalId === terminalId)
     tills.set(terminalId, { terminalId, till, amountMinor: amountOf(own) })
   }
-  for (const countedIn of inOrderOfClosing(closings).filter(({ shift }) => shift.currency === currency))
-    for (const { terminalId, amountMinor: machineMinor } of countedIn.shift.counts.at(-1)?.cardMachines ??
-      []) {
+  for (const closing of inOrderOfClosing(closings).filter(({ shift }) => shift.currency === currency))
+    for (const { terminalId, amountMinor: machineMinor } of closing.shift.counts.at(-1)?.cardMachines ?? []) {
       const known = tills.get(terminalId) ?? { terminalId, till: terminalId, amountMinor: 0 }
-      tills.set(terminalId, { ...known, machineMinor, countedIn })
+      tills.set(terminalId, { ...known, machineMinor })
     }
   return [...tills.values()]
 }

@@ -33,6 +33,7 @@ const day = (own: Partial<Day>): Day => ({
   currency: 'EUR',
   unclosed: [],
   movements: [],
+  safe: { atEndMinor: 0, nowMinor: 0, differenceMinor: 0 },
   closings: [closing({ approved })],
   taken: [inCash, byCard],
   ...own,
@@ -56,6 +57,11 @@ it('names a difference in cash, also after it was approved', () => {
   expect(found({ closings: [closing({ cash: 141_00, approved })] })).toMatchObject([
     { is: 'accepted', minor: 1_00 },
   ])
+})
+
+it('names a difference in the safe on the day of its count', () => {
+  const safe = { atEndMinor: 0, nowMinor: 0, differenceMinor: -50_00 }
+  expect(found({ safe })).toEqual([{ is: 'safe', minor: -50_00 }])
 })
 
 it('puts a shift that nobody closed first, even a week later, but lets today’s go on', () => {

@@ -1,4 +1,5 @@
 import { amountOf } from '#shared/drawer/figures'
+import { safe } from '#shared/drawer/shift'
 import { apartFromOrders, cardsByTill, type Day, differencesOf, withoutShift } from './figures'
 
 /** The things that can be said of a day, the most urgent first, each with how bad it is. */
@@ -6,6 +7,7 @@ export const tones = {
   unclosed: 'danger',
   disagrees: 'danger',
   difference: 'warn',
+  safe: 'warn',
   machine: 'warn',
   uncounted: 'warn',
   going: 'warn',
@@ -31,8 +33,12 @@ const urgency = Object.keys(tones)
 /** Whether a day was right. The first finding is the answer, and there is always one. */
 export function findingsOf(day: Day): Finding[] {
   const found = [...ofOpenShifts(day), ...ofClosings(day), ...ofMachines(day), ...ofLooseCash(day)]
+  if (day.safe.differenceMinor !== 0) found.push({ is: 'safe', minor: day.safe.differenceMinor })
   const isSettled = found.every(({ is }) => is === 'rebooked')
-  if (isSettled) found.push({ is: day.taken.length + day.closings.length === 0 ? 'empty' : 'right' })
+  if (isSettled)
+    found.push({
+      is: day.taken.length + day.closings.length + day.movements.length === 0 ? 'empty' : 'right',
+    })
   return found.sort((one, other) => urgency.indexOf(one.is) - urgency.indexOf(other.is))
 }
 
@@ -47,6 +53,8 @@ function ofOpenShifts({ unclosed, day, isOver }: Day): Finding[] {
 
 function ofClosings(day: Day): Finding[] {
   const found = day.closings.flatMap(closing => {
+    // The safe's shift stands on the day it began. Its difference belongs to the day of its count.
+    if (closing.shift.drawer === safe) return []
     const { z: of, approved } = closing
     const own = differencesOf(closing).map(
       (difference): Finding => ({ is: approved ? 'accepted' : 'difference', of, ...difference }),
@@ -61,7 +69,7 @@ function ofClosings(day: Day): Finding[] {
   return waiting > 0 ? [...found, { is: 'unapproved', of: waiting }] : found
 }
 
-/** A machine's total is only final when nothing more can be sold. */
+/** A machine's total is final only when the day's shifts are closed. */
 const ofMachines = (day: Day): Finding[] =>
   cardsByTill(day).flatMap(({ till, amountMinor, machineMinor = amountMinor }) =>
     machineMinor === amountMinor || day.unclosed.some(shift => shift.day === day.day)

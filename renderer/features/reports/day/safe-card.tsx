@@ -22,15 +22,14 @@ const text = dayPageText.safe
 
 interface SafeProps {
   day: Day
-  /** What the books say is in the safe. */
-  nowMinor: number
   rules: DrawerRules
   onMoved(): void
 }
 
 /** Where the cash is after the day, and the bag for the bank. */
-export function SafeCard({ atEndMinor, ...props }: SafeProps & { atEndMinor: number }) {
-  const { day, nowMinor } = props
+export function SafeCard(props: SafeProps) {
+  const { day } = props
+  const { atEndMinor, nowMinor } = day.safe
   const sums = [
     ...floatsLeft(day).map(([drawer, minor]) => [text.float(drawer), minor] as const),
     ...(day.isOver ? [[text.atEnd, atEndMinor] as const] : []),
@@ -44,7 +43,7 @@ export function SafeCard({ atEndMinor, ...props }: SafeProps & { atEndMinor: num
   )
 }
 
-function BankBag({ day: { currency }, nowMinor, rules, onMoved }: SafeProps) {
+function BankBag({ day: { currency, safe }, rules, onMoved }: SafeProps) {
   const [ids] = useState(createTryIds)
   const me = useSession(session => (session.status === 'signed-in' ? session.user.username : undefined))
   const others =
@@ -59,7 +58,7 @@ function BankBag({ day: { currency }, nowMinor, rules, onMoved }: SafeProps) {
   const form = useForm({
     blank: () => ({ amount: '', bag: '', witness: { username: '', pin: '' } }),
     problemsOf: ({ amount, bag }) => ({
-      ...(minorOf(amount) > nowMinor && { amount: text.tooMuch }),
+      ...(minorOf(amount) > safe.nowMinor && { amount: text.tooMuch }),
       ...(minorOf(amount) <= 0 && { amount: text.noAmount }),
       ...(!bag.trim() && { bag: text.noBag }),
     }),

@@ -41,9 +41,12 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
     if (closing.approved) return <Tag tone="ok">{text.approvedBy(nameOf(closing.approved.by))}</Tag>
     const keys = closing === next ? 'A' : undefined
     return (
-      <Button size="small" keys={keys} className="print:hidden" onClick={() => void approve(closing)}>
-        {text.approve}
-      </Button>
+      <>
+        <span className="hidden print:inline">{text.notApproved}</span>
+        <Button size="small" keys={keys} className="print:hidden" onClick={() => void approve(closing)}>
+          {text.approve}
+        </Button>
+      </>
     )
   }
   const takenMinor = ({ shift, closing }: Row) => {

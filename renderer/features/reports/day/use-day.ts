@@ -26,6 +26,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     const closings = closed.answer.closings.filter(({ shift }) => shift.day === day)
     if (closings.some(({ revision }) => revision > page.revision)) return
     const isClosed = (number: number) => closings.some(({ shift }) => shift.number === number)
+    const [atEndMinor = 0, nowMinor = 0, differenceMinor = 0] = rowsOf(page, 'safe')[0]?.map(Number) ?? []
     setShown({
       day,
       currency,
@@ -38,6 +39,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
         own => own.currency === currency && (own.day === day || own.kind === 'bank-bag'),
       ),
       taken: takenIn(rowsOf(page, 'by-shift')),
+      safe: { atEndMinor, nowMinor, differenceMinor },
     })
   }, [page, closed.answer, day, currency, drawers.today])
   return {

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Card } from '../../../ui/card'
+import { classes } from '../../../ui/classes'
 import { type Column, Table, type TableProps } from '../../../ui/table'
 import { moneyText } from '../rules/value-text'
 
@@ -49,14 +50,22 @@ export function SumsCard(props: {
   title: string
   sums: readonly (readonly [name: string, minor: number])[]
   currency: string
+  /** The last amount is the sum of the others. */
+  hasTotal?: boolean
   children?: ReactNode
 }) {
-  const { title, sums, currency, children } = props
+  const { title, sums, currency, hasTotal, children } = props
   return (
     <Card title={title} className={cardLook}>
       <dl className="grid gap-1.5 px-4 py-3">
         {sums.map(([name, minor]) => (
-          <div key={name} className="flex justify-between gap-4">
+          <div
+            key={name}
+            className={classes(
+              'flex justify-between gap-4',
+              hasTotal && 'last:border-line last:border-t last:pt-1.5 last:font-semibold',
+            )}
+          >
             <dt>{name}</dt>
             <dd className="figures whitespace-nowrap">{moneyText(minor, currency)}</dd>
           </div>

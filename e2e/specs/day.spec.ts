@@ -1,0 +1,62 @@
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { newId } from '#shared/domain/ids'
+import { markOf } from '#shared/drawer/shift'
+import { openWindow } from '../../electron/testing/window'
+import { first } from '../../renderer/gallery/first'
+import { expectAccessible } from '../drivers/accessible'
+import { expect, test } from '../fixtures'
+import { demoPassword, SignInPage } from '../pages/sign-in-page'
+
+test('a manager finds a difference, approves it, makes the bank bag, and saves the day for the accountant', async ({
+  startTill,
+}) => {
+  const till = await startTill({ demo: true, nodes: 1 })
+  const page = await till.openWindow()
+  await new SignInPage(page).signInAs('manager')
+  const { address } = JSON.parse(await readFile(join(till.dataDir, 'run.json'), 'utf8'))
+  const { terminal, close } = await openWindow(address)
+  const { demoUsers } = await terminal.system.welcome()
+  const username = demoUsers.find(({ role }) => role === 'admin')?.username ?? ''
+  await terminal.session.signIn({ username, password: demoPassword.admin })
+  const { drawers } = terminal
+  const cash = { amountMinor: 500_00, currency: 'EUR', reason: 'Stock' }
+  await drawers.move({ operationId: newId(), kind: 'from-bank', ...cash })
+  await drawers.open({ operationId: newId(), drawer: 1, floatMinor: 100_00 })
+  const opened = (await first(drawers.state(), ({ here }) => here === 1)).drawers.at(-1)?.shift
+  if (!opened) throw new Error('No shift is open')
+  const shift = markOf(opened)
+
+  await page.getByRole('link', { name: 'Reports' }).click()
+  await page.getByRole('link', { name: 'The day' }).click()
+  await expect(page.getByText('1 shift is still to be closed')).toBeVisible({ timeout: 30_000 })
+  await drawers.count({ operationId: newId(), shift, counted: { cash: { EUR: 95_00 } } })
+  await drawers.close({ operationId: newId(), shift })
+  await close()
+  await expect(page.getByText('The cash of Z report 1 is €5.00 short.')).toBeVisible({ timeout: 15_000 })
+  await page.keyboard.press('a')
+  await expect(page.getByText('Approved by Aoife Sexton')).toBeVisible()
+
+  await page.keyboard.press('b')
+  await page.keyboard.type('401\n')
+  await expect(page.getByText('The safe holds less than that.')).toBeVisible()
+  await page.getByLabel('Amount').fill('300')
+  await page.getByLabel('Number of the bag').fill('B-17')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('region', { name: 'Safe and floats' })).toContainText('now€100.00', {
+    timeout: 15_000,
+  })
+  await expectAccessible(page)
+
+  await page.getByRole('link', { name: 'Booking lines of this day' }).click()
+  await page.getByRole('button', { name: 'Change', exact: true }).click()
+  await page.getByLabel('Cash differences').fill('4970')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('cell', { name: '4970', exact: true })).toBeVisible()
+  const saving = page.waitForEvent('download')
+  await page.keyboard.press('s')
+  const lines = (await readFile(await (await saving).path(), 'utf8')).trim().split('\r\n').slice(1)
+  expect(lines).toContain(`${shift.day},4970,,5.00,Cash differences: Z 1`)
+  expect(lines).toContain(`${shift.day},1360,,300.00,Bank bag: #3 B-17`)
+  expect(lines.reduce((sum, line) => sum + Math.round(Number(line.split(',')[3]) * 100), 0)).toBe(0)
+})

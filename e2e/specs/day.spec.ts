@@ -10,7 +10,8 @@ import { demoPassword, SignInPage } from '../pages/sign-in-page'
 
 test('a manager finds a difference, approves it, makes the bank bag, and saves the day for the accountant', async ({
   startTill,
-}) => {
+}, { project }) => {
+  test.skip(project.metadata.host !== 'browser', 'the desktop asks where to save a file')
   const till = await startTill({ demo: true, nodes: 1 })
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('manager')

@@ -94,7 +94,15 @@ describe('the summary of a day', () => {
     const names = strFromU8(parts['xl/workbook.xml'] ?? new Uint8Array()).matchAll(
       /<sheet [^>]*name="([^"]*)"/g,
     )
-    const questions = ['Overview', 'By event', 'By ticket type', 'By method', 'By seller', 'Corrections']
+    const questions = [
+      'Overview',
+      'By event',
+      'By ticket type',
+      'By method',
+      'By seller',
+      'Corrections',
+      'Beside tickets',
+    ]
     expect([...names].map(([, name]) => name)).toEqual([
       ...questions,
       ...questions.map(name => `${name} GBP`),

@@ -13,6 +13,7 @@ export const summarySheets: ReportName[] = [
   'by-method',
   'by-seller',
   'corrections',
+  'by-goods',
 ]
 
 /** Reads one day's summary: a page per currency. Currencies after the first are left out if nothing moved in them. */

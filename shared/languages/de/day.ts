@@ -9,7 +9,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
   later: 'Der Tag danach (Alt+Bild ab)',
   print: 'Drucken',
   toBookings: 'Buchungen dieses Tages',
-  toDrawers: 'Zu den Laden',
+  toDrawers: 'Zur Lade',
   difference: 'Differenz',
   drawer: number => (number === 0 ? 'Tresor' : `Lade ${number}`),
   signatures: ['Datum, erstellt von', 'Datum, geprüft von'],

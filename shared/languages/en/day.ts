@@ -23,7 +23,7 @@ export const dayPageText = {
   later: 'The day after (Alt+Page Down)',
   print: 'Print',
   toBookings: 'Booking lines of this day',
-  toDrawers: 'Go to the drawers',
+  toDrawers: 'Go to the drawer',
   difference: 'Difference',
   drawer,
   signatures: ['Date, prepared by', 'Date, checked by'],

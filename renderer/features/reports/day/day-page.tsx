@@ -1,10 +1,8 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
-import { useEffect, useState } from 'react'
 import { Link } from 'wouter'
 import type { DrawersState } from '#shared/contract/drawers'
-import { followStates } from '../../../stores/follow-states'
+import { useDrawers } from '../../../stores/drawers'
 import { useTerminal } from '../../../stores/terminal'
-import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
 import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
@@ -33,8 +31,7 @@ const morningHours = 8
 /** One business day of the whole house: whether it was right, and everything that a manager signs for. */
 export function DayPage() {
   const [asked, ask] = useAsked()
-  const [drawers, setDrawers] = useState<DrawersState>()
-  useEffect(() => followStates(signal => terminal.drawers.state(undefined, { signal }), setDrawers), [])
+  const drawers = useDrawers()
   const { day: today, hour } = useHouseMoment()
   const isMorning = placeInDay(hour, useTelling()) < morningHours
   const day = daysOf(asked.period ?? (isMorning ? 'yesterday' : 'today'), today).until

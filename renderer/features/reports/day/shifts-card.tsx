@@ -8,13 +8,13 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Tag } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { closedShiftPath, drawerPath } from '../../../ui/paths'
 import type { Column } from '../../../ui/table'
 import { dayPageText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { type Day, sectionOf } from './figures'
-import { closedShiftPath, drawerPath } from './paths'
 
 const text = dayPageText.shifts
 
@@ -86,7 +86,7 @@ function Named({ shift, closing, cashier }: Row & { cashier: string }) {
   return (
     <>
       <Link
-        href={closing ? closedShiftPath(shift) : drawerPath}
+        href={closing ? closedShiftPath(shift) : drawerPath(shift.drawer)}
         className="whitespace-nowrap font-[550] text-accent hover:underline"
       >
         {[dayPageText.drawer(shift.drawer), closing && text.report(closing.z)].filter(Boolean).join(' · ')}

@@ -1,10 +1,10 @@
 import { Link } from 'wouter'
 import { Callout } from '../../../ui/banner'
+import { drawerPath } from '../../../ui/paths'
 import { dayPageText as text } from '../../../ui/text/later'
 import { dayText, moneyText } from '../rules/value-text'
 import type { Day } from './figures'
 import { type Finding, findingsOf, tones } from './findings'
-import { drawerPath } from './paths'
 
 /** One sentence says whether the day was right, and the next what to do. Further findings stand below. */
 export function Verdict({ day }: { day: Day }) {
@@ -24,7 +24,7 @@ export function Verdict({ day }: { day: Day }) {
       <p className="print:hidden">
         {text.findings[first.is].next}{' '}
         {first.is === 'unclosed' && (
-          <Link href={drawerPath} className="text-accent underline">
+          <Link href={drawerPath(Number(first.of))} className="text-accent underline">
             {text.toDrawers}
           </Link>
         )}

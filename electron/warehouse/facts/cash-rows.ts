@@ -4,7 +4,7 @@ import { dayNumber } from '#shared/domain/business-day'
 import type { ShiftMark } from '#shared/domain/shift-mark'
 import { amountOf } from '#shared/drawer/figures'
 import type { Movement, MovementKind } from '#shared/drawer/movement'
-import { type Closing, differenceMinor } from '#shared/drawer/report'
+import type { Closing } from '#shared/drawer/report'
 import { safe } from '#shared/drawer/shift'
 import type { AuditRecord } from '../../keyspace'
 import type { CountRow, IssuedGiftRow, MovementRow } from '../schema/books'
@@ -43,17 +43,23 @@ export function movementRow(movement: Movement, key: string): MovementRow {
 }
 
 /** What the count of a closed shift found. The safe's shift lasts for days, so its count stands on the last one. */
-export const countRows = ({ z, shift, report, at }: Closing, momentOf: MomentOf, key: string): CountRow[] =>
-  report.sections.map(section => ({
-    closing_key: key,
-    z,
-    shift: shift.number,
-    day: shift.drawer === safe ? momentOf(Date.parse(at)).day : dayNumber(shift.day),
-    currency: section.currency,
-    account: accountOf(shift),
-    found_minor:
-      amountOf(section.money.filter(({ method }) => method === 'cash')) + differenceMinor(shift, section),
-  }))
+export function countRows({ z, shift, report, at }: Closing, momentOf: MomentOf, key: string): CountRow[] {
+  const counted = shift.counts.at(-1)?.cash ?? {}
+  // A count may find a currency in which the shift did nothing.
+  const currencies = new Set([...report.sections.map(({ currency }) => currency), ...Object.keys(counted)])
+  return [...currencies].map(currency => {
+    const moved = report.sections.find(own => own.currency === currency)?.movements ?? []
+    return {
+      closing_key: key,
+      z,
+      shift: shift.number,
+      day: shift.drawer === safe ? momentOf(Date.parse(at)).day : dayNumber(shift.day),
+      currency,
+      account: accountOf(shift),
+      found_minor: (counted[currency] ?? 0) - (shift.float[currency] ?? 0) - amountOf(moved),
+    }
+  })
+}
 
 /** A gift card that a manager issued or cancelled. Only the audit trail knows when that was. */
 export function issuedGiftRows(record: AuditRecord, momentOf: MomentOf, key: string): IssuedGiftRow[] {

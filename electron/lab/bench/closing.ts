@@ -10,7 +10,7 @@ import { manager, openShift } from '../../testing/shifts'
 import { cash, startTerminal, type TestTerminal } from '../../testing/terminal'
 import { openArena, orderMinor, ticketsPerOrder, wanted } from './arena'
 import { countOf, nodesOf, pairsOf } from './flags'
-import { interleavedPairs, report } from './measure'
+import { compare, interleavedPairs } from './measure'
 
 const eventId = 'arena'
 
@@ -27,29 +27,36 @@ export async function benchClosing({ flags, values, io }: Invocation): Promise<n
 
   const pairs = await interleavedPairs(count, {
     async ours() {
-      const startedAt = performance.now()
-      const { report } = await till.drawers.close(manager, { operationId: newId(), shift })
-      const ms = performance.now() - startedAt
-      if (report.sections[0]?.expectedMinor !== orders * orderMinor)
+      const close = () => till.drawers.close(manager, { operationId: newId(), shift })
+      const { result, ...spent } = await timed(close)
+      if (result.report.sections[0]?.expectedMinor !== orders * orderMinor)
         throw new Error('The Z report lacks orders')
       await reopen()
-      return ms
+      return spent
     },
     async raw() {
-      const startedAt = performance.now()
-      await connection.range(trail, prefixEnd(trail))
-      return performance.now() - startedAt
+      const { result: _records, ...spent } = await timed(() => connection.range(trail, prefixEnd(trail)))
+      return spent
     },
   })
-  const told = { ...report('closing', pairs), orders, load: loadavg()[0] }
-  const { ours, raw } = told
+  const { ours, raw, ratio } = compare(pairs, ({ ms }) => ms)
+  const cpu = compare(pairs, ({ cpuMs }) => cpuMs)
+  const load = loadavg()[0]
   io.out(
     flags.json
-      ? JSON.stringify(told)
+      ? JSON.stringify({ name: 'closing', orders, ours, raw, ratio, cpu, load })
       : `A Z report over ${orders} orders: ${ours.median} ms (${ours.low} to ${ours.high}), reading its records ` +
-          `${raw.median} ms (load ${told.load}).`,
+          `${raw.median} ms; the till's processor time ${cpu.ours.median} and ${cpu.raw.median} ms (load ${load}).`,
   )
   return 0
+}
+
+/** Processor time depends much less on the machine's load than the time that passes. */
+async function timed<T>(work: () => Promise<T>): Promise<{ result: T; ms: number; cpuMs: number }> {
+  const [startedAt, before] = [performance.now(), process.cpuUsage()]
+  const result = await work()
+  const { user, system } = process.cpuUsage(before)
+  return { result, ms: performance.now() - startedAt, cpuMs: (user + system) / 1_000 }
 }
 
 async function countedShift(till: TestTerminal, orders: number): Promise<ShiftMark> {

@@ -1,4 +1,4 @@
-import type { GoodsLine, Order, Payment, PaymentMethod, Place, TicketLine } from './order'
+import type { GoodsLine, Order, Payment, Place, TicketLine } from './order'
 import { stateOf } from './order-states'
 
 type PlaceId = Pick<Place, 'eventId' | 'areaId' | 'slot'>
@@ -272,25 +272,6 @@ function billOf<Line extends Priced['lines'][number]>(
 /** The money taken and not yet refunded, in minor units: the upper limit for further refunds. */
 export function leftMinor(order: Pick<Order, 'payments' | 'refunds'>): number {
   return capturedMinor(order) - returnedMinor(order)
-}
-
-/** The default refund method: that of the largest payment, and for a gift card the same card. */
-export function usualWayBack({ payments }: Pick<Order, 'payments'>): {
-  method: Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
-  reference?: string | undefined
-} {
-  const [most] = payments
-    .filter(({ status }) => status === 'captured')
-    .sort((one, other) => other.amountMinor - one.amountMinor)
-  switch (most?.method) {
-    case 'gift':
-      return { method: 'gift', reference: most.reference }
-    case 'card':
-    case 'transfer':
-      return { method: most.method }
-    default:
-      return { method: 'cash' }
-  }
 }
 
 /** The fees on these lines, in minor units. The house keeps them in a refund, but returns them if it cancels. */

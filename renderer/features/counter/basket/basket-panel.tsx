@@ -14,7 +14,7 @@ import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
 import { GoodsButton } from '../goods/goods-button'
-import { GoodsList } from '../goods/goods-list'
+import { GoodsPart } from '../goods/goods-part'
 import { PaperLine } from '../paper/paper-line'
 import { Tender } from '../tender/tender'
 import { useTender } from '../tender/tender-store'
@@ -112,7 +112,7 @@ export function BasketPanel() {
       {bill.ticketCount > 0 && sale.step === 'open' && !isForm && (
         <BasketTools currency={bill.currency ?? ''} />
       )}
-      {tool === 'goods' && <GoodsList />}
+      {tool === 'goods' && <GoodsPart />}
       <TrainingStrip />
       <DrawerQuestion />
       {asked ? <YesForm asked={asked} /> : !isDrawerAsking && <Tender bill={bill} />}

@@ -1,5 +1,5 @@
 import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
-import { usualWayBack } from '#shared/domain/order-rules'
+import { usualWayBack } from '#shared/domain/way-back'
 import { inCash, useTerminal } from '../../../stores/terminal'
 import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
 import { exchanging, useExchange, useNotice, useTill } from '../../../till/page-till'

@@ -1,5 +1,5 @@
 import { navigate } from 'wouter/use-hash-location'
-import { usualWayBack } from '#shared/domain/order-rules'
+import { usualWayBack } from '#shared/domain/way-back'
 import { inCash } from '../../../stores/terminal'
 import { type Exchange, exchangeInForce, type Settlement } from '../../../till/exchange/exchange-store'
 import { currentBill, exchanging, notify, useExchange, useTill } from '../../../till/page-till'

@@ -1,4 +1,4 @@
-import { usualWayBack } from '#shared/domain/order-rules'
+import { usualWayBack } from '#shared/domain/way-back'
 import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
 import { exchangeText } from '../../../ui/text'

@@ -2,13 +2,8 @@ import { useState } from 'react'
 import { keptGoods, leftForTicketsMinor } from '#shared/domain/goods'
 import { typedMinor } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
-import {
-  feesBorneMinor,
-  goodsMinor,
-  keptLines,
-  refundableMinor,
-  usualWayBack,
-} from '#shared/domain/order-rules'
+import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/domain/order-rules'
+import { usualWayBack } from '#shared/domain/way-back'
 import { useSupervisor } from '../../../stores/approvals'
 import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'

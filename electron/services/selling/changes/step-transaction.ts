@@ -15,7 +15,15 @@ import { dealOfStep } from '../journal/deals'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
 import { giftsChanged } from './sold-gifts'
-import { merged, opsOf, orderKey, type PlanStep, type StepNumbers, type StepPlan } from './step-plan'
+import {
+  merged,
+  type Other,
+  opsOf,
+  orderKey,
+  type PlanStep,
+  type StepNumbers,
+  type StepPlan,
+} from './step-plan'
 import { vouchersFreed } from './vouchers'
 
 type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'book'> & PostingOptions
@@ -71,7 +79,7 @@ export async function planned(
     reprints: step.action === 'reprint' ? step.detail.tickets : 0,
   })
   const freed = await vouchersFreed(connection, before.order, order)
-  const others = [...(step.others ?? []), ...freed, ...(other ? [other] : [])]
+  const others: Other[] = [...(step.others ?? []), ...freed, ...(other ? [other] : [])]
   if (order.goods) others.push(...(await giftsChanged(connection, before.order, order, others)))
   ledger = withAsked(booked.ledger, terminalId, order)
   const deal = step.isUnattended ? undefined : dealOfStep(before.order, order, step.action)

@@ -13,7 +13,7 @@ const OrdersScreen = lazy(async () => ({
 }))
 
 const DrawerScreen = lazy(async () => ({
-  default: (await import('../features/drawer/drawer-screen')).DrawerScreen,
+  default: (await import('../features/counter/drawer/drawer-screen')).DrawerScreen,
 }))
 
 const ManageScreen = lazy(async () => ({

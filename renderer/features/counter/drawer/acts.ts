@@ -6,10 +6,10 @@ import { askYes, notify } from '../../../till/page-till'
 import { noticeOf } from '../../../till/rules/notices'
 import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
-import { pausedShifts, sellingShift } from '../../drawer/rules/trays'
 import { closeTool } from '../basket/basket-tool'
 import { keysWaitForForm } from '../keys/use-form-action'
 import { showPanel } from '../tender/tender-store'
+import { pausedShifts, sellingShift } from './rules/trays'
 
 const tries = createTryIds()
 /** Who took which shift's tray out in this window. It may be a colleague's, if they share it. */

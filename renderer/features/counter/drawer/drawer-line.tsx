@@ -6,11 +6,11 @@ import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { timeOfDay } from '../../../ui/dates'
 import { drawerText } from '../../../ui/text/later'
-import { sellingShift } from '../../drawer/rules/trays'
-import { drawerName } from '../../drawer/words'
 import { carryOut } from '../keys/commands'
 import { inTurn } from '../keys/in-turn'
 import { shiftToResume } from './acts'
+import { sellingShift } from './rules/trays'
+import { drawerName } from './words'
 
 const text = drawerText.line
 

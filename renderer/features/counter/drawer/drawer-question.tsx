@@ -5,11 +5,11 @@ import { askAtCounter, useDrawerQuestion, useDrawers } from '../../../stores/dra
 import { useUser } from '../../../stores/session'
 import { useBill, useTill } from '../../../till/page-till'
 import { drawerText } from '../../../ui/text/later'
-import { NoSaleForm } from '../../drawer/no-sale-form'
-import { OpeningForm } from '../../drawer/opening-form'
-import { traysToPutIn } from '../../drawer/rules/trays'
 import { useTender } from '../tender/tender-store'
 import { shiftToResume } from './acts'
+import { NoSaleForm } from './no-sale-form'
+import { OpeningForm } from './opening-form'
+import { traysToPutIn } from './rules/trays'
 
 const leave = () => askAtCounter(undefined)
 

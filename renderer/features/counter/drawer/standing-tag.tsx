@@ -1,7 +1,7 @@
 import type { DrawersState } from '#shared/contract/drawers'
 import { type Drawer, tillOf } from '#shared/drawer/shift'
-import { Tag, type Tone } from '../../ui/chip'
-import { drawerText as text } from '../../ui/text/later'
+import { Tag, type Tone } from '../../../ui/chip'
+import { drawerText as text } from '../../../ui/text/later'
 import { type Standing, standingOf } from './rules/trays'
 
 const tones: Record<Standing, Tone> = {

@@ -1,8 +1,8 @@
 import type { DrawersState } from '#shared/contract/drawers'
 import type { PaperWords } from '#shared/drawer/paper/index'
-import { timeZoneNow } from '../../stores/terminal'
-import { format, methodWords, named } from '../../ui/text'
-import { drawerPaperText } from '../../ui/text/later'
+import { timeZoneNow } from '../../../stores/terminal'
+import { format, methodWords, named } from '../../../ui/text'
+import { drawerPaperText } from '../../../ui/text/later'
 
 export const drawerName = drawerPaperText.drawerNamed
 

@@ -1,9 +1,9 @@
 import { useId } from 'react'
-import { classes } from '../../../ui/classes'
-import { controlLook } from '../../../ui/field'
-import { Money } from '../../../ui/money'
-import { formatMoney } from '../../../ui/text'
-import { drawerPaperText, drawerText } from '../../../ui/text/later'
+import { classes } from '../../../../ui/classes'
+import { controlLook } from '../../../../ui/field'
+import { Money } from '../../../../ui/money'
+import { formatMoney } from '../../../../ui/text'
+import { drawerPaperText, drawerText } from '../../../../ui/text/later'
 import { cashMinorOf, figureOf, type Line, type Typed } from '../rules/typed-count'
 
 const text = drawerText.counting

@@ -2,10 +2,10 @@ import { Link } from 'wouter'
 import type { Cause } from '#shared/drawer/causes'
 import { differenceMinor, type Section } from '#shared/drawer/report'
 import type { Shift } from '#shared/drawer/shift'
-import { Callout } from '../../ui/banner'
-import { orderPath } from '../../ui/paths'
-import { formatMoney } from '../../ui/text'
-import { drawerText } from '../../ui/text/later'
+import { Callout } from '../../../ui/banner'
+import { orderPath } from '../../../ui/paths'
+import { formatMoney } from '../../../ui/text'
+import { drawerText } from '../../../ui/text/later'
 
 const text = drawerText.verdict
 

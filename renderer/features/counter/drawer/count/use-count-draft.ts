@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { z } from 'zod'
 import { id } from '#shared/domain/ids'
 import { counted, type Shift } from '#shared/drawer/shift'
-import { recalled } from '../../../till/till-store'
+import { recalled } from '../../../../till/till-store'
 
 const countDraft = z.object({
   typed: z.record(z.string(), z.string()),

@@ -1,6 +1,6 @@
 import type { PaperLine, PaperSection } from '#shared/drawer/paper/index'
-import { Card } from '../../../ui/card'
-import { classes } from '../../../ui/classes'
+import { Card } from '../../../../ui/card'
+import { classes } from '../../../../ui/classes'
 
 const looks: Record<NonNullable<PaperLine['look']>, string> = {
   head: 'pt-2 text-label',

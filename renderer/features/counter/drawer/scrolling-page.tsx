@@ -1,4 +1,4 @@
-import { Page, type PageProps } from '../../ui/page'
+import { Page, type PageProps } from '../../../ui/page'
 
 /** A page whose panels stand one below the other, and scroll under its title. */
 export function ScrollingPage({ children, ...page }: PageProps) {

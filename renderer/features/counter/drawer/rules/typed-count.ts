@@ -2,7 +2,7 @@ import type { ToCount } from '#shared/contract/drawers'
 import { typedMinor } from '#shared/domain/money'
 import { piecesOf } from '#shared/drawer/pieces'
 import type { Counted } from '#shared/drawer/shift'
-import { typedCount } from '../../../ui/number-field'
+import { typedCount } from '../../../../ui/number-field'
 
 /** A line of the counting form. `name` is its field's. */
 export type Line = { name: string; currency: string } & (

@@ -1,7 +1,7 @@
 import type { ProvisionalCount } from '#shared/contract/drawers'
-import { Callout } from '../../../ui/banner'
-import { formatMoney, listOf } from '../../../ui/text'
-import { drawerPaperText, drawerText } from '../../../ui/text/later'
+import { Callout } from '../../../../ui/banner'
+import { formatMoney, listOf } from '../../../../ui/text'
+import { drawerPaperText, drawerText } from '../../../../ui/text/later'
 import { PaperButtons } from '../report/paper-buttons'
 
 /** A count that waits in this till until the cluster answers. */

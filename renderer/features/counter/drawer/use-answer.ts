@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useState } from 'react'
-import type { ActionState } from '../../ui/use-action'
+import type { ActionState } from '../../../ui/use-action'
 
 /**
  * Asks the terminal when the component mounts, and again whenever `about` changes. The last answer stays until the

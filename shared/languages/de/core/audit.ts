@@ -21,8 +21,6 @@ export const audit = {
   'lease {}, and its basket on {}': 'Lease {}, der Warenkorb an {}',
   'A lease that keys hang on is alive.': 'Ein Lease, an dem Schlüssel hängen, ist gültig.',
   'lease {} is over, and they are still there': 'Lease {} ist abgelaufen, doch sie sind noch da',
-  "An order's total is its lines less discounts plus fees; the tax in it is no more than that.":
-    'Die Summe eines Auftrags sind seine Zeilen minus Rabatte plus Gebühren; die Steuer ist nicht höher.',
   'its total is {}, and its lines make {}': 'die Summe ist {}, die Zeilen ergeben {}',
   '{} of tax in a total of {}': '{} Steuer bei einer Summe von {}',
   '{} returned of {} taken': '{} erstattet bei {} Einnahme',
@@ -31,8 +29,6 @@ export const audit = {
   'is in a state that this release does not know: audit it with the release that wrote it':
     'hat einen Status, den diese Version nicht kennt: Prüfen Sie mit der Version, die ihn schrieb',
   '{}, and {} was kept': '{}, doch {} wurden behalten',
-  'What was taken for a sold order, less what exchanges gave back, is its total; for one not paid yet it is no more; of one that was let go nothing is kept; and no more is returned than was taken.':
-    'Bei einem verkauften Auftrag gleicht die Einnahme nach Umtauschen der Summe; bei einem unbezahlten ist sie nicht höher; von einem freigegebenen bleibt nichts; erstattet wird höchstens die Einnahme.',
   'What was handed over in cash is no less than what it paid.':
     'Das gegebene Bargeld deckt den damit bezahlten Betrag.',
   '{} handed over for {}': '{} gegeben für {}',
@@ -173,4 +169,26 @@ export const audit = {
   'hangs on no lease': 'hängt an keinem Lease',
   'its owner {} was given up': 'der Inhaber {} wurde aufgegeben',
   'its owner {} is not there': 'der Inhaber {} fehlt',
+  'A gift card that an order sells is issued with its price while the order is paid and has it, else with nothing.':
+    'Eine Geschenkkarte aus einer Bestellung ist mit ihrem Preis ausgegeben, solange die Bestellung bezahlt ist und sie enthält, sonst mit nichts.',
+  "A Z report's hash seals all that it says, but for its note, its labels and its approval.":
+    'Die Prüfsumme eines Z-Berichts versiegelt alles darin, außer Notiz, Bezeichnungen und Freigabe.',
+  "Each Z report seals the one before it, and its hash is in the audit trail; the house keeps the last one's.":
+    'Jeder Z-Bericht versiegelt den vorigen, und seine Prüfsumme steht im Protokoll; das Haus merkt sich die des letzten.',
+  'A movement that somebody made has one audit record that says the same, and such a record has its movement.':
+    'Zu jeder Geldbewegung, die jemand gemacht hat, gibt es einen gleichlautenden Protokolleintrag, und umgekehrt.',
+  "A terminal's ledger names a shift exactly while that shift is open, with its tray in that terminal.":
+    'Eine Kasse nennt eine Schicht genau so lange, wie diese offen und ihre Lade in dieser Kasse ist.',
+  "Every figure of a Z report is the sum of its shift's postings and movements.":
+    'Jede Zahl eines Z-Berichts ist die Summe der Buchungen und Geldbewegungen seiner Schicht.',
+  "An order's total is its lines less discounts plus fees and goods; the tax in it is no more than that.":
+    'Die Summe einer Bestellung ergibt sich aus ihren Tickets ohne Rabatte, mit Gebühren und Waren; die enthaltene Steuer ist nicht höher.',
+  'What was taken for a sold order, less what went back of exchanges and deposits, is its total; for one not paid yet it is no more; of one that was let go nothing is kept; and no more is returned than was taken.':
+    'Was für eine verkaufte Bestellung eingenommen wurde, ohne Rückzahlungen aus Umtausch und Anzahlungen, ist ihre Summe; bei einer unbezahlten ist es nicht mehr; von einer freigegebenen bleibt nichts; und es geht nie mehr zurück, als eingenommen wurde.',
+  "A posting's money is its tickets, goods, fees and rounding, plus what is held for the customer.":
+    'Das Geld einer Buchung ergibt sich aus Tickets, Waren, Gebühren und Rundung und dem, was für den Kunden verwahrt wird.',
+  "A posting's running total is that of its terminal's posting before, plus its own turnover.":
+    'Die laufende Summe einer Buchung ist die der vorigen Buchung ihrer Kasse und ihr eigener Umsatz.',
+  'A posting that names a shift is among the audit records that this shift has noted for its report.':
+    'Eine Buchung, die eine Schicht nennt, gehört zu den Protokolleinträgen, die diese Schicht für ihren Bericht vermerkt hat.',
 }

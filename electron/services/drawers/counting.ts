@@ -7,7 +7,7 @@ import type { ShiftMark } from '#shared/domain/shift-mark'
 import { causesOf } from '#shared/drawer/causes'
 import { amountOf } from '#shared/drawer/figures'
 import { blinded, differenceMinor, reportOf } from '#shared/drawer/report'
-import { type Count, markOf, type Shift, tillOf } from '#shared/drawer/shift'
+import { type Count, markOf, type Shift, safe, tillOf } from '#shared/drawer/shift'
 import { Refusal } from '#shared/errors/refusals'
 import { drawerKey, keyspace } from '../../keyspace'
 import { instantOf } from '../clock'
@@ -119,6 +119,8 @@ export function createCounting(options: DrawerOptions): Counting {
         const shift = cash.shift(mark)
         requireReach(by, shift, terminalId)
         cash.takeOut(shift, 'counting')
+        // The safe's shift began by itself, with anybody's movement. Whoever counts it answers for it.
+        if (shift.drawer === safe) shift.cashier = by.username
         const { cardMachines = [] } = counted
         const cards = cardMachines.length > 0 ? await cardsByTill(shift) : undefined
         const cardsExpected = Object.fromEntries(

@@ -25,7 +25,7 @@ export function DrawerFacts({ house, drawer }: { house: DrawersState; drawer: Dr
     ? [
         [words.shift, String(shift.number)],
         [words.day, dayInWords(shift.day)],
-        [words.cashier, personName(house, shift.cashier)],
+        ...(number === safe ? [] : [[words.cashier, personName(house, shift.cashier)]]),
         [words.opened, dayAndTime(shift.openedAt, now, timeZone)],
         // Only managers handle the safe, and everybody sees this page.
         ...(number === safe ? [] : [[words.float, inWords(shift.float)]]),

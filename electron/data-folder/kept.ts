@@ -64,8 +64,10 @@ export function keptIn(dataDir: string) {
         z.looseObject({ events: z.array(clusterEvent), aliveAt: z.string(), isClosed: z.boolean() }),
       ),
     ),
-    /** Counts of drawers that wait for the cluster. */
-    provisionalCounts: keptValue(join(dataDir, 'counts.json'), 'counts', z.array(provisionalCount)),
+    /** Counts of drawers that wait for the cluster. If they are lost, the trays are counted again. */
+    provisionalCounts: orNothing(
+      keptValue(join(dataDir, 'counts.json'), 'counts', z.array(provisionalCount)),
+    ),
     /** What the last proof found. */
     proof: keptValue(join(dataDir, 'proof.json'), 'result', proofResult),
     /** The last summary that this terminal wrote, and where. Its day is counted from 1970-01-01. */

@@ -25,23 +25,27 @@ export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'>
 export function shiftFor(
   options: PostingOptions,
   ledger: Ledger,
-  change: OrderChange,
+  change: OrderChange & { isCashNext?: boolean | undefined },
 ): ShiftMark | undefined {
   const { state } = options.replica
   const shift = ledger.shift && !options.isCounted?.(ledger.shift.number) ? ledger.shift : undefined
   // A payment that began before the day's end is finished in its shift.
-  if (shift && (shift.day >= houseDay(state, options.clock.now()) || change.before?.status === 'paying'))
+  if (shift && (shift.day >= houseDay(state, options.clock.now()) || isSameShift(shift, begunIn(change))))
     return shift
   // A refusal compares nothing, so it would never notice that another computer has taken the old tray out.
   const isOver = shift && tillOf(state.drawers.get(drawerKey(shift.drawer))?.shift) === options.terminalId
-  if ((isOver || drawerRulesOf(state).isRequired) && handlesCash(change))
+  if ((isOver || drawerRulesOf(state).isRequired) && (change.isCashNext || handlesCash(change)))
     throw new Refusal('NO_SHIFT', { why: isOver ? 'day-over' : 'none' })
   return undefined
 }
 
+/** The shift in which the payment began that an order is waiting for. */
+export const begunIn = ({ before }: OrderChange): ShiftMark | undefined =>
+  before?.status === 'paying' ? (before.steps?.at(-1) ?? before).shift : undefined
+
 /**
  * Lets this till's next audit record join the shift in which a payment was taken, wherever its tray is now. That is
- * for a payment that is booked to another method, or brought back after a restore. No record joins a closed shift.
+ * for a payment that is finished late, booked to another method, or brought back after a restore. No record joins a closed shift.
  * @returns the shift, and what the transaction must compare and write for it
  */
 export async function joinShift(

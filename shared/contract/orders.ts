@@ -89,8 +89,11 @@ export const ordersContract = {
   /**
    * Records a card payment for an exchange's extra cost before the device is asked, so that it survives a crash. The
    * exchange settles the payment. Otherwise `settlePayment` does, and any amount charged is due back.
+   * `withCash`: the rest will be paid in cash, so a missing shift is refused before the card is charged.
    */
-  askCard: changes('card-asked').input(step.extend({ amountMinor: amountMinor.min(1) })),
+  askCard: changes('card-asked').input(
+    step.extend({ amountMinor: amountMinor.min(1), withCash: z.boolean().optional() }),
+  ),
   /** Two orders change places of the same ticket type. */
   swap: changes('swap')
     .input(step.extend({ place, with: z.strictObject({ orderId: id, place }) }))

@@ -114,11 +114,14 @@ export function withMoneyMarked({ before, after }: OrderChange, shift: ShiftMark
   }
 }
 
+const waitingCash = (order?: Order) =>
+  order?.payments.filter(({ method, status }) => method === 'cash' && status === 'pending').length ?? 0
+
 /** Whether a step moves cash, or takes cash that waits beside a card. */
-export function handlesCash(change: OrderChange): boolean {
-  const waiting = (order?: Order) =>
-    order?.payments.filter(({ method, status }) => method === 'cash' && status === 'pending').length ?? 0
-  return (
-    waiting(change.after) > waiting(change.before) || moneyMoved(change).some(own => own.method === 'cash')
-  )
-}
+export const handlesCash = (change: OrderChange): boolean =>
+  waitingCash(change.after) > waitingCash(change.before) ||
+  moneyMoved(change).some(own => own.method === 'cash')
+
+/** Whether cash was handed over beside a card earlier, and this step takes no other payment. */
+export const settlesWaitingCash = ({ before, after }: OrderChange): boolean =>
+  waitingCash(before) > 0 && after.payments.length === before?.payments.length

@@ -47,7 +47,7 @@ const stint = z.looseObject({
   terminalId: id,
   from: z.number().int(),
   to: z.number().int().optional(),
-  /** The tray was not in that till, which only corrected one of its payments. */
+  /** The tray was not in that till, which only finished or corrected one of its payments. */
   isCorrection: z.boolean().optional(),
 })
 export type Stint = z.infer<typeof stint>

@@ -146,8 +146,11 @@ it('keeps owing what the terminal did not give back, until the cashier says that
   const card = await waiting(0)
   await till.page.cardTerminal.charge(card)
   await say(card, 'refund-due')
-  device.plan('cancels')
   await till.page.orders.paidBack({ orderId: card.orderId, operationId: newId() })
+  // It may have been given back by hand already, so the terminal is not asked until the cashier says so.
+  const asked = await deskThat(desk => desk.owed.length > 0)
+  device.plan('cancels')
+  await till.page.cardTerminal.giveBack({ taskId: asked.owed[0]?.taskId ?? '' })
   const { owed } = await deskThat(desk => !desk.running && desk.owed[0]?.outcome !== undefined)
   expect(owed).toMatchObject([{ amountMinor: seatMinor, outcome: { why: 'aborted' } }])
   await till.page.cardTerminal.givenByHand({ taskId: owed[0]?.taskId ?? '' })

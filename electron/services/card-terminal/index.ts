@@ -13,7 +13,7 @@ import { editTill } from '../till-record'
 import type { TerminalParts } from '../uses'
 import { openDayMinor, reversible, withSignOf } from './day'
 import { isDone, isOwed, openCardJournal } from './journal'
-import { backOfPayment, type MoneyBack, moneyBackIn, moneyBackOf } from './money-back'
+import { backOfPayment, type MoneyBack, moneyBackIn, moneyBackOf, paysBack } from './money-back'
 import { createReceipts } from './receipts'
 import { createTasks } from './tasks'
 import { zvtDriver } from './zvt'
@@ -121,6 +121,8 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     if (!operationId || isUnattended || !settings()) return
     const all = moneyBackOf(order, operationId)
     const areNew = await Promise.all(all.map(back => owe(order, back)))
+    // Whoever records money as paid back may have given it back by hand already, so the cashier decides.
+    if (paysBack(order, operationId)) return
     for (const { taskId } of all.filter((_, n) => areNew[n])) await giveBack(taskId)
   }
 

@@ -37,6 +37,9 @@ export function moneyBackOf(order: Order, operationId: string): MoneyBack[] {
   ].filter(({ amountMinor }) => amountMinor > 0)
 }
 
+export const paysBack = ({ steps = [] }: Order, operationId: string): boolean =>
+  steps.some(step => step.operationId === operationId && isAction(step.action, 'paid-back'))
+
 /** For so long, a page that opens is told what the terminal has given back. */
 const recentMs = 5 * 60_000
 

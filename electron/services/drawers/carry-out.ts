@@ -1,9 +1,18 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { z } from 'zod'
 import type { Action } from '#shared/contract/actions'
 import { Refusal } from '#shared/errors/refusals'
 import type { Compare, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
-import { drawerKey, keyspace, movementKey, prefixEnd, type Series, seriesKey } from '../../keyspace'
+import {
+  type Aggregate,
+  drawerKey,
+  keyspace,
+  movementKey,
+  prefixEnd,
+  type Series,
+  seriesKey,
+} from '../../keyspace'
 import { houseCurrency } from '../../replica'
 import { type Actor, emptyLedger } from '../book'
 import { instantOf } from '../clock'
@@ -62,11 +71,8 @@ async function readCashBook({ connection, replica, book, terminalId, clock }: St
     connection.get(seriesKey, { revision }),
   ])
   const parsed = () => ({
-    drawers: new Map(drawers.map(drawer.edit).map(own => [own.number, structuredClone(own)])),
-    ledgers: new Map([
-      [terminalId, { ...emptyLedger }],
-      ...ledgers.map(kv => [ledger.parts(kv.key)?.[0] ?? '', { ...ledger.edit(kv) }] as const),
-    ]),
+    drawers: new Map(editable(drawer, drawers).map(([number, own]) => [Number(number), own])),
+    ledgers: new Map([[terminalId, { ...emptyLedger }], ...editable(ledger, ledgers)]),
   })
   const [before, after] = [parsed(), parsed()]
   const now = {
@@ -93,9 +99,12 @@ async function readCashBook({ connection, replica, book, terminalId, clock }: St
       put(seriesKey, series.encode(cash.series)),
       ...cash.movements.map(own => put(movementKey(own), keyspace.movement.encode(own))),
     ]
-    for (const [number, own] of cash.drawers)
-      if (!isDeepStrictEqual(own, before.drawers.get(number)))
-        success.push(put(drawerKey(number), drawer.encode(own)))
+    for (const [number, own] of cash.drawers) {
+      if (isDeepStrictEqual(own, before.drawers.get(number))) continue
+      // Refuses to write over a drawer that was left out.
+      for (const kv of drawers) if (kv.key === drawerKey(number)) drawer.edit(kv)
+      success.push(put(drawerKey(number), drawer.encode(own)))
+    }
     // Only the ledgers of tills whose tray changes are compared, so that the others sell on.
     const moved = [...cash.ledgers].filter(
       ([id, own]) => own.shift?.number !== before.ledgers.get(id)?.shift?.number,
@@ -109,3 +118,12 @@ async function readCashBook({ connection, replica, book, terminalId, clock }: St
   }
   return { cash, revision, changes }
 }
+
+/** Copies of the values that this release may change, by their key's part. One that it may not stops no other. */
+const editable = <S extends z.ZodType>(kind: Aggregate<S, readonly [string]>, kvs: KeyValue[]) =>
+  kvs.flatMap(({ key, value }): [string, z.output<S>][] => {
+    const decoded = kind.decode(value)
+    return decoded.ok && !decoded.readOnly
+      ? [[kind.parts(key)?.[0] ?? '', structuredClone(decoded.value)]]
+      : []
+  })

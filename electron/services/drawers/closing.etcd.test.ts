@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -117,6 +117,8 @@ it('keeps a count without the cluster through a restart, and makes it the Z repo
   const before = await house.start({ dataDir })
   const shift = await openShift(before.cashier, 1, 100_00)
   await house.stop(before)
+  // A damaged file of counts does not keep the till from starting.
+  await writeFile(join(dataDir, 'counts.json'), '{"v":1,')
   const cutOff = await house.start({ dataDir, endpoints: [proxy.address] })
   expect(await sellFor(cutOff.cashier, 'cash')).toMatchObject({ shift })
 

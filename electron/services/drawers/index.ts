@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { DrawersState, ProvisionalCount } from '#shared/contract/drawers'
 import type { ProcedureName, Service } from '#shared/contract/service'
-import { markOf, tillOf, usualRules } from '#shared/drawer/shift'
+import { markOf, safe, tillOf, usualRules } from '#shared/drawer/shift'
 import { ClusterFailure } from '../../cluster/model'
 import { drawerKey, keyspace } from '../../keyspace'
 import { drawerRulesOf, houseCurrency, type Told, toldState } from '../../replica'
@@ -70,8 +70,11 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
         await counting.record(by, step)
       } catch (error) {
         const shift = replica.state.drawers.get(drawerKey(step.shift.drawer))?.shift
-        // A tray in another till may go on selling, so its count could not stay unchanged.
-        const isAtHand = shift?.number === step.shift.number && (tillOf(shift) ?? terminalId) === terminalId
+        // Other tills may go on selling into their trays and dropping into the safe, so those counts would not hold.
+        const isAtHand =
+          shift?.number === step.shift.number &&
+          shift.drawer !== safe &&
+          (tillOf(shift) ?? terminalId) === terminalId
         if (!(error instanceof ClusterFailure) || error.kind === 'refused' || !isAtHand) throw error
         requireReach(by, shift, terminalId)
         const count = { operationId, shift: markOf(shift), counted, at: instantOf(clock), by: by.username }

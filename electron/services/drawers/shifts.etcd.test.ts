@@ -1,9 +1,22 @@
 import { expect, it } from 'vitest'
+import type { TerminalClient } from '#shared/contract/index'
+import type { Input } from '#shared/contract/service'
 import { newId } from '#shared/domain/ids'
 import { markOf, usualRules } from '#shared/drawer/shift'
+import { put, remove } from '../../cluster/txn'
 import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { cash, newSale, standing } from '../../testing/terminal'
 
 const step = () => ({ operationId: newId() })
+const charged = { by: 'device', outcome: 'charged' } as const
+
+/** A sale of one standing place whose first payment, a card, has no answer yet. */
+async function waitingFor(page: TerminalClient, payments: Input<'selling', 'beginPayment'>['payments']) {
+  const sale = newSale()
+  await page.selling.hold({ ...sale, wanted: standing(1) })
+  const { order } = await page.selling.beginPayment({ ...sale, payments })
+  return { orderId: order.orderId, paymentId: order.payments[0]?.paymentId ?? '' }
+}
 
 it('takes no cash without a shift, but cards, until a manager switches the rule off', async () => {
   await using house = await startDrawerHouse()
@@ -110,7 +123,11 @@ it('asks for a new shift when the day is over, and keeps the old one on its own 
   house.passDays(5)
   await drawersWhen(cashier, ({ today }) => today === house.day())
   await expect(sellFor(cashier, 'cash')).rejects.toMatchObject({ data: { why: 'day-over' } })
-  expect((await sellFor(cashier, 'card')).shift).toBeUndefined()
+  const card = await waitingFor(cashier, [{ method: 'card', amountMinor: 15_00 }])
+  const { payments } = await cashier.orders.settlePayment({ ...step(), ...card, ...charged })
+  expect(payments.map(({ shift }) => shift)).toEqual([undefined])
+  const extra = { ...step(), orderId: card.orderId, amountMinor: 5_00, withCash: true }
+  await expect(cashier.orders.askCard(extra)).rejects.toMatchObject({ code: 'NO_SHIFT' })
 
   expect(await openShift(cashier, 2, 0)).toMatchObject({ day: house.day() })
   await closeWith(cashier, old, 15_00)
@@ -182,4 +199,25 @@ it('moves cash between trays, the safe and the outside, with a witness where the
     [6, 'takings', 'cas', undefined],
     [7, 'bank-bag', 'ines', undefined],
   ])
+})
+
+it('keeps cash that waited beside a card in the tray that took it', async () => {
+  await using house = await startDrawerHouse()
+  const { cashier } = await house.start()
+  const first = await openShift(cashier, 1, 0)
+  const card = await waitingFor(cashier, [{ method: 'card', amountMinor: 10_00 }, ...cash(5_00)])
+  const next = await openShift(cashier, 2, 0)
+  await cashier.orders.settlePayment({ ...step(), ...card, ...charged })
+  expect((await closeWith(cashier, first, 5_00)).report.sections).toMatchObject([{ expectedMinor: 5_00 }])
+  expect((await closeWith(cashier, next, 0)).report.sections).toMatchObject([{ money: [] }])
+})
+
+it('goes on beside an unreadable drawer or ledger, and never writes over it', async () => {
+  await using house = await startDrawerHouse()
+  const { cashier } = await house.start()
+  const keys = ['drawer:2', 'ledger:T09']
+  await house.keys.txn({ compare: [], success: keys.map(key => put(key, '{"v":1')) })
+  await expect(openShift(cashier, 2, 0)).rejects.toMatchObject({ code: 'UNREADABLE' })
+  expect(await closeWith(cashier, await openShift(cashier, 1, 0), 0)).toMatchObject({ z: 1 })
+  await house.keys.txn({ compare: [], success: keys.map(key => remove(key)) })
 })

@@ -141,7 +141,8 @@ export function createExchanging(options: ExchangingOptions) {
       return
     }
     approvedBefore = approval
-    const end = await carryOutBeside(step => orders.askCard({ ...step, amountMinor }))
+    const withCash = settlement.payments.some(({ method }) => method === 'cash')
+    const end = await carryOutBeside(step => orders.askCard({ ...step, amountMinor, withCash }))
     if (end?.how === 'done') {
       const cardPaymentId = openCard(end.order)?.paymentId
       stand({ is: 'card', settlement, charged: false }, { cardPaymentId })

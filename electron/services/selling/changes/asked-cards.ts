@@ -14,6 +14,7 @@ import { paymentsOf } from './tenders'
 export function askCardPlan(step: {
   operationId: string
   amountMinor: number
+  withCash?: boolean | undefined
   terminalId: string
 }): PlanStep {
   const { operationId, amountMinor, terminalId } = step
@@ -28,6 +29,7 @@ export function askCardPlan(step: {
     return {
       order: { ...order, payments: [...order.payments, ...asked] },
       action: 'card-asked',
+      isCashNext: step.withCash,
       detail: { amountMinor, currency: order.currency },
     }
   }

@@ -15,6 +15,8 @@ export type StepPlan = Action<StepName & OrderActionName> & {
   isUnattended?: boolean
   /** The payment that the step books to another method, as it was before. */
   corrects?: Payment
+  /** Cash will be taken once the card of this step is charged, so the step needs a shift already. */
+  isCashNext?: boolean | undefined
   /** Other keys that must be unchanged, and the writes to them. */
   others?: Other[]
 }

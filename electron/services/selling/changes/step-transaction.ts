@@ -2,14 +2,14 @@ import type { Action } from '#shared/contract/actions'
 import { withCashRounded } from '#shared/domain/cash'
 import type { Order, StepId } from '#shared/domain/order'
 import { givenBetween } from '#shared/domain/yes'
-import type { OrderChange } from '#shared/drawer/posted-step'
+import { type OrderChange, settlesWaitingCash } from '#shared/drawer/posted-step'
 import type { KeyValue, Txn } from '../../../cluster/model'
 import { get, packed, put, unchanged } from '../../../cluster/txn'
 import { keyspace, type Ledger } from '../../../keyspace'
 import { houseCharges } from '../../../replica'
 import type { Entry, LedgerSnapshot } from '../../book'
 import { instantOf } from '../../clock'
-import { joinShift, type PostingOptions, posted, shiftFor } from '../../posting'
+import { begunIn, joinShift, type PostingOptions, posted, shiftFor } from '../../posting'
 import type { Uses } from '../../uses'
 import { dealOfStep } from '../journal/deals'
 import { type Approved, approvalOf } from '../seller'
@@ -91,13 +91,16 @@ export async function planned(
 async function shiftOfStep(
   options: Planning,
   ledger: Ledger,
-  { corrects, isUnattended }: StepPlan,
+  { corrects, isUnattended, isCashNext }: StepPlan,
   change: OrderChange,
 ): ReturnType<typeof joinShift> {
   // A payment that was made in no shift joins this till's when it becomes cash.
   if (corrects && (corrects.shift || corrects.method === 'cash'))
     return joinShift(options, ledger, corrects.shift)
-  return isUnattended ? {} : { shift: shiftFor(options, ledger, change) }
+  if (isUnattended) return {}
+  // Cash that waited beside a card lies in the tray that took it, wherever that is now.
+  const joined = settlesWaitingCash(change) ? await joinShift(options, ledger, begunIn(change)) : {}
+  return joined.shift ? joined : { shift: shiftFor(options, ledger, { ...change, isCashNext }) }
 }
 
 function txnOf(

@@ -156,17 +156,19 @@ function Charged({ settlement, currency }: { settlement: Settlement; currency: s
   const { card, keys } = exchangeText
   const again = () => void exchanging.charged()
   useOwnKeys({ Enter: again }, true)
+  // A terminal that the till drives gives the money back from the strip, so nobody must do it by hand.
+  const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
   return (
     <CardFrame
       icon={<CreditCard size={18} aria-hidden className="text-accent" />}
       title={card.isCharged(cardMoney(settlement, currency))}
-      why={card.isChargedWhy}
+      why={isDriven ? card.isDrivenWhy : card.isChargedWhy}
     >
       <Button kind="primary" size="tender" keys={keys.enter} onClick={again}>
         <span className="grow text-left">{card.again}</span>
       </Button>
       <Button size="touch" onClick={() => void exchanging.notCharged()}>
-        {card.givenBack}
+        {isDriven ? card.giveBack : card.givenBack}
       </Button>
     </CardFrame>
   )

@@ -44,6 +44,8 @@ export const exchangeText: Catalogue['exchangeText'] = {
     isCharged: amount => `${amount} wurden belastet, doch noch ist nichts umgetauscht`,
     isChargedWhy:
       'Versuchen Sie den Umtausch erneut, oder erstatten Sie am Kartenterminal und wählen Sie neu.',
+    isDrivenWhy: 'Versuchen Sie den Umtausch erneut, oder erstatten Sie das Geld.',
+    giveBack: 'Erstatten…',
     again: 'Erneut umtauschen',
     givenBack: 'Erstattet',
   },

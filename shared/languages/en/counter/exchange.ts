@@ -58,6 +58,8 @@ export const exchangeText = {
     why: 'The new places are held. The tickets are exchanged once you confirm the charge.',
     isCharged: (amount: string) => `${amount} was charged, but nothing is exchanged yet`,
     isChargedWhy: 'Try the exchange again, or refund the card at the card terminal and choose again.',
+    isDrivenWhy: 'Try the exchange again, or give the money back.',
+    giveBack: 'Give back…',
     again: 'Exchange again',
     givenBack: 'Given back',
   },

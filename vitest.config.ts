@@ -53,7 +53,7 @@ export default defineConfig({
           globalSetup: 'electron/testing/clusters-folder.ts',
           setupFiles: 'electron/testing/etcd-file.ts',
           // These tests mostly wait for a lease, a deadline or a process.
-          maxWorkers: 4,
+          maxWorkers: 3,
           sequence: { groupOrder: 1 },
           // A watch delivers a change in milliseconds, but can take seconds on a busy machine.
           expect: { poll: { timeout: 15_000 } },

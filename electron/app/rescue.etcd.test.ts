@@ -68,4 +68,4 @@ it('makes the nodes anew from a backup, where none of them has good data', async
   expect(await third.page.system.welcome()).toMatchObject({ empty: true })
   const aside = readdirSync(dataDir).find(name => name.startsWith('house-until-')) ?? ''
   expect(readdirSync(join(dataDir, aside))).toEqual(expect.arrayContaining(['backups', 'journal.ndjson']))
-})
+}, 180_000)

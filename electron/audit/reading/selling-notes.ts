@@ -54,6 +54,8 @@ export const sellingNotes: NamedNote[] = [
         if (code !== undefined && !returnedIn) book.facts.giftsSold.push({ key, code, priceMinor })
       // The audit records come before the orders.
       const { orderSums } = book.facts.drawers
+      // Only the release that wrote an order in an unknown state can say what it has earned.
+      if (value.status === 'other') orderSums.delete(key)
       if (orderSums.has(key)) addTo(orderSums, key, -1, moneyOf(value))
     }
   }),

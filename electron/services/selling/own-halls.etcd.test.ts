@@ -219,6 +219,7 @@ describe('a wheelchair place instead of two seats', () => {
     const forget = await forgetfulFromNow(house.keys)
     const { order } = await sell(seats(spare))
     await forget()
+    await till.caughtUp()
     await sell(seats(2))
     await sell(seats(0), await house.start('T02'))
     const names = { terminalId: 'T01', lostId: order.orderId }

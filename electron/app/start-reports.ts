@@ -2,6 +2,8 @@ import { join } from 'node:path'
 import type { Welcome } from '#shared/contract/system'
 import { keptIn } from '../data-folder'
 import { createAccounts } from '../services/accounts'
+import type { Witnesses } from '../services/drawers/movements'
+import { createSettlements } from '../services/drawers/settlements'
 import { createProof } from '../services/proof'
 import { keepSummaries } from '../services/summaries'
 import { createWarehouse } from '../warehouse'
@@ -9,7 +11,10 @@ import type { Enrolled } from './join-cluster'
 import type { Running } from './running'
 
 /** Starts the services that read all sales. They work in separate processes, so the counter does not wait for them. */
-export function startReports(terminal: Enrolled & { house(): Welcome }, running: Running) {
+export function startReports(
+  terminal: Enrolled & { house(): Welcome; witnesses: Witnesses },
+  running: Running,
+) {
   const { connection, replica, terminalId, ownDir, log } = terminal
   const kept = keptIn(ownDir)
   const warehouse = running.add(
@@ -18,6 +23,7 @@ export function startReports(terminal: Enrolled & { house(): Welcome }, running:
   return {
     warehouse,
     accounts: createAccounts(terminal),
+    settlements: createSettlements({ ...terminal, warehouse }),
     summaries: running.add(
       keepSummaries({
         ...terminal,

@@ -39,7 +39,7 @@ export async function startTerminal(options: TerminalOptions, running: Running):
   if (options.demo) await untilReached(() => fillWithDemo(terminal, status), options)
 
   const welcome = () => welcomeOf(replica.state, { version, terminalId })
-  const reports = startReports({ ...terminal, house: welcome }, running)
+  const reports = startReports({ ...terminal, house: welcome, witnesses: counter.pins }, running)
   const care = careForCluster({ ...terminal, house: welcome }, options, running)
   const { cluster } = care
   const { clearLeftovers } = cluster

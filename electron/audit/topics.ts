@@ -13,6 +13,7 @@ import { placeRules } from './rules/places'
 import { postingLinkRules, postingRules } from './rules/postings'
 import { purchaseRules } from './rules/purchases'
 import { recordRules } from './rules/records'
+import { settlementRules } from './rules/settlements'
 import { terminalCounts } from './rules/terminal-counts'
 import { chainRules, trailRules } from './rules/trail'
 
@@ -28,6 +29,7 @@ const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
     ...postingLinkRules,
     ...postingRules,
     ...drawerMoneyRules,
+    ...settlementRules,
   ],
   numbers: [...numberFormRules, ...numberRules, ...drawerNumberRules],
   trail: [...chainRules, ...trailRules, ...recordRules, ...closingRules, ...drawerTrailRules],

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import type { ShiftMark } from '#shared/domain/shift-mark'
 import * as movements from '#shared/drawer/movement'
 import * as reports from '#shared/drawer/report'
+import * as settlements from '#shared/drawer/settlement'
 import * as shifts from '#shared/drawer/shift'
 import { aggregate } from './aggregate'
 import { auditPart, chainHash } from './audit-chain'
@@ -18,6 +19,11 @@ export const movementKey = ({ day, number }: movements.Movement) => movement.key
 /** A closed shift with its Z report, under the shift's day and number. */
 export const closing = aggregate('closing', ['day', 'shift'], reports.closing, format)
 export const closingKey = ({ day, number }: ShiftMark) => closing.key(day, auditPart(number))
+
+/** A closed settlement with a promoter, or a supplement to it. */
+export const settlement = aggregate('settlement', ['number', 'supplement'], settlements.settlement, format)
+export const settlementKey = ({ number, supplement }: { number: number; supplement: number }) =>
+  settlement.key(auditPart(number), auditPart(supplement))
 
 const last = z.number().int().min(0)
 

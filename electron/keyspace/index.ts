@@ -1,6 +1,6 @@
 import type { Aggregate, Problem } from './aggregate'
 import { config } from './config'
-import { closing, drawer, movement, series } from './drawers'
+import { closing, drawer, movement, series, settlement } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
 import { basket, checkin, claim, gift, ledger, order, voucher } from './inventory'
 import { email, favourite, inbox, notification, purchase, user } from './people'
@@ -9,7 +9,15 @@ import { audit, lost, presence, proof, shown, step, task, terminal } from './ter
 
 export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
 export { claimTextsOf } from './claim-texts'
-export { closingHash, closingKey, drawerKey, movementKey, type Series, seriesKey } from './drawers'
+export {
+  closingHash,
+  closingKey,
+  drawerKey,
+  movementKey,
+  type Series,
+  seriesKey,
+  settlementKey,
+} from './drawers'
 export { planKey } from './house'
 export {
   type Claim,
@@ -59,6 +67,7 @@ export const keyspace = {
   movement,
   closing,
   series,
+  settlement,
   signer,
   signature,
   checkin,

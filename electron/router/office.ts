@@ -51,9 +51,10 @@ export const approvals: Passed<'approvals'> = ({ approvals, users, pins }) => ({
   },
 })
 
-export const reports: Passed<'reports'> = ({ warehouse, accounts }) => ({
+export const reports: Passed<'reports'> = ({ warehouse, accounts, settlements }) => ({
   ...warehouse,
   ...accounts,
+  ...settlements,
   state: (_, signal) => statesOf(warehouse, signal),
   query: ({ sql }) => warehouse.query(sql),
   schema: () => ({

@@ -13,6 +13,7 @@ import type { ClusterPanel } from '../services/cluster'
 import type { Codes } from '../services/codes'
 import type { Customers } from '../services/customers'
 import type { Drawers } from '../services/drawers'
+import type { Settlements } from '../services/drawers/settlements'
 import type { Events } from '../services/events'
 import type { Halls } from '../services/halls'
 import type { Invitations } from '../services/invitations'
@@ -55,6 +56,7 @@ export interface Services {
   cardTerminal: CardTerminal
   warehouse: Warehouse
   accounts: Service<'reports', 'accounts' | 'setAccounts'>
+  settlements: Settlements
   cluster: ClusterPanel
   proof: Proof
   /** Runs the checks that should pass before the doors open. */

@@ -21,6 +21,7 @@ export function answersIn(state: State): Record<string, unknown> {
   const views = [answers['orders.view'].value.order, answers['selling.sellAtOnce'].order]
   return {
     ...answers,
+    'reports.settlements': { settlements: [] },
     'signing.device': { device: null },
     ...(user && { 'session.resume': { token: 'gallery', user }, 'session.standing': { is: 'open', user } }),
     'selling.quote': { ...basket, discounts: [] },

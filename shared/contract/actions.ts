@@ -201,29 +201,31 @@ const houseActions = {
 
 const ofShift = z.object({ number, drawer: number, day: text })
 const cashCounted = ofShift.extend({ cash: z.record(text, number) })
+/** `number` is the movement's; `from` and `to` are shifts. */
+const cashMoved = z.object({
+  number,
+  day: text,
+  kind: text,
+  amountMinor: number,
+  currency: text,
+  from: number.optional(),
+  to: number.optional(),
+  witness: text.optional(),
+})
 
 const drawerActions = {
   'shift-opened': ofShift.extend({ floatMinor: number, currency: text }),
   'drawer-put-in': ofShift,
   'drawer-taken-out': ofShift.extend({ to: text }),
   'shift-taken-over': ofShift.extend({ from: text }),
-  /** `number` is the movement's; `from` and `to` are shifts. */
-  'cash-moved': z.object({
-    number,
-    day: text,
-    kind: text,
-    amountMinor: number,
-    currency: text,
-    from: number.optional(),
-    to: number.optional(),
-    witness: text.optional(),
-  }),
+  'cash-moved': cashMoved,
   'x-report': ofShift,
   'drawer-counted': cashCounted,
   /** A provisional count whose shift somebody else had closed meanwhile. */
   'count-too-late': cashCounted,
   'shift-closed': ofShift.extend({ z: number, hash: text }),
   'shift-approved': ofShift.extend({ z: number }),
+  'settlement-closed': z.object({ number, supplement: number, hash: text, moved: cashMoved.optional() }),
   'drawer-rules-set': drawerRules,
 }
 

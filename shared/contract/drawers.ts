@@ -5,7 +5,7 @@ import { id, nameId } from '../domain/ids'
 import { amountMinor, currency } from '../domain/money'
 import { businessDay, drawerNumber, shiftMark } from '../domain/shift-mark'
 import { cause } from '../drawer/causes'
-import { madeKind, movement } from '../drawer/movement'
+import { madeKind, movement, witness } from '../drawer/movement'
 import { closing, shiftReport } from '../drawer/report'
 import { counted, drawer, drawerRules, shift } from '../drawer/shift'
 import { refusing } from '../errors/refusals'
@@ -105,7 +105,7 @@ export const drawersContract = {
         currency,
         reason: z.string().trim().min(1).max(300),
         corrects: shiftMark.optional(),
-        witness: z.strictObject({ username: nameId, pin: z.string().max(40) }).optional(),
+        witness: witness.optional(),
       }),
     )
     .output(done)

@@ -4,6 +4,8 @@ import { accounts } from '../domain/accounts'
 import { id, nameId } from '../domain/ids'
 import { currency } from '../domain/money'
 import { reportNames } from '../domain/reports'
+import { witness } from '../drawer/movement'
+import { draft, paidBy, settlement } from '../drawer/settlement'
 import { refusing } from '../errors/refusals'
 import { reads, writes } from './procedure'
 
@@ -96,6 +98,29 @@ export const reportsContract = {
     .input(z.strictObject({ seen: accounts, wanted: accounts }))
     .output(accounts)
     .errors(refusing('EDITED_MEANWHILE')),
+  /** The closed settlements with promoters, each followed by its supplements. */
+  settlements: reads('manager')
+    .input(z.strictObject({}))
+    .output(z.looseObject({ settlements: z.array(settlement) })),
+  /**
+   * Closes a settlement of these events, or a supplement if they are settled. The till takes only the terms and the
+   * currency from `seen`, works out the rest by itself, and refuses if it differs.
+   */
+  settle: writes('manager')
+    .input(
+      z.strictObject({
+        operationId: id,
+        eventIds: z.array(id).min(1).max(1_000),
+        seen: draft,
+        paidBy,
+        witness: witness.optional(),
+      }),
+    )
+    .output(z.looseObject({}))
+    .errors({
+      ...refusing('EDITED_MEANWHILE', 'REPORTS_NOT_READY'),
+      ...refusing('WITNESS_NEEDED', 'PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET'),
+    }),
   /** Answers one SELECT over the copy, within ten seconds. */
   query: reads('admin')
     .input(z.strictObject({ sql: z.string().trim().min(1).max(20_000) }))

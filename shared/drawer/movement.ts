@@ -51,6 +51,10 @@ export const movement = z.looseObject({
 })
 export type Movement = z.infer<typeof movement>
 
+/** A second supervisor, who confirms a large movement with their PIN. */
+export const witness = z.strictObject({ username: nameId, pin: z.string().max(40) })
+export type Witness = z.infer<typeof witness>
+
 /** What a movement adds to the cash of a shift; negative if it takes cash out, 0 if it concerns others. */
 export const movedInto = (shift: number, { from, to, amountMinor }: Movement): number =>
   (to?.number === shift ? amountMinor : 0) - (from?.number === shift ? amountMinor : 0)

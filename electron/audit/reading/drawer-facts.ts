@@ -21,6 +21,16 @@ interface ZReport {
   previousHash: string
 }
 
+interface Settlement {
+  key: string
+  number: number
+  supplement: number
+  /** Each event's id, with the currency. */
+  events: string[]
+  hash: string
+  isSealed: boolean
+}
+
 /** What the rules need to know of drawers, shifts and postings. */
 export interface DrawerFacts {
   last: { lastShift: number; lastMovement: number; lastZ: number; zHash: string }
@@ -41,6 +51,10 @@ export interface DrawerFacts {
   /** What the audit trail says of movements, and the hashes of Z reports that it has. */
   movementRecords: { key: string; number: number | undefined; text: string }[]
   closedHashes: Set<string>
+  /** In the order of their keys. */
+  settlements: Settlement[]
+  /** The keys of the audit records that closed a settlement, by its hash. */
+  settlementRecords: Map<string, string>
 }
 
 export const noDrawerFacts = (): DrawerFacts => ({
@@ -55,6 +69,8 @@ export const noDrawerFacts = (): DrawerFacts => ({
   orderSums: new Map(),
   movementRecords: [],
   closedHashes: new Set(),
+  settlements: [],
+  settlementRecords: new Map(),
 })
 
 export const markText = ({ number, drawer, day }: Pick<Shift, 'number' | 'drawer' | 'day'>) =>

@@ -4,6 +4,7 @@ import type { Shift } from '#shared/drawer/shift'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { violationsOf } from '../rule'
 import { closingRules } from '../rules'
+import { recordHash } from '../rules/record-hash'
 import type { DrawerFacts } from './drawer-facts'
 import { type NamedNote, noteOf } from './notes'
 import { addTo, amountsIn, amountsReported, moneyPosted, sumOf, tallyOf, turnoverOf } from './sums'
@@ -11,7 +12,9 @@ import { addTo, amountsIn, amountsReported, moneyPosted, sumOf, tallyOf, turnove
 /** Notes what an audit record says of drawers and money. */
 export function noteCash(key: string, record: AuditRecord, facts: DrawerFacts): void {
   const { action, subject, posting, version, terminalId } = record
-  const moved = detailOf(record, 'cash-moved')
+  const settled = detailOf(record, 'settlement-closed')
+  if (settled?.hash) facts.settlementRecords.set(settled.hash, key)
+  const moved = detailOf(record, 'cash-moved') ?? settled?.moved
   if (moved) facts.movementRecords.push({ key, number: moved.number, text: movementText(moved) })
   const closed = detailOf(record, 'shift-closed')
   if (closed?.hash) facts.closedHashes.add(closed.hash)
@@ -52,7 +55,7 @@ function noteShift(key: string, { number, drawer, day, state, stints }: Shift, f
   facts.shifts.push({ key, number, drawer, day, isOpen: state === 'open', stints })
 }
 
-/** Notes for drawers, movements and Z reports. */
+/** Notes for drawers, movements, Z reports and settlements. */
 export const drawerNotes: NamedNote[] = [
   noteOf(keyspace.series, ({ value }, { facts }) => {
     facts.drawers.last = value
@@ -70,6 +73,13 @@ export const drawerNotes: NamedNote[] = [
     drawers.zReports.push({ key, z, shift: shift.number, hash, previousHash })
     for (const section of report.sections)
       addTo(drawers.shiftSums, shift.number, -1, amountsReported(section, shift.float[section.currency] ?? 0))
+  }),
+
+  noteOf(keyspace.settlement, ({ key, text, value }, { facts: { drawers } }) => {
+    const { number, supplement, currency, lines, hash } = value
+    const events = lines.map(({ eventId }) => `${eventId} ${currency}`)
+    const isSealed = recordHash(text, ['since']) === hash
+    drawers.settlements.push({ key, number, supplement, events, hash, isSealed })
   }),
 
   noteOf(keyspace.movement, ({ key, value }, { facts: { drawers } }) => {

@@ -11,6 +11,7 @@ import { placeRules } from './places'
 import { postingLinkRules, postingRules } from './postings'
 import { purchaseRules } from './purchases'
 import { recordRules } from './records'
+import { settlementRules } from './settlements'
 import { terminalCounts } from './terminal-counts'
 import { chainRules, trailRules } from './trail'
 import { rawRules, valueRules } from './values'
@@ -41,6 +42,7 @@ export const keyspaceRules = [
   ...drawerTrailRules,
   ...drawerMoneyRules,
   ...postingRules,
+  ...settlementRules,
   terminalCounts,
 ]
 

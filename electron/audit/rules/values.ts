@@ -38,6 +38,7 @@ const digitsOfLastPart: Readonly<Record<string, number>> = {
   audit: 10,
   movement: 10,
   closing: 10,
+  settlement: 10,
 }
 
 const keyForm: Rule<Typed> = {
@@ -68,6 +69,7 @@ const fieldsOfKey: Readonly<Record<string, readonly string[]>> = {
   purchase: ['', '', 'orderId'],
   drawer: ['number'],
   movement: ['day', 'number'],
+  settlement: ['number', 'supplement'],
   terminal: ['terminalId'],
   presence: ['terminalId'],
   proof: ['proofId'],

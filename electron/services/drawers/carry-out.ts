@@ -22,8 +22,8 @@ import { CashBook } from './cash-book'
 
 export type StepOptions = Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'>
 
-/** A step's audit record, what it writes beside the cash book, and its result. */
-export type Planned<Result> = Action & { drawer: number; also?: Op[]; result: Result }
+/** A step's audit record, what it writes beside the cash book, and its result. The subject defaults to the drawer. */
+export type Planned<Result> = Action & { drawer: number; subject?: string; also?: Op[]; result: Result }
 
 /** A step that takes a tray out of a busy till must hit a moment between two sales. */
 const planTries = 30

@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
 import { mayCall } from '#shared/domain/roles'
-import { movementWays } from '#shared/drawer/movement'
+import { type Movement, movementWays, type Witness } from '#shared/drawer/movement'
 import { safe, tillOf } from '#shared/drawer/shift'
 import { Refusal } from '#shared/errors/refusals'
 import { drawerRulesOf } from '../../replica'
@@ -14,19 +14,34 @@ export interface Witnesses {
   check(asking: Actor, username: string, pin: string): Promise<unknown>
 }
 
+/** @throws Refusal unless another supervisor confirms, where the house's rules ask for one or one is named */
+export async function requireWitness(
+  { replica, witnesses }: Pick<DrawerOptions, 'replica'> & { witnesses: Witnesses },
+  by: Actor,
+  amountMinor: number,
+  witness: Witness | undefined,
+): Promise<void> {
+  const { witnessFromMinor } = drawerRulesOf(replica.state)
+  const needsWitness = witnessFromMinor !== null && amountMinor >= witnessFromMinor
+  if (witness ? witness.username === by.username : needsWitness) throw new Refusal('WITNESS_NEEDED', {})
+  if (witness) await witnesses.check(by, witness.username, witness.pin)
+}
+
+/** What the audit trail says of a movement. */
+export function movementDetail({ number, day, kind, amountMinor, currency, from, to, witness }: Movement) {
+  return { number, day, kind, amountMinor, currency, from: from?.number, to: to?.number, witness }
+}
+
 /** Records cash that moves without a sale. One transaction changes both drawers, so no cent is ever between them. */
 export function createMovements(
   options: DrawerOptions & { witnesses: Witnesses },
 ): Service<'drawers', 'move', Staff> {
-  const { replica, terminalId, witnesses, tell } = options
+  const { terminalId, tell } = options
   return {
     async move(by, { operationId, shift: mark, witness, ...moved }) {
-      const { kind, amountMinor, currency } = moved
+      const { kind, amountMinor } = moved
       const way = movementWays[kind]
-      const { witnessFromMinor } = drawerRulesOf(replica.state)
-      const needsWitness = witnessFromMinor !== null && amountMinor >= witnessFromMinor
-      if (witness ? witness.username === by.username : needsWitness) throw new Refusal('WITNESS_NEEDED', {})
-      if (witness) await witnesses.check(by, witness.username, witness.pin)
+      await requireWitness(options, by, amountMinor, witness)
 
       const done = await carryOut<DrawerDone>(options, by, operationId, cash => {
         const isForTray = mark && mark.drawer !== safe && [way.from, way.to].some(end => end === 'drawer')
@@ -43,12 +58,10 @@ export function createMovements(
           { ...moved, drawer, witness: witness?.username },
           { from, to, day: isForTray ? shift.day : cash.now.today },
         )
-        const detail = { number: movement.number, day: movement.day, kind, amountMinor, currency }
-        const ends = { from: from?.number, to: to?.number, witness: witness?.username }
         return {
           action: 'cash-moved',
           drawer,
-          detail: { ...detail, ...ends },
+          detail: movementDetail(movement),
           result: { is: 'moved', movement, isHere },
         }
       })

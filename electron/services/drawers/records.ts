@@ -61,7 +61,8 @@ async function readTrail(connection: Connection, { terminalId, from, to }: Stint
   return (await readRange(connection, audit.key(terminalId, auditPart(from)), end, revision)).map(audit.read)
 }
 
-async function readRange(connection: Connection, from: string, to: string, revision?: number) {
+/** The keys from `from` up to `to`, page by page. */
+export async function readRange(connection: Connection, from: string, to: string, revision?: number) {
   const kvs: KeyValue[] = []
   for (let next = from; next < to; ) {
     const page = await connection.range(next, to, { revision, limit: pageSize })

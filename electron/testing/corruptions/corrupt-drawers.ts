@@ -1,6 +1,8 @@
+import { lineOf } from '#shared/drawer/settlement'
 import type { Op } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'
-import { closingHash, seriesKey } from '../../keyspace'
+import { closingHash, keyspace, seriesKey, settlementKey } from '../../keyspace'
+import { chainHash } from '../../keyspace/audit-chain'
 import { edited, lastRecord, storedAt } from './business'
 import { ledgerKey, type NamedCorruption, recordKey } from './corruption'
 import type { DrawerBusiness } from './drawer-business'
@@ -11,6 +13,16 @@ function forged(b: DrawerBusiness, changes: Record<string, unknown>): Op[] {
   const closing = JSON.parse('value' in op ? op.value : '')
   const hash = closingHash(closing)
   return [put(b.z2, JSON.stringify({ ...closing, hash })), edited(b, seriesKey, { zHash: hash })]
+}
+
+/** A settlement of one event with a hash that fits, which no till has closed. */
+function madeUp(number: number): Op {
+  const lines = [lineOf(['recital', 'Recital', null, null, 1, 100, 0, 0, 100])]
+  const terms = { shareBasisPoints: 100_00, costsMinor: 0, costsFor: '', paidBy: 'transfer' as const }
+  const sums = { currency: 'EUR', lines, netMinor: 100, shareMinor: 100, dueMinor: 100 }
+  const occasion = { revision: 1, house: '', at: '2026-11-20T12:00:00.000Z', by: 'ada', terminalId: 'T01' }
+  const unsealed = { number, supplement: 0, ...terms, ...sums, ...occasion }
+  return put(settlementKey(unsealed), keyspace.settlement.encode({ ...unsealed, hash: chainHash(unsealed) }))
 }
 
 /** Shifts, movements, Z reports and postings that do not add up. */
@@ -65,6 +77,16 @@ export const corruptDrawers: NamedCorruption<DrawerBusiness>[] = [
       plant: forged(b, { 'report.sections.0.expectedMinor': 99_00 }),
       found: [`z-figures ${b.z2}`, `z-chain ${b.z2}`],
     }),
+  ],
+  [
+    'an event in two settlements that nobody closed',
+    () => {
+      const [one, two] = [1, 2].map(number => settlementKey({ number, supplement: 0 }))
+      return {
+        plant: [madeUp(1), madeUp(2)],
+        found: [`settlement-seal ${one}`, `settlement-seal ${two}`, `settlement-order ${two}`],
+      }
+    },
   ],
   [
     'a ledger without the tray that is in its till',

@@ -170,6 +170,26 @@ export const reportsText = {
     net: 'Net',
     payOut: 'To pay out',
     owed: 'The promoter owes the house',
+    moreCosts: 'Further costs',
+    mixed:
+      'Some of these events are settled already. Tick only unsettled events, or only those of one settlement.',
+    changedSince: (number: number) => `Settlement ${number} is closed. This has changed in its events since:`,
+    unchangedSince: (number: number) =>
+      `Settlement ${number} is closed. Nothing has changed in its events since.`,
+    byTransfer: 'Paid by transfer, not in cash at the safe',
+    isRight: 'These figures are right. Once closed, they cannot be changed.',
+    close: 'Close the settlement',
+    closeSupplement: 'Close the supplement',
+    closed: 'Closed settlements',
+    settlement: (number: number) => `Settlement ${number}`,
+    supplement: (number: number, supplement: number) => `Settlement ${number}, supplement ${supplement}`,
+    closedBy: (name: string, day: string, revision: number) =>
+      `Closed by ${name} on ${day}, at revision ${revision}`,
+    paidInCash: (movement: number) => `Paid in cash at the safe, movement ${movement}.`,
+    paidByTransfer: 'To be paid by transfer.',
+    seal: (hash: string) => `Hash ${hash}`,
+    back: 'Back',
+    signatures: ['For the house: date, signature', 'For the promoter: date, signature'],
   },
   figures: {
     label: 'Figures',

@@ -59,6 +59,9 @@ export function MovementsCard({ day, people }: { day: Day; people: Record<string
     [by, witness].flatMap(name => (name ? (people[name] ?? name) : [])).join(', ')
   const what = ({ kind, drawer, reason }: Movement) =>
     [accountsText.movements[kind], text.drawer(drawer), reason].filter(Boolean).join(' · ')
+  // What a promoter pays back counts against what was paid out.
+  const amountOf = ({ kind, to, amountMinor }: Movement) =>
+    kind === 'promoter' && to ? -amountMinor : amountMinor
   return (
     <TableCard<Movement>
       title={text.movements.title}
@@ -71,7 +74,7 @@ export function MovementsCard({ day, people }: { day: Day; people: Record<string
         },
         { id: 'what', title: headings.what, className: 'wrap-anywhere', cell: what },
         { id: 'who', title: text.movements.who, cell: who },
-        moneyColumn(headings.amount, day.currency, row => row.amountMinor),
+        moneyColumn(headings.amount, day.currency, amountOf),
       ]}
       rows={day.movements}
       rowKey={row => String(row.number)}

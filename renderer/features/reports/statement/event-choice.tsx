@@ -12,7 +12,7 @@ const text = reportsText.statement
 /** How many of the latest events are listed; typing finds the others. */
 const mostListed = 100
 
-export const valueIn = (row: ReportRow, key: keyof typeof reports.statement) =>
+const valueIn = (row: ReportRow, key: keyof typeof reports.statement) =>
   row[columnOf('statement', key).at] ?? null
 
 interface EventChoiceProps {

@@ -1,61 +1,77 @@
 import { useState } from 'react'
 import { typedMinor } from '#shared/domain/money'
+import { type Choice, type Draft, draftOf, hasNews, type Settlement } from '#shared/drawer/settlement'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { reportsText } from '../../../ui/text/later'
-import { moneyText } from '../rules/value-text'
+import type { Telling } from '../rules/value-text'
+import { CloseForm } from './close-form'
+import { Lines, Sums } from './figures'
 
 const text = reportsText.statement
 
-/** The terms that were agreed, and the sum to pay out: the promoter's share of the net, less the costs. */
-export function Payout({ netMinor, currency }: { netMinor: number; currency: string }) {
+interface PayoutProps {
+  closed: readonly Settlement[]
+  choice: Choice
+  told: Telling
+  onClosed(draft: Draft): void
+}
+
+/** What closing the chosen events would store, with the fields for the terms that were agreed. */
+export function Payout({ closed, choice, told, onClosed }: PayoutProps) {
   const [share, setShare] = useState('100')
   const [costs, setCosts] = useState('')
   const [costsFor, setCostsFor] = useState('')
   const percent = /^(100|\d{1,2}([.,]\d{0,2})?)$/.test(share.trim())
     ? Number(share.replace(',', '.'))
     : undefined
-  const costsMinor = typedMinor(costs.trim() || '0', currency)
-  const shareMinor = Math.round((netMinor * Math.round((percent ?? 0) * 100)) / 10_000)
-  const line = (name: string, minor: number) => (
-    <div className="flex justify-between gap-4 last:border-line last:border-t last:pt-2 last:text-panel">
-      <dt>{name}</dt>
-      <dd className="figures">{moneyText(minor, currency)}</dd>
-    </div>
-  )
+  const costsMinor = typedMinor(costs.trim() || '0', choice.currency)
+  const draft = draftOf(closed, choice, {
+    shareBasisPoints: Math.round((percent ?? 0) * 100),
+    costsMinor: costsMinor ?? 0,
+    costsFor: costsFor.trim(),
+  })
+  if (!draft) return <p className="text-ink-soft">{text.mixed}</p>
+  const isSupplement = draft.supplement > 0
+  if (!isSupplement && !hasNews(draft)) return null
+  const isReadable = (isSupplement || percent !== undefined) && costsMinor !== undefined
   return (
-    <Card className="shrink-0 p-4 print:break-inside-avoid print:shadow-none">
-      <div className="grid grid-cols-2 items-start gap-8 print:block">
-        <div className="grid grid-cols-2 gap-3 print:hidden">
-          <TextField
-            label={text.share}
-            unit="%"
-            inputMode="decimal"
-            value={share}
-            onValue={setShare}
-            error={percent === undefined ? text.noShare : undefined}
-          />
-          <MoneyField
-            label={text.costs}
-            currency={currency}
-            value={costs}
-            onValue={setCosts}
-            error={costsMinor === undefined ? text.noAmount : undefined}
-          />
-          <div className="col-span-2">
-            <TextField label={text.costsFor} maxLength={160} value={costsFor} onValue={setCostsFor} />
+    <>
+      {isSupplement && (
+        <p className="text-ink-soft print:mb-2">
+          {(draft.lines.length > 0 ? text.changedSince : text.unchangedSince)(draft.number)}
+        </p>
+      )}
+      <Lines lines={draft.lines} told={told} />
+      <Card className="shrink-0 gap-3 p-4 print:break-inside-avoid print:shadow-none">
+        <div className="grid grid-cols-2 items-start gap-8 print:block">
+          <div className="grid grid-cols-2 gap-3 print:hidden">
+            {!isSupplement && (
+              <TextField
+                label={text.share}
+                unit="%"
+                inputMode="decimal"
+                value={share}
+                onValue={setShare}
+                error={percent === undefined ? text.noShare : undefined}
+              />
+            )}
+            <MoneyField
+              label={isSupplement ? text.moreCosts : text.costs}
+              currency={choice.currency}
+              value={costs}
+              onValue={setCosts}
+              error={costsMinor === undefined ? text.noAmount : undefined}
+            />
+            <div className="col-span-2">
+              <TextField label={text.costsFor} maxLength={160} value={costsFor} onValue={setCostsFor} />
+            </div>
           </div>
+          {isReadable && <Sums of={draft} />}
         </div>
-        {percent !== undefined && costsMinor !== undefined && (
-          <dl className="grid gap-2">
-            {line(text.net, netMinor)}
-            {line(`${text.share}, ${percent} %`, shareMinor)}
-            {costsMinor > 0 && line([text.costs, costsFor.trim()].filter(Boolean).join(': '), -costsMinor)}
-            {line(shareMinor < costsMinor ? text.owed : text.payOut, Math.abs(shareMinor - costsMinor))}
-          </dl>
-        )}
-      </div>
-    </Card>
+        {isReadable && hasNews(draft) && <CloseForm {...{ draft, onClosed }} eventIds={choice.eventIds} />}
+      </Card>
+    </>
   )
 }

@@ -1,66 +1,86 @@
 import { useState } from 'react'
+import { type Draft, lineOf } from '#shared/drawer/settlement'
 import { useTerminal } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
-import { Card } from '../../../ui/card'
 import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { booksText } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
+import { useRead } from '../../../ui/use-latest'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
 import { ReportHead } from '../report-head'
 import { filterOf } from '../rules/asked'
 import { Stamp } from '../stamp'
-import { ReportTable } from '../table/report-table'
 import { useAsked } from '../use-asked'
 import { useHouseMoment, useTelling } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
-import { EventChoice, valueIn } from './event-choice'
+import { ClosedList, ClosedSheet } from './closed'
+import { EventChoice } from './event-choice'
+import { presentersOf } from './figures'
 import { Payout } from './payout'
 
 const text = reportsText.statement
+const pageLook =
+  'flex h-full min-h-0 min-w-0 flex-col gap-3 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0'
 
-/** What a promoter gets for one event or several, ready to be printed and sent. */
+/** What a promoter gets for one event or several, and the settlements that were closed. */
 export function StatementPage() {
   const [asked, ask] = useAsked()
   const { day: today } = useHouseMoment()
   const choices = useChoices(today, asked.currency)
+  const filter = filterOf(asked, 'today', today)
+  // A supplement covers all events of its settlement, also those that the filter hides.
+  const unfiltered = { from: today, until: today, currency: filter.currency }
   const {
-    pages: [answer] = [],
+    pages: [answer, whole] = [],
     state,
     again,
-  } = useReports([{ names: ['statement'], filter: filterOf(asked, 'today', today) }])
+  } = useReports([filter, unfiltered].map(own => ({ names: ['statement'], filter: own })))
+  const stored = useRead(() => terminal.reports.settlements({}), answer?.revision)
+  const closed = stored.answer?.settlements
   const told = useTelling(answer?.currency)
   const house = useTerminal(({ welcome }) => welcome?.venueName)
   const [ticked, setTicked] = useState<readonly string[]>([])
+  const [opened, setOpened] = useState<Draft>()
   const chosen = asked.eventId ? [asked.eventId] : ticked
   const all = rowsOf(answer, 'statement')
-  const rows = all.filter(row => chosen.includes(String(valueIn(row, 'eventId'))))
-  const presenters = [...new Set(rows.flatMap(row => valueIn(row, 'presenter') ?? []))].join(', ')
-  const netMinor = rows.reduce((sum, row) => sum + Number(valueIn(row, 'net')), 0)
+  const lines = all.map(lineOf).filter(({ eventId }) => chosen.includes(eventId))
+  const choice = {
+    eventIds: lines.map(({ eventId }) => eventId),
+    currency: told.currency,
+    now: rowsOf(whole, 'statement').map(lineOf),
+  }
+  const ofNumber = closed?.filter(({ number }) => number === opened?.number) ?? []
+  const sheet = ofNumber.find(({ supplement }) => supplement === opened?.supplement)
+  const onClosed = (draft: Draft) => {
+    setOpened(draft)
+    void stored.run()
+  }
+  if (sheet)
+    return (
+      <div className={pageLook}>
+        <ClosedSheet of={sheet} first={ofNumber[0] ?? sheet} onBack={() => setOpened(undefined)} />
+      </div>
+    )
   return (
-    <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
+    <div className={pageLook}>
       <ReportHead
         title={text.title}
         about={booksText.reports.statement.about}
-        when={`${text.between(house ?? '', presenters)}, ${dayAndYear(today, 'UTC')}`}
+        when={`${text.between(house ?? '', presentersOf(lines))}, ${dayAndYear(today, 'UTC')}`}
       >
         <Stamp page={answer} onAgain={again} />
-        <Button className="print:hidden" disabled={rows.length === 0} onClick={() => window.print()}>
+        <Button className="print:hidden" disabled={lines.length === 0} onClick={() => window.print()}>
           {text.print}
         </Button>
       </ReportHead>
       <FilterBar {...{ asked, today, choices, currency: answer?.currency }} onAsk={ask} usual="none" />
-      <FailureCallout state={state} />
+      <FailureCallout state={state.status === 'failed' ? state : stored.state} />
       {!asked.eventId && <EventChoice rows={all} {...{ chosen, told }} onChosen={setTicked} />}
-      {rows.length > 0 && (
-        <>
-          <Card className="shrink-0 overflow-hidden print:mb-4 print:overflow-visible print:border-0 print:shadow-none">
-            <ReportTable name="statement" {...{ rows, told }} hrefOf={undefined} />
-          </Card>
-          <Payout netMinor={netMinor} currency={told.currency} />
-        </>
-      )}
+      {closed && lines.length > 0 && <Payout {...{ closed, choice, told, onClosed }} />}
+      {closed && <ClosedList closed={closed} onOpen={setOpened} />}
     </div>
   )
 }

@@ -179,6 +179,13 @@ export const audit = {
     'Zu jeder Geldbewegung, die jemand gemacht hat, gibt es einen gleichlautenden Protokolleintrag, und umgekehrt.',
   "A terminal's ledger names a shift exactly while that shift is open, with its tray in that terminal.":
     'Eine Kasse nennt eine Schicht genau so lange, wie diese offen und ihre Lade in dieser Kasse ist.',
+  "A settlement's hash seals all that it says and is in the audit trail, and no settlement is gone.":
+    'Die Prüfsumme einer Abrechnung versiegelt alles darin und steht im Protokoll, und keine Abrechnung fehlt.',
+  'its settlement is not there': 'die Abrechnung dazu fehlt',
+  'Settlements and their supplements are numbered without gaps, and no event is in two settlements.':
+    'Abrechnungen und ihre Nachträge sind lückenlos nummeriert, und keine Veranstaltung steht in zwei Abrechnungen.',
+  'the number before it is missing': 'die Nummer davor fehlt',
+  'has an event of another settlement': 'enthält eine Veranstaltung einer anderen Abrechnung',
   "Every figure of a Z report is the sum of its shift's postings and movements.":
     'Jede Zahl eines Z-Berichts ist die Summe der Buchungen und Geldbewegungen seiner Schicht.',
   "An order's total is its lines less discounts plus fees and goods; the tax in it is no more than that.":

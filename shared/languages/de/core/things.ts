@@ -25,6 +25,7 @@ export const things = {
   tray: 'Lade',
   'the accounts': 'Konten',
   'the drawers': 'Laden',
+  'the settlement': 'Abrechnung',
   'print job': 'Druckauftrag',
   basket: 'Warenkorb',
   'basket put aside': 'geparkter Warenkorb',

@@ -1,0 +1,78 @@
+import type { Service } from '#shared/contract/service'
+import { type Draft, draftOf, hasNews, lineOf, type Settlement } from '#shared/drawer/settlement'
+import { safe } from '#shared/drawer/shift'
+import { Refusal } from '#shared/errors/refusals'
+import { put } from '../../cluster/txn'
+import { keyspace, prefixEnd, settlementKey } from '../../keyspace'
+import { chainHash } from '../../keyspace/audit-chain'
+import type { WarehouseCalls } from '../../warehouse/protocol'
+import { carryOut, type StepOptions } from './carry-out'
+import type { CashBook } from './cash-book'
+import { movementDetail, requireWitness, type Witnesses } from './movements'
+import { readRange } from './records'
+
+interface SettlementOptions extends StepOptions {
+  warehouse: Pick<WarehouseCalls, 'read'>
+  witnesses: Witnesses
+  house(): { venueName?: string | null | undefined }
+}
+
+export type Settlements = Service<'reports', 'settlements' | 'settle'>
+
+/** Closes settlements with promoters. Each is a step on the drawers, so no two are ever closed side by side. */
+export function createSettlements(options: SettlementOptions): Settlements {
+  const { connection, warehouse, house } = options
+  const { settlement: kind } = keyspace
+  const readClosed = async (revision?: number) =>
+    (await readRange(connection, kind.prefix(), prefixEnd(kind.prefix()), revision)).map(kind.read)
+
+  async function readStatement(currency: string, today: string, closed: readonly Settlement[]) {
+    const filter = { from: today, until: today, currency }
+    const [page] = await warehouse.read([{ names: ['statement'], filter }])
+    // A copy that is behind an earlier settlement would take back what that one has paid.
+    if (!page || closed.some(({ revision }) => revision > page.revision))
+      throw new Refusal('REPORTS_NOT_READY', {})
+    return { revision: page.revision, now: page.reports.flatMap(({ rows }) => rows.map(lineOf)) }
+  }
+
+  return {
+    settlements: async () => ({ settlements: await readClosed() }),
+
+    async settle(by, { operationId, eventIds, seen, paidBy, witness }) {
+      const { currency } = seen
+      const isInCash = paidBy === 'cash' && seen.dueMinor !== 0
+      if (isInCash) await requireWitness(options, by, Math.abs(seen.dueMinor), witness)
+
+      await carryOut(options, by, operationId, async (cash, readAt) => {
+        const closed = await readClosed(readAt)
+        const { now, revision } = await readStatement(currency, cash.now.today, closed)
+        const draft = draftOf(closed, { eventIds, currency, now }, seen)
+        if (!draft || !hasNews(draft) || chainHash(draft) !== chainHash(seen))
+          throw new Refusal('EDITED_MEANWHILE', { what: 'the settlement' })
+        const movement = isInCash ? payAtSafe(cash, draft, witness?.username) : undefined
+        const { at, terminalId, version } = cash.now
+        const occasion = { house: house().venueName ?? '', at, by: by.username, terminalId, version }
+        const unsealed = { ...draft, ...occasion, paidBy, movement: movement?.number, revision }
+        const hash = chainHash(unsealed)
+        const { number, supplement } = draft
+        return {
+          action: 'settlement-closed',
+          drawer: safe,
+          subject: settlementKey(draft),
+          detail: { number, supplement, hash, ...(movement && { moved: movementDetail(movement) }) },
+          also: [put(settlementKey(draft), kind.encode({ ...unsealed, hash }))],
+          result: undefined,
+        }
+      })
+    },
+  }
+}
+
+/** The safe pays the promoter, or takes what the promoter owes. */
+function payAtSafe(cash: CashBook, { number, supplement, currency, dueMinor }: Draft, witness?: string) {
+  const reason = supplement > 0 ? `#${number}.${supplement}` : `#${number}`
+  return cash.move(
+    { kind: 'promoter', drawer: safe, currency, amountMinor: Math.abs(dueMinor), reason, witness },
+    { [dueMinor > 0 ? 'from' : 'to']: cash.safeShift(), day: cash.now.today },
+  )
+}

@@ -1,0 +1,66 @@
+import { useState } from 'react'
+import type { Draft } from '#shared/drawer/settlement'
+import { useDrawers } from '../../../stores/drawers'
+import { useSession } from '../../../stores/session'
+import { createTryIds } from '../../../stores/try-ids'
+import { terminal } from '../../../transport'
+import { ApprovalFields } from '../../../ui/approval-fields'
+import { Button } from '../../../ui/button'
+import { CheckBox } from '../../../ui/check-box'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { reportsText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useRead } from '../../../ui/use-latest'
+
+const text = reportsText.statement
+
+interface CloseProps {
+  draft: Draft
+  eventIds: readonly string[]
+  onClosed(draft: Draft): void
+}
+
+/** Closes a draft, once the manager has ticked that its figures are right. A change of them takes the tick away. */
+export function CloseForm({ draft, eventIds, onClosed }: CloseProps) {
+  const [ids] = useState(createTryIds)
+  const [isTransfer, setTransfer] = useState(false)
+  const [checked, setChecked] = useState('')
+  const [typed, setTyped] = useState({ username: '', pin: '' })
+  const me = useSession(session => (session.status === 'signed-in' ? session.user.username : undefined))
+  const others =
+    useRead(() => terminal.approvals.approvers()).answer?.filter(own => own.username !== me) ?? []
+  const witnessFromMinor = Math.max(1, useDrawers()?.rules.witnessFromMinor ?? Number.POSITIVE_INFINITY)
+  const isWitnessed = !isTransfer && Math.abs(draft.dueMinor) >= witnessFromMinor && others.length > 0
+  const witness = { ...typed, username: typed.username || (others[0]?.username ?? '') }
+  const figures = JSON.stringify(draft)
+  const { state, busy, run } = useAction(async () => {
+    const wish = { seen: draft, paidBy: isTransfer ? 'transfer' : 'cash' } as const
+    await terminal.reports.settle({
+      ...wish,
+      eventIds: [...eventIds],
+      operationId: ids.idFor(wish),
+      ...(isWitnessed && { witness }),
+    })
+    ids.done()
+    onClosed(draft)
+  })
+  return (
+    <div className="grid gap-2 border-line border-t pt-3 print:hidden">
+      {isWitnessed && <ApprovalFields approvers={others} value={witness} onValue={setTyped} />}
+      <FailureCallout state={state} />
+      <div className="flex items-end justify-between gap-4">
+        <div>
+          <CheckBox label={text.byTransfer} checked={isTransfer} onChecked={setTransfer} />
+          <CheckBox
+            label={text.isRight}
+            checked={checked === figures}
+            onChecked={is => setChecked(is ? figures : '')}
+          />
+        </div>
+        <Button kind="primary" disabled={checked !== figures} busy={busy} onClick={() => void run()}>
+          {draft.supplement > 0 ? text.closeSupplement : text.close}
+        </Button>
+      </div>
+    </div>
+  )
+}

@@ -118,7 +118,8 @@ test('keys behind a wish that is refused do nothing, and the message says so', a
   // More than the zone has left.
   await page.keyboard.type('99')
   for (const key of ['F1', 'j', 'i']) await page.keyboard.press(key)
-  await page.keyboard.type('Zimmermann')
+  // A longer name at this speed would be taken for a scan.
+  await page.keyboard.type('zimm')
   await expect(counter.notice).toContainText('Keys pressed since then did nothing')
   await expect(counter.tender.getByLabel('Name or company')).toBeHidden()
   await expect(counter.basket).toContainText('Nothing chosen yet')

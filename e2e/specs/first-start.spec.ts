@@ -65,8 +65,8 @@ test('a German house sets up its till, sells to an English guest, and keeps Germ
     await expect(page.getByRole('button', { name: /Cash, exact.*€12.50/ })).toBeEnabled()
     await page.keyboard.press('Enter')
     // A new house takes no cash without a shift.
-    await field('Float').fill('100')
-    for (const key of ['Enter', 'F1', 'Enter']) await page.keyboard.press(key)
+    await expect(field('Float')).toBeFocused()
+    for (const key of [...'100', 'Enter', 'F1', 'Enter']) await page.keyboard.press(key)
     await printer.printed(3)
     expect(printer.sheets[1]?.lines.join()).toMatch(/19:30.*€12\.50.*Admits one person/)
     expect(printer.sheets[2]?.lines.join()).toMatch(/19:30.*12,50 €.*Gilt einmal/)

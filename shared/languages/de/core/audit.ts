@@ -170,7 +170,7 @@ export const audit = {
   'its owner {} was given up': 'der Inhaber {} wurde aufgegeben',
   'its owner {} is not there': 'der Inhaber {} fehlt',
   'A gift card that an order sells is issued with its price while the order is paid and has it, else with nothing.':
-    'Eine Geschenkkarte aus einer Bestellung ist mit ihrem Preis ausgegeben, solange die Bestellung bezahlt ist und sie enthält, sonst mit nichts.',
+    'Eine Geschenkkarte aus einem Auftrag ist mit ihrem Preis ausgegeben, solange der Auftrag bezahlt ist und sie enthält, sonst mit nichts.',
   "A Z report's hash seals all that it says, but for its note, its labels and its approval.":
     'Die Prüfsumme eines Z-Berichts versiegelt alles darin, außer Notiz, Bezeichnungen und Freigabe.',
   "Each Z report seals the one before it, and its hash is in the audit trail; the house keeps the last one's.":
@@ -189,9 +189,9 @@ export const audit = {
   "Every figure of a Z report is the sum of its shift's postings and movements.":
     'Jede Zahl eines Z-Berichts ist die Summe der Buchungen und Geldbewegungen seiner Schicht.',
   "An order's total is its lines less discounts plus fees and goods; the tax in it is no more than that.":
-    'Die Summe einer Bestellung ergibt sich aus ihren Tickets ohne Rabatte, mit Gebühren und Waren; die enthaltene Steuer ist nicht höher.',
+    'Die Summe eines Auftrags ergibt sich aus seinen Tickets ohne Rabatte, mit Gebühren und Waren; die enthaltene Steuer ist nicht höher.',
   'What was taken for a sold order, less what went back of exchanges and deposits, is its total; for one not paid yet it is no more; of one that was let go nothing is kept; and no more is returned than was taken.':
-    'Was für eine verkaufte Bestellung eingenommen wurde, ohne Rückzahlungen aus Umtausch und Anzahlungen, ist ihre Summe; bei einer unbezahlten ist es nicht mehr; von einer freigegebenen bleibt nichts; und es geht nie mehr zurück, als eingenommen wurde.',
+    'Was für einen verkauften Auftrag eingenommen wurde, ohne Rückzahlungen aus Umtausch und Anzahlungen, ist seine Summe; bei einem unbezahlten ist es nicht mehr; von einem freigegebenen bleibt nichts; und es geht nie mehr zurück, als eingenommen wurde.',
   "A posting's money is its tickets, goods, fees and rounding, plus what is held for the customer.":
     'Das Geld einer Buchung ergibt sich aus Tickets, Waren, Gebühren und Rundung und dem, was für den Kunden verwahrt wird.',
   "A posting's running total is that of its terminal's posting before, plus its own turnover.":

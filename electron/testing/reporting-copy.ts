@@ -3,6 +3,7 @@ import type { Connection } from '../cluster/model'
 import { type Loader, type LoaderState, startLoader } from '../warehouse/loader'
 import { tables } from '../warehouse/schema/tables'
 import { openStore, type Store } from '../warehouse/store'
+import { caughtUp } from './caught-up'
 import { quietLog } from './log'
 
 /** A reporting copy that is kept in this process, in a house whose days are those of UTC. */
@@ -34,7 +35,7 @@ export async function keepReportingCopy(keys: Connection, file = ':memory:'): Pr
     store,
     states,
     async content(revision) {
-      await loader.reached(revision ?? (await keys.range('', '\0', { limit: 1 })).revision)
+      await (revision === undefined ? caughtUp(keys, loader) : loader.reached(revision))
       return store.read(async reader => {
         const found: Record<string, unknown[]> = {}
         for (const { name } of tables.filter(({ endsIn }) => endsIn === undefined))

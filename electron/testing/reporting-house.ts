@@ -4,6 +4,7 @@ import { type ReportName, reports } from '#shared/domain/reports'
 import { startLoader } from '../warehouse/loader'
 import { readReport } from '../warehouse/reports/read'
 import { openStore } from '../warehouse/store'
+import { caughtUp } from './caught-up'
 import { openSmallHouse } from './house'
 import { quietLog } from './log'
 import { startTerminal, type TestTerminal } from './terminal'
@@ -37,10 +38,7 @@ export async function openReportingHouse(): Promise<ReportingHouse> {
   const openedOn = today()
   return {
     till,
-    async caughtUp() {
-      const { revision } = await connection.range('', '\0', { limit: 1 })
-      await loader.reached(revision)
-    },
+    caughtUp: () => caughtUp(connection, loader),
     async read(name, filter) {
       const rows = await readReport(store, name, { from: openedOn, until: today(), ...filter })
       const columns = Object.keys(reports[name])

@@ -1,13 +1,10 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as delay } from 'node:timers/promises'
 import type { Wanted } from '#shared/contract/selling'
 import { newId } from '#shared/domain/ids'
 import type { Connection } from '../cluster/model'
-import { put, remove } from '../cluster/txn'
 import { keptIn } from '../data-folder'
-import { keyspace } from '../keyspace'
 import { createReplica, type Replica } from '../replica'
 import { type Book, createBook } from '../services/book'
 import { type Clock, systemClock } from '../services/clock'
@@ -21,6 +18,7 @@ import { createSelling, type Selling } from '../services/selling'
 import type { Approved } from '../services/selling/seller'
 import { type Expiry, keepTime } from '../services/selling/time/expiry'
 import { createPins } from '../services/users/pins'
+import { caughtUp } from './caught-up'
 import type { TestCluster } from './cluster'
 import { smallHouse } from './house'
 import { quietLog } from './log'
@@ -146,20 +144,6 @@ export async function startTerminal(
       if (!options.dataDir) await rm(dataDir, { recursive: true, force: true })
     },
   }
-}
-
-/**
- * The cluster's last revision may belong to another test's namespace, in which a lease has run out. The watch never
- * brings that revision, so after a while this writes a key and removes it again.
- */
-async function caughtUp(connection: Connection, replica: Replica): Promise<void> {
-  const { revision } = await connection.range('', '\0', { limit: 1 })
-  const reached = replica.reached(revision)
-  if (await Promise.race([reached.then(() => true), delay(3_000, false, { ref: false })])) return
-  const key = keyspace.step.key(newId())
-  for (const op of [put(key, keyspace.step.encode({ terminalId: 'T00', n: 1 })), remove(key)])
-    await connection.txn({ compare: [], success: [op] })
-  await reached
 }
 
 /** Seats of the small house, for an adult. */

@@ -1,6 +1,7 @@
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it } from 'vitest'
 import { businessDays } from '#shared/domain/business-day'
 import type { Connection } from '../cluster/model'
+import { caughtUp } from '../testing/caught-up'
 import { openSmallHouse, smallHouse } from '../testing/house'
 import { quietLog } from '../testing/log'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../testing/terminal'
@@ -18,7 +19,7 @@ let till: TestTerminal
 let hasty: TestTerminal
 let store: Store
 
-beforeAll(async () => {
+beforeEach(async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   keys = cluster.connection(namespace)
@@ -28,7 +29,7 @@ beforeAll(async () => {
   store = await openStore(':memory:', 'UTC')
 })
 
-afterAll(async () => {
+afterEach(async () => {
   store.close()
   await till[Symbol.asyncDispose]()
   await hasty[Symbol.asyncDispose]()
@@ -51,8 +52,7 @@ async function hold({ selling, seller }: TestTerminal, ...slots: number[]) {
 
 /** How baskets ended, with how many tickets, once `loader` has everything. */
 async function abandoned(loader: Awaited<ReturnType<typeof start>>) {
-  const { revision } = await keys.range('', '\0', { limit: 1 })
-  await loader.reached(revision)
+  await caughtUp(keys, loader)
   const filter = { from: '2020-01-01', until: '2999-12-31' }
   const rows = await readReport(store, 'abandoned', filter)
   return rows.map(([, step, baskets, tickets]) => [step, baskets, tickets])
@@ -69,7 +69,7 @@ it('tells how baskets ended that came to nothing, and remembers it when everythi
   const open = await hold(till, 4)
   await hold(hasty, 5, 6, 7)
   await expect
-    .poll(() => abandoned(loader), { timeout: 10_000 })
+    .poll(() => abandoned(loader), { timeout: 30_000 })
     .toEqual([
       ['ran-out', 1, 3],
       ['put-back', 1, 2],

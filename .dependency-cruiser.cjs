@@ -39,8 +39,22 @@ const mayImport = {
     'electron/replica',
     'electron/warehouse',
     'electron/cluster/model.ts',
+    'electron/house-server/index.ts',
+  ],
+  'electron/house-server': [
+    // The audience's window is served with the browser host's parts.
+    'electron/browser-host/access.ts',
+    'electron/browser-host/keep-alive.ts',
+    'electron/browser-host/serve-files.ts',
+    'electron/browser-host/serve-sockets.ts',
+    'electron/hosting/page-files.ts',
+    'electron/replica',
+    'electron/router',
+    'electron/services',
   ],
   'electron/app': [
+    'electron/hosting/page-files.ts',
+    'electron/house-server',
     'electron/installation',
     'electron/cluster',
     'electron/data-folder',
@@ -134,6 +148,7 @@ const mayImport = {
   ],
   'renderer/app': ['renderer/features', 'renderer/stores', 'renderer/transport', 'renderer/ui'],
   'renderer/main.ts': ['renderer/app', 'renderer/start.tsx', 'renderer/transport', 'renderer/ui'],
+  'renderer/audience.tsx': ['renderer/app', 'renderer/features/audience', 'renderer/ui'],
   'renderer/start.tsx': [
     'renderer/app',
     'renderer/stores',
@@ -153,7 +168,7 @@ const packageHomes = {
   etcd3: ['electron/cluster', 'electron/lab/bench', 'electron/lab/campaign', 'electron/testing'],
   // A bench duplicates sales until its reporting copy has millions of tickets. The store has no such operation.
   '@duckdb': ['electron/warehouse', 'electron/lab/bench'],
-  ws: ['electron/browser-host', 'electron/router', 'electron/testing'],
+  ws: ['electron/browser-host', 'electron/house-server', 'electron/router', 'electron/testing'],
   'pino(-roll)?': [
     'electron/own-process',
     'electron/logging',

@@ -3,6 +3,7 @@ import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'electron-vite'
 import { initialChunkOf, initialScriptLimit } from './resources/build/initial-script.mjs'
+import { secondPage } from './resources/build/second-page.mjs'
 import { wholeLanguages } from './resources/build/whole-languages.mjs'
 
 const root = import.meta.dirname
@@ -61,6 +62,11 @@ export default defineConfig({
         },
       },
     },
-    plugins: [...page.plugins, wholeLanguages(), initialScriptLimit()],
+    plugins: [
+      ...page.plugins,
+      wholeLanguages(),
+      initialScriptLimit(),
+      secondPage(resolve(root, 'renderer/audience.html'), pageConfig),
+    ],
   },
 })

@@ -3,6 +3,7 @@ import { launchLightBrowser, startBrowserTill } from './drivers/browser-host'
 import { eveningShiftMs } from './drivers/clock'
 import { startDesktopTill } from './drivers/desktop'
 import { atHandSpeed } from './drivers/hand-speed'
+import { signOffFor } from './drivers/sign-off'
 import { type Till, type TillOptions, temporaryDataDir } from './drivers/till'
 import { CounterPage } from './pages/counter-page'
 import { SignInPage } from './pages/sign-in-page'
@@ -24,6 +25,9 @@ interface WorkerFixtures {
   /** A till with the demonstration house on an embedded cluster of its own, shared by the specs of a worker. */
   till: Till
 }
+
+/** The worker's `till`, once a spec has asked for it. */
+let shared: Till | undefined
 
 export const test = base.extend<TestFixtures, WorkerFixtures>({
   engine: [
@@ -57,6 +61,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
       const first = await till.openWindow()
       await new SignInPage(first).ready()
       await first.close()
+      shared = till
       await use(till)
       await till.stop()
       await till.remove()
@@ -72,6 +77,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     })
     for (const till of started.reverse()) {
       await till.stop()
+      if (shared) await signOffFor(till, shared)
       await till.remove()
     }
   },

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { app, dialog, protocol, session } from 'electron'
+import { app, dialog, Menu, protocol, session } from 'electron'
 import { inSystemLanguage } from '#shared/languages/all'
 import { version } from '../package.json'
 import { type RunRecord, startFailure } from './data-folder'
@@ -14,7 +14,7 @@ import { keepUserDataIn } from './desktop/user-data'
 import { openWindow, type WindowOptions } from './desktop/window'
 import { answerTo, type Flags, parseFlags } from './hosting/flags'
 import { type Launch, launch } from './hosting/launch'
-import { pageFiles } from './hosting/page-files'
+import { forAudience, pageFiles } from './hosting/page-files'
 import { noLog } from './logging'
 import { servePages } from './router/serve'
 
@@ -40,15 +40,15 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
   const { dataDir } = flags
   const { log } = launched
   const files = await pageFiles(join(bundle, '..', 'renderer'))
-  const terminal = launched.start()
+  const terminal = launched.start(files)
   await app.whenReady()
-  servePageFiles(files)
+  servePageFiles(flags.window ? forAudience(files) : files)
   guardPages(session.defaultSession, isOfPage, log)
   forgetDocuments = openDocuments(session.defaultSession, dataDir, isOfPage, log)
   handOutPorts(servePages(terminal, log), log)
   drawPages(log)
   const preload = join(bundle, '..', 'preload', 'preload.cjs')
-  const open = openWindows({ url: PAGE_URL, preload, dataDir, log })
+  const open = openWindows({ url: PAGE_URL, preload, dataDir, isKiosk: flags.window, log })
   lastWindowClosed = () => {
     const next = terminal.afterLastWindow()
     if (next === 'end') app.quit()
@@ -59,7 +59,7 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
 }
 
 /** A browser host already runs the application, so this process only opens a window on it. */
-async function showRunning({ dataDir }: Flags, { address, pid }: RunRecord): Promise<void> {
+async function showRunning({ dataDir, window: isKiosk }: Flags, { address, pid }: RunRecord): Promise<void> {
   if (address === undefined)
     throw new Error(`Process ${pid} is already using ${dataDir}: use its window, or close it.`)
   const { origin } = new URL(address)
@@ -67,7 +67,7 @@ async function showRunning({ dataDir }: Flags, { address, pid }: RunRecord): Pro
   const isOurs = (url: string) => url.startsWith(`${origin}/`)
   guardPages(session.defaultSession, isOurs, noLog)
   forgetDocuments = openDocuments(session.defaultSession, dataDir, isOurs, noLog)
-  openWindows({ url: address, dataDir, log: noLog })
+  openWindows({ url: address, dataDir, isKiosk, log: noLog })
 }
 
 /**
@@ -76,9 +76,12 @@ async function showRunning({ dataDir }: Flags, { address, pid }: RunRecord): Pro
  */
 function openWindows(options: WindowOptions): () => void {
   const open = () => void openWindow(options)
-  const { dataDir } = options
-  setMenu({ platform: process.platform, dataDir, openWindow: open, developing: !app.isPackaged })
-  app.on('second-instance', open)
+  const { dataDir, isKiosk } = options
+  // The menu would let a visitor open the data folder.
+  if (isKiosk) Menu.setApplicationMenu(null)
+  else setMenu({ platform: process.platform, dataDir, openWindow: open, developing: !app.isPackaged })
+  // A start with --window never opens a window of the staff's.
+  app.on('second-instance', (_event, args = []) => args.includes('--window') === isKiosk && open())
   open()
   return open
 }

@@ -7,7 +7,7 @@ import { SignInPage } from '../pages/sign-in-page'
 // This file has a worker of its own. It is the first by name, so that it does not run alone at the end.
 test.use({ nodes: 3 })
 
-test('an admin fails a node to see that selling goes on, and reads for how long it paused', async ({
+test('row 2: an admin fails a node to see that selling goes on, and reads for how long it paused', async ({
   till,
 }) => {
   test.slow()

@@ -12,7 +12,7 @@ const sellOne = async (counter: CounterPage, before?: string) => {
   return counter.orderNumber(before)
 }
 
-test('selling goes on while one node of three is dead, stops in words without a quorum, and goes on by itself', async ({
+test('row 24: selling goes on while one node of three is dead, stops in words without a quorum, and goes on by itself', async ({
   startTill,
 }) => {
   test.slow()

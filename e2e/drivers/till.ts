@@ -27,6 +27,8 @@ export interface TillOptions {
   /** Without endpoints, the till starts its own cluster. */
   endpoints?: string[]
   demo?: boolean
+  /** Its pages are the audience's window. */
+  isWindow?: boolean
   /** The data folder of an earlier till, to restart that till. */
   dataDir?: string
   nodes?: 1 | 3 | 5
@@ -41,11 +43,12 @@ export interface TillOptions {
 }
 
 /** The flags that a till of these options is started with. */
-export function flagsOf(dataDir: string, { endpoints, demo, nodes }: TillOptions): string[] {
+export function flagsOf(dataDir: string, { endpoints, demo, isWindow, nodes }: TillOptions): string[] {
   return [
     ...['--data-dir', dataDir],
     ...(endpoints ? ['--endpoints', endpoints.join(',')] : []),
     ...(demo ? ['--demo'] : []),
+    ...(isWindow ? ['--window'] : []),
     ...(nodes ? ['--nodes', String(nodes)] : []),
   ]
 }

@@ -4,10 +4,12 @@ import { measureDrag } from './drag'
 import { inWords } from './figure'
 import { measureMap } from './map'
 import { measureSales } from './sales'
+import { measureSubscribers } from './subscribers'
 
 /**
  * `npm run figures`: what the page costs, measured in a real browser on the built page. `map` (or nothing) is the seat
- * map on a recorded feed; `sales` sells at a real till; `drag` drags sections in the editor of a hall.
+ * map on a recorded feed; `sales` sells at a real till; `drag` drags sections in the editor of a hall;
+ * `subscribers` follows an event through the API.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -15,8 +17,12 @@ const { values, positionals } = parseArgs({
 })
 const say = (line: string) => process.stderr.write(`${line}\n`)
 const [what = 'map'] = positionals
-const measures = { map: measureMap, drag: measureDrag, sales: () => measureSales(Number(values.sales), say) }
-const figures = await (what === 'drag' || what === 'sales' ? measures[what] : measures.map)(say)
+const measures: Record<string, typeof measureMap> = {
+  drag: measureDrag,
+  sales: () => measureSales(Number(values.sales), say),
+  subscribers: measureSubscribers,
+}
+const figures = await (measures[what] ?? measureMap)(say)
 if (values.json) process.stdout.write(`${JSON.stringify(figures)}\n`)
 else {
   process.stdout.write(`processes that want a processor, last minute: ${loadavg()[0]?.toFixed(1)}\n`)

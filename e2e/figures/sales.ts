@@ -63,23 +63,25 @@ async function sellOne(counter: CounterPage, n: number) {
   const events = isMap ? seated : standing
   if (place === 0 || (isMap && round[place - 1] !== onTheMap))
     await open(counter, events[turn % events.length] ?? '')
-  const before = orderNumber.exec((await counter.lastSale.allTextContents())[0] ?? '')?.[0]
+  const before = await lastNumber(counter)
   await sell(counter)
   await nextSale(counter.page, before)
 }
 
 /** Searches for the event as a cashier does, because not all of the list is visible. */
-async function open(counter: CounterPage, event: string) {
+export async function open(counter: CounterPage, event: string) {
   await counter.search(event)
   await counter.openEvent(event)
   await counter.search('')
   await counter.page.keyboard.press('Escape')
 }
 
-const orderNumber = /T\d\d-\d{6}/
+/** The number of the order that the last-sale strip shows. */
+export const lastNumber = async ({ lastSale }: CounterPage) =>
+  /T\d\d-\d{6}/.exec((await lastSale.allTextContents())[0] ?? '')?.[0]
 
 /** Waits until the last-sale strip shows a new sale. */
-async function nextSale(page: Page, before: string | undefined) {
+export async function nextSale(page: Page, before: string | undefined) {
   await page.waitForFunction(known => {
     const text = document.querySelector('[role="status"][aria-label="Last sale"]')?.textContent ?? ''
     const [now] = /T\d\d-\d{6}/.exec(text) ?? []
@@ -94,7 +96,7 @@ async function keys({ page }: CounterPage, ...pressed: string[]) {
   }
 }
 
-async function forCash(counter: CounterPage) {
+export async function forCash(counter: CounterPage) {
   await keys(counter, 'F1', 'F1', 'Enter')
 }
 

@@ -209,6 +209,11 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     const [receipt] = await Promise.all([counter.page.waitForEvent('popup'), press('Shift+D')])
     await receipt.close()
   },
+  async mail(desk) {
+    await desk.press('Shift+M')
+    await expect(desk.counter.page.getByLabel('E-mail address')).toBeFocused()
+    await desk.press('Escape')
+  },
   async tray(desk) {
     await desk.press('s')
     await form(desk, 'Float')

@@ -3,7 +3,7 @@ import { startFakePrinter } from '../../electron/testing/fake-printer/index'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
 
-test('a German house sets up its till, sells to an English guest, and keeps German books', async ({
+test('row 29: a German house sets up its till, sells to an English guest, and keeps German books', async ({
   startTill,
 }) => {
   await using printer = await startFakePrinter()

@@ -13,7 +13,7 @@ async function manager(till: Till): Promise<ManagePage> {
 
 const end = (page: Page) => page.context().close()
 
-test('a manager makes an event with a standing area and two prices, and a cashier at another till sells it', async ({
+test('row 13: a manager makes an event with a standing area and two prices, and a cashier at another till sells it', async ({
   till,
   startTill,
 }) => {
@@ -174,7 +174,7 @@ test('a form that cannot be right says why at its field, and nothing is made', a
   await end(page)
 })
 
-test('two people edit the same event: both changes stay, and the same field is told to the second', async ({
+test('row 7: two people edit the same event: both changes stay, and the same field is told to the second', async ({
   till,
 }) => {
   const first = await manager(till)

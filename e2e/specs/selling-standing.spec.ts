@@ -3,7 +3,7 @@ import { openCounter } from '../pages/counter-page'
 
 const event = 'Night Freight'
 
-test('three keys sell two adults for exact cash, and every window sees what is left', async ({
+test('row 9: three keys sell two adults for exact cash, and every window sees what is left', async ({
   counter,
   till,
 }) => {

@@ -1,5 +1,6 @@
 import type { ClusterAccess } from '../cluster/access/model'
 import { accessInUse, type SecretKeeper } from '../data-folder'
+import type { PageFiles } from '../hosting/page-files'
 import type { Log } from '../logging/log'
 import { type AppRouter, createRouter } from '../router'
 import { openPage, type Page } from '../router/page'
@@ -20,6 +21,10 @@ export interface AppOptions extends Partial<ClusterAccess> {
   nodes?: 1 | 3 | 5 | undefined
   /** A person is at the page, and can decide what to do if this computer's nodes do not start. */
   isAttended?: boolean | undefined
+  /** The host's own pages are the audience's window. */
+  isWindow?: boolean | undefined
+  /** The built pages, for the window in the house's network. */
+  files?: PageFiles | undefined
   /** Called with the cluster's access details whenever they change. */
   onCluster?: ((access: ClusterAccess) => void) | undefined
   version: string
@@ -112,7 +117,7 @@ export function createApp(options: AppOptions): App {
     }),
     openPage(drop = () => {}) {
       pages.add(drop)
-      return openPage(() => pages.delete(drop))
+      return openPage(() => pages.delete(drop), options.isWindow ? { at: 'foyer' } : undefined)
     },
     afterLastWindow: () => life.status.afterLastWindow(),
     endWanted,

@@ -59,7 +59,7 @@ it('sells beside a value of version 9 of every kind, and says its own version', 
   const keys = (await workerCluster()).connection(till.namespace)
   const { config: _settings, ...kinds } = keyspace
   const later = Object.values(kinds).flatMap(kind =>
-    [1, 2, 3].map(parts => kind.name + ':000009'.repeat(parts)).filter(key => kind.parts(key)),
+    [1, 2, 3, 4].map(parts => kind.name + ':000009'.repeat(parts)).filter(key => kind.parts(key)),
   )
   expect(later).toHaveLength(Object.keys(kinds).length)
   const text = '{"v":9,"shape":"another"}'

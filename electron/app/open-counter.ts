@@ -2,11 +2,14 @@ import { keptIn } from '../data-folder'
 import { createCardTerminal } from '../services/card-terminal'
 import { createCodes } from '../services/codes'
 import { createCustomers } from '../services/customers'
+import { keepRetention } from '../services/customers/keep-retention'
 import { createDrawers } from '../services/drawers'
 import { createEvents } from '../services/events'
 import { planCapacity } from '../services/events/capacity'
+import { createFoyer } from '../services/foyer'
 import { createHalls } from '../services/halls'
 import { createMoves } from '../services/moves'
+import { createNotifications } from '../services/notifications'
 import { createOrders, readOrder } from '../services/orders'
 import { createPaper } from '../services/paper'
 import { isSignedIn } from '../services/paper/code/ticket-keys'
@@ -19,6 +22,7 @@ import { createSettings } from '../services/settings'
 import { createSigning } from '../services/signing'
 import { createUsers } from '../services/users'
 import { createApprovals } from '../services/users/approvals'
+import { createPasswordKeeper } from '../services/users/password-keeper'
 import { createPins } from '../services/users/pins'
 import type { Enrolled } from './join-cluster'
 import { untilReached, untilReachedOrMended } from './patience'
@@ -29,7 +33,7 @@ import type { TerminalOptions } from './start-terminal'
  * Starts the services for selling and for handling sold orders. First settles the work that an earlier run left open.
  */
 export async function openCounter(terminal: Enrolled, options: TerminalOptions, running: Running) {
-  const { connection, replica, book, clock, log, ownDir: dataDir } = terminal
+  const { connection, replica, book, clock, ownDir: dataDir } = terminal
   const limits = () => ({
     ...holdLimits(replica),
     ...changeLimits(replica),
@@ -71,6 +75,10 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
     }),
   )
   selling.onDone(cardTerminal.after)
+  const foyer = running.add(
+    createFoyer({ ...terminal, readOrder: orderId => readOrder(connection, orderId) }),
+  )
+  selling.onDone(foyer.after)
   await untilReachedOrMended(paper.listTicketKey, options)
   await untilReachedOrMended(async () => {
     await selling.recover()
@@ -82,15 +90,18 @@ export async function openCounter(terminal: Enrolled, options: TerminalOptions, 
   running.add(drawers.forSteps.given.follow())
   running.add(keepTime({ ...terminal, selling, random: Math.random }))
 
-  const customers = running.add(createCustomers({ connection, book, log }))
+  const customers = running.add(createCustomers({ ...terminal, passwords: createPasswordKeeper(clock) }))
+  running.add(keepRetention(terminal, customers))
   return {
     paper,
     signing,
     cardTerminal,
+    foyer,
     customers,
     selling,
     drawers,
     events: running.add(createEvents({ ...terminal, refundEvent: selling.refundEvent })),
+    notifications: running.add(createNotifications(terminal)),
     halls: createHalls(terminal),
     moves: running.add(createMoves({ ...terminal, buyers: customers, planCapacity })),
     orders: createOrders({ ...terminal, buyers: customers, limits }),

@@ -1,9 +1,21 @@
+import { join } from 'node:path'
 import { keptIn, versionsDir } from '../data-folder'
+import { keepHouseServer } from '../house-server'
 import { isPacked } from '../installation'
 import type { Services } from '../router'
 import type { Access } from '../services/access'
+import { createApiKeys } from '../services/api/keys'
 import type { Clock } from '../services/clock'
 import { keepWhole } from '../services/cluster/keep-whole'
+import { createLogs } from '../services/logs'
+import { createMail } from '../services/mail'
+import { newsWriter } from '../services/notifications/letter'
+import { startNotifier } from '../services/notifications/notifier'
+import { readOrder } from '../services/orders'
+import { createAllotting } from '../services/organisers/allotting'
+import { createAppointing } from '../services/organisers/appointing'
+import { createOwnEvents } from '../services/organisers/own-events'
+import { keepOrganiserPages } from '../services/organisers/pages'
 import { lookAtComputer } from '../services/readiness/computer'
 import type { StatusBoard } from '../services/terminal/status'
 import { createUpdates } from '../services/updates'
@@ -13,7 +25,10 @@ import { checkReadiness } from './check-readiness'
 import { fillWithDemo } from './fill-with-demo'
 import type { FoundCluster } from './find-cluster'
 import { joinCluster } from './join-cluster'
+import { keepAudience } from './open-audience'
 import { openCounter } from './open-counter'
+import { openSites } from './open-sites'
+import { keepUnattended } from './open-unattended'
 import { untilReached } from './patience'
 import type { Running } from './running'
 import { startReports } from './start-reports'
@@ -38,6 +53,8 @@ export async function startTerminal(options: TerminalOptions, running: Running):
   const counter = await openCounter(terminal, options, running)
   if (options.demo) await untilReached(() => fillWithDemo(terminal, status), options)
 
+  const unattended = keepUnattended({ ...terminal, signing: counter.signing }, options.signal, running)
+  running.add(startNotifier({ ...terminal, paper: counter.paper }))
   const welcome = () => welcomeOf(replica.state, { version, terminalId })
   const reports = startReports(
     { ...terminal, ...counter.drawers.forSteps, house: welcome, witnesses: counter.pins },
@@ -53,7 +70,8 @@ export async function startTerminal(options: TerminalOptions, running: Running):
     reports.warehouse.connectAnew()
   })
   access.stay(() => status.keptOut())
-  return {
+  const organiserPages = running.add(keepOrganiserPages({ ...terminal, ...reports }))
+  const services: Services = {
     connection,
     replica,
     clock,
@@ -61,6 +79,22 @@ export async function startTerminal(options: TerminalOptions, running: Running):
     ...counter,
     ...reports,
     ...care,
+    unattended,
+    mail: running.add(
+      createMail({
+        ...terminal,
+        readOrder: orderId => readOrder(connection, orderId),
+        pdf: counter.paper.pdf,
+        writers: [organiserPages.writer, newsWriter(terminal)],
+      }),
+    ),
+    audience: keepAudience({ ...terminal, ...counter, unattended, signal: options.signal }),
+    organisers: {
+      ...createAppointing({ ...terminal, customers: counter.customers }),
+      ...createAllotting({ ...terminal, blocks: counter.selling.blocks }),
+    },
+    ownEvents: createOwnEvents({ ...terminal, ...reports, unattended, signal: options.signal }),
+    logs: running.add(createLogs({ ...terminal, folder: join(options.dataDir, 'logs') })),
     readiness: {
       look: () => checkReadiness({ ...terminal, ...counter, ...reports, cluster }, status),
       computer: () => lookAtComputer(terminal.ownDir),
@@ -77,5 +111,11 @@ export async function startTerminal(options: TerminalOptions, running: Running):
       }),
     ),
     setUpDemo: () => fillWithDemo(terminal, status),
+    apiKeys: createApiKeys({ ...terminal, baskets: counter.selling.baskets }),
+    // It starts last and stops first, because its sites use the other services.
+    houseServer: running.add(
+      keepHouseServer({ ...terminal, openSites: settings => openSites(settings, services, options) }),
+    ),
   }
+  return services
 }

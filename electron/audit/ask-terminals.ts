@@ -1,15 +1,13 @@
 import type { ProofResult } from '#shared/contract/proof'
 import { newId } from '#shared/domain/ids'
-import { ClusterFailure, type Connection, type KeyValue } from '../cluster/model'
+import { ClusterFailure, type Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
-import { mirror } from '../cluster/watch'
 import { keyspace, prefixEnd, type StoredShown } from '../keyspace'
 import type { Log } from '../logging/log'
+import { gather } from './gather'
 import type { Violation } from './rule'
 import { terminalCounts } from './rules/terminal-counts'
 
-/** A till answers as soon as its watch brings the question; one that needs longer is behind. */
-const answerWithinMs = 3_000
 /** The keys of a proof that crashed expire after this time. */
 const leaseTtlSeconds = 30
 /** A hanging node costs one try, and so does a leader election. */
@@ -63,7 +61,7 @@ async function askOnce(connection: Connection, log: Log): Promise<ShownEverywher
     const question = put(keyspace.proof.key(proofId), keyspace.proof.encode({ proofId }), { leaseId })
     const { revision } = await connection.txn({ compare: [], success: [question] })
     const running = await runningAt(connection, revision)
-    const shown = await answersOf(connection, proofId, running, log)
+    const shown = await gather({ connection, log }, keyspace.shown, proofId, running)
     return { revision, shown: [...shown.values()], silent: running.filter(id => !shown.has(id)) }
   } finally {
     await connection.leases.revoke(leaseId).catch((error: unknown) => {
@@ -79,32 +77,4 @@ async function runningAt(connection: Connection, revision: number): Promise<stri
   const prefix = keyspace.presence.prefix()
   const { kvs } = await connection.range(prefix, prefixEnd(prefix), { revision, keysOnly: true })
   return kvs.flatMap(({ key }) => keyspace.presence.parts(key) ?? [])
-}
-
-/** The answers by terminal, as soon as all are there or the time is over. */
-function answersOf(connection: Connection, proofId: string, running: readonly string[], log: Log) {
-  const shown = new Map<string, StoredShown>()
-  return new Promise<typeof shown>(resolve => {
-    const end = () => {
-      clearTimeout(limit)
-      answers.close()
-      resolve(shown)
-    }
-    const limit = setTimeout(end, answerWithinMs)
-    const take = (kvs: readonly KeyValue[]) => {
-      for (const { value } of kvs) {
-        const decoded = keyspace.shown.decode(value)
-        if (decoded.ok) shown.set(decoded.value.terminalId, decoded.value)
-      }
-      if (running.every(terminalId => shown.has(terminalId))) end()
-    }
-    const answers = mirror({
-      connection,
-      log,
-      prefix: keyspace.shown.prefix(proofId),
-      onSnapshot: () => ({ take, done: () => {} }),
-      onChanges: (_, changes) => take(changes.flatMap(change => (change.type === 'put' ? change.kv : []))),
-      onState: () => {},
-    })
-  })
 }

@@ -1,6 +1,8 @@
 import type { Credentials } from '../cluster/access/model'
 import { withRestored } from '../cluster/backup/try-out'
+import { saveWithoutPast } from '../cluster/backup/without-past'
 import type { EtcdBinary } from '../cluster/local'
+import { keyspace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { type AuditResult, auditKeyspace } from './audit-keyspace'
 
@@ -11,12 +13,21 @@ export interface BackupToCheck {
   namespace: string
   /** The credentials of `root`, if the cluster has users. */
   credentials: Credentials | undefined
+  /** It was taken just now, and is written again without whatever the house has erased. */
+  isNew?: boolean
 }
 
 /**
  * Restores a backup into a temporary cluster and audits it. The result's `revision` is the backup's revision.
  * @throws BackupFailure, LocalClusterFailure
  */
-export function checkBackup({ path, ...how }: BackupToCheck, log: Log): Promise<AuditResult> {
-  return withRestored(path, { ...how, log }, copy => auditKeyspace(copy))
+export async function checkBackup({ path, isNew, ...how }: BackupToCheck, log: Log): Promise<AuditResult> {
+  const options = { ...how, log }
+  const first = await withRestored<AuditResult | number>(path, options, async copy =>
+    isNew && (await copy.get(keyspace.config.erased.key()))
+      ? saveWithoutPast(copy, path)
+      : auditKeyspace(copy),
+  )
+  if (typeof first !== 'number') return first
+  return { ...(await withRestored(path, options, copy => auditKeyspace(copy))), revision: first }
 }

@@ -5,10 +5,12 @@ import { codeRules } from './rules/codes'
 import { closingRules, drawerMoneyRules, drawerNumberRules, drawerTrailRules } from './rules/drawers'
 import { houseRules } from './rules/house'
 import { leaseRules } from './rules/leases'
+import { outboxIndex } from './rules/mail'
 import { moneyRules, oneCurrency } from './rules/money'
 import { numberFormRules, numberRules } from './rules/numbers'
 import { ownerClaim, ownerRules } from './rules/owners'
 import { peopleRules } from './rules/people'
+import { pickupRules } from './rules/pickups'
 import { placeRules } from './rules/places'
 import { postingLinkRules, postingRules } from './rules/postings'
 import { purchaseRules } from './rules/purchases'
@@ -21,7 +23,7 @@ import { chainRules, trailRules } from './rules/trail'
 /** The rules that answer each question of the proof. */
 const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
   places: [...placeRules, ...ownerRules],
-  orders: [ownerClaim],
+  orders: [ownerClaim, ...pickupRules],
   money: [
     ...moneyRules,
     ...chargeRules,
@@ -41,7 +43,7 @@ const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
     ...drawerTrailRules,
     ...signatureRules,
   ],
-  customers: [...peopleRules, ...purchaseRules],
+  customers: [...peopleRules, ...purchaseRules, outboxIndex],
   baskets: leaseRules,
   values: [...rawRules, ...valueRules, ...houseRules],
   terminals: [terminalCounts],

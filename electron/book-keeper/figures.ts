@@ -88,7 +88,8 @@ function bookTicket(
 ): void {
   const { eventId, ticketType, priceType } = line
   book(order, booked, { tickets, net: kept })
-  add('by-event', eventId, { tickets, net: kept }, booked)
+  for (const report of ['by-event', 'with-comps'] as const)
+    add(report, eventId, { tickets, net: kept }, booked)
   add('by-ticket-type', [eventId, ticketType, priceType].join(':'), { tickets, net: kept }, booked)
   add('corrections', 'Fees, in what was kept', { amount: fee }, booked)
   for (const report of ['statement', 'settlement'] as const)

@@ -31,6 +31,7 @@ export const checks: Record<ReportName, Checked | null> = {
   'by-terminal': { by: ['terminal'] },
   'by-event': { by: ['eventId'] },
   'by-event-type': {},
+  'with-comps': { by: ['eventId'] },
   'by-ticket-type': { by: ['priceKey'] },
   'by-method': { by: ['method'] },
   load: { by: ['hour'] },

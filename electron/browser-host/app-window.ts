@@ -4,6 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
+import type { Flags } from '../hosting/flags'
 import { programName } from '../installation'
 import { type Browser, findBrowser } from './find-browser'
 
@@ -14,6 +15,8 @@ export interface AppWindow {
   isOwn: boolean
 }
 
+export type Showing = Pick<Flags, 'dataDir' | 'window'>
+
 /** Why no window can be opened; the address has to be opened by hand. */
 export type NoWindow = 'no-display' | 'no-browser'
 
@@ -23,7 +26,7 @@ export type NoWindow = 'no-display' | 'no-browser'
  * the default browser shows the page.
  */
 export async function openAppWindow(
-  dataDir: string,
+  { dataDir, window: isKiosk }: Showing,
   address: string,
   closing?: AbortSignal,
 ): Promise<AppWindow | NoWindow> {
@@ -32,7 +35,7 @@ export async function openAppWindow(
   if (!browser) return openInDefaultBrowser(await openingPage(join(dataDir, 'browser'), address))
   const profile = profileFolder(browser, dataDir)
   const page = await openingPage(profile, address)
-  const child = spawn(browser.path, browserArguments(page, profile), { stdio: 'ignore' })
+  const child = spawn(browser.path, browserArguments(page, profile, isKiosk), { stdio: 'ignore' })
   closing?.addEventListener('abort', () => child.kill(), { once: true })
   const ended = new Promise<void>(resolve => child.once('exit', () => resolve()))
   try {
@@ -80,7 +83,7 @@ function profileFolder(browser: Browser, dataDir: string): string {
     : join(browser.boxedFolder, 'TickETCD Box Office', basename(dataDir))
 }
 
-function browserArguments(url: string, profile: string): string[] {
+function browserArguments(url: string, profile: string, isKiosk: boolean): string[] {
   return [
     `--app=${url}`,
     `--user-data-dir=${profile}`,
@@ -94,7 +97,10 @@ function browserArguments(url: string, profile: string): string[] {
     '--disable-background-networking',
     '--disable-component-update',
     '--disable-sync',
-    '--window-size=1440,900',
+    // In a foyer, no gesture may zoom the page or lead away from it.
+    ...(isKiosk
+      ? ['--kiosk', '--disable-pinch', '--overscroll-history-navigation=0']
+      : ['--window-size=1440,900']),
     // Chromium refuses to run as root with its sandbox, and would show a warning without the second flag.
     ...(process.getuid?.() === 0 ? ['--no-sandbox', '--test-type'] : []),
   ]

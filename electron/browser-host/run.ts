@@ -4,7 +4,7 @@ import { version } from '../../package.json'
 import { type RunRecord, startFailure } from '../data-folder'
 import { FlagFailure, type Flags, parseFlags, USAGE } from '../hosting/flags'
 import { type Launch, launch } from '../hosting/launch'
-import { pageFiles } from '../hosting/page-files'
+import { forAudience, pageFiles } from '../hosting/page-files'
 import { restartStatus } from '../installation'
 import { type PagePort, servePages } from '../router/serve'
 import { openAppWindow } from './app-window'
@@ -45,19 +45,20 @@ function pageFolder(): string {
 async function runOwned(flags: Flags, launched: Launch): Promise<number> {
   const { log, folder } = launched
   try {
+    const files = await pageFiles(pageFolder())
     // The server starts first, so that a browser can load the page while the cluster comes up.
     const host = await startAtOwnAddress(flags.dataDir, flags.port, {
-      files: await pageFiles(pageFolder()),
+      files: flags.window ? forAudience(files) : files,
       servePage: (port: PagePort) => servePage(port),
       log,
     })
     const signal = signalled()
-    const app = launched.start()
+    const app = launched.start(files)
     const servePage = servePages(app, log)
     const closing = new AbortController()
     try {
       await folder.publish({ address: host.address })
-      const shown = flags.headless ? forever() : showUntilClosed(flags.dataDir, host, app, closing.signal)
+      const shown = flags.headless ? forever() : showUntilClosed(flags, host, app, closing.signal)
       const announced = app.endpoints.then(async endpoints => {
         if (flags.headless) await announce(host.address, endpoints)
       })
@@ -83,7 +84,7 @@ async function showRunning(flags: Flags, running: RunRecord): Promise<void> {
     )
   say(`TickETCD Box Office is already running (process ${running.pid}).`)
   if (flags.headless) return announce(running.address, running.endpoints ?? [])
-  const window = await openAppWindow(flags.dataDir, running.address)
+  const window = await openAppWindow(flags, running.address)
   await (typeof window === 'string' ? sayAddress(window, running.address) : window.ended)
 }
 

@@ -1,6 +1,6 @@
 import type { App } from '../app'
 import type { BrowserHost } from '.'
-import { openAppWindow } from './app-window'
+import { openAppWindow, type Showing } from './app-window'
 import { sayAddress } from './say'
 
 /** How long a page may be away before it counts as closed. Where we do not own the browser, it may only be reloading. */
@@ -10,14 +10,14 @@ export const forever = (): Promise<never> => new Promise(() => {})
 
 /** Opens a window, and resolves when the last window is closed and the application may end. */
 export async function showUntilClosed(
-  dataDir: string,
+  how: Showing,
   { address, pages }: BrowserHost,
   app: Pick<App, 'afterLastWindow'>,
   closing: AbortSignal,
 ): Promise<void> {
   for (let next: ReturnType<App['afterLastWindow']> = 'ask'; next !== 'end'; next = app.afterLastWindow()) {
     const before = pages.seen
-    const window = next === 'ask' ? await openAppWindow(dataDir, address, closing) : undefined
+    const window = next === 'ask' ? await openAppWindow(how, address, closing) : undefined
     if (typeof window === 'string') return sayAddress(window, address).then(forever)
     await window?.ended
     // A browser that ends without showing a page has handed the window to another process.

@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises'
 import { checkBackup } from '../audit/check-backup'
 import { saveSnapshot } from '../cluster/backup/snapshot-file'
 import { obtainEtcd } from '../cluster/local'
@@ -22,11 +23,12 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
     const path = fileOf('backup', invocation)
     checkTarget(path)
     return withCluster(invocation, async (connection, log) => {
-      const bytes = await saveSnapshot(connection, path)
-      io.err(`Wrote ${(bytes / 1e6).toFixed(1)} MB. Restoring it to a temporary cluster, to verify it`)
+      const written = await saveSnapshot(connection, path)
+      io.err(`Wrote ${(written / 1e6).toFixed(1)} MB. Restoring it to a temporary cluster, to verify it`)
       const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), data: path, log, onProgress: io.err })
       const { namespace, credentials } = connection.access
-      const checked = await checkBackup({ path, binary, namespace, credentials }, log)
+      const checked = await checkBackup({ path, binary, namespace, credentials, isNew: true }, log)
+      const { size: bytes } = await stat(path)
       const { revision, keys, violations } = checked
       const ok = violations.length === 0
       if (flags.json) io.out(JSON.stringify({ ok, revision, keys, bytes }))

@@ -29,7 +29,7 @@ async function filled() {
 const keysOf = (lines: readonly string[]) => lines.map(line => (JSON.parse(line) as { key: string }).key)
 
 describe('query', () => {
-  it('prints one row a line, and says when there are more', async () => {
+  it('row 16: a query in JSON prints one row a line, and says when there are more', async () => {
     const { ask } = await filled()
     const all = await ask({ range: ['a', 'z'] })
     expect(keysOf(all.out)).toEqual(['favourite:mira:e1', 'user:mira', 'user:nobody'])

@@ -1,12 +1,14 @@
 import { keyspaceQuery } from '#shared/contract/admin'
+import { exampleNames } from '#shared/ticketcd/examples'
 import { queryKeyspace } from '../services/admin/query'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'
+import { examplesHelp, runExample } from './examples'
 import { foundHelp, foundOptions, statusOfFound } from './found'
 
 /** `cli query JSON`: prints keys and values, now or at a revision. Password hashes are never shown. */
 export const queryCommand: Command = {
-  usage: 'JSON [--fail-if-empty]',
+  usage: 'JSON|EXAMPLE [FIELD=VALUE…] [--fail-if-empty]',
   help: `Prints the keys that match JSON, one JSON value per line; with --json, one value with all of them.
 
   {"get":"event:salt-road-1"}             one key
@@ -15,6 +17,8 @@ export const queryCommand: Command = {
 
 Each may name an earlier "revision". Keys are written without the namespace.
 
+${examplesHelp}
+
 ${foundHelp}
 
 With --json the last line is {"revision","rows":[{"key","value","createRevision","modRevision"}],"more"}.`,
@@ -22,6 +26,8 @@ With --json the last line is {"revision","rows":[{"key","value","createRevision"
 
   async run(invocation) {
     const { flags, io, positionals } = invocation
+    const example = exampleNames.find(name => name === positionals[0])
+    if (example) return runExample(example, invocation)
     const question = parseQuestion(positionals)
     const answer = await withCluster(invocation, connection => queryKeyspace(connection, question))
     if (flags.json) io.out(JSON.stringify(answer))
@@ -39,9 +45,13 @@ function parseQuestion(positionals: readonly string[]) {
   try {
     json = JSON.parse(text)
   } catch (error) {
-    throw new CommandFailure(`${text} is not JSON. Write a query such as '{"prefix":"event:"}'.`, 2, {
-      cause: error,
-    })
+    throw new CommandFailure(
+      `${text} is not JSON. Write a query such as '{"prefix":"event:"}', or one of ${exampleNames.join(', ')}.`,
+      2,
+      {
+        cause: error,
+      },
+    )
   }
   const parsed = keyspaceQuery.safeParse(json)
   if (parsed.success && 'range' in parsed.data) checkOrder(parsed.data.range)

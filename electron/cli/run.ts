@@ -51,11 +51,11 @@ export const houseCommands: Commands = {
     load: async () => (await import('./bookings')).bookingsCommand,
   },
   import: {
-    summary: 'reads a hall’s plan from a file',
+    summary: 'reads a hall’s plan, or TickETCD’s data, from a file',
     load: async () => (await import('./transfer')).importCommand,
   },
   export: {
-    summary: 'writes a hall’s plan to a file',
+    summary: 'writes a hall’s plan, or the house in TickETCD’s shape, to a file',
     load: async () => (await import('./transfer')).exportCommand,
   },
 }

@@ -23,7 +23,7 @@ export { fileSecrets, type SecretKeeper } from './secrets'
 /** The folder is ours until `release`, or until this process ends. */
 export interface OwnedFolder {
   /** Writes this process's addresses to `run.json`, where later starts look for them. */
-  publish(where: Pick<RunRecord, 'address' | 'endpoints' | 'namespace'>): Promise<void>
+  publish(where: Pick<RunRecord, 'address' | 'endpoints' | 'namespace' | 'isWindow'>): Promise<void>
   release(): Promise<void>
 }
 

@@ -10,6 +10,8 @@ const runRecord = z.looseObject({
   /** The process's start time, as the system reports it. The pid alone may belong to another program by now. */
   startedAt: z.string(),
   host: z.enum(['browser', 'desktop']),
+  /** Its pages are the audience's window. */
+  isWindow: z.boolean().optional(),
   /** Where a browser finds the application, with its token. The desktop host has none. */
   address: z.string().optional(),
   /** The cluster's client endpoints; missing until they are known. */

@@ -1,7 +1,7 @@
 import type { Action } from '#shared/contract/actions'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/domain/order'
 import type { Entry } from '../cluster/bulk'
-import { claimsOf, keyspace, purchasesOf } from '../keyspace'
+import { claimsOf, keyspace, type Ledger, purchasesOf } from '../keyspace'
 import { auditPart, chainHash, chainStart, numbersOf } from '../keyspace/audit-chain'
 
 /** A till's numbers and its chain of audit records, as they would have grown sale by sale. */
@@ -17,9 +17,9 @@ export interface TillBooks {
   ledger(): Entry
 }
 
-/** The books of a till that has never sold anything. */
-export function openBooks(terminalId: string): TillBooks {
-  const state = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart }
+/** The books of a till, from its `ledger` on. Without one, it has never sold anything. */
+export function openBooks(terminalId: string, ledger?: Ledger): TillBooks {
+  const state = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart, ...ledger }
   const sixDigits = (n: number) => String(n).padStart(6, '0')
   return {
     terminalId,
@@ -51,7 +51,11 @@ export interface PastSale {
   /** All of one event. */
   lines: TicketLine[]
   /** Cash keeps what was handed over, a card its last digits. */
-  paid: { method: 'cash'; tenderedMinor: number } | { method: 'card'; cardLastFour: string }
+  paid:
+    | { method: 'cash'; tenderedMinor: number }
+    | { method: 'card'; cardLastFour: string }
+    | { method: 'other' }
+  imported?: Order['imported']
 }
 
 /** Everything a paid sale leaves in the keyspace but the ledger, which the caller writes once, at the end. */
@@ -85,6 +89,7 @@ export function saleEntries(books: TillBooks, sale: PastSale): Entry[] {
     ],
     refunds: [],
     operations: [],
+    ...(sale.imported && { imported: sale.imported }),
   }
   return [
     { key: keyspace.order.key(order.orderId), value: keyspace.order.encode(order) },

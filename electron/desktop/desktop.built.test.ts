@@ -64,6 +64,13 @@ describe('the desktop’s start', () => {
     ])
   })
 
+  it('fills the screen for the audience with --window, and opens no window for a start without it', async () => {
+    await using foyer = await start(join(folder, 'foyer'), {}, [...nowhere, '--window'])
+    await vi.waitFor(async () => expect(await windowCount(foyer)).toBe(1), { timeout: 20_000 })
+    await foyer.do('startAgain')
+    expect(await foyer.do('windows')).toMatchObject([{ options: { kiosk: true } }])
+  })
+
   it('says in the data folder that it is there, without an address', async () => {
     await vi.waitFor(async () => {
       const record: unknown = JSON.parse(await readFile(join(folder, 'till', 'run.json'), 'utf8'))

@@ -7,6 +7,8 @@ export interface WindowOptions {
   url: string
   preload?: string
   dataDir: string
+  /** The window fills the screen and cannot be left, for the audience. */
+  isKiosk: boolean
   log: Log
 }
 
@@ -16,12 +18,13 @@ const BACKGROUND = { light: '#f1f3f6', dark: '#0c0f14' }
 const BREAKDOWN_PAUSE_MS = 10_000
 
 /** Opens a window of this terminal. The window stays hidden until its page is drawn. */
-export function openWindow({ url, preload, dataDir, log }: WindowOptions): BrowserWindow {
+export function openWindow({ url, preload, dataDir, isKiosk, log }: WindowOptions): BrowserWindow {
   const { bounds, maximized } = nextPlace(dataDir)
   const window = new BrowserWindow({
     ...bounds,
     minWidth: SMALLEST.width,
     minHeight: SMALLEST.height,
+    ...(isKiosk && { kiosk: true }),
     show: false,
     title: 'TickETCD Box Office',
     backgroundColor: nativeTheme.shouldUseDarkColors ? BACKGROUND.dark : BACKGROUND.light,
@@ -39,9 +42,9 @@ export function openWindow({ url, preload, dataDir, log }: WindowOptions): Brows
       devTools: !app.isPackaged,
     },
   })
-  rememberPlace(window, dataDir, log)
+  if (!isKiosk) rememberPlace(window, dataDir, log)
   window.once('ready-to-show', () => {
-    if (maximized) window.maximize()
+    if (maximized && !isKiosk) window.maximize()
     window.show()
   })
   reloadAfterBreakdown(window, log)

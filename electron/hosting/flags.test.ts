@@ -8,6 +8,7 @@ describe('the command line', () => {
   it('needs nothing', () => {
     expect(parseFlags([])).toEqual({
       headless: false,
+      window: false,
       dataDir: defaultDataDir(),
       port: 0,
       cluster: { endpoints: [] },
@@ -17,9 +18,10 @@ describe('the command line', () => {
   })
 
   it('takes every flag', () => {
-    const args = ['--headless', '--data-dir', 'till', '--port=4711', '--demo', '--nodes', '5']
+    const args = ['--headless', '--window', '--data-dir', 'till', '--port=4711', '--demo', '--nodes', '5']
     expect(parseFlags([...args, '--endpoints', 'http://10.0.0.1:2379, https://[::1]:2379'])).toEqual({
       headless: true,
+      window: true,
       dataDir: resolve('till'),
       port: 4711,
       cluster: { endpoints: ['http://10.0.0.1:2379', 'https://[::1]:2379'] },

@@ -11,6 +11,8 @@ export { FlagFailure }
 /** What the person who starts the application may choose. */
 export interface Flags {
   headless: boolean
+  /** The pages are the audience's window, on the full screen. */
+  window: boolean
   dataDir: string
   /** The browser host's port. 0 reuses the last port, or picks a free one. */
   port: number
@@ -23,6 +25,7 @@ export interface Flags {
 
 export const USAGE = `${startCommand()} [flags]
   --headless         no window: prints {"url","endpoints"} and runs until it is ended
+  --window           the audience's window on the full screen, for a machine in the foyer
   --data-dir DIR     where this terminal keeps its data
   --port N           the port on 127.0.0.1; by default the last one, or a free one
   --demo             fills an empty cluster with the demonstration house
@@ -52,6 +55,7 @@ export function parseFlags(args: readonly string[], others: 'refused' | 'ignored
   const dataDir = values['data-dir']
   return {
     headless: values.headless === true,
+    window: values.window === true,
     dataDir: typeof dataDir === 'string' ? resolve(dataDir) : defaultDataDir(),
     port: portOf(String(values.port)),
     cluster: givenAccess(values),
@@ -62,6 +66,7 @@ export function parseFlags(args: readonly string[], others: 'refused' | 'ignored
 
 const OPTIONS = {
   headless: { type: 'boolean', default: false },
+  window: { type: 'boolean', default: false },
   'data-dir': { type: 'string' },
   port: { type: 'string', default: '0' },
   ...accessOptions,

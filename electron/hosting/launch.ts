@@ -10,6 +10,7 @@ import {
 import { openLog } from '../logging'
 import type { Log } from '../logging/log'
 import type { Flags } from './flags'
+import type { PageFiles } from './page-files'
 
 /** The data folder is ours and the log is open. */
 export interface Launch {
@@ -17,7 +18,7 @@ export interface Launch {
   log: Log
   folder: OwnedFolder
   /** Starts the application, and records its cluster in the data folder as soon as that is known. */
-  start(): App
+  start(files?: PageFiles): App
   /** Ends the application, if it was started, and gives the data folder back. */
   close(): Promise<void>
 }
@@ -52,17 +53,24 @@ export async function launch(
       throw new Error(
         `Process ${claim.holder.pid} is using ${flags.dataDir} but does not respond: end it, then start again.`,
       )
-    if (record !== 'ended') return { outcome: 'running', record }
+    if (record === 'ended') continue
+    // Its pages would be the staff's in the foyer, or the audience's for somebody who wants to set the till up.
+    if ((record.isWindow ?? false) !== flags.window)
+      throw new Error(
+        `Process ${record.pid} is using ${flags.dataDir} ${record.isWindow ? 'with' : 'without'} --window: end it, then start again.`,
+      )
+    return { outcome: 'running', record }
   }
 }
 
 async function launchIn(
   folder: OwnedFolder,
-  { dataDir, cluster, demo, nodes, headless }: Flags,
+  { dataDir, cluster, demo, nodes, headless, window: isWindow }: Flags,
   host: RunRecord['host'],
   version: string,
   secrets?: SecretKeeper,
 ): Promise<Launch> {
+  if (isWindow) await folder.publish({ isWindow })
   const access = await accessInUse(dataDir, cluster, secrets)
   const { log, close: closeLog } = await openLog({
     dataDir,
@@ -76,7 +84,7 @@ async function launchIn(
     outcome: 'owned',
     log,
     folder,
-    start() {
+    start(files) {
       const onCluster = ({ endpoints, namespace }: ClusterAccess) => {
         folder.publish({ endpoints: [...endpoints], namespace }).catch((error: unknown) => {
           log.warn(
@@ -85,8 +93,8 @@ async function launchIn(
           )
         })
       }
-      const isAttended = !headless
-      app = createApp({ dataDir, ...access, secrets, demo, nodes, isAttended, onCluster, version, log })
+      const pages = { files, isWindow, isAttended: !headless && !isWindow }
+      app = createApp({ dataDir, ...access, ...pages, secrets, demo, nodes, onCluster, version, log })
       return app
     },
     async close() {

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { extname, join, relative, sep } from 'node:path'
+import { audiencePage } from '#shared/domain/audience'
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
@@ -46,6 +47,11 @@ export async function pageFiles(folder: string): Promise<PageFiles> {
     },
   }
 }
+
+/** The same files for the audience, who get their own page in place of the staff's. */
+export const forAudience = (files: PageFiles): PageFiles => ({
+  get: address => files.get(address === '/' || address === '/index.html' ? `/${audiencePage}` : address),
+})
 
 async function listed(folder: string): Promise<ReadonlyMap<string, PageFile>> {
   const files = new Map<string, PageFile>()

@@ -1,11 +1,15 @@
 import { z } from 'zod'
 import { article } from '#shared/contract/goods'
+import { apiKey } from '#shared/domain/api-keys'
+import { audienceRules } from '#shared/domain/audience'
 import { restoredCluster, verifiedBackup } from '#shared/domain/backups'
 import { fee, tax } from '#shared/domain/charges'
 import { instant, priceKind } from '#shared/domain/event'
 import { houseLanguages } from '#shared/domain/house-languages'
 import { id } from '#shared/domain/ids'
+import { mailServer } from '#shared/domain/mail'
 import { currency } from '#shared/domain/money'
+import { retention } from '#shared/domain/profile'
 import { drawerRules } from '#shared/drawer/shift'
 import { type Aggregate, aggregate, type Format } from './aggregate'
 
@@ -80,9 +84,22 @@ export const config = {
   ),
   /** Absent in a house that has updated, until a manager sets it. */
   drawers: setting('drawers', drawerRules.loose(), { since: '0.9.0' }),
+  retention: setting('retention', retention.loose(), { since: '0.10.0' }),
+  /** The last day, in UTC, on which a till has looked for names whose time is over. */
+  swept: setting('swept', z.looseObject({ day: z.string() }), { since: '0.10.0' }),
+  /** Every erasure writes it. Reporting copies and backups then get rid of what was deleted. */
+  erased: setting('erased', z.looseObject({ at: instant }), { since: '0.10.0' }),
+  /** What the audience's window allows. Absent until a manager changes it. */
+  audience: setting('audience', audienceRules.loose(), { since: '0.10.0' }),
+  /** The codes that collect orders are made with it. Written once, when the audience's window is first used. */
+  collectSecret: setting('collect-secret', z.looseObject({ collectSecret: z.string() }), { since: '0.10.0' }),
   /** The house's own names for the accounts of its booking lines. */
   accounts: setting('accounts', z.looseObject({ names: z.record(z.string(), z.string()) }), {
     since: '0.9.0',
+  }),
+  /** The house's mail server. Every till signs in with the password, so it cannot be hashed. */
+  mail: setting('mail', mailServer.extend({ mailPassword: z.string().optional() }).loose(), {
+    since: '0.10.0',
   }),
   /**
    * Present only in demonstration data, which is made from `seed` and `asOf`. The sign-in screen may show the passwords
@@ -98,6 +115,12 @@ export const config = {
   ),
   /** Present only in a training's throw-away cluster. Every paper is marked then, and no cash drawer opens. */
   training: setting('training', z.looseObject({ copiedAt: instant }), { since: '0.9.0' }),
+  /** The keys of the API. A revoked key is removed. */
+  apiKeys: setting(
+    'api-keys',
+    z.looseObject({ keys: z.array(apiKey.extend({ secretHash: z.string() }).loose()) }),
+    { since: '0.10.0' },
+  ),
   /** Identifies this house's backups in a folder that several houses share. A restore keeps the id. */
   backupOwner: setting('backup-owner', z.looseObject({ ownerId: id })),
   backup: setting('backup', verifiedBackup),

@@ -1,13 +1,20 @@
 import type { Aggregate, Problem } from './aggregate'
+import { apiCall, apiSession } from './api'
 import { config } from './config'
 import { cardDay, closing, drawer, movement, series, settlement } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
+import { importRun } from './imports'
 import { basket, checkin, claim, gift, ledger, order, voucher } from './inventory'
-import { email, favourite, inbox, notification, purchase, user } from './people'
+import { logAnswer, logQuestion } from './logs'
+import { mail, outbox } from './mail'
+import { inbox, notification, told } from './notifications'
+import { email, favourite, keptInvoice, purchase, user } from './people'
 import { signature, signer } from './signing'
 import { audit, lost, presence, proof, shown, step, task, terminal } from './terminals'
 
 export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
+export type { StoredCall } from './api'
+export type { Pickup } from './audience'
 export { claimTextsOf } from './claim-texts'
 export {
   cardDayKey,
@@ -30,8 +37,11 @@ export {
   slotPart,
 } from './inventory'
 export { levels, releaseLevel } from './level'
+export { type LogQuestion, logsSince } from './logs'
+export { mailKey, outboxKey, type Shelf, type StoredMail } from './mail'
+export { noEvent, type StoredSubscription, textAtMost } from './notifications'
 export { claimKey, claimsOf, purchasesOf } from './order-texts'
-export { passwordMark, type User } from './people'
+export { passwordMark, presenterIn, type User } from './people'
 export { printable } from './printable'
 export type { StoredSigner } from './signing'
 export type {
@@ -42,6 +52,8 @@ export type {
   StoredShown,
   StoredTerminal,
 } from './terminals'
+
+import { pickup } from './audience'
 
 /** Every kind of key there is. Nothing else is written under the namespace. */
 export const keyspace = {
@@ -59,11 +71,16 @@ export const keyspace = {
   basket,
   order,
   purchase,
+  keptInvoice,
+  pickup,
   voucher,
   gift,
   favourite,
   notification,
   inbox,
+  told,
+  mail,
+  outbox,
   ledger,
   drawer,
   movement,
@@ -79,9 +96,14 @@ export const keyspace = {
   task,
   proof,
   shown,
+  logQuestion,
+  logAnswer,
   audit,
   lost,
   step,
+  importRun,
+  apiCall,
+  apiSession,
   config,
 }
 

@@ -3,22 +3,18 @@ import { z } from 'zod'
 import { instant } from '#shared/domain/event'
 import { id, nameId } from '#shared/domain/ids'
 import { orderState } from '#shared/domain/order-states'
+import { profile } from '#shared/domain/profile'
 import { role } from '#shared/domain/roles'
 import { aggregate } from './aggregate'
 
-/** Somebody who may sign in. The hashes (argon2id, PHC strings) never leave the main process. */
+/** A member of the staff, or a customer. The hashes (argon2id, PHC strings) never leave the main process. */
 export const user = aggregate(
   'user',
   ['username'],
   z.looseObject({
-    username: nameId,
-    name: z.string().min(1).max(120),
-    email: z.string().max(254).optional(),
-    phone: z.string().max(40).optional(),
+    ...profile.shape,
     role,
     state: z.enum(['active', 'disabled']),
-    /** The language of this user's screens, once they have chosen one. */
-    language: z.string().max(20).optional(),
     /** A customer made at a counter has none, and cannot sign in. */
     passwordHash: z.string().startsWith('$argon2id$').optional(),
     pinHash: z.string().startsWith('$argon2id$').optional(),
@@ -27,6 +23,10 @@ export const user = aggregate(
   }),
 )
 export type User = ReturnType<typeof user.read>
+
+/** The presenter whose events a user may see as their organiser. A record that was merged into another has no rights. */
+export const presenterIn = ({ role, state, mergedInto, presenter }: User): string | undefined =>
+  role === 'customer' && state === 'active' && mergedInto === undefined ? presenter : undefined
 
 /** A fingerprint that changes with the password, for code that must not get the password hash. */
 export const passwordMark = (passwordHash = ''): string =>
@@ -52,18 +52,9 @@ export const purchase = aggregate(
   }),
 )
 
+/** An invoice of somebody who was erased. Its address goes when bookkeeping no longer needs it, and then this key. */
+export const keptInvoice = aggregate('kept-invoice', ['issuedAt', 'orderId'], z.looseObject({}), {
+  since: '0.10.0',
+})
+
 export const favourite = aggregate('favourite', ['username', 'eventId'], z.looseObject({ at: instant }))
-
-/** A user's request to be notified when at most `limit` tickets are left. */
-export const notification = aggregate(
-  'notification',
-  ['username', 'eventId'],
-  z.looseObject({ limit: z.number().int().min(0), active: z.boolean() }),
-)
-
-/** A notification that was delivered. */
-export const inbox = aggregate(
-  'inbox',
-  ['username', 'id'],
-  z.looseObject({ eventId: id, at: instant, text: z.string().max(500), read: z.boolean().default(false) }),
-)

@@ -3,6 +3,7 @@ import { backupFolder } from '#shared/domain/backups'
 import { answeredDeviceKind } from '#shared/domain/card-device'
 import { cardTerminalSettings } from '#shared/domain/card-terminal'
 import { instant } from '#shared/domain/event'
+import { serverSettings } from '#shared/domain/house-server'
 import { id, nameId } from '#shared/domain/ids'
 import { lostSale } from '#shared/domain/lost-sale'
 import { printerSettings } from '#shared/domain/printer'
@@ -27,6 +28,8 @@ export const terminal = aggregate(
     folder: z.string(),
     /** Tells apart tills whose computers share a name. Absent for a till on the cluster of its own computer. */
     folderId: id.optional(),
+    /** For an unattended terminal: the till in whose process it runs. It has no presence of its own. */
+    hostedBy: id.optional(),
     /** The public keys its tickets were ever signed with: all that a door needs (services/paper/code/signature.ts). */
     ticketKeys: z
       .array(
@@ -48,6 +51,8 @@ export const terminal = aggregate(
     summaryFolder: summaryFolder.optional(),
     /** Absent: an embedded cluster is backed up into the data folder. */
     backupFolder: backupFolder.optional(),
+    /** Absent: the house's server is off at this till. */
+    server: serverSettings.loose().optional(),
     /**
      * The cluster that the till last compared its journal with; empty while it must compare again. Absent if nobody
      * waits for this till: it has never compared, or an admin said that it will not come back.
@@ -78,6 +83,8 @@ export const presence = aggregate(
     version: z.string().optional(),
     /** The highest house level that the till knows. Default: 1. */
     level: z.number().int().optional(),
+    /** This till can deliver the house's notifications. */
+    notifies: z.boolean().optional(),
     clock: instant,
     beat: z.number().int().min(0),
   }),

@@ -35,6 +35,11 @@ export class Feed<S, C> {
     this.#knownSince = now().revision
   }
 
+  /** What a snapshot would say now. */
+  get current(): S {
+    return this.now().value
+  }
+
   get readerCount(): number {
     return this.#readers.size
   }

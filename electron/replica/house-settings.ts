@@ -1,3 +1,4 @@
+import { type AudienceRules, usualAudienceRules } from '#shared/domain/audience'
 import type { Charges } from '#shared/domain/charges'
 import { type DrawerRules, usualRules } from '#shared/drawer/shift'
 import { keyspace, levels } from '../keyspace'
@@ -19,6 +20,9 @@ export function houseCharges(state: Settings): Charges {
 export const houseLevel = (state: Settings): number => settingOf(state, 'level')?.level ?? levels.first
 
 export const drawerRulesOf = (state: Settings): DrawerRules => settingOf(state, 'drawers') ?? usualRules
+
+export const audienceRulesOf = (state: Settings): AudienceRules =>
+  settingOf(state, 'audience') ?? usualAudienceRules
 
 /** The currency of new events and shifts: the one in the settings, else that of an event. */
 export function houseCurrency(state: Pick<ReplicaState, 'settings' | 'houses'>): string {

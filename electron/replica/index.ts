@@ -14,15 +14,22 @@ export { withEventsNow } from './as-now'
 export type { BasketEndDetail } from './basket-ends'
 export { takenIn } from './counts'
 export { Feed, type FeedItem, type Resume } from './feed'
-export { drawerRulesOf, houseCharges, houseCurrency, houseLevel, settingOf } from './house-settings'
+export {
+  audienceRulesOf,
+  drawerRulesOf,
+  houseCharges,
+  houseCurrency,
+  houseLevel,
+  settingOf,
+} from './house-settings'
 export { lostSalesIn, missingSalesIn } from './missing-sales'
 export { freeSlots, stateOf } from './packed-claims'
 export { type NeededFree, type PlaceFound, placeAt, rivalsOf } from './places'
 export { planOf, sectionOf, stagesOf } from './seating'
-export { lostToRivals, shownState } from './shown-slots'
-export type { AreaState, HouseState, ReplicaState, Versioned } from './state'
+export { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
+export type { AreaState, HouseState, ReplicaState, Touched, Versioned } from './state'
 export { type Told, toldState } from './told-state'
-export { eventRow, venueOf } from './views'
+export { eventRow, summarise, venueOf } from './views'
 
 /** How long a house nobody looks at is kept up to date, so that a page coming back resumes. */
 const quietHouseMs = 60_000

@@ -6,7 +6,10 @@ import {
   isOfLaterKind,
   keyspace,
   kindAndParts,
+  type LogQuestion,
+  type Pickup,
   passwordMark,
+  presenterIn,
   type Series,
   type StoredBasket,
   type StoredLostSale,
@@ -48,6 +51,7 @@ export const keptKinds = [
   keyspace.drawer,
   keyspace.series,
   keyspace.lost,
+  keyspace.pickup,
 ].map(kind => kind.prefix())
 keptKinds.push('config:')
 
@@ -57,6 +61,7 @@ export function apply(state: ReplicaState, change: Change, touched: Touched): vo
   const { kind, parts } = kindAndParts(change.key) ?? { parts: [] }
   const projection = kind && projections[kind.name]
   if (state.unreadable.size > 0 && state.unreadable.delete(change.key)) touched.unreadable = true
+  if (kind === keyspace.mail) touched.mail.add(parts[0] ?? '')
   if (change.type === 'delete') {
     if (kind === keyspace.order) state.reservations.delete(change.key)
     projection?.remove(state, parts, change.key, touched)
@@ -206,27 +211,31 @@ const projections: Partial<Record<string, Projection>> = {
   [keyspace.user.name]: {
     put(state, [username = ''], value, _kv, touched) {
       const user = value as User | undefined
-      if (!user || user.role === 'customer') forgetStaff(state, username)
-      else {
+      const presenter = user && presenterIn(user)
+      if (!user || user.role === 'customer') forgetUser(state, username)
+      if (user && (user.role !== 'customer' || presenter)) {
         const { name, email, role, state: userState, passwordHash, language } = user
-        state.staff.set(username, { username, name, email, role, state: userState, language })
+        const summary = { username, name, email, role, state: userState, language }
+        if (presenter) state.organisers.set(username, { ...summary, presenter })
+        else state.staff.set(username, summary)
         state.passwords.set(username, passwordMark(passwordHash))
       }
       touched.welcome = true
     },
     remove(state, [username = ''], _key, touched) {
-      forgetStaff(state, username)
+      forgetUser(state, username)
       touched.welcome = true
     },
   },
   [keyspace.presence.name]: record(
     (s, [terminalId = '']) => ({ map: s.presences, at: terminalId }),
-    ({ clock, beat, runsNodes, version, level }: StoredPresence) => ({
+    ({ clock, beat, runsNodes, version, level, notifies }: StoredPresence) => ({
       clock,
       beat,
       runsNodes,
       version,
       level,
+      notifies,
     }),
     (_, [terminalId = ''], touched) => touched.presences.add(terminalId),
   ),
@@ -234,6 +243,21 @@ const projections: Partial<Record<string, Projection>> = {
   [keyspace.proof.name]: {
     put(_state, [proofId = ''], _value, { leaseId }, touched) {
       if (leaseId !== undefined) touched.proofs.set(proofId, leaseId)
+    },
+    remove() {},
+  },
+  // Notifications and subscriptions are not kept: whoever needs one reads it.
+  [keyspace.inbox.name]: {
+    put: (_state, [username = ''], _value, _kv, touched) => void touched.inboxes.add(username),
+    remove: (_state, [username = ''], _key, touched) => void touched.inboxes.add(username),
+  },
+  [keyspace.notification.name]: {
+    put: (_state, _parts, _value, { key }, touched) => void touched.subscriptions.add(key),
+    remove: (_state, _parts, key, touched) => void touched.subscriptions.add(key),
+  },
+  [keyspace.logQuestion.name]: {
+    put(_state, _parts, question, { leaseId }, touched) {
+      if (question && leaseId) touched.logQuestions.push({ question: question as LogQuestion, leaseId })
     },
     remove() {},
   },
@@ -259,6 +283,11 @@ const projections: Partial<Record<string, Projection>> = {
       touched.lostSales = true
     },
   ),
+  [keyspace.pickup.name]: record(
+    (s, [orderId = '']) => ({ map: s.pickups, at: orderId }),
+    value => value as Pickup,
+    () => {},
+  ),
   config: record(
     (s, _, key) => ({ map: s.settings, at: key }),
     value => value as unknown,
@@ -278,8 +307,9 @@ const shownAs: Record<Claim['state'], ClaimState> = {
   block: slotState.blocked,
 }
 
-function forgetStaff({ staff, passwords }: ReplicaState, username: string): void {
+function forgetUser({ staff, organisers, passwords }: ReplicaState, username: string): void {
   staff.delete(username)
+  organisers.delete(username)
   passwords.delete(username)
 }
 

@@ -93,7 +93,7 @@ describe('the replica', () => {
     connection.close()
   }, 120_000)
 
-  it('feeds a page its house: the snapshot and then the changes give what a fresh snapshot gives', async () => {
+  it('row 39: a page is fed what is available: the snapshot and then the changes give what a fresh snapshot gives', async () => {
     const connection = cluster.connection()
     await openSmallHouse(connection)
     const replica = createReplica({ connection, log: quietLog, now })

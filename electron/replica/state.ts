@@ -4,7 +4,15 @@ import type { Area, Event, TicketType } from '#shared/domain/event'
 import type { Section, Venue } from '#shared/domain/venue'
 import type { Drawer } from '#shared/drawer/shift'
 import type { Hall, PlanVersion } from '#shared/hall/halls'
-import type { Series, StoredBasket, StoredLostSale, StoredPresence, StoredTerminal } from '../keyspace'
+import type {
+  LogQuestion,
+  Pickup,
+  Series,
+  StoredBasket,
+  StoredLostSale,
+  StoredPresence,
+  StoredTerminal,
+} from '../keyspace'
 import type { BasketEndDetail } from './basket-ends'
 import type { PackedClaims } from './packed-claims'
 
@@ -52,7 +60,9 @@ export interface ReplicaState {
   plans: Map<string, Versioned<PlanVersion>>
   /** Staff, without their hashes. Customers are looked up one at a time. */
   staff: Map<string, UserSummary>
-  /** The `passwordMark` of each member of staff. */
+  /** The few customers who are organisers, by username. */
+  organisers: Map<string, UserSummary & { presenter: string }>
+  /** The `passwordMark` of each member of staff, and of each organiser. */
   passwords: Map<string, string>
   /** By key. */
   baskets: Map<string, Versioned<StoredBasket>>
@@ -68,7 +78,10 @@ export interface ReplicaState {
   /** `config:*` by key, as parsed JSON. */
   settings: Map<string, unknown>
   /** The last heartbeat of each running terminal. */
-  presences: Map<string, Pick<StoredPresence, 'clock' | 'beat' | 'runsNodes' | 'version' | 'level'>>
+  presences: Map<
+    string,
+    Pick<StoredPresence, 'clock' | 'beat' | 'runsNodes' | 'version' | 'level' | 'notifies'>
+  >
   /** What is kept of every terminal that was ever enrolled, by its id. */
   terminals: Map<string, StoredTerminal>
   /** By key. */
@@ -77,6 +90,8 @@ export interface ReplicaState {
   series: Map<string, Series>
   /** What tills sold and a restored cluster has forgotten, by key. */
   lostSales: Map<string, StoredLostSale>
+  /** What the audience's windows are selling or printing, or have left to the counter, by order id. */
+  pickups: Map<string, Pickup>
   unreadable: Map<string, UnreadableValue>
 }
 
@@ -89,6 +104,7 @@ export function emptyState(): ReplicaState {
     halls: new Map(),
     plans: new Map(),
     staff: new Map(),
+    organisers: new Map(),
     passwords: new Map(),
     baskets: new Map(),
     basketEnds: new Map(),
@@ -100,6 +116,7 @@ export function emptyState(): ReplicaState {
     drawers: new Map(),
     series: new Map(),
     lostSales: new Map(),
+    pickups: new Map(),
     unreadable: new Map(),
   }
 }
@@ -120,9 +137,17 @@ export interface Touched {
   baskets: Set<string>
   /** Keys of orders. */
   orders: Set<string>
+  /** Usernames whose notifications changed. */
+  inboxes: Set<string>
+  /** The orders and users whose e-mails changed. */
+  mail: Set<string>
+  /** Keys of subscriptions to events. */
+  subscriptions: Set<string>
   presences: Set<string>
   /** Proofs that ask what is shown now, and the lease that their answers hang on. */
   proofs: Map<string, string>
+  /** Questions for this till's log, and the leases that their answers hang on. */
+  logQuestions: { question: LogQuestion; leaseId: string }[]
   /** Whether the data that a page gets before sign-in changed: people, venue, settings, terminals. */
   welcome: boolean
   /** Whether a hall, or a version of one of its layouts, changed. */
@@ -141,8 +166,12 @@ export function nothingTouched(): Touched {
     rebuilt: new Set(),
     baskets: new Set(),
     orders: new Set(),
+    inboxes: new Set(),
+    mail: new Set(),
+    subscriptions: new Set(),
     presences: new Set(),
     proofs: new Map(),
+    logQuestions: [],
     welcome: false,
     halls: false,
     drawers: false,

@@ -2,7 +2,7 @@ import { ValidationError } from '@orpc/contract'
 import { type ImplementerInternalWithMiddlewares, implement, ORPCError, type Router } from '@orpc/server'
 import { contract } from '#shared/contract/index'
 import type { SessionUser } from '#shared/contract/session'
-import { mayCall, type Role } from '#shared/domain/roles'
+import { mayCall, type RequiredRole, type Role } from '#shared/domain/roles'
 import { isRefusal, Refusal, refusals } from '#shared/errors/refusals'
 import { asTrainee } from '#shared/training/trainee'
 import { ClusterFailure } from '../cluster/model'
@@ -34,14 +34,13 @@ export function createBase(services: () => Services | undefined, log: Log): Base
         return real && practice ? asTrainee(real) : real
       }
       const user = whoAsks()
-      if (!mayCall(needs, user?.role)) {
-        if (!user) throw toOrpc(new Refusal('NOT_SIGNED_IN', {}))
-        throw toOrpc(new Refusal('FORBIDDEN', { needs: needs as Role }))
-      }
+      const admits = (who: SessionUser | undefined) =>
+        context.visitor ? needs === 'audience' : mayCall(needs, who?.role)
+      if (!admits(user)) throw toOrpc(denial(needs, context, user))
       try {
         const answer = await next({ context: { user } })
         if (needs === 'anyone' || !isFeed(answer.output)) return answer
-        return { ...answer, output: during(answer.output, () => mayCall(needs, whoAsks()?.role)) }
+        return { ...answer, output: during(answer.output, () => admits(whoAsks())) }
       } catch (error) {
         throw toOrpc(error, failure => {
           log.error(
@@ -51,6 +50,12 @@ export function createBase(services: () => Services | undefined, log: Log): Base
         })
       }
     })
+}
+
+function denial(needs: RequiredRole, { visitor }: Page, user: SessionUser | undefined): Refusal {
+  if (!visitor && !user) return new Refusal('NOT_SIGNED_IN', {})
+  if (needs === 'audience') return new Refusal('FORBIDDEN', { needs: 'customer' })
+  return new Refusal('FORBIDDEN', { needs: needs === 'anyone' || needs === 'signed-in' ? 'cashier' : needs })
 }
 
 /**
@@ -85,7 +90,7 @@ export function signedInAs(
 }
 
 /** The one place where the application's own errors become the contract's. */
-function toOrpc(error: unknown, onBug: (error: unknown) => void = () => {}): unknown {
+export function toOrpc(error: unknown, onBug: (error: unknown) => void = () => {}): unknown {
   if (error instanceof ClusterFailure) return toOrpc(refusalOf(error))
   if (isRefusal(error)) {
     return new ORPCError(error.code, {

@@ -47,3 +47,8 @@ export const updates: Passed<'updates'> = ({ updates }) => ({
   ...updates,
   state: (_, signal) => statesOf(updates, signal),
 })
+
+export const houseServer: Passed<'houseServer'> = ({ houseServer }) => ({
+  ...houseServer,
+  state: (_, signal) => statesOf(houseServer, signal),
+})

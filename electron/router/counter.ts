@@ -97,8 +97,13 @@ export const drawers: Passed<'drawers'> = ({ drawers }) => ({
   state: (_, signal) => statesOf(drawers.state, signal),
 })
 
-export const paper: Passed<'paper'> = ({ paper, selling }) => ({
+export const paper: Passed<'paper'> = ({ paper, selling, foyer }) => ({
   ...paper,
+  async print(wish) {
+    const job = await paper.print(wish)
+    if (wish.what !== 'receipt') foyer.printed(wish.orderId)
+    return job
+  },
   jobs: (_, signal) => paper.desk.follow(undefined, signal),
   async reprint(by, step) {
     const order = await selling.reissue(by, step)

@@ -1,10 +1,13 @@
 import type { Router } from '@orpc/server'
 import type { contract } from '#shared/contract/index'
 import { accessRoutes } from './access'
+import { audienceRoutes } from './audience'
 import { createBase } from './base'
-import { admin, backups, cluster, invitations, proof, updates } from './care'
+import { admin, backups, cluster, houseServer, invitations, proof, updates } from './care'
 import { baskets, blocks, cardTerminal, customers, drawers, orders, paper, selling } from './counter'
+import { notificationRoutes } from './notifications'
 import { approvals, events, halls, reports, summaries, users } from './office'
+import { ownEventsRoutes } from './own-events'
 import type { Page } from './page'
 import { passingOn } from './pass-on'
 import { rescueRoutes } from './rescue'
@@ -32,6 +35,7 @@ export function createRouter(options: RouterOptions): AppRouter {
     orders: passOn('orders', orders),
     drawers: passOn('drawers', drawers),
     paper: passOn('paper', paper),
+    mail: passOn('mail', ({ mail }) => mail),
     cardTerminal: passOn('cardTerminal', cardTerminal),
     signing: passOn('signing', ({ signing }) => signing),
     reports: passOn('reports', reports),
@@ -41,6 +45,8 @@ export function createRouter(options: RouterOptions): AppRouter {
     summaries: passOn('summaries', summaries),
     backups: passOn('backups', backups),
     customers: passOn('customers', customers),
+    notifications: notificationRoutes(base, options),
+    people: passOn('people', ({ customers }) => customers),
     cluster: passOn('cluster', cluster),
     proof: passOn('proof', proof),
     readiness: passOn('readiness', ({ readiness }) => readiness),
@@ -48,8 +54,15 @@ export function createRouter(options: RouterOptions): AppRouter {
     access: accessRoutes(base, options),
     invitations: passOn('invitations', invitations),
     updates: passOn('updates', updates),
+    houseServer: passOn('houseServer', houseServer),
+    apiKeys: passOn('apiKeys', ({ apiKeys }) => apiKeys),
     admin: passOn('admin', admin),
+    organisers: passOn('organisers', ({ organisers }) => organisers),
+    ownEvents: ownEventsRoutes(base, options),
+    logs: passOn('logs', ({ logs }) => logs),
     training: trainingRoutes(base, options),
+    foyer: passOn('foyer', ({ foyer }) => foyer),
+    audience: audienceRoutes(base, options),
   })
 }
 

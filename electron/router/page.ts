@@ -1,3 +1,4 @@
+import type { Origin } from '../services/audience'
 import type { PageContext } from './serve'
 import type { Practice } from './services'
 
@@ -5,15 +6,18 @@ import type { Practice } from './services'
 export interface Page extends PageContext {
   /** `practice` is set once the page has joined a training, and never unset. */
   readonly session: { token: string | undefined; practice?: Practice }
+  /** Set by the host for a page of the audience. Nothing that a page sends changes it. */
+  readonly visitor: Origin | undefined
   /** Aborts when the connection ends. */
   readonly closed: AbortSignal
 }
 
-export function openPage(onClose: () => void): Page {
+export function openPage(onClose: () => void, visitor?: Origin): Page {
   const session: Page['session'] = { token: undefined }
   const closing = new AbortController()
   return {
     session,
+    visitor,
     closed: closing.signal,
     close() {
       session.token = undefined

@@ -12,7 +12,7 @@ import type { Page } from './page'
 import { type CounterServices, type RouterOptions, running, type Services } from './services'
 
 /** Like `Service`, but a method may return synchronously, and gets a signal that aborts when the page leaves. */
-type Served<D extends Domain, By> = {
+export type Served<D extends Domain, By> = {
   [Name in ProcedureName<D>]: Service<D, Name, By>[Name] extends (
     ...given: infer Given
   ) => Promise<infer Said>
@@ -24,13 +24,18 @@ type Sent<Said> = Said extends AsyncIterable<infer Item> ? AsyncIterable<Item> :
 /** The domains that need more than a counter's services. A training refuses them. */
 const beyondCounter = [
   'reports',
+  'mail',
   'summaries',
   'backups',
   'cluster',
   'proof',
+  'organisers',
+  'logs',
   'readiness',
   'invitations',
   'updates',
+  'houseServer',
+  'apiKeys',
   'admin',
 ] as const satisfies Domain[]
 type ServicesOf<D extends Domain> = D extends (typeof beyondCounter)[number] ? Services : CounterServices

@@ -102,7 +102,7 @@ describe('somebody who is disabled', () => {
 })
 
 describe('a role', () => {
-  it('is the present one at every till: what it does not allow any more ends, and is refused', async () => {
+  it('row 5: a changed role holds at every till: what it does not allow any more ends, and is refused', async () => {
     await change(admin, username, mira, { role: 'admin' })
     const page = await signedIn(south, username)
     const unreadable = (await page.admin.unreadable({}))[Symbol.asyncIterator]()

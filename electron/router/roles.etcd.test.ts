@@ -140,7 +140,7 @@ describe('signing in', () => {
     expect(isDefinedError(unknown) && unknown.code).toBe('SIGN_IN_FAILED')
   })
 
-  it('lets a page go on with its session after its connection broke, until it signs out', async () => {
+  it('row 3: a user signs in, and their page keeps the session through a broken connection until they sign out', async () => {
     const { token } = await running.page().session.signIn({ username: 'manager', password })
     const reconnected = running.page()
     expect((await reconnected.session.resume({ token })).user.role).toBe('manager')

@@ -4,9 +4,12 @@ import type { Prepared } from '#shared/contract/training'
 import { Refusal } from '#shared/errors/refusals'
 import type { Sheet } from '#shared/training/sheet'
 import type { Connection } from '../cluster/model'
+import type { HouseServer } from '../house-server'
 import type { Log } from '../logging/log'
 import type { Replica, Told } from '../replica'
 import type { Access } from '../services/access'
+import type { ApiKeys } from '../services/api/keys'
+import type { Audience } from '../services/audience'
 import type { Backups } from '../services/backups'
 import type { Rescue } from '../services/backups/rescue'
 import type { CardTerminal } from '../services/card-terminal'
@@ -17,10 +20,14 @@ import type { Customers } from '../services/customers'
 import type { Drawers } from '../services/drawers'
 import type { Settlements } from '../services/drawers/settlements'
 import type { Events } from '../services/events'
+import type { Foyer } from '../services/foyer'
 import type { Halls } from '../services/halls'
 import type { Invitations } from '../services/invitations'
+import type { Mail } from '../services/mail'
 import type { Moves } from '../services/moves'
+import type { Notifications } from '../services/notifications'
 import type { Orders } from '../services/orders'
+import type { OwnEvents } from '../services/organisers/own-events'
 import type { Paper } from '../services/paper'
 import type { Proof } from '../services/proof'
 import type { Selling } from '../services/selling'
@@ -28,6 +35,7 @@ import type { Settings } from '../services/settings'
 import type { Signing } from '../services/signing'
 import type { Summaries } from '../services/summaries'
 import type { StatusBoard } from '../services/terminal/status'
+import type { Unattended } from '../services/unattended'
 import type { Updates } from '../services/updates'
 import type { Users } from '../services/users'
 import type { Approvals } from '../services/users/approvals'
@@ -48,17 +56,24 @@ export interface CounterServices {
   codes: Codes
   settings: Settings
   customers: Customers
+  notifications: Notifications
   orders: Orders
   selling: Selling
   drawers: Drawers
   paper: Paper
   signing: Signing
   cardTerminal: CardTerminal
+  foyer: Foyer
   welcome(): Welcome
 }
 
 /** What runs once this terminal is up. */
 export interface Services extends CounterServices {
+  /** The terminal for the audience and for programs, opened at first use. @throws ClusterFailure */
+  unattended(): Promise<Unattended>
+  mail: Mail
+  /** The audience's window, loaded at first use. */
+  audience(): Promise<Audience>
   summaries: Summaries
   backups: Backups
   warehouse: Warehouse
@@ -66,10 +81,15 @@ export interface Services extends CounterServices {
   settlements: Settlements
   cluster: ClusterPanel
   proof: Proof
+  logs: Service<'logs'>
+  organisers: Service<'organisers'>
+  ownEvents: OwnEvents
   /** Runs the checks that should pass before the doors open. */
   readiness: Service<'readiness'>
   invitations: Invitations
   updates: Updates
+  houseServer: HouseServer
+  apiKeys: ApiKeys
   /** Fills an empty cluster with the demonstration house. @returns how many users it made. */
   setUpDemo(): Promise<number>
 }
@@ -105,7 +125,7 @@ export interface RouterOptions {
 }
 
 /** The services, once there are any. @throws Refusal `STARTING` before that. */
-export function running({ services }: RouterOptions): Services {
+export function running({ services }: Pick<RouterOptions, 'services'>): Services {
   const up = services()
   if (!up) throw new Refusal('STARTING', {})
   return up

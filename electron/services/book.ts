@@ -118,7 +118,7 @@ export function createBook(options: {
   connection: Connection
   terminalId: string
   clock: Clock
-  version?: string
+  version?: string | undefined
 }): Book {
   const { connection, terminalId, clock, version } = options
   const key = keyspace.ledger.key(terminalId)

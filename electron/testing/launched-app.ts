@@ -28,7 +28,7 @@ export async function beginApp(
   cluster: ClusterAccess = { endpoints: [] },
   nodes: 1 | 3 = 1,
 ): Promise<LaunchedApp> {
-  const flags = { dataDir, cluster, headless: true, port: 0, demo: false, nodes } as const
+  const flags = { dataDir, cluster, headless: true, window: false, port: 0, demo: false, nodes } as const
   const launched = await launch(flags, 'browser', '0.0.0-test')
   if (launched.outcome !== 'owned') throw new Error('the folder is ours')
   const app = launched.start()

@@ -8,7 +8,7 @@ import { keptIn } from '../data-folder'
 import { createReplica, type Replica } from '../replica'
 import { type Book, createBook } from '../services/book'
 import { type Clock, systemClock } from '../services/clock'
-import { createCustomers } from '../services/customers'
+import { type Customers, createCustomers } from '../services/customers'
 import { createDrawers, type Drawers } from '../services/drawers'
 import { createEvents, type Events } from '../services/events'
 import { planCapacity } from '../services/events/capacity'
@@ -17,6 +17,7 @@ import { createMoves, type Moves } from '../services/moves'
 import { createSelling, type Selling } from '../services/selling'
 import type { Approved } from '../services/selling/seller'
 import { type Expiry, keepTime } from '../services/selling/time/expiry'
+import { createPasswordKeeper } from '../services/users/password-keeper'
 import { createPins } from '../services/users/pins'
 import { caughtUp } from './caught-up'
 import type { TestCluster } from './cluster'
@@ -32,6 +33,7 @@ export interface TestTerminal extends AsyncDisposable {
   readonly drawers: Drawers
   readonly expiry: Expiry
   readonly events: Events
+  readonly customers: Customers
   readonly halls: Halls
   readonly moves: Moves
   /** A manager, who approves their own steps. */
@@ -106,9 +108,10 @@ export async function startTerminal(
     log: quietLog,
     refundEvent: selling.refundEvent,
   })
+  const customers = createCustomers({ ...parts, passwords: createPasswordKeeper(clock) })
   const moves = createMoves({
     ...parts,
-    buyers: createCustomers(parts),
+    buyers: customers,
     planCapacity,
     ordersAtOnce: options.ordersAtOnce,
   })
@@ -122,6 +125,7 @@ export async function startTerminal(
     drawers,
     expiry,
     dataDir,
+    customers,
     events,
     moves,
     halls: createHalls({ connection, replica, terminalId: id, clock, book }),
@@ -130,6 +134,7 @@ export async function startTerminal(
       crashed = true
       void drawers.stop()
       expiry.close()
+      customers.close()
       events.close()
       moves.close()
       replica.close()
@@ -138,6 +143,7 @@ export async function startTerminal(
     caughtUp: () => caughtUp(connection, replica),
     async [Symbol.asyncDispose]() {
       expiry.close()
+      customers.close()
       events.close()
       moves.close()
       await drawers.stop()

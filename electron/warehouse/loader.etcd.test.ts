@@ -1,7 +1,7 @@
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/domain/ids'
 import type { Order } from '#shared/domain/order'
 import type { Connection } from '../cluster/model'
@@ -10,6 +10,7 @@ import { openSmallHouse, smallHouse } from '../testing/house'
 import { keepReportingCopy } from '../testing/reporting-copy'
 import { cash, newSale, seats, standing, startTerminal, type TestTerminal } from '../testing/terminal'
 import { workerCluster } from '../testing/worker-cluster'
+import { openStoreFile } from './store-file'
 
 const { eventId, hall } = smallHouse
 
@@ -62,7 +63,7 @@ const block = (slot: number) =>
     reason: 'The Evening Post',
   })
 
-it('is after every change what a new reading of the cluster says', async () => {
+it('row 28: the warehouse is after every change what a new reading of the cluster says', async () => {
   const before = await sell(0, 1)
   await block(9)
   await using live = await start()
@@ -112,4 +113,16 @@ it('reads everything anew when the cluster has forgotten what came since', async
   await using anew = await start()
   expect(await second.content()).toEqual(await anew.content())
   expect(second.states.map(({ phase }) => phase)).toContain('rebuilding')
+})
+
+it('leaves no draft behind when a purge fails, and tries again only after an hour', async () => {
+  const file = await openStoreFile(join(folder, 'warehouse.duckdb'))
+  onTestFinished(file.close)
+  await file.askForPurge()
+  // Without its mark, the copy fails after the draft was written.
+  await file.writer.run('DROP TABLE to_purge')
+  await expect(file.purge(0)).rejects.toThrow('to_purge')
+  expect(await readdir(folder)).toEqual(['warehouse.duckdb'])
+  await expect(file.purge(3_599_999)).resolves.toBeUndefined()
+  await expect(file.purge(3_600_000)).rejects.toThrow('to_purge')
 })

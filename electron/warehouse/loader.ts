@@ -38,6 +38,8 @@ const quietPositionMs = 10_000
 /** These are many, and few of them have rows. A rebuild reads them last, and only where they may have any. */
 const readLast = [keyspace.claim.prefix(), keyspace.audit.prefix()]
 
+const erasedKey = keyspace.config.erased.key()
+
 /** The latest state of one key. */
 interface Latest {
   /** Undefined for a deleted key, unless its rows outlive it: then its last value. */
@@ -60,6 +62,8 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
   let writtenAt = 0
   let timer: ReturnType<typeof setTimeout> | undefined
   let isOver = false
+  /** Somebody was erased among the pending changes, or before a rebuild. */
+  let hasErasure = false
 
   /** One write after another; after one that failed there are no more. */
   let turn: Promise<void> = Promise.resolve()
@@ -85,11 +89,21 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
   const write = () => {
     timer = undefined
     return inTurn(async () => {
-      const [changes, to] = [pending, position]
-      const isQuiet = changes.size === 0 && performance.now() - writtenAt < quietPositionMs
+      const [changes, to, erases] = [pending, position, hasErasure]
+      const isQuiet = changes.size === 0 && !erases && performance.now() - writtenAt < quietPositionMs
       if (!to || isQuiet) return
       pending = new Map()
+      hasErasure = false
+      if (erases) await store.askForPurge()
       await store.write(replacementsOf(changes, momentOf, log), to)
+      await store
+        .purge(performance.now())
+        .catch((error: unknown) =>
+          log.warn(
+            { 'event.action': 'warehouse-not-purged', err: error },
+            'could not clear erased names out of the reports’ file; will try again in an hour',
+          ),
+        )
       writtenAt = performance.now()
       written = to.revision
       onState({ phase: 'live', revision: written })
@@ -119,6 +133,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
       void inTurn(async () => {
         await store.clear()
         total = await countOf(connection)
+        if (await connection.get(erasedKey)) hasErasure = true
       })
       return {
         take(kvs) {
@@ -154,6 +169,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
     onChanges(revision, changes) {
       if (!position) throw new Error('A change came before the picture it changes')
       for (const change of changes) {
+        if (change.key === erasedKey) hasErasure = true
         const telling = tellingOf(change.key)
         if (!telling) continue
         const kv = change.type === 'put' ? change.kv : undefined

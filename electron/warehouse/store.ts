@@ -5,7 +5,6 @@ import {
   type DuckDBConnection,
   DuckDBDataChunk,
   DuckDBDateValue,
-  DuckDBInstance,
   DuckDBTimestampValue,
   type DuckDBType,
   type DuckDBValue,
@@ -17,6 +16,7 @@ import {
 } from '@duckdb/node-api'
 import type { ColumnKind } from './schema/column'
 import { type AnyTable, sales, schemaVersion, tables } from './schema/tables'
+import { openStoreFile, type StoreFile } from './store-file'
 
 /** The revision up to which the warehouse has the cluster's changes. */
 export interface Position {
@@ -35,7 +35,7 @@ export interface Replacement {
 }
 
 /** The file with the reporting copy. One process has it open. */
-export interface Store {
+export interface Store extends Pick<StoreFile, 'askForPurge' | 'purge'> {
   /** Undefined if the store is empty, half built, or made for another schema version or house time. */
   position(): Promise<Position | undefined>
   /** Empties the store. It has no position until `write` is given one. */
@@ -80,27 +80,26 @@ const chunkRows = 2_048
  * @param houseTime names the rule for business days; if it changes, as with another time zone, all rows are rebuilt
  */
 export async function openStore(file: string, houseTime: string): Promise<Store> {
-  const database = await DuckDBInstance.create(file, { memory_limit: '1GB', threads: '2' })
-  const writer = await database.connect()
-  // Queries may read this copy only, and no other file on this computer. The setting cannot be reversed.
-  await writer.run('SET enable_external_access = false')
+  const opened = await openStoreFile(file)
   const shape = `${schemaVersion} ${houseTime}`
-  await writer.run('CREATE TABLE IF NOT EXISTS loaded (shape VARCHAR, cluster_id VARCHAR, revision BIGINT)')
+  await opened.writer.run(
+    'CREATE TABLE IF NOT EXISTS loaded (shape VARCHAR, cluster_id VARCHAR, revision BIGINT)',
+  )
 
   async function transaction(work: () => Promise<void>) {
-    await writer.run('BEGIN')
+    await opened.writer.run('BEGIN')
     try {
       await work()
-      await writer.run('COMMIT')
+      await opened.writer.run('COMMIT')
     } catch (error) {
-      await writer.run('ROLLBACK').catch(() => {})
+      await opened.writer.run('ROLLBACK').catch(() => {})
       throw error
     }
   }
 
   return {
     async position() {
-      const found = await writer.runAndReadAll('SELECT shape, cluster_id, revision FROM loaded')
+      const found = await opened.writer.runAndReadAll('SELECT shape, cluster_id, revision FROM loaded')
       const [row] = found.getRows()
       if (!row || row[0] !== shape) return undefined
       return { clusterId: String(row[1]), revision: Number(row[2]) }
@@ -108,55 +107,50 @@ export async function openStore(file: string, houseTime: string): Promise<Store>
 
     clear: () =>
       transaction(async () => {
-        await writer.run('DELETE FROM loaded')
+        await opened.writer.run('DELETE FROM loaded')
         for (const table of tables) {
           // Drop the open rows: some may have ended unobserved, and those still open are read again.
-          if (table.endsIn && (await isAsWanted(writer, table)))
-            await writer.run(`DELETE FROM ${table.name} WHERE ${table.endsIn} IS NULL`)
-          else await writer.run(creating(table))
+          if (table.endsIn && (await isAsWanted(opened.writer, table)))
+            await opened.writer.run(`DELETE FROM ${table.name} WHERE ${table.endsIn} IS NULL`)
+          else await opened.writer.run(creating(table))
         }
-        await writer.run(`CREATE OR REPLACE VIEW ${sales.name} AS ${sales.query}`)
+        await opened.writer.run(`CREATE OR REPLACE VIEW ${sales.name} AS ${sales.query}`)
       }),
 
     write: (replacements, position) =>
       transaction(async () => {
         for (const { table, gone, rows, ended = [] } of replacements) {
           if (gone.length > 0)
-            await writer.run(
+            await opened.writer.run(
               `DELETE FROM ${table.name} WHERE ${table.key} IN (SELECT unnest($1))`,
               [listValue(gone)],
               [LIST(VARCHAR)],
             )
-          await append(writer, table, rows)
+          await append(opened.writer, table, rows)
           if (ended.length > 0)
-            await writer.run(
+            await opened.writer.run(
               `UPDATE ${table.name} SET ${table.endsIn} = $2 WHERE ${table.key} IN (SELECT unnest($1))`,
               [listValue(ended), written.instant(Date.now() as never)],
               [LIST(VARCHAR), TIMESTAMP],
             )
         }
         if (!position) return
-        await writer.run('DELETE FROM loaded')
-        await writer.run('INSERT INTO loaded VALUES ($1, $2, $3)', [
+        await opened.writer.run('DELETE FROM loaded')
+        await opened.writer.run('INSERT INTO loaded VALUES ($1, $2, $3)', [
           ...[shape, position.clusterId],
           BigInt(position.revision),
         ])
       }),
 
-    async read(work) {
-      const connection = await database.connect()
-      try {
+    read: work =>
+      opened.beside(async connection => {
         await connection.run('BEGIN READ ONLY')
-        return await work(connection)
-      } finally {
-        connection.closeSync()
-      }
-    },
+        return work(connection)
+      }),
 
-    close() {
-      writer.closeSync()
-      database.closeSync()
-    },
+    askForPurge: opened.askForPurge,
+    purge: opened.purge,
+    close: opened.close,
   }
 }
 

@@ -1,5 +1,6 @@
 import { type ComponentType, createElement, lazy } from 'react'
-import { mayCall, type RequiredRole, type Role } from '#shared/domain/roles'
+import type { SessionUser } from '#shared/contract/session'
+import { mayCall, type RequiredRole } from '#shared/domain/roles'
 import { CounterScreen } from '../features/counter/counter-screen'
 import { appText } from '../ui/text'
 
@@ -17,6 +18,10 @@ const OrdersScreen = lazy(async () => {
   return { default: () => createElement(Orders, { shiftForm: createElement(DrawerQuestion) }) }
 })
 
+const PeopleScreen = lazy(async () => ({
+  default: (await import('../features/people/people-screen')).PeopleScreen,
+}))
+
 const DrawerScreen = lazy(async () => ({
   default: (await import('../features/counter/drawer/drawer-screen')).DrawerScreen,
 }))
@@ -33,6 +38,10 @@ const ClusterScreen = lazy(async () => ({
   default: (await import('../features/cluster/cluster-screen')).ClusterScreen,
 }))
 
+const OrganiserScreen = lazy(async () => ({
+  default: (await import('../features/organiser/organiser-screen')).OrganiserScreen,
+}))
+
 export interface Screen {
   /** The path after the `#`. The screen also handles all paths below it. */
   path: string
@@ -45,6 +54,7 @@ export interface Screen {
 const screens: readonly Screen[] = [
   { path: '/counter', name: appText.screens.counter, needs: 'cashier', Component: CounterScreen },
   { path: '/orders', name: appText.screens.orders, needs: 'cashier', Component: OrdersScreen },
+  { path: '/people', name: appText.screens.people, needs: 'cashier', Component: PeopleScreen },
   { path: '/drawer', name: appText.screens.drawer, needs: 'cashier', Component: DrawerScreen },
   { path: '/reports', name: appText.screens.reports, needs: 'manager', Component: ReportsScreen },
   { path: '/manage', name: appText.screens.manage, needs: 'manager', Component: ManageScreen },
@@ -52,7 +62,12 @@ const screens: readonly Screen[] = [
   { path: '/admin', name: appText.screens.admin, needs: 'admin', Component: AdminScreen },
 ]
 
-/** The screens somebody with this role may open. */
-export function screensFor(role: Role): readonly Screen[] {
+const organiserScreens: readonly Screen[] = [
+  { path: '/organiser', name: appText.screens.organiser, needs: 'signed-in', Component: OrganiserScreen },
+]
+
+/** The screens that a user may open. */
+export function screensFor({ role, presenter }: SessionUser): readonly Screen[] {
+  if (presenter !== undefined) return organiserScreens
   return screens.filter(screen => mayCall(screen.needs, role))
 }

@@ -1,6 +1,7 @@
 import { Suspense, useRef } from 'react'
 import { Redirect, Route, Switch, useRoute } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
+import { mayCall } from '#shared/domain/roles'
 import { Exercises } from '../features/counter/training/exercises'
 import { useTerminal } from '../stores/terminal'
 import { trainingId } from '../transport/training-memory'
@@ -18,10 +19,13 @@ import { screensFor } from './screens'
 import { TopBar } from './top-bar'
 
 const CardTerminalStrip = loadedLater(async () => (await import('./card-terminal-strip')).CardTerminalStrip)
+const NotificationLine = loadedLater(
+  async () => (await import('./notifications/notification-line')).NotificationLine,
+)
 
 /** The frame around every screen: the top bar and the banners, with the screen in the remaining space. */
 export function Shell({ user }: { user: SessionUser }) {
-  const screens = screensFor(user.role)
+  const screens = screensFor(user)
   const first = screens[0]
   const screenRef = useRef<HTMLElement>(null)
   const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
@@ -36,8 +40,9 @@ export function Shell({ user }: { user: SessionUser }) {
         {appText.skipToScreen}
       </button>
       <TopBar user={user} screens={screens} />
+      {!trainingId && mayCall('cashier', user.role) && <NotificationLine key={user.username} />}
       <Banners />
-      {isDriven && first && <CardTerminalStrip />}
+      {isDriven && user.role !== 'customer' && <CardTerminalStrip />}
       <div className="flex min-h-0 grow print:block">
         {trainingId && <ExerciseColumn />}
         <main ref={screenRef} tabIndex={-1} className="min-w-0 grow outline-none">

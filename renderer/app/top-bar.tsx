@@ -29,7 +29,7 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
           {welcome?.venueName ?? commonText.productTail}
         </span>
       </p>
-      <div className="flex items-center justify-between gap-3 px-3">
+      <div className="flex items-center justify-between gap-3 narrow:gap-1.5 px-3 narrow:px-2">
         <nav aria-label={appText.navigation} className="flex shrink-0 gap-0.5">
           {screens.map(screen => (
             <ScreenLink key={screen.path} screen={screen} />
@@ -69,11 +69,11 @@ function FindOrDo() {
       type="button"
       aria-keyshortcuts="Control+K"
       onClick={() => toggleOverlay('palette')}
-      className="flex h-8 w-60 min-w-8 items-center gap-2 rounded-control border border-line-strong px-2.5 text-ink-faint transition-colors hover:bg-hover"
+      className="@container flex h-8 w-60 min-w-8 items-center gap-2 rounded-control border border-line-strong px-2.5 narrow:px-1.75 text-ink-faint transition-colors hover:bg-hover"
     >
       <Search size={15} aria-hidden className="shrink-0" />
-      <span className="grow truncate text-left text-label">{appText.findOrDo}</span>
-      <span className="flex gap-1 narrow:hidden">
+      <span className="@max-[4.5rem]:sr-only grow truncate text-left text-label">{appText.findOrDo}</span>
+      <span className="flex @max-[9rem]:hidden gap-1 narrow:hidden">
         <Kbd>Ctrl</Kbd>
         <Kbd>K</Kbd>
       </span>
@@ -90,7 +90,7 @@ function ScreenLink({ screen }: { screen: Screen }) {
       // After a mouse click, drop the focus so that the next key goes to the screen.
       onClick={event => event.detail > 0 && event.currentTarget.blur()}
       className={classes(
-        'flex h-8 items-center rounded-control px-2.5 narrow:px-2 text-label transition-colors',
+        'flex h-8 items-center rounded-control px-2.5 narrow:px-1.5 text-label transition-colors',
         isHere ? 'bg-hover text-ink' : 'text-ink-soft hover:bg-hover/60 hover:text-ink',
       )}
     >

@@ -1,5 +1,5 @@
 import { Menu } from '@base-ui/react/menu'
-import { Check, GraduationCap, Hash, KeyRound, LogOut } from 'lucide-react'
+import { Bell, Check, GraduationCap, Hash, KeyRound, LogOut } from 'lucide-react'
 import { useLocation } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
 import { mayCall } from '#shared/domain/roles'
@@ -43,6 +43,12 @@ function RealItems({ user }: { user: SessionUser }) {
   return (
     <>
       <Menu.Separator className="my-1 border-line border-t" />
+      {mayCall('cashier', user.role) && (
+        <Menu.Item className={menuItemLook} onClick={() => toggleOverlay('notifications')}>
+          <Bell size={16} aria-hidden className="absolute left-2" />
+          {appText.notifications.title}
+        </Menu.Item>
+      )}
       <Menu.Item className={menuItemLook} onClick={() => toggleOverlay('password')}>
         <KeyRound size={16} aria-hidden className="absolute left-2" />
         {appText.menu.password}

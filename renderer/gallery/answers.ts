@@ -1,4 +1,5 @@
 import type { ReportQuestion } from '#shared/contract/reports'
+import { usualAudienceRules } from '#shared/domain/audience'
 import recorded from './recorded.json?raw'
 import { type Recording, recordedAt } from './recording'
 import type { State } from './state'
@@ -30,7 +31,13 @@ export function answersIn(state: State): Record<string, unknown> {
       })),
     ...answers,
     'reports.settlements': { settlements: [] },
+    'mail.server': { server: null },
+    'mail.ofOrder': { hasServer: true, messages: [], count: 0 },
+    'foyer.left': { orders: [] },
+    'foyer.rules': usualAudienceRules,
     'signing.device': { device: null },
+    'notifications.inbox': { notifications: [] },
+    'notifications.subscriptions': { subscriptions: [] },
     ...(user && { 'session.resume': { token: 'gallery', user }, 'session.standing': { is: 'open', user } }),
     'selling.quote': { ...basket, discounts: [] },
     'codes.giftsOwed': {

@@ -36,9 +36,10 @@ async function press(keys: string[]) {
   for (const chord of keys) {
     await nextKey()
     const key = {
-      key: chord.replace(/^(Ctrl|Alt)\+/, ''),
+      key: chord.replace(/^(Ctrl|Alt|Shift)\+/, ''),
       ctrlKey: chord.startsWith('Ctrl+'),
       altKey: chord.startsWith('Alt+'),
+      shiftKey: chord.startsWith('Shift+'),
       bubbles: true,
       cancelable: true,
     }

@@ -1,5 +1,6 @@
 import { boxAround, type Corners, middleOf, pointsOf } from '#shared/hall/edits/geometry'
-import { named, planText } from '../ui/text'
+import { named } from '../ui/text'
+import { catalogue } from '../ui/text/language'
 import { toScreen } from './camera'
 import { type Context, pitchOf, type Scene, wordPx } from './scene'
 
@@ -25,7 +26,7 @@ export function paintFixtures(ctx: Context, scene: Scene): void {
   for (const { kind, points } of plan.fixtures) if (kind === 'aisle') paintAisle(ctx, scene, points)
   for (const { name, capacity, points } of plan.standing) {
     paintShape(ctx, scene, points, { ...palette.standing, dash: [4, 4] })
-    write(ctx, scene, points, [named(name), planText.places(capacity)])
+    write(ctx, scene, points, [named(name), catalogue.planText.places(capacity)])
   }
   for (const { label, points } of plan.stages) {
     paintShape(ctx, scene, points, solid)

@@ -1,7 +1,8 @@
 import { folded } from '#shared/domain/folded'
 import { boxAround, pointsOf } from '#shared/hall/edits/geometry'
 import type { Box, Plan, PlanArea, PlanRow } from '../seat-plan/plan'
-import { named, planText } from '../ui/text'
+import { named } from '../ui/text'
+import { catalogue } from '../ui/text/language'
 import { grown } from './camera'
 import type { GridIndex } from './grid-index'
 import type { PlanLabel } from './labels'
@@ -50,7 +51,7 @@ function namesOf({ name, about }: PlanArea): string[] {
   const level = typeof about.level === 'string' ? about.level : ''
   return folded(name).includes(folded(level))
     ? [named(name)]
-    : [`${named(name)} · ${planText.level(named(level))}`, named(name)]
+    : [`${named(name)} · ${catalogue.planText.level(named(level))}`, named(name)]
 }
 
 /** The few row letters, of thousands in a large house, that a name near the ends of `row` could overlap. */

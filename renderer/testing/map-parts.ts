@@ -1,6 +1,6 @@
 import type { House } from '#shared/contract/events'
-import { createBoard } from '../features/counter/seat-map/board'
 import { gridIndexOf } from '../seat-map/grid-index'
+import { createBoard } from '../seat-map/occupancy/board'
 import { planOfHouse } from '../seat-plan/plan'
 import { withHouseChange } from '../stores/house-change'
 

@@ -1,9 +1,10 @@
 import type { TerminalClient } from '#shared/contract/index'
-import { createConnection } from './connection'
+import { createConnection, type Greet } from './connection'
 import type { OpenLine } from './line'
 import { overMessagePort } from './message-port'
 import { toOwnHost } from './own-host'
-import { takePageKey } from './page-key'
+import { rpcAddress, takePageKey } from './page-key'
+import { overWebSocket } from './web-socket'
 
 export type { ConnectionState, Greet } from './connection'
 export { type CallFailure, Disconnected, isCallFailure, TerminalFault } from './failures'
@@ -39,6 +40,12 @@ export const useConnection = connection.state
 
 /** Opens the connection and keeps it open for the life of the page. */
 export const startConnection = connection.start
+
+/** The same for the audience's page. In a visitor's own browser it has no key, and the house's server asks for none. */
+export function startAudienceConnection(greet: Greet): void {
+  way = wayToTerminal() ?? overWebSocket(rpcAddress())
+  connection.start(greet)
+}
 
 /** Gives the page another way than to its own terminal. The gallery calls it before the page starts. */
 export function connectBy(open: OpenLine): void {

@@ -17,10 +17,10 @@ export function takePageKey(): string | undefined {
   return sessionStorage.getItem(storageName) ?? undefined
 }
 
-/** Where the browser host that served this page takes RPC connections. */
-export function rpcAddress(token: string): string {
+/** Where the host that served this page takes RPC connections. */
+export function rpcAddress(token?: string): string {
   const address = new URL('/rpc', window.location.href)
   address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:'
-  address.searchParams.set('token', token)
+  if (token) address.searchParams.set('token', token)
   return address.href
 }

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 
-/** The overlays that a key or a menu opens: the key sheet, the command palette, and two dialogs. */
-export type Overlay = 'keys' | 'palette' | 'password' | 'training'
+/** The overlays that a key or a menu opens: the key sheet, the command palette, and the dialogs. */
+export type Overlay = 'keys' | 'palette' | 'password' | 'training' | 'notifications'
 
 export interface OverlayState {
   open: Overlay | undefined

@@ -10,9 +10,6 @@ export const orderPath = (orderId: string) => `/orders/${encodeURIComponent(orde
 export const foundOrderPath = (row: { orderId: string; matched: string }, text: string) =>
   orderPath(row.orderId) + (row.matched === 'code' ? `/${encodeURIComponent(text.trim())}` : '')
 
-/** The address of the list of orders that are found for `text`. */
-export const ordersFoundPath = (text: string) => `/orders/find/${encodeURIComponent(text)}`
-
 /** The address at which admins decide about sales that are missing. */
 export const backupsPath = '/cluster/backups'
 
@@ -29,3 +26,14 @@ export const closedShiftPath = ({ day, number, drawer }: ShiftMark) =>
   `/drawer/closed/${day}/${number}/${drawer}`
 
 export const setupPath = '/manage/setup'
+
+export const personPath = (username: string) => `/people/of/${encodeURIComponent(username)}`
+
+/** The router has already decoded most of a part of an address, so decoding it again may fail. */
+export function decodedPart(part: string): string {
+  try {
+    return decodeURIComponent(part)
+  } catch {
+    return part
+  }
+}

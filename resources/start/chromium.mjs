@@ -1,7 +1,5 @@
 import { existsSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
-import { capture } from './child.mjs'
-import { say } from './project.mjs'
+import { findProgram, installDebian, mayInstall } from './debian.mjs'
 
 const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge']
 const elsewhere = {
@@ -54,28 +52,4 @@ function findChromium() {
   const named = process.env.TICKETCD_BROWSER
   if (named) return named
   return findProgram(names) ?? elsewhere[process.platform]?.find(existsSync)
-}
-
-function findProgram(candidates) {
-  const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean)
-  return candidates.flatMap(name => folders.map(folder => join(folder, name))).find(existsSync)
-}
-
-const onDebian = existsSync('/etc/debian_version')
-const mayInstall = () => onDebian && process.getuid() === 0
-
-async function installDebian(...packages) {
-  const command = `apt-get install --no-install-recommends ${packages.join(' ')}`
-  if (!mayInstall()) {
-    const how = onDebian ? `sudo ${command}` : 'Install it'
-    say(`${packages[0]} is missing. ${how}, then run this again.`)
-    return false
-  }
-  say(`Installing ${packages[0]} with apt-get.`)
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-  // An outdated package list names files that the mirror no longer has.
-  await capture('apt-get', ['update'], { env })
-  const { status, output } = await capture('apt-get', [...command.split(' ').slice(1), '--yes'], { env })
-  if (status !== 0) say(`${command} failed: ${output.trim().split('\n').at(-1)}`)
-  return status === 0
 }

@@ -5,6 +5,7 @@ import { sourceChecks, unitTests } from './check-steps.mjs'
 import { capture } from './child.mjs'
 import { ensureChromium, ensureHeadlessShell, ensurePdfReader, ensureVirtualDisplay } from './chromium.mjs'
 import { ensurePackages } from './install.mjs'
+import { ensureMailServers } from './mail-servers.mjs'
 import { inProject, runScript, say } from './project.mjs'
 import { installedElectron } from './runtime.mjs'
 import { describe, playwrightReport, runStep, runWhenIdle, total, vitestReport } from './steps.mjs'
@@ -31,6 +32,7 @@ async function runEverything(note) {
     await attempt('browser', async () => (env.TICKETCD_BROWSER = await need(ensureChromium, 'no Chromium'))),
   )
   await ensurePdfReader()
+  await ensureMailServers()
   if (!installedElectron()) {
     say("Electron's runtime is not on this machine: its end-to-end tests are skipped.")
   } else if (lacksDisplay()) {

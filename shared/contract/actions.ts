@@ -1,4 +1,5 @@
 import type { z } from 'zod'
+import { apiActions } from './actions-of/api'
 import { clusterActions } from './actions-of/cluster'
 import { drawerActions } from './actions-of/drawers'
 import { eventActions } from './actions-of/events'
@@ -23,6 +24,7 @@ export const actions = {
   ...houseActions,
   ...drawerActions,
   ...clusterActions,
+  ...apiActions,
 }
 
 export type ActionName = keyof typeof actions

@@ -52,7 +52,7 @@ const houseArea = z.looseObject({
 })
 export type HouseArea = z.infer<typeof houseArea>
 
-const house = z.looseObject({
+export const house = z.looseObject({
   event,
   stages: z.array(stage),
   /** These three come from the event's plan, if it has one. */
@@ -70,7 +70,7 @@ export type House = z.infer<typeof house>
  * The changes of one revision: edited records in full, and `[slot, state, detail?]` by area. The detail is the terminal
  * of a hold, or the reason of a block.
  */
-const houseChange = z.looseObject({
+export const houseChange = z.looseObject({
   event: event.optional(),
   ticketTypes: z.array(ticketType).optional(),
   slots: z
@@ -119,12 +119,12 @@ export const eventsContract = {
       ),
     ),
   /** One event's house, live. */
-  house: reads('signed-in')
+  house: reads('cashier')
     .input(z.strictObject({ eventId: id, resume }))
     .output(feedOf(house, houseChange))
     .errors(refusing('NOT_FOUND')),
   /** Ids of matching events, best first. `why` has the matching words, if the events list does not show them. */
-  search: reads('signed-in')
+  search: reads('cashier')
     .input(find)
     .output(
       z.looseObject({

@@ -9,6 +9,8 @@ export const buyerName = z.looseObject({
   name: z.string(),
   email: z.string().optional(),
   phone: z.string().optional(),
+  language: z.string().optional(),
+  accessNeeds: z.string().optional(),
 })
 export type BuyerName = z.infer<typeof buyerName>
 

@@ -1,7 +1,10 @@
 import type { ContractRouterClient } from '@orpc/contract'
 import { accessContract } from './access'
 import { adminContract } from './admin'
+import { houseServerContract } from './api/house-server'
+import { apiKeysContract } from './api/keys'
 import { approvalsContract } from './approvals'
+import { audienceContract } from './audience'
 import { backupsContract } from './backups'
 import { basketsContract } from './baskets'
 import { blocksContract } from './blocks'
@@ -11,11 +14,17 @@ import { codesContract } from './codes'
 import { customersContract } from './customers'
 import { drawersContract } from './drawers'
 import { eventsContract } from './events'
+import { foyerContract } from './foyer'
 import { hallsContract } from './halls'
 import { invitationsContract } from './invitations'
+import { logsContract } from './logs'
+import { mailContract } from './mail'
 import { movesContract } from './moves'
+import { notificationsContract } from './notifications'
 import { ordersContract } from './orders'
+import { organisersContract, ownEventsContract } from './organisers'
 import { paperContract } from './paper'
+import { peopleContract } from './people'
 import { proofContract } from './proof'
 import { readinessContract } from './readiness'
 import { reportsContract } from './reports'
@@ -44,6 +53,7 @@ type Contract = {
   orders: typeof ordersContract
   drawers: typeof drawersContract
   paper: typeof paperContract
+  mail: typeof mailContract
   cardTerminal: typeof cardTerminalContract
   signing: typeof signingContract
   reports: typeof reportsContract
@@ -53,6 +63,8 @@ type Contract = {
   summaries: typeof summariesContract
   backups: typeof backupsContract
   customers: typeof customersContract
+  people: typeof peopleContract
+  notifications: typeof notificationsContract
   cluster: typeof clusterContract
   proof: typeof proofContract
   readiness: typeof readinessContract
@@ -60,8 +72,15 @@ type Contract = {
   access: typeof accessContract
   invitations: typeof invitationsContract
   updates: typeof updatesContract
+  houseServer: typeof houseServerContract
+  apiKeys: typeof apiKeysContract
   admin: typeof adminContract
+  organisers: typeof organisersContract
+  ownEvents: typeof ownEventsContract
+  logs: typeof logsContract
   training: typeof trainingContract
+  foyer: typeof foyerContract
+  audience: typeof audienceContract
 }
 
 /** Everything a page may ask of its terminal. */
@@ -78,6 +97,7 @@ export const contract: Contract = {
   orders: ordersContract,
   drawers: drawersContract,
   paper: paperContract,
+  mail: mailContract,
   cardTerminal: cardTerminalContract,
   signing: signingContract,
   reports: reportsContract,
@@ -87,6 +107,8 @@ export const contract: Contract = {
   summaries: summariesContract,
   backups: backupsContract,
   customers: customersContract,
+  notifications: notificationsContract,
+  people: peopleContract,
   cluster: clusterContract,
   proof: proofContract,
   readiness: readinessContract,
@@ -94,8 +116,15 @@ export const contract: Contract = {
   access: accessContract,
   invitations: invitationsContract,
   updates: updatesContract,
+  houseServer: houseServerContract,
+  apiKeys: apiKeysContract,
   admin: adminContract,
+  organisers: organisersContract,
+  ownEvents: ownEventsContract,
+  logs: logsContract,
   training: trainingContract,
+  foyer: foyerContract,
+  audience: audienceContract,
 }
 
 /** The typed client a page holds; every call rejects with a refusal of the contract or with a broken connection. */

@@ -21,6 +21,8 @@ export const reportFilter = z.strictObject({
   currency: currency.optional(),
   eventId: id.optional(),
   eventType: z.string().max(60).optional(),
+  /** The name of a ticket type, in whichever event. Only the report `stock` heeds it. */
+  ticket: z.string().max(80).optional(),
   /** The fields below narrow the page to one bar of a report. */
   seller: nameId.optional(),
   terminalId: id.optional(),

@@ -43,7 +43,7 @@ const released = z.looseObject({
 export type Released = z.infer<typeof released>
 
 /** What a cashier asks for: one seat, any `count` of an area, or the best seats together. */
-const wanted = z.discriminatedUnion('pick', [
+export const wanted = z.discriminatedUnion('pick', [
   z.strictObject({
     pick: z.literal('slot'),
     eventId: id,

@@ -23,6 +23,8 @@ export const sessionUser = z.looseObject({
   name: z.string(),
   role,
   language: z.string().optional(),
+  /** Whose events this customer may see as their organiser. */
+  presenter: z.string().optional(),
 })
 export type SessionUser = z.infer<typeof sessionUser>
 

@@ -3,6 +3,9 @@ import { instant } from './event'
 import { id } from './ids'
 import { wholePath } from './paths'
 
+/** With daily backups, the newest is never this old. */
+export const oldBackupMs = 26 * 3_600_000
+
 /**
  * Why there is no backup, or no usable one:
  * - `missing`, `denied`, `full`: its folder is missing, not writable, or full;

@@ -56,6 +56,9 @@ export function businessDays(timeZone: string, startsAt = usualDayStart): (at: n
 /** A day such as `2026-11-20`, in days since 1970-01-01. */
 export const dayNumber = (day: string): number => Date.parse(day) / dayMs
 
+/** The inverse of `dayNumber`. */
+export const dayText = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10)
+
 /** The same instant and hour, counted on another business day. */
 export function onDay({ at, hour }: HouseMoment, businessDay: string): HouseMoment {
   const day = dayNumber(businessDay)

@@ -62,11 +62,17 @@ export const event = z.looseObject({
   salesFrom: instant.optional(),
   salesUntil: instant.optional(),
   cancellation: cancellation.optional(),
+  /** Its start before the last change, and how often the start has changed since the event was a draft. */
+  rescheduled: z.looseObject({ from: instant, times: z.number().int().min(1) }).optional(),
   /** The version of a hall's plan that the event is sold on. */
   plan: planVersionId.optional(),
   move: move.optional(),
   /** The performances of one production share this id. */
   productionId: id.optional(),
+  /** Visitors may cancel their reservations themselves. */
+  visitorsCancel: z.boolean().optional(),
+  /** For an event from TickETCD: its id, and its date as it was spelled there. */
+  imported: z.looseObject({ id: z.string(), date: z.string() }).optional(),
 })
 export type Event = z.infer<typeof event>
 

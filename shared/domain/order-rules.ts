@@ -292,4 +292,6 @@ export function refundableMinor(order: Order, lines: readonly TicketLine[]): num
 export const nameOn = ({
   customerName,
   invoice,
-}: Pick<Order, 'customerName' | 'invoice'>): string | undefined => customerName ?? invoice?.buyer.name
+  erasedAt,
+}: Pick<Order, 'customerName' | 'invoice' | 'erasedAt'>): string | undefined =>
+  erasedAt ? undefined : (customerName ?? invoice?.buyer.name)

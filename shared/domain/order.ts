@@ -235,6 +235,8 @@ export const order = z.looseObject({
   terminalId: id,
   seller: nameId,
   sellerName: z.string(),
+  /** The API's call that made it. */
+  callId: id.optional(),
   /** The shift in which the order was made. Each step names its own. */
   shift: shiftMark.optional(),
   buyer: nameId.optional(),
@@ -252,6 +254,8 @@ export const order = z.looseObject({
   /** The name that the cashier was given for collection; not a registered customer. */
   customerName: z.string().max(80).optional(),
   customerPhone: z.string().max(40).optional(),
+  /** Its customer was erased. Only the invoice may still name them, for as long as bookkeeping needs it. */
+  erasedAt: instant.optional(),
   invoice: invoice.optional(),
   currency,
   lines: z.array(ticketLine),
@@ -270,6 +274,8 @@ export const order = z.looseObject({
   operations: z.array(id).default([]),
   /** The same steps in order, with user, time and terminal, so that showing the history needs no search. */
   steps: z.array(orderStep).optional(),
+  /** For a purchase from TickETCD: its date as it was spelled there, and its place in its buyer's list. */
+  imported: z.looseObject({ date: z.string(), n: z.number() }).optional(),
 })
 export type Order = z.infer<typeof order>
 

@@ -58,6 +58,13 @@ export const reports = {
     ...taken,
     sold: { heading: 'houseSold', kind: 'share' },
   },
+  /** The figures that organisers get. */
+  'with-comps': {
+    eventId: id('eventId'),
+    tickets: taken.tickets,
+    comps: sum('comps', 'count'),
+    net: taken.net,
+  },
   'by-ticket-type': {
     priceKey: id('priceId'),
     event: text('event'),

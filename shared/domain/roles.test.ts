@@ -10,6 +10,7 @@ it.each([
   ['manager', 'cashier', false],
   ['manager', 'admin', true],
   ['admin', 'manager', false],
+  ['audience', 'admin', false],
 ] as const)('what needs %s may be called by %s: %s', (needs, has, may) => {
   expect(mayCall(needs, has)).toBe(may)
 })

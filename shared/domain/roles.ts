@@ -4,14 +4,17 @@ import { z } from 'zod'
 export const role = z.enum(['customer', 'cashier', 'manager', 'admin'])
 export type Role = z.infer<typeof role>
 
-/** Who may call a procedure: anyone, any signed-in user, or a user with at least this role. */
-export type RequiredRole = 'anyone' | 'signed-in' | Exclude<Role, 'customer'>
+/**
+ * Who may call a procedure. At a page of the staff: anyone, any signed-in user, or a user with at least this role.
+ * `audience`: the pages of the audience's window, which may call nothing else.
+ */
+export type RequiredRole = 'audience' | 'anyone' | 'signed-in' | Exclude<Role, 'customer'>
 
 const rank: Record<Role, number> = { customer: 0, cashier: 1, manager: 2, admin: 3 }
 
-/** Whether the role `has` (undefined if nobody is signed in) meets the requirement `needs`. */
+/** Whether the role `has` (undefined if nobody is signed in) meets the requirement `needs` at a page of the staff. */
 export function mayCall(needs: RequiredRole, has: Role | undefined): boolean {
   if (needs === 'anyone') return true
-  if (has === undefined) return false
+  if (has === undefined || needs === 'audience') return false
   return needs === 'signed-in' || rank[has] >= rank[needs]
 }

@@ -118,7 +118,7 @@ export function draftOf(closed: readonly Settlement[], choice: Choice, agreed: T
 const after = (stored = 0, given = 0) => Math.max(stored, given) + 1
 
 /** How the books name a settlement's paper: `#3`, and `#3.1` for its first supplement. */
-export const markOfPaper = ({ number, supplement }: Draft) =>
+export const markOfPaper = ({ number, supplement }: Pick<Draft, 'number' | 'supplement'>) =>
   supplement > 0 ? `#${number}.${supplement}` : `#${number}`
 
 /** Whether a draft has anything to settle. */

@@ -102,3 +102,7 @@ export const tillOf = (of: Shift | undefined): string | undefined =>
 /** After a restore, a lost shift's number can be given to another one. */
 export const isSameShift = (one: ShiftMark, other: ShiftMark | undefined): boolean =>
   one.number === other?.number && one.drawer === other.drawer && one.day === other.day
+
+/** Whether a tray's shift is of a business day before `today`, and still waits to be counted. */
+export const isLeftOpen = (of: Drawer, today: string): of is Drawer & { shift: Shift } =>
+  of.number !== safe && of.shift !== undefined && of.shift.day < today

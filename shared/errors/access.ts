@@ -9,6 +9,8 @@ export const accessRefusals = {
   SIGN_IN_PAUSED: { status: 429, data: z.looseObject({ retryAfterMs: z.number() }) },
   /** Returned only to a caller who gave the account's correct password. */
   ACCOUNT_DISABLED: { status: 403, data: none },
+  /** The password is that of a record that was merged into another customer. */
+  ACCOUNT_MERGED: { status: 403, data: none },
   /** The current password, which is asked for again before a change, is wrong. */
   PASSWORD_WRONG: { status: 403, data: none },
   /** Admins cannot take away their own rights, so one admin always remains. */

@@ -1,5 +1,6 @@
 import type { z } from 'zod'
 import { accessRefusals } from './access'
+import { audienceRefusals } from './audience'
 import { callRefusals } from './calls'
 import { clusterRefusals } from './cluster'
 import { codeRefusals } from './codes'
@@ -8,6 +9,7 @@ import { eventRefusals } from './events'
 import { hallRefusals } from './halls'
 import { orderRefusals } from './orders'
 import { paperRefusals } from './paper'
+import { peopleRefusals } from './people'
 import { reportRefusals } from './reports'
 import { sellingRefusals } from './selling'
 
@@ -19,6 +21,7 @@ export { type BasketEnd, basketEnd, type PlacesLeft, placesLeft, type TakenPlace
  */
 export const refusals = {
   ...accessRefusals,
+  ...audienceRefusals,
   ...callRefusals,
   ...clusterRefusals,
   ...codeRefusals,
@@ -27,6 +30,7 @@ export const refusals = {
   ...hallRefusals,
   ...orderRefusals,
   ...paperRefusals,
+  ...peopleRefusals,
   ...reportRefusals,
   ...sellingRefusals,
 }
@@ -51,7 +55,10 @@ export function isRefusal<C extends RefusalCode>(error: unknown, code?: C): erro
   return error instanceof Refusal && (code === undefined || error.code === code)
 }
 
+/** Named, so that the declaration of a contract does not spell out all refusals for each procedure. */
+export type Refusing<C extends RefusalCode> = { [Code in C]: (typeof refusals)[Code] }
+
 /** The entries of `codes`, as a contract's error map. */
-export function refusing<const C extends RefusalCode>(...codes: C[]): Pick<typeof refusals, C> {
-  return Object.fromEntries(codes.map(code => [code, refusals[code]])) as Pick<typeof refusals, C>
+export function refusing<const C extends RefusalCode>(...codes: C[]): Refusing<C> {
+  return Object.fromEntries(codes.map(code => [code, refusals[code]])) as Refusing<C>
 }

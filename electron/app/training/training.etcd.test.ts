@@ -16,7 +16,7 @@ import { startApp, type TestApp } from '../../testing/app'
 import { type FakeCardTerminal, startFakeCardTerminal } from '../../testing/fake-card-terminal'
 import { type FakePrinter, startFakePrinter } from '../../testing/fake-printer'
 import { publishPlanAt } from '../../testing/halls'
-import { adultPrice, frontTicket, newPerformance, seatOf } from '../../testing/performances'
+import { adultPrice, frontTicket, inDays, newPerformance, seatOf } from '../../testing/performances'
 import { workerCluster } from '../../testing/worker-cluster'
 
 const mark = 'TRAINING – NOT VALID'
@@ -91,7 +91,9 @@ it('ticks off ten sales, marks their papers, and leaves the real house as it was
     gridPlan({ rows: 3, seats: 8, change: seat => (seat.seatId === 's1-3-8' ? { kind: 'wheelchair' } : {}) }),
   )
   const child = { priceType: 'child', name: 'Child', priceMinor: 10_00 }
-  await real.events.create(newPerformance(eventId, { plan, ticketTypes: [frontTicket([adultPrice, child])] }))
+  // It is not so soon that the real till reminds its guests meanwhile.
+  const ticketTypes = [frontTicket([adultPrice, child])]
+  await real.events.create(newPerformance(eventId, { plan, ticketTypes }, inDays(3)))
   const until = new Date(Date.now() + 3_600_000).toISOString()
   await real.selling.reserve({ ...(await held(real, seatOf(eventId, 0))), until, customerName: 'Mrs Real' })
   const address = { kind: 'network', host: '127.0.0.1', port: printer.port } as const

@@ -3,6 +3,7 @@ import { type AuditRecord, keyspace } from '../../keyspace'
 import { violationsOf } from '../rule'
 import { linkRules } from '../rules'
 import { givenBy, numberOf, skipping } from '../rules/trail'
+import { noteCustomer } from './customer-notes'
 import { markText } from './drawer-facts'
 import { noteCash } from './drawer-notes'
 import { byHandText, type Facts, nothingGiven, purchaseText, type SaleRecord } from './facts'
@@ -102,9 +103,15 @@ export const bookNotes: NamedNote[] = [
     facts.addresses.set(address, username)
   }),
 
-  noteOf(keyspace.user, ({ key, value: { email, pinHash, wrongPins = 0 } }, { facts }) => {
+  noteOf(keyspace.user, ({ key, value }, { facts }) => {
+    const { email, pinHash, wrongPins = 0 } = value
+    noteCustomer(key, value, facts)
     if (email !== undefined || pinHash !== undefined || wrongPins > 0)
       facts.users.set(key, { email, hasPin: pinHash !== undefined, wrongPins })
+  }),
+
+  noteOf(keyspace.keptInvoice, ({ key, parts: [, orderId = ''] }, { facts }) => {
+    facts.keptInvoices.set(key, keyspace.order.key(orderId))
   }),
 
   noteOf(keyspace.voucher, ({ parts: [code = ''], value: { uses, maxUses } }, { facts }) => {

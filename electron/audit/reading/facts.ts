@@ -165,14 +165,26 @@ export interface Facts {
   users: Map<string, User>
   /** The owner of each e-mail address. */
   addresses: Map<string, string>
+  /** The keys that messages need in the outbox, each with its message's key, and the keys that are there. */
+  outbox: { needed: Map<string, string>; found: Set<string> }
+  /** Each end of a household's or a merge's link: its user's key, and that of the user whom it names. */
+  links: Map<string, { from: string; to: string; back: string }>
+  /** The keys of erased customers that still have personal data. */
+  halfErased: string[]
+  /** The key of the order, by the key that says when its invoice's address goes. */
+  keptInvoices: Map<string, string>
   /** What each purchase says, as `purchaseText` puts it. */
   purchases: Map<string, string>
+  /** The ids of the orders that windows have left to the counter. */
+  leftOrders: string[]
   /** By code. */
   vouchers: Map<string, { uses: number; maxUses: number | undefined }>
   gifts: Map<string, { balanceMinor: number; issuedMinor: number; soldIn: string | undefined }>
   /** The gift cards that paid orders have and did not give back. */
   giftsSold: { key: string; code: string; priceMinor: number }[]
   drawers: DrawerFacts
+  /** The ids of the imports that were taken back. */
+  importsTakenBack: string[]
   /** Expired leases that still have keys. */
   leasesOver: Set<string>
 }
@@ -230,11 +242,17 @@ export function noFacts(): Facts {
     pricesRemoved: new Map(),
     users: new Map(),
     addresses: new Map(),
+    outbox: { needed: new Map(), found: new Set() },
+    links: new Map(),
+    halfErased: [],
+    keptInvoices: new Map(),
     purchases: new Map(),
+    leftOrders: [],
     vouchers: new Map(),
     gifts: new Map(),
     giftsSold: [],
     drawers: noDrawerFacts(),
+    importsTakenBack: [],
     leasesOver: new Set(),
   }
 }

@@ -9,6 +9,10 @@ export const houseNotes: NamedNote[] = [
     if (value.move?.done === false) facts.moving.add(value.eventId)
   }),
 
+  noteOf(keyspace.importRun, ({ value }, { facts }) => {
+    if (value.state === 'taken-back') facts.importsTakenBack.push(value.importId)
+  }),
+
   noteOf(keyspace.plan, ({ key, value: { state, sections } }, { facts }) => {
     facts.plans.set(key, { isDraft: state === 'draft', sectionIds: sections.map(one => one.sectionId) })
   }),

@@ -6,11 +6,19 @@ import { bookNotes } from './book-notes'
 import { drawerNotes } from './drawer-notes'
 import type { Facts } from './facts'
 import { houseNotes } from './house-notes'
+import { mailNotes } from './mail-notes'
 import { createNotebook } from './notes'
 import { sellingNotes } from './selling-notes'
 import { signatureNotes } from './signature-notes'
 
-const notes = new Map([...houseNotes, ...sellingNotes, ...bookNotes, ...drawerNotes, ...signatureNotes])
+const notes = new Map([
+  ...houseNotes,
+  ...sellingNotes,
+  ...bookNotes,
+  ...drawerNotes,
+  ...signatureNotes,
+  ...mailNotes,
+])
 
 /**
  * Reads values one after another, in the order of their keys, into `facts`.

@@ -37,6 +37,10 @@ export const sellingNotes: NamedNote[] = [
       })
   }),
 
+  noteOf(keyspace.pickup, ({ value: { orderId, why } }, { facts }) => {
+    if (why) facts.leftOrders.push(orderId)
+  }),
+
   noteOf(keyspace.basket, ({ key, value: { lines, currency }, leaseId }, book) => {
     const keeps = lines.map(line => lineOf(line, book))
     const byHand = byHandOf(lines)

@@ -42,4 +42,16 @@ const planReferences: Rule<Facts> = {
   },
 }
 
-export const houseRules = [houseReferences, planReferences]
+const importGone: Rule<Facts> = {
+  name: 'import-gone',
+  sentence: 'An import that was taken back has left no ledger, and so no order and no audit record.',
+  *findings({ importsTakenBack, ledgers }) {
+    for (const id of importsTakenBack.filter(id => ledgers.has(id)))
+      yield {
+        keys: [keyspace.importRun.key(id), keyspace.ledger.key(id)],
+        detail: 'its ledger is still there',
+      }
+  },
+}
+
+export const houseRules = [houseReferences, planReferences, importGone]

@@ -3,10 +3,12 @@ import { codeRules } from './codes'
 import { closingRules, drawerMoneyRules, drawerNumberRules, drawerTrailRules } from './drawers'
 import { houseRules } from './house'
 import { leaseRules } from './leases'
+import { outboxIndex } from './mail'
 import { moneyRules, oneCurrency } from './money'
 import { numberFormRules, numberRules } from './numbers'
 import { ownerClaim, ownerRules } from './owners'
 import { peopleRules } from './people'
+import { pickupRules } from './pickups'
 import { placeRules } from './places'
 import { postingLinkRules, postingRules } from './postings'
 import { purchaseRules } from './purchases'
@@ -38,6 +40,8 @@ export const keyspaceRules = [
   ...recordRules,
   ...peopleRules,
   ...purchaseRules,
+  outboxIndex,
+  ...pickupRules,
   ...codeRules,
   ...drawerNumberRules,
   ...drawerTrailRules,

@@ -39,4 +39,25 @@ const pinTrail: Rule<Facts> = {
   },
 }
 
-export const peopleRules = [emailAddress, pinTrail]
+const customerLinks: Rule<Facts> = {
+  name: 'customer-links',
+  sentence:
+    'The members of a household name each other, and so do a double and the customer it was merged into.',
+  *findings({ links }) {
+    for (const { from, to, back } of links.values())
+      if (!links.has(back)) yield { keys: [from, to], detail: 'only one of them names the other' }
+  },
+}
+
+const erasure: Rule<Facts> = {
+  name: 'erasure',
+  sentence: 'An erased customer has no personal data, and an address that is kept belongs to an invoice.',
+  *findings({ halfErased, keptInvoices, orders }) {
+    for (const key of halfErased) yield { keys: [key], detail: 'it is erased, and still has personal data' }
+    for (const [key, orderKey] of keptInvoices)
+      if (orders.get(orderKey)?.invoice === undefined)
+        yield { keys: [key, orderKey], detail: 'there is no such invoice' }
+  },
+}
+
+export const peopleRules = [emailAddress, pinTrail, customerLinks, erasure]

@@ -67,13 +67,18 @@ const fieldsOfKey: Readonly<Record<string, readonly string[]>> = {
   basket: ['terminalId', 'basketId'],
   order: ['orderId'],
   purchase: ['', '', 'orderId'],
+  mail: ['about', 'mailId'],
+  pickup: ['orderId'],
   drawer: ['number'],
   movement: ['day', 'number'],
   settlement: ['number', 'supplement'],
+  import: ['importId'],
   terminal: ['terminalId'],
   presence: ['terminalId'],
   proof: ['proofId'],
   shown: ['proofId', 'terminalId'],
+  'log-question': ['questionId'],
+  'log-answer': ['questionId', 'terminalId'],
   audit: ['terminalId', 'n'],
 }
 
@@ -90,7 +95,17 @@ const keyAndValue: Rule<Typed> = {
 }
 
 /** Kinds whose keys are on a lease. Among claims, only holds are. */
-const onLease = new Set(['basket', 'presence', 'proof', 'shown', 'task'])
+const onLease = new Set([
+  'basket',
+  'presence',
+  'proof',
+  'shown',
+  'log-question',
+  'log-answer',
+  'task',
+  'api-call',
+  'api-session',
+])
 
 function endsByItself({ kind, value }: Typed): boolean {
   return onLease.has(kind.name) || (kind.name === 'claim' && (value as { state: string }).state === 'hold')
@@ -99,7 +114,7 @@ function endsByItself({ kind, value }: Typed): boolean {
 const permanentOnLease: Rule<Typed> = {
   name: 'permanent-on-lease',
   sentence:
-    'Nothing but baskets, holds, presence, proofs and tasks hangs on a lease: what was sold never goes by itself.',
+    'Nothing but baskets, holds, presence, proofs, tasks and the API’s calls and sessions hangs on a lease: what was sold never goes by itself.',
   *findings(read) {
     if (read.leaseId !== undefined && !endsByItself(read))
       yield { keys: [read.key], detail: `hangs on lease ${read.leaseId}` }
@@ -109,7 +124,7 @@ const permanentOnLease: Rule<Typed> = {
 const withoutLease: Rule<Typed> = {
   name: 'without-lease',
   sentence:
-    'Every basket, hold, presence, proof and task hangs on a lease: a till that dies keeps no place for ever.',
+    'Every basket, hold, presence, proof, task, and call or session of the API hangs on a lease: a till that dies keeps no place for ever.',
   *findings(read) {
     if (read.leaseId === undefined && endsByItself(read))
       yield { keys: [read.key], detail: 'hangs on no lease' }

@@ -120,7 +120,7 @@ describe('populate', () => {
     expect((await answerOf(['audit', ...where])).status).toBe(0)
   })
 
-  it('takes its settings from a file, flags winning', async () => {
+  it('row 15: generated data takes its settings from a file, flags winning', async () => {
     const { connection, where } = await target()
     const folder = await mkdtemp(join(tmpdir(), 'populate-'))
     const file = join(folder, 'settings.json')

@@ -4,13 +4,17 @@ import { fileOf } from '../file-argument'
 import type { Kind, Outcome } from './kind'
 import { exportPlan } from './plan/export-plan'
 import { importPlan } from './plan/import-plan'
+import { exportShop } from './ticketcd/export-shop'
+import { importShop } from './ticketcd/import-shop'
 
 const kinds: Record<string, Kind> = {
   plan: { import: importPlan, export: exportPlan },
+  ticketcd: { import: importShop, export: exportShop },
 }
 
 const all = Object.values(kinds)
 const names = Object.keys(kinds).join('|')
+const exportUsage = (name: string) => `${name} ${kinds[name]?.export.takesId ? 'ID ' : ''}FILE`
 
 export const importCommand: Command = {
   usage: `FILE --as ${names} [--trial]`,
@@ -28,20 +32,25 @@ ${all.map(kind => kind.import.help).join('\n\n')}`,
     const path = fileOf('import', invocation)
     const name = String(invocation.values.as)
     const kind = kindOf(name, `import needs --as ${names}.`)
+    const isOfOther = (flag: string) =>
+      all.some(one => flag in one.import.options) && !(flag in kind.import.options)
+    const stray = Object.keys(invocation.values).find(isOfOther)
+    if (stray) throw new CommandFailure(`--as ${name} has no flag --${stray}.`, 2)
     return told(name, await kind.import.run(path, invocation), invocation)
   },
 }
 
 export const exportCommand: Command = {
-  usage: `${names} ID FILE`,
+  usage: Object.keys(kinds).map(exportUsage).join(' | '),
   help: all.map(kind => kind.export.help).join('\n\n'),
   options: {},
 
   async run(invocation) {
-    const [name = '', id, path, ...more] = invocation.positionals
-    const usage = `export takes ${exportCommand.usage}.`
-    if (id === undefined || path === undefined || more.length > 0) throw new CommandFailure(usage, 2)
-    return told(name, await kindOf(name, usage).export.run(id, resolve(path), invocation), invocation)
+    const [name = '', ...given] = invocation.positionals
+    const kind = kindOf(name, `export takes ${exportCommand.usage}.`)
+    const [id = '', path, ...more] = kind.export.takesId ? given : ['', ...given]
+    if (!path || more.length > 0) throw new CommandFailure(`export takes ${exportUsage(name)}.`, 2)
+    return told(name, await kind.export.run({ id, path: resolve(path) }, invocation), invocation)
   },
 }
 

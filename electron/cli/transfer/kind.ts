@@ -3,7 +3,11 @@ import type { Command, Invocation } from '../command'
 /** Something that `import` reads and `export` writes. */
 export interface Kind {
   import: Pick<Command, 'help' | 'options'> & { run(path: string, invocation: Invocation): Promise<Imported> }
-  export: Pick<Command, 'help'> & { run(id: string, path: string, invocation: Invocation): Promise<Outcome> }
+  export: Pick<Command, 'help'> & {
+    /** Whether an ID stands before the FILE. */
+    takesId: boolean
+    run(target: { id: string; path: string }, invocation: Invocation): Promise<Outcome>
+  }
 }
 
 export interface Outcome {

@@ -21,7 +21,7 @@ describe('the order of the endpoints', () => {
     }
   })
 
-  it('moves only the terminals of a member that is taken away, and spreads them over the rest', () => {
+  it('row 27: hashing moves only the terminals of a member that is taken away, and spreads them over the rest', () => {
     const [gone, ...left] = members
     const moved = terminals.filter(terminal => firstOf(terminal, members) === gone)
     const stayed = terminals.filter(terminal => firstOf(terminal, members) !== gone)

@@ -38,6 +38,10 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'a search among 100,000 customers, letter by letter, beside a plain scan of their names',
     load: async () => (await import('./search')).benchSearch,
   },
+  profile: {
+    summary: 'profile and purchases of one among 100,000 customers, beside two bare reads',
+    load: async () => (await import('./profile')).benchProfile,
+  },
   printer: {
     summary: 'a till whose printer waits for paper, beside the same till at rest',
     load: async () => (await import('./printer')).benchPrinter,
@@ -53,6 +57,10 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
   import: {
     summary: 'populate, beside one put after another',
     load: async () => (await import('./import')).benchImport,
+  },
+  ticketcd: {
+    summary: 'the import of 10,000 aggregates of TickETCD, beside writing the same keys',
+    load: async () => (await import('./ticketcd')).benchTicketcd,
   },
 }
 

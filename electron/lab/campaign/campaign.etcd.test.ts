@@ -21,8 +21,8 @@ const short = {
 } as const
 const shortMs = 240_000
 
-/** The release before this one in docs/FORMATS.md. Its tills know no shifts. */
-const releaseBefore = '8d1cfb1'
+/** The release before this one in docs/FORMATS.md. */
+const releaseBefore = '2663a07'
 
 async function toldRun(seed: number): Promise<CampaignResult> {
   const beside = hasCommit(releaseBefore) ? releaseBefore : undefined

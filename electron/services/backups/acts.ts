@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Backup, BackupTask } from '#shared/contract/backups'
 import { checkBackupAside } from '../../audit/checker-process'
@@ -63,11 +64,11 @@ export function createActs(options: ActsOptions) {
     return { name, ...taker, takenAt: new Date(at).toISOString(), bytes }
   }
 
-  async function check({ folder, onStep, signal }: Way, { name }: Backup): Promise<Found> {
+  async function check({ folder, onStep, signal }: Way, { name }: Backup, isNew = false): Promise<Found> {
     onStep('checking')
     const path = join(folder, name)
     const { namespace, credentials } = connection.access
-    const toCheck = { path, binary: await binary(path), namespace, credentials }
+    const toCheck = { path, binary: await binary(path), namespace, credentials, isNew }
     // A hanging disk blocks the reader, and later backups would queue behind this one.
     const late = AbortSignal.timeout(checkWithinMs)
     const found = await checkBackupAside(toCheck, log, AbortSignal.any([signal, late])).catch(
@@ -92,12 +93,13 @@ export function createActs(options: ActsOptions) {
     async backUp(way: Way, dayOf: (at: number) => number): Promise<void> {
       const { by, folder } = way
       const backup = await save(way)
-      const { name, bytes } = backup
+      const { name } = backup
       try {
-        const found = await check(way, backup)
+        const found = await check(way, backup, true)
+        const { size: bytes } = await whileAnswering(folder, patienceMs, () => stat(join(folder, name)))
         await book.administer({
           compare: [],
-          success: telling(folder, backup, found),
+          success: telling(folder, { ...backup, bytes }, found),
           entry: {
             actor: by,
             action: 'backup-made',

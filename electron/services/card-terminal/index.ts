@@ -12,6 +12,7 @@ import type { Actor } from '../book'
 import type { DoneStep } from '../done-step'
 import { houseDay } from '../house-day'
 import { editTill } from '../till-record'
+import { hostOf } from '../unattended'
 import type { TerminalParts } from '../uses'
 import { recordDays } from './closed-days'
 import { lastMovedAt, openDayMinor, reversible, withSignOf } from './day'
@@ -26,6 +27,8 @@ import { zvtDriver } from './zvt'
 export interface CardTerminal
   extends Service<'cardTerminal', Exclude<ProcedureName<'cardTerminal'>, 'desk'>> {
   readonly desk: Feed<CardDesk, CardDesk>
+  /** How a charge ended. A task is on the disk before it is sent, so one that is not there took no money. */
+  lastWord(paymentId: string): Promise<CardOutcome>
   /** Has the terminal give back what a step has booked as given back to a card. Nobody waits for it. */
   after(done: DoneStep): void
   /**
@@ -98,7 +101,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     const { number, status, currency } = order
     const card = openCard(order)
     // Only the till that asked for a card can know whether it was charged.
-    if (card?.paymentId !== paymentId || card.askedAt !== terminalId)
+    if (card?.paymentId !== paymentId || hostOf(replica.state, card.askedAt ?? '') !== terminalId)
       throw new Refusal('ORDER_IS', { number, status })
     const task = { does: 'charge' as const, amountMinor: card.amountMinor, currency }
     return { taskId: paymentId, order: { orderId, number }, task }
@@ -139,6 +142,8 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
         ? tasks.outcome(paymentId)
         : tasks.run(paymentId, () => chargeOf(orderId, paymentId)),
     outcome: ({ taskId }) => tasks.outcome(taskId),
+    lastWord: async paymentId =>
+      journal.get(paymentId) ? tasks.outcome(paymentId) : { is: 'not-done', why: 'lost' },
     abort: async ({ taskId }) => tasks.abort(taskId),
     giveBack: ({ taskId }) => giveBack(taskId),
     async givenByHand({ taskId }) {

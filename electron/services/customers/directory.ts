@@ -1,15 +1,24 @@
+import { validate as isGenerated } from 'uuid'
 import type { BuyerName } from '#shared/contract/find-orders'
 import { searchText, seeker, typedWords } from '#shared/domain/folded'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'
 import type { Log } from '../../logging/log'
+import { areAlike, isSamePhone, wordsOf } from './likeness'
+import { buyerOf, linkedAtMost } from './records'
 
 /** A customer, and the text that is searched. */
 interface Entry {
   person: BuyerName
   text: string
+  mergedInto?: string | undefined
 }
+
+/** What is typed for a new customer. */
+type Typed = Record<'name' | 'email' | 'phone', string>
+
+const doublesShown = 3
 
 /** This terminal's copy of who its customers are. Hashes are dropped as they are read. */
 export interface Directory {
@@ -18,7 +27,12 @@ export interface Directory {
   readonly size: number
   /** The customers whose name, e-mail, telephone number or username fits what was typed. */
   find(text: string, limit: number): BuyerName[]
-  withEmail(email: string): BuyerName | undefined
+  /** As `find`, but an empty text fits everybody. `total` counts those beyond the limit, too. */
+  list(text: string, limit: number): { customers: BuyerName[]; total: number }
+  /** A few customers who may be this person; those with the same address or number first. */
+  alike(typed: Typed): BuyerName[]
+  /** The username of the record that has this address. */
+  withEmail(email: string): string | undefined
   close(): void
 }
 
@@ -34,13 +48,51 @@ export function openDirectory({ connection, log }: { connection: Connection; log
   })
   const take = (into: Map<string, Entry>, kv: KeyValue) => {
     const decoded = keyspace.user.decode(kv.value)
-    const { username, name, email, phone, role, state } = decoded.ok ? decoded.value : {}
-    if (username === undefined || name === undefined || role !== 'customer' || state !== 'active') {
+    if (!decoded.ok || decoded.value.role !== 'customer' || decoded.value.state !== 'active') {
       into.delete(kv.key)
       return
     }
-    const person = { username, name, ...(email && { email }), ...(phone && { phone }) }
-    into.set(kv.key, { person, text: searchText(name, { handles: [email ?? '', username], phone }) })
+    const { username, name, email, phone, mergedInto } = decoded.value
+    // A generated username would fit whoever types a few letters or digits.
+    const handles = [email ?? '', isGenerated(username) ? '' : username]
+    into.set(kv.key, {
+      person: buyerOf(decoded.value),
+      text: searchText(name, { handles, phone }),
+      mergedInto,
+    })
+  }
+  /** The customers of whom a record fits. A double stands for the customer that it was merged into. */
+  const matching = (fits: (entry: Entry) => boolean): Set<Entry> => {
+    const found = new Set<Entry>()
+    for (const entry of entries.values()) {
+      let own = fits(entry) ? entry : undefined
+      for (let links = 0; own?.mergedInto !== undefined && links < linkedAtMost; links++)
+        own = entries.get(keyspace.user.key(own.mergedInto))
+      if (own) found.add(own)
+    }
+    return found
+  }
+  const list = (typed: string, limit: number) => {
+    const fits = typed.trim() === '' ? () => true : seeker(typed)
+    const found = matching(({ text }) => fits(text))
+    return { customers: best(found, typed, limit), total: found.size }
+  }
+  const alike = ({ name, email, phone }: Typed) => {
+    const address = email.trim().toLowerCase()
+    const digits = phone.replace(/\D/g, '').slice(-4)
+    const reached = matching(
+      ({ person, text }) =>
+        (address !== '' && person.email?.toLowerCase() === address) ||
+        (digits !== '' && text.endsWith(digits) && isSamePhone(phone, person.phone)),
+    )
+    const words = wordsOf(name)
+    // Taking every name apart would be slow. Names that are alike have a word in common, and so its beginning.
+    const beginnings = words.map(word => ` ${word.slice(0, 2)}`)
+    const named = matching(
+      ({ person, text }) =>
+        beginnings.some(one => text.includes(one)) && areAlike(words, wordsOf(person.name)),
+    )
+    return [...new Set([...reached, ...named])].slice(0, doublesShown).map(({ person }) => person)
   }
   const watching = mirror({
     connection,
@@ -70,10 +122,13 @@ export function openDirectory({ connection, log }: { connection: Connection; log
     get size() {
       return entries.size
     },
-    find: (text, limit) => best(entries.values(), text, limit),
+    find: (text, limit) => (text.trim() === '' ? [] : list(text, limit).customers),
+    list,
+    alike,
     withEmail(email) {
       const asked = email.toLowerCase()
-      for (const { person } of entries.values()) if (person.email?.toLowerCase() === asked) return person
+      for (const { person } of entries.values())
+        if (person.email?.toLowerCase() === asked) return person.username
       return undefined
     },
     close: () => watching.close(),
@@ -85,14 +140,14 @@ export function openDirectory({ connection, log }: { connection: Connection; log
  * best are kept.
  */
 function best(entries: Iterable<Entry>, typed: string, limit: number): BuyerName[] {
-  const fits = seeker(typed)
   const first = ` ${typedWords(typed)[0]}`
   const rank = ({ text }: Entry) => (text.startsWith(first) ? 0 : 1)
   const isBefore = (one: Entry, other: Entry) =>
     (rank(one) - rank(other) || (one.text < other.text ? -1 : 1)) < 0
   const kept: Entry[] = []
   for (const entry of entries) {
-    if (!fits(entry.text)) continue
+    const last = kept[limit - 1]
+    if (last && isBefore(last, entry)) continue
     kept.splice(kept.findLastIndex(other => isBefore(other, entry)) + 1, 0, entry)
     if (kept.length > limit) kept.pop()
   }

@@ -1,24 +1,38 @@
 import type { BuyerName } from '#shared/contract/find-orders'
 import type { Service } from '#shared/contract/service'
-import { Refusal } from '#shared/errors/refusals'
-import type { Connection } from '../../cluster/model'
-import { absent, get, put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import type { Log } from '../../logging/log'
-import type { Book } from '../book'
+import { type Accounts, createAccounts } from './accounts'
 import { type Directory, openDirectory } from './directory'
+import { createRights, type Rights } from './erasure'
+import { createHistory, type History } from './history'
+import { createLinks, type Links } from './links'
+import type { CustomersOptions, Parts } from './options'
+import { createProfiles, type Profiles } from './profiles'
+import { buyerOf, personOf } from './records'
+import { createRetention, type Retaining } from './retention'
 
-/** The people who buy here, as a counter needs them. No answer ever carries a hash. */
-export interface Customers extends Service<'customers', 'create'> {
+/**
+ * The people who buy here. No answer ever carries a hash. A method that is given the username of a record that was
+ * merged works on the customer who has that record now.
+ */
+export interface Customers
+  extends Accounts,
+    Profiles,
+    History,
+    Links,
+    Rights,
+    Retaining,
+    Service<'people', 'list'>,
+    Service<'customers', 'likelyDoubles'> {
   /** By the beginnings of the words of name, e-mail, telephone number or username. */
   find(text: string, limit: number): Promise<BuyerName[]>
-  /** The names behind usernames, for those that are there. */
+  /** The people behind usernames. Those who are erased or unknown are left out. */
   named(usernames: Iterable<string>): Promise<Map<string, BuyerName>>
   close(): void
 }
 
-export function createCustomers(options: { connection: Connection; book: Book; log: Log }): Customers {
-  const { connection, book } = options
+export function createCustomers(options: CustomersOptions): Customers {
+  const { connection } = options
   let opened: Directory | undefined
   /** Built on first use, so that a till that never searches keeps no customers in memory. */
   const directory = async () => {
@@ -26,47 +40,34 @@ export function createCustomers(options: { connection: Connection; book: Book; l
     await opened.ready
     return opened
   }
+  const parts: Parts = { ...options, directory }
 
+  /** A member of the staff can be a buyer, too. */
   const read = async (username: string): Promise<BuyerName | undefined> => {
     const kv = await connection.get(keyspace.user.key(username))
     const decoded = kv && keyspace.user.decode(kv.value)
-    if (!decoded?.ok) return undefined
-    const { name, email, phone } = decoded.value
-    return { username, name, ...(email && { email }), ...(phone && { phone }) }
+    if (!decoded?.ok || decoded.value.erasedAt) return undefined
+    const { mergedInto } = decoded.value
+    const person = mergedInto === undefined ? undefined : await personOf(connection, mergedInto)
+    return buyerOf(person?.user ?? decoded.value)
   }
 
   return {
+    ...createAccounts(parts),
+    ...createProfiles(parts),
+    ...createHistory(parts),
+    ...createLinks(parts),
+    ...createRights(parts),
+    ...createRetention(parts),
     find: async (text, limit) => (await directory()).find(text, limit),
+    list: async ({ text, limit }) => (await directory()).list(text, limit),
+    likelyDoubles: async typed => ({ customers: (await directory()).alike(typed) }),
 
     async named(usernames) {
-      const people = await Promise.all([...new Set(usernames)].map(read))
-      return new Map(people.flatMap(person => (person ? [[person.username, person]] : [])))
-    },
-
-    async create(by, { username, name, email, phone }) {
-      const key = keyspace.user.key(username)
-      const person = { username, name, ...(email && { email }), ...(phone && { phone }) }
-      // Customers who were not created at a counter have no `email:` key, so check the directory too.
-      const known = email === undefined ? undefined : (await directory()).withEmail(email)
-      if (email !== undefined && known && known.username !== username)
-        throw new Refusal('EMAIL_TAKEN', { email, usedBy: known })
-      const addressKey = email === undefined ? [] : [keyspace.email.key(email.toLowerCase())]
-      const { succeeded, repeated, results } = await book.administer({
-        operationId: username,
-        compare: [absent(key), ...addressKey.map(absent)],
-        success: [
-          put(key, keyspace.user.encode({ ...person, role: 'customer', state: 'active' })),
-          ...addressKey.map(one => put(one, keyspace.email.encode({ username }))),
-        ],
-        failure: [get(key), ...addressKey.map(one => get(one))],
-        entry: { actor: by.username, action: 'customer-created', subject: key, detail: {} },
-      })
-      if (repeated) return (await read(username)) ?? person
-      if (succeeded) return person
-      const [there, address] = results.map(result => (result.op === 'get' ? result.kvs[0] : undefined))
-      if (there || email === undefined) throw new Refusal('USERNAME_TAKEN', { username })
-      const usedBy = address && (await read(keyspace.email.read(address).username))
-      throw new Refusal('EMAIL_TAKEN', { email, ...(usedBy && { usedBy }) })
+      const people = await Promise.all(
+        [...new Set(usernames)].map(async one => [one, await read(one)] as const),
+      )
+      return new Map(people.flatMap(([username, person]) => (person ? [[username, person]] : [])))
     },
 
     close: () => opened?.close(),

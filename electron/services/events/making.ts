@@ -84,10 +84,17 @@ export function editDetails(
     if (event.status === 'cancelled')
       throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
     if (next.start !== now.start) requireFuture(next.start, clock)
-    const change = detailsChange(event, next)
+    const edited = detailsChange(event, next)
+    const change = { ...edited, value: withRescheduling(event, edited.value) }
     if (next.currency === now.currency) return change
     return { ...change, compare: [await requireOnlyBlocks(connection, event)] }
   })
+}
+
+/** Notes a new start in the event itself, so that its guests hear of it even if this till dies now. */
+function withRescheduling({ start: from, status, rescheduled }: Event, next: Event): Event {
+  if (status === 'draft' || Date.parse(next.start) === Date.parse(from)) return next
+  return { ...next, rescheduled: { from, times: (rescheduled?.times ?? 0) + 1 } }
 }
 
 /**

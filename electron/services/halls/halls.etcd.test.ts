@@ -7,10 +7,12 @@ import type { HallPlan } from '#shared/hall/plan'
 import { savePlan } from '#shared/hall/save-plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { keyspace, planKey, versionOf } from '../../keyspace'
+import { eventRow } from '../../replica'
 import { startApp } from '../../testing/app'
 import { publishPlan } from '../../testing/halls'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
+import { putOnSale, saleOf } from '../../testing/moving'
 import { admin } from '../../testing/printing-till'
 import { refusedWith } from '../../testing/refused'
 import type { TestTerminal } from '../../testing/terminal'
@@ -72,6 +74,18 @@ it('stores a plan that is larger than a request of etcd, and only its changed se
   const [before, after] = [sectionsOf(till, first), sectionsOf(till, second)]
   expect(after.map((section, n) => section === before[n])).toEqual([true, false, true, true])
   expect(after[1]?.rows[0]?.seats[0]).toMatchObject({ door: '2', slot: 0 })
+})
+
+it('row 37: a hall of 50,000 numbered seats in sections goes on sale, and sells the last seat of a section', async () => {
+  const till = await house.start()
+  const stadium = gridPlan({ sections: 10, rows: 50, seats: 100 })
+  await putOnSale(till, 'final', await publishPlan(till.halls, stadium))
+  const { order } = await till.selling.sellAtOnce(till.seller, saleOf('final', [4_999]))
+  expect(order.lines).toMatchObject([
+    { areaName: 'Section 1', placeLabel: 'Row 50, seat 100', priceMinor: 20_00 },
+  ])
+  await till.caughtUp()
+  expect(eventRow(till.replica.state.houses.get('final'))).toMatchObject({ capacity: 50_000, left: 49_999 })
 })
 
 it('takes over the sections from before halls had plans, with their slots', async () => {

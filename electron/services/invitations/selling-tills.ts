@@ -19,15 +19,15 @@ export function sellingTills(
   })
   const shown = new Set<InvitedTill>()
   const enrolled = [...terminals.values()].map(terminal => {
-    const { terminalId, name, folder } = terminal
+    const { terminalId, name, folder, hostedBy = terminalId } = terminal
     const isOwn = terminalId === about.terminalId
     const invited = isOwn ? undefined : about.invited.find(({ id }) => id === terminal.folderId)
     if (invited) shown.add(invited)
     return {
       terminalId,
       computer: computerOf(folder),
-      running: presences.has(terminalId),
-      version: presences.get(terminalId)?.version,
+      running: presences.has(hostedBy),
+      version: presences.get(hostedBy)?.version,
       isOwn,
       ...(name !== terminalId && { name }),
       ...(invited && invitation(invited)),

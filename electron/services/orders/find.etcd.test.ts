@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import type { FindOrders } from '#shared/contract/find-orders'
 import { newId } from '#shared/domain/ids'
 import { packTicket, signatureBytes, textOf } from '#shared/domain/ticket-code'
@@ -9,7 +9,7 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 import { systemClock } from '../clock'
-import { type Customers, createCustomers } from '../customers'
+import type { Customers } from '../customers'
 import { createOrders, type Orders } from '.'
 
 const { eventId, hall, floor } = smallHouse
@@ -24,7 +24,7 @@ let orders: Orders
 beforeEach(async () => {
   north = await house.start('T01')
   south = await house.start('T02')
-  customers = createCustomers({ connection: north.connection, book: north.book, log: quietLog })
+  customers = north.customers
   orders = createOrders({
     connection: north.connection,
     replica: north.replica,
@@ -35,8 +35,6 @@ beforeEach(async () => {
     limits: () => ({ voidWithinMs: 60_000, correctWithinMs: 60_000 }),
   })
 })
-
-afterEach(() => customers.close())
 
 const sellSeats = async (till: TestTerminal, slots: number[], buyer?: string) => {
   const sale = newSale()
@@ -285,7 +283,7 @@ describe('a customer', () => {
   })
 
   it('has an address that nobody else has, though two tills give it at the same moment', async () => {
-    const elsewhere = createCustomers({ connection: south.connection, book: south.book, log: quietLog })
+    const elsewhere = south.customers
     const outcomes = await Promise.allSettled([
       customers.create(manager, made),
       elsewhere.create(manager, { ...made, username: 'c-2', email: 'mira@EXAMPLE.com' }),
@@ -294,7 +292,6 @@ describe('a customer', () => {
     expect(outcomes.find(({ status }) => status === 'rejected')).toMatchObject({
       reason: { code: 'EMAIL_TAKEN', data: { usedBy: { name: 'Mira Okafor' } } },
     })
-    elsewhere.close()
   })
 
   it('that was there before, without a key for the address, keeps it too', async () => {
@@ -305,7 +302,7 @@ describe('a customer', () => {
 
   it('shows up as somebody types, also when made elsewhere meanwhile; staff does not', async () => {
     expect(await customers.find('mira', 5)).toEqual([])
-    const elsewhere = createCustomers({ connection: south.connection, book: south.book, log: quietLog })
+    const elsewhere = south.customers
     await elsewhere.create(manager, made)
     await expect.poll(() => customers.find('okaf', 5)).toEqual([made])
     const cashier = { ...made, username: 'nora', name: 'Nora', role: 'cashier', state: 'active' } as const
@@ -316,6 +313,5 @@ describe('a customer', () => {
     await house.keys.txn({ compare: [], success: [{ op: 'delete', key: keyspace.user.key('c-1') }] })
     await expect.poll(() => customers.find('mira', 5)).toEqual([])
     expect(await customers.find('nora', 5)).toEqual([])
-    elsewhere.close()
   })
 })

@@ -15,6 +15,8 @@ import { type Made, type NumberKind, numberText, ordersMadeBefore, recordThatGav
 export interface Buyers {
   find(text: string, limit: number): Promise<BuyerNames>
   named(usernames: Iterable<string>): Promise<Map<string, BuyerNames[number]>>
+  /** A customer's username, and those of the doubles that were merged into them. */
+  usernamesOf(username: string): Promise<string[]>
 }
 type BuyerNames = NonNullable<OrderRow['buyer']>[]
 
@@ -83,6 +85,7 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
               ...(await byBuyer(
                 options,
                 people.map(({ username }) => username),
+                purchasesAtMost,
               )),
             ]
           }
@@ -164,11 +167,16 @@ async function rowsOf(
   )
 }
 
-async function byBuyer({ connection }: FindOptions, usernames: readonly string[]): Promise<Candidate[]> {
+async function byBuyer(
+  { connection, buyers }: FindOptions,
+  people: readonly string[],
+  limit?: number,
+): Promise<Candidate[]> {
+  const usernames = (await Promise.all(people.map(buyers.usernamesOf))).flat()
   const purchases = await Promise.all(
     usernames.map(async username => {
       const from = keyspace.purchase.prefix(username)
-      const { kvs } = await connection.range(from, prefixEnd(from), { limit: purchasesAtMost })
+      const { kvs } = await connection.range(from, prefixEnd(from), { limit })
       return kvs.flatMap(kv => {
         const decoded = keyspace.purchase.decode(kv.value)
         return decoded.ok ? [decoded.value] : []

@@ -1,4 +1,5 @@
 import { searchText, seeker } from '#shared/domain/folded'
+import { nameOn } from '#shared/domain/order-rules'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 import { ordersKeptBetween, trailEnds } from './trail'
@@ -21,10 +22,11 @@ export interface KeptNames {
 }
 
 export function createKeptNames({ connection }: { connection: Connection }): KeptNames {
-  /** The searchable name, by order key. It never changes after the order is made. */
+  /** The searchable name, by order key. Only an erasure changes it. */
   const names = new Map<string, string>()
   /** The last record of each terminal that was looked at. */
   const seen = new Map<string, number>()
+  let lastErasure: number | undefined
   let turn: Promise<unknown> = Promise.resolve()
 
   const learn = async (orderKeys: readonly string[]) => {
@@ -34,14 +36,21 @@ export function createKeptNames({ connection }: { connection: Connection }): Kep
       for (const kv of await Promise.all(some.map(key => connection.get(key)))) {
         const order = kv && keyspace.order.decode(kv.value)
         if (!kv || !order?.ok || order.value.status === 'abandoned') continue
-        const { customerName = '', customerPhone: phone, invoice } = order.value
-        names.set(kv.key, searchText(`${customerName} ${invoice?.buyer.name ?? ''}`, { phone }))
+        names.set(kv.key, searchText(nameOn(order.value) ?? '', { phone: order.value.customerPhone }))
       }
     }
   }
 
   const readOn = async () => {
-    const ends = await trailEnds(connection)
+    const [ends, erased] = await Promise.all([
+      trailEnds(connection),
+      connection.get(keyspace.config.erased.key()),
+    ])
+    if (erased?.modRevision !== lastErasure) {
+      names.clear()
+      seen.clear()
+      lastErasure = erased?.modRevision
+    }
     await Promise.all(
       [...ends].map(async ([terminalId, last]) => {
         // After a restore a trail may be shorter than it was, and goes on with other records.

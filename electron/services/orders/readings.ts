@@ -1,4 +1,5 @@
 import { inEnglish } from '#shared/languages/all'
+import { readCollectCode } from '../collect-code'
 import type { NumberKind } from './trail'
 
 /** One way of understanding what somebody typed or scanned. `terminal` as it was typed; this one when absent. */
@@ -19,7 +20,7 @@ const kinds: Record<string, NumberKind> = { '': 'order', r: 'receipt', i: 'invoi
 
 /** Every way to understand `text`, the most certain first. The stored orders decide which one applies. */
 export function readingsOf(text: string): Reading[] {
-  const asked = text.trim()
+  const asked = readCollectCode(text)?.number ?? text.trim()
   if (idForm.test(asked)) return [{ by: 'id', orderId: asked.toLowerCase() }]
   const readings: Reading[] = []
   const number = numberForm.exec(asked)

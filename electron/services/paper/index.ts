@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import type { DrawerOutcome, PaperDesk, PrinterView } from '#shared/contract/paper'
 import type { Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
-import { newId } from '#shared/domain/ids'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
 import { hasValidTickets } from '#shared/domain/order-states'
@@ -24,8 +23,10 @@ import type { Signatures } from './documents/signatures'
 import { wasOut } from './drawer-job'
 import { createDrawerPapers, type DrawerPapers, type DrawerSources } from './drawer-papers'
 import { loadCanvas } from './drawing/canvas'
-import { openPrintJournal, piecesOf, type StoredJob } from './journal'
-import { isReceiptCopy, lastReceipt } from './receipt-copies'
+import { printNow } from './for-visitors'
+import { openPrintJournal, piecesOf } from './journal'
+import { jobOf } from './order-job'
+import { isReceiptCopy } from './receipt-copies'
 import { rollDrawerPaper } from './roll/drawer'
 import { rollLines } from './roll/papers'
 import { createSettings } from './settings'
@@ -34,7 +35,7 @@ import { linesAt, stepPaper } from './step-paper'
 
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
 export interface Paper
-  extends Pick<Documents, 'pdf' | 'sheets'>,
+  extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets'>,
     DrawerPapers,
     Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
@@ -48,6 +49,10 @@ export interface Paper
   recovered(order: Order): Promise<void>
   /** Prints tickets whose issue was raised; nothing without a printer. */
   reprinted(order: Order, places: Place[]): Promise<{ jobId?: string }>
+  /** Prints the tickets of a visitor, who waits at the printer. @returns whether all of them came out */
+  handOver(order: Order): Promise<boolean>
+  /** Prints a visitor's reservation with the code that collects it, if the printer is ready. */
+  printReservation(order: Order, code: string): Promise<void>
   /** Prints a receipt that another device has laid out. @returns whether it came out */
   printLines(lines: readonly string[]): Promise<boolean>
   /** Queries the printer's status. */
@@ -125,11 +130,11 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       gifts: printsTickets ? giftsOf(order) : [],
       receipt: printsReceipt,
     })
-  const printTest = (piece: Piece) =>
+  const printSlip = (piece: Piece) =>
     void spool
       .slip(piece)
       .catch((error: unknown) =>
-        log.error({ 'event.action': 'print-failed', err: error }, 'could not print a test page'),
+        log.error({ 'event.action': 'print-failed', err: error }, 'could not print a slip'),
       )
   const notPrinted = ({ orderId }: { orderId: string }, error: unknown) =>
     log.error({ 'event.action': 'print-failed', 'order.id': orderId, err: error }, 'could not print an order')
@@ -180,6 +185,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     desk,
     pdf: documents.pdf,
     sheets: documents.sheets,
+    codedTickets: documents.codedTickets,
     after({ order, operationId, isUnattended, swapped }) {
       if (isUnattended) return
       if (operationId === undefined) return sold(order)
@@ -220,6 +226,16 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       await spool.add(job, { kick: false, order })
       return { jobId: job.jobId }
     },
+    async handOver(order) {
+      const printing = settings.current
+      return (
+        printing !== undefined && printNow(spool, desk, saleOf(order, { ...printing, printsTickets: true }))
+      )
+    },
+    async printReservation(order, code) {
+      await spool.look()
+      if (spool.printer().state === 'ready') printSlip(width => documents.reservation(order, code, width))
+    },
     retry: ({ jobId }) => spool.retry(jobId),
     dismiss: ({ jobId }) => spool.dismiss(jobId),
     async look() {
@@ -229,12 +245,12 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     printLines: async lines => settings.current !== undefined && spool.slip(width => rollLines(lines, width)),
     testPage() {
       requirePrinter()
-      printTest(documents.testPage)
+      printSlip(documents.testPage)
     },
     async testTicket() {
       const at = instantOf(clock)
       if (!settings.current) return { base64: Buffer.from(await documents.testTicket(at)).toString('base64') }
-      printTest(width => documents.testTicket(at, width))
+      printSlip(width => documents.testTicket(at, width))
       return {}
     },
     async openDrawer(by, { operationId, reason }) {
@@ -269,23 +285,5 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       await spool.close()
       await journal.close()
     },
-  }
-}
-
-function jobOf(
-  { clock }: PaperOptions,
-  order: Order,
-  lines: readonly TicketLine[],
-  { gifts = [], ...more }: { jobId?: string; gifts?: number[] | undefined; receipt: boolean },
-): StoredJob {
-  return {
-    jobId: newId(),
-    orderId: order.orderId,
-    number: order.number,
-    at: instantOf(clock),
-    places: lines.map(({ eventId, areaId, slot, issue = 1 }) => ({ eventId, areaId, slot, issue })),
-    ...(gifts.length > 0 && { gifts }),
-    ...(more.receipt && { receiptNumber: lastReceipt(order)?.number }),
-    ...more,
   }
 }

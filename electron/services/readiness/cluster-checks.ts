@@ -1,6 +1,7 @@
 import type { ClusterHealth } from '#shared/contract/cluster'
 import { stoppedPhases } from '#shared/contract/stopped-phases'
 import type { TerminalStatus } from '#shared/contract/system'
+import { oldBackupMs } from '#shared/domain/backups'
 import { troubleAt } from '../../cluster/health/findings'
 import type { Connection } from '../../cluster/model'
 import type { Clock } from '../clock'
@@ -8,8 +9,6 @@ import type { Checks, Found } from '.'
 
 /** A cashier does not notice a faster confirmation. */
 const slowMs = 250
-/** With daily backups, the newest is never this old. */
-const oldBackupMs = 26 * 3_600_000
 /** Shares of the cluster's space. Above `much`, somebody should make room. Above `most`, it may run out tonight. */
 const usedShare = { much: 0.8, most: troubleAt.quotaShare }
 

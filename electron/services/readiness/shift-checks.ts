@@ -1,5 +1,5 @@
 import type { DrawersState } from '#shared/contract/drawers'
-import { safe } from '#shared/drawer/shift'
+import { isLeftOpen } from '#shared/drawer/shift'
 import type { Checks } from '.'
 
 /** Checks that this till can take cash, and that no tray of an earlier day waits to be counted. */
@@ -14,7 +14,7 @@ export const shiftChecks = (
   },
   unclosed() {
     const { drawers: all, today } = drawers()
-    const left = all.filter(({ number, shift }) => number !== safe && shift && shift.day < today)
+    const left = all.filter(drawer => isLeftOpen(drawer, today))
     return { is: left.length > 0 ? 'mind' : 'ready', names: left.map(({ number }) => String(number)) }
   },
 })

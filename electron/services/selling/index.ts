@@ -43,6 +43,8 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   readonly blocks: Blocks & UnblockIntoBasket
   readonly baskets: Baskets
   view(basket: OpenBasket): Till['baskets'][number]
+  /** An open basket of this terminal; undefined once it has ended. */
+  basket(basketId: string): Till['baskets'][number] | undefined
   /**
    * Settles what an earlier run of this terminal left open: each begun sale is found or gets a tombstone, and leftover
    * holds are freed. Call it before selling, and again if it fails. Until it succeeds nothing is held or sold, because
@@ -155,6 +157,10 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
     blocks,
     baskets: desk,
     view: baskets.view,
+    basket(basketId) {
+      const open = baskets.get(basketId)
+      return open && baskets.view(open)
+    },
     async recover() {
       try {
         await settleLeftovers()

@@ -10,6 +10,8 @@ export interface Seller {
 /** The user who carries out a step, and who approved it. Managers and admins approve their own steps. */
 export interface Approved extends Seller {
   approvedBy: string | undefined
+  /** For a program: its call, which an order that it makes will name. */
+  callId?: string
 }
 
 /**

@@ -27,7 +27,7 @@ const sellSeats = async (till: TestTerminal, ...slots: number[]) => {
 }
 
 describe('a hold', () => {
-  it('is one basket with its claims on one lease, and refuses the next till by name', async () => {
+  it('row 38: a hold is one basket with its claims on one lease, and refuses the next till by name', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     const basket = await north.selling.hold(north.seller, { ...newSale(), wanted: seats(3, 4) })
@@ -96,7 +96,7 @@ describe('a hold', () => {
 })
 
 describe('a sale', () => {
-  it('turns the basket into an order with its number, receipt, ledger and audit record, in one revision', async () => {
+  it('row 25: a basket becomes an order with its number, receipt, ledger and audit record, in one revision', async () => {
     await using north = await start()
     const receipt = await sellSeats(north, 0, 1)
     expect(receipt).toMatchObject({

@@ -1,10 +1,11 @@
 import type { SummariesState, SummaryProblem } from '#shared/contract/summaries'
 import type { Welcome } from '#shared/contract/system'
-import { businessDays } from '#shared/domain/business-day'
+import { businessDays, dayText } from '#shared/domain/business-day'
 import { languageFor } from '#shared/domain/house-languages'
 import type { Connection } from '../../cluster/model'
 import { type Told, toldState } from '../../replica'
 import type { Warehouse } from '../../warehouse'
+import { copyIsCurrent } from '../copy-reached'
 import type { Kept } from '../kept'
 import type { Uses } from '../uses'
 
@@ -39,25 +40,13 @@ interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {
 }
 
 export function keepSummaries(options: KeepSummariesOptions): Summaries {
-  const { house, written, connection, warehouse, terminalId, clock, log } = options
+  const { house, written, warehouse, terminalId, clock, log } = options
   const closing = new AbortController()
   let { folder } = options
   const { set: setState, ...told } = toldState<SummariesState>(folder === undefined ? {} : { folder })
   let last: Written | undefined
   let notBefore = 0
   let stop = () => {}
-
-  /** Resolves when this terminal's copy has all that was sold up to now. */
-  async function copyIsThere(): Promise<void> {
-    const { revision } = await connection.range('', '\0', { limit: 1 })
-    for (;;) {
-      closing.signal.throwIfAborted()
-      const copy = warehouse.state()
-      if (copy.phase === 'live' && copy.revision >= revision) return
-      if (copy.phase === 'failed') throw new Error(copy.problem)
-      await warehouse.changed(copy, closing.signal)
-    }
-  }
 
   /** @returns why it was not written */
   async function write(into: string, day: number): Promise<SummaryProblem | undefined> {
@@ -70,7 +59,7 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
       by: terminalId,
     }
     try {
-      await copyIsThere()
+      await copyIsCurrent(options, closing.signal)
       const problem = await warehouse.writeSummary(plan)
       if (problem) return problem
     } catch (error) {
@@ -149,6 +138,3 @@ function daysDue(writtenUntil: number | undefined, today: number): number[] {
   const first = Math.max((writtenUntil ?? today - 2) + 1, today - mostMissed)
   return Array.from({ length: Math.max(0, today - first) }, (_, n) => first + n)
 }
-
-/** `2026-12-16` */
-const dayText = (day: number) => new Date(day * 86_400_000).toISOString().slice(0, 10)

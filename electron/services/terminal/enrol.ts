@@ -14,7 +14,7 @@ export class EnrolmentFailure extends Error {
 }
 
 /** A data folder: host and path, and an id that distinguishes computers with the same name. */
-type DataFolder = Pick<StoredTerminal, 'folder' | 'folderId'>
+type DataFolder = Pick<StoredTerminal, 'folder' | 'folderId' | 'hostedBy'>
 
 /** Where a terminal keeps its own id. */
 export interface TerminalFolder extends DataFolder {
@@ -157,7 +157,7 @@ export async function untilNobodyElse(
  */
 export async function claimPresence(
   connection: Connection,
-  presence: Pick<StoredPresence, 'terminalId' | 'folder' | 'runsNodes' | 'version' | 'level'> & {
+  presence: Pick<StoredPresence, 'terminalId' | 'folder' | 'runsNodes' | 'version' | 'level' | 'notifies'> & {
     leaseId: string
   },
   lives: Lives,

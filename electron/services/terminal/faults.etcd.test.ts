@@ -139,7 +139,7 @@ describe('a till goes on selling', () => {
   })
 })
 
-it('a till goes on selling when two of five freeze or are killed, the leader among them', {
+it('row 1: a till goes on selling when two of five freeze or are killed, the leader among them', {
   timeout: 60_000,
 }, async () => {
   await using cluster = await startCluster({ nodes: 5 })

@@ -43,7 +43,7 @@ interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock'
 export async function keepPresence(options: KeepPresenceOptions): Promise<Presence> {
   const { connection, terminalId, folder, runsNodes, life = newId(), lastLife, clock, log, onBeat } = options
   const key = keyspace.presence.key(terminalId)
-  const who = { terminalId, folder, runsNodes, version: options.version, level: releaseLevel }
+  const who = { terminalId, folder, runsNodes, version: options.version, level: releaseLevel, notifies: true }
   const lives = { now: life, last: await lastLife.read() }
   let closed = false
   let beat = 0

@@ -1,8 +1,8 @@
 import { mayCall } from '#shared/domain/roles'
 import { Refusal } from '#shared/errors/refusals'
-import type { Compare, Connection } from '../../cluster/model'
+import type { Compare, Connection, KeyValue } from '../../cluster/model'
 import { unchanged } from '../../cluster/txn'
-import { keyspace, type User } from '../../keyspace'
+import { keyspace, prefixEnd, type User } from '../../keyspace'
 import type { Actor } from '../book'
 import { type Change, type EditOptions, editRecord, found } from '../edit-record'
 
@@ -18,6 +18,22 @@ export async function whileAdmin(connection: Connection, by: Actor): Promise<Com
   if (!kv || user?.state !== 'active') throw new Refusal('ACCOUNT_DISABLED', {})
   if (!mayCall('admin', user.role)) throw new Refusal('FORBIDDEN', { needs: 'admin' })
   return unchanged(key, kv.modRevision)
+}
+
+/** The compare that nobody works here yet. An import may have brought customers before the first admin. */
+export async function whileNoStaff(connection: Connection): Promise<Compare> {
+  const key = keyspace.user.prefix()
+  const isCustomer = ({ value }: KeyValue) => {
+    const decoded = keyspace.user.decode(value)
+    return decoded.ok && decoded.value.role === 'customer'
+  }
+  let revision = 0
+  for await (const page of connection.pages(key)) {
+    // A key that exists has a higher revision than 0, so the compare fails.
+    revision = page.kvs.every(isCustomer) ? page.revision : 0
+    if (revision === 0) break
+  }
+  return { key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: revision + 1 }
 }
 
 export interface UserEdit {

@@ -5,11 +5,12 @@ import type { Role } from '#shared/domain/roles'
 import { usualRules } from '#shared/drawer/shift'
 import { Refusal } from '#shared/errors/refusals'
 import { ClusterFailure } from '../../cluster/model'
-import { put } from '../../cluster/txn'
-import { keyspace, prefixEnd, type User } from '../../keyspace'
+import { absent, put } from '../../cluster/txn'
+import { keyspace, type User } from '../../keyspace'
+import type { ReplicaState } from '../../replica'
 import { editRecord } from '../edit-record'
 import type { Uses } from '../uses'
-import { editUser, whileAdmin } from './edit-user'
+import { editUser, whileAdmin, whileNoStaff } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 import { createSessions, type Sessions } from './sessions'
 import { createSignInPauses } from './sign-in-pauses'
@@ -31,6 +32,8 @@ export interface Users
     Service<'users', 'create' | 'change', SessionUser> {
   /** @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED` */
   signIn(username: string, password: string): Promise<{ token: string; user: SessionUser }>
+  /** Opens a session for a customer whose password the caller has checked. @throws Refusal `SIGN_IN_FAILED` */
+  admit(username: string): Promise<{ token: string; user: SessionUser }>
   list(): UserSummary[]
   /** Checks the signed-in user's password again. @throws Refusal `PASSWORD_WRONG`, `SIGN_IN_PAUSED` */
   confirm(user: SessionUser, password: string): Promise<void>
@@ -49,7 +52,7 @@ export interface Users
 
 export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'clock'>): Users {
   const { connection, replica, book, clock } = options
-  const sessions = createSessions(replica)
+  const sessions = createSessions(replica, async username => (await read(options, username))?.user)
   const pauses = createSignInPauses(clock)
 
   /** Returns the user if the password is right. Slows down guessing. @throws Refusal `SIGN_IN_PAUSED` */
@@ -69,10 +72,17 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
     standing: sessions.standing,
     signOut: sessions.signOut,
 
-    async signIn(username, password) {
-      const found = await recognised(username, password)
+    async signIn(login, password) {
+      const found = await recognised(usernameOf(replica.state, login), password)
       if (!found) throw new Refusal('SIGN_IN_FAILED', {})
       if (found.user.state !== 'active') throw new Refusal('ACCOUNT_DISABLED', {})
+      return sessions.open(found.user, found.revision)
+    },
+
+    async admit(username) {
+      const found = await read(options, username)
+      if (found?.user.role !== 'customer' || found.user.state !== 'active')
+        throw new Refusal('SIGN_IN_FAILED', {})
       return sessions.open(found.user, found.revision)
     },
 
@@ -128,13 +138,11 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
       const { drawers } = keyspace.config
       const rules = put(drawers.key(), drawers.encode({ ...usualRules, isRequired: true }))
       const key = keyspace.user.key(user.username)
-      const everybody = keyspace.user.prefix()
       const value = await stored({ ...user, role: 'admin' })
       const { username, role } = value
       const { succeeded, repeated, revision } = await book.administer({
         operationId: user.operationId,
-        // No user exists yet.
-        compare: [{ key: everybody, rangeEnd: prefixEnd(everybody), target: 'create', is: '=', revision: 0 }],
+        compare: [absent(key), await whileNoStaff(connection)],
         success: [put(key, keyspace.user.encode(value)), ...(needsShifts ? [rules] : [])],
         entry: { actor: username, action: 'first-admin', subject: key, detail: { role } },
       })
@@ -144,6 +152,13 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
     },
   }
   return users
+}
+
+/** An organiser's username is a generated id, so they sign in with their e-mail address. */
+function usernameOf({ staff, organisers }: ReplicaState, login: string): string {
+  const address = login.trim().toLowerCase()
+  const organiser = [...organisers.values()].find(({ email }) => email?.toLowerCase() === address)
+  return organiser && !staff.has(login) ? organiser.username : login
 }
 
 async function read({ connection }: Uses<'connection' | 'replica' | 'book' | 'clock'>, username: string) {

@@ -11,11 +11,20 @@ export function hashPassword(password: string, salt?: Uint8Array): Promise<strin
   return hash(password.normalize('NFC'), { ...parameters, ...(salt && { salt }) })
 }
 
+/** A thirtieth of the work, for an import with thousands of passwords. The first sign-in replaces such a hash. */
+const quick = { memoryCost: 2_048, timeCost: 1, parallelism: 1 }
+
+export const hashQuickly = (password: string): Promise<string> => hash(password.normalize('NFC'), quick)
+
+export const isQuickHash = (passwordHash = ''): boolean =>
+  passwordHash.includes(`$m=${quick.memoryCost},t=${quick.timeCost},`)
+
 let nobody: Promise<string> | undefined
 
 /** Whether the password is right. Takes as long for an unknown user, so that timing does not reveal who exists. */
 export async function passwordFits(passwordHash: string | undefined, password: string): Promise<boolean> {
   nobody ??= hashPassword('nobody has this password')
+  if (isQuickHash(passwordHash)) await verify(await nobody, password)
   const fits = await verify(passwordHash ?? (await nobody), password.normalize('NFC'))
   return fits && passwordHash !== undefined
 }

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { SessionEnd, SessionUser, Standing } from '#shared/contract/session'
-import { passwordMark, type User } from '../../keyspace'
+import { passwordMark, presenterIn, type User } from '../../keyspace'
 import { type Replica, type Told, toldState } from '../../replica'
 
 /** Who is signed in at this terminal. A session has its user's current role, and ends when the user loses access. */
@@ -24,7 +24,11 @@ interface Session {
   told: ReturnType<typeof toldState<Standing>>
 }
 
-export function createSessions(replica: Replica): Sessions {
+/** @param read a user's record as the cluster has it now */
+export function createSessions(
+  replica: Replica,
+  read: (username: string) => Promise<User | undefined>,
+): Sessions {
   const sessions = new Map<string, Session>()
 
   const end = (token: string, why: SessionEnd) => {
@@ -32,16 +36,33 @@ export function createSessions(replica: Replica): Sessions {
     sessions.delete(token)
   }
 
+  /** The replica has no customers. If the cluster does not answer, the next change looks again. */
+  const lookAtCustomer = (token: string, username: string, passwords: Session['passwords']) =>
+    void read(username).then(
+      now => {
+        if (now?.state !== 'active' || now.mergedInto !== undefined) end(token, 'disabled')
+        else if (!passwords.has(passwordMark(now.passwordHash))) end(token, 'password-changed')
+      },
+      () => {},
+    )
+
   const lookAt = (token: string, { since, passwords, told }: Session) => {
     const before = told.state()
     if (before.is === 'over' || replica.state.revision < since) return
-    const { username, role } = before.user
-    const now = replica.state.staff.get(username)
-    // The replica has no customers, and they may do nothing at a till.
-    if (!now && role === 'customer') return
+    const { username, role, presenter } = before.user
+    const organiser = replica.state.organisers.get(username)
+    const now = replica.state.staff.get(username) ?? organiser
+    if (!now && role === 'customer' && presenter === undefined)
+      return lookAtCustomer(token, username, passwords)
     if (now?.state !== 'active') return end(token, 'disabled')
     if (!passwords.has(replica.state.passwords.get(username) ?? '')) return end(token, 'password-changed')
-    const user = { username, name: now.name, role: now.role, language: now.language }
+    const user = {
+      username,
+      name: now.name,
+      role: now.role,
+      language: now.language,
+      ...(organiser && { presenter: organiser.presenter }),
+    }
     if (!isDeepStrictEqual(user, before.user)) told.set({ is: 'open', user })
   }
 
@@ -51,9 +72,11 @@ export function createSessions(replica: Replica): Sessions {
 
   const standing = (token: string) => sessions.get(token)?.told
   return {
-    open({ username, name, role, language, passwordHash }, revision) {
+    open(stored, revision) {
+      const { username, name, role, language, passwordHash } = stored
+      const presenter = presenterIn(stored)
       const token = randomBytes(24).toString('base64url')
-      const user = { username, name, role, language }
+      const user = { username, name, role, language, ...(presenter && { presenter }) }
       const session: Session = {
         since: revision,
         passwords: new Set([passwordMark(passwordHash)]),

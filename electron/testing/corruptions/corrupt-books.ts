@@ -1,4 +1,5 @@
 import { put, remove } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
 import { chainHash } from '../../keyspace/audit-chain'
 import { edited, storedAt } from './business'
 import { adultMinor, ledgerKey, type NamedCorruption, orderIdOf, recordKey, seatKey } from './corruption'
@@ -341,6 +342,21 @@ export const corruptBooks: NamedCorruption[] = [
     },
   ],
   [
+    'an order that a window has left to the counter, and that does not exist',
+    () => {
+      const left = {
+        orderId: 'none',
+        terminalId: 'T01',
+        at: '2026-01-01T00:00:00.000Z',
+        why: 'not-printed',
+      } as const
+      return {
+        plant: [put('pickup:none', keyspace.pickup.encode(left))],
+        found: ['pickup-order pickup:none'],
+      }
+    },
+  ],
+  [
     'a purchase that is missing',
     b => ({ plant: [remove(b.purchase)], found: [`purchase-index ${b.bought} ${b.purchase}`] }),
   ],
@@ -449,5 +465,20 @@ export const corruptValues: NamedCorruption[] = [
       plant: [put('venue:annexe', storedAt(b, 'venue:house'))],
       found: ['key-and-value venue:annexe'],
     }),
+  ],
+  [
+    'an e-mail that the outbox has under another time',
+    () => {
+      const at = '2026-11-20T12:00:00.000Z'
+      const times = { queuedAt: at, changedAt: at, dueAt: at }
+      const message = { about: 'ann', mailId: 'a', kind: 'news', data: [], tries: 0, ...times }
+      return {
+        plant: [
+          put('mail:ann:a', JSON.stringify({ v: 1, ...message, state: 'waiting' })),
+          put('outbox:waiting:later:ann:a', '{"v":1}'),
+        ],
+        found: ['outbox-index mail:ann:a', 'outbox-index outbox:waiting:later:ann:a'],
+      }
+    },
   ],
 ]

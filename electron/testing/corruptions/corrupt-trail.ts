@@ -149,6 +149,40 @@ export const corruptTrail: NamedCorruption[] = [
     }),
   ],
   [
+    'a double whose customer does not know of it',
+    () => ({
+      plant: [put('user:ada', person({ role: 'customer', mergedInto: 'eve' }))],
+      found: ['customer-links user:ada user:eve'],
+    }),
+  ],
+  [
+    'an erased customer with a name, and a kept address without an invoice',
+    () => ({
+      plant: [
+        put('user:ada', person({ role: 'customer', erasedAt: '2026-01-01T00:00:00Z' })),
+        put('kept-invoice:2026:none', '{"v":1}'),
+      ],
+      found: ['erasure kept-invoice:2026:none order:none', 'erasure user:ada'],
+    }),
+  ],
+  [
+    'an import that was taken back, and has left its books',
+    () => {
+      const terms = {
+        venueId: 'house',
+        timeZone: 'UTC',
+        currency: 'EUR',
+        priceType: 'adult',
+        priceName: 'Adult',
+      }
+      const run = { fingerprint: '', startedAt: '2026-11-20T18:00:00Z', terms, revisions: [], runId: 'run' }
+      return {
+        plant: [put('import:T01', JSON.stringify({ v: 1, importId: 'T01', state: 'taken-back', ...run }))],
+        found: ['import-gone import:T01 ledger:T01'],
+      }
+    },
+  ],
+  [
     'a PIN that nobody set',
     () => ({ plant: [put('user:ada', person({ pinHash }))], found: ['pin-trail user:ada'] }),
   ],

@@ -23,6 +23,7 @@ import * as tables from '../schema/tables'
 import { countRows, issuedGiftRows, movementRow, payoutRows } from './cash-rows'
 import { holdRows } from './hold-rows'
 import { factsOf, orderTables, rowsByTable } from './order-facts'
+import { zoneRows } from './zone-rows'
 
 /** One key's rows in the warehouse, in one table or several. */
 type Rows = readonly (readonly [table: AnyTable, rows: readonly object[]])[]
@@ -87,29 +88,49 @@ const all: readonly Telling[] = [
     rows(value, _momentOf, key) {
       const area = value as Area
       const own = { area_key: key, event_id: area.eventId, area_id: area.areaId, name: area.name }
-      const sectionId = area.kind === 'seated' ? area.sectionId : undefined
-      return [[tables.areas, [{ ...own, capacity: placeCount(area), section_id: sectionId }]]]
+      const section = area.kind === 'seated' && {
+        section_id: area.sectionId,
+        section_key: `${area.venueId}:${area.sectionId}`,
+      }
+      return [[tables.areas, [{ ...own, capacity: placeCount(area), ...section }]]]
     },
   },
   {
     kind: keyspace.section,
-    tables: [tables.replacedSeats],
-    isSilent: text => !text.includes('"insteadOf"'),
+    tables: [tables.replacedSeats, tables.zones],
     rows(value, _momentOf, key) {
       const section = value as Section
       const own = { section_key: key, section_id: section.sectionId }
       const replaced = rivalsIn(section).spares.flatMap(({ slot: wheelchair, insteadOf = [] }) =>
         insteadOf.map(slot => ({ ...own, slot, wheelchair_slot: wheelchair })),
       )
-      return [[tables.replacedSeats, replaced]]
+      return [
+        [tables.replacedSeats, replaced],
+        [tables.zones, zoneRows(section, key)],
+      ]
     },
   },
   {
     kind: keyspace.ticketType,
-    tables: [tables.ticketTypes],
+    tables: [tables.ticketTypes, tables.offers],
     rows(value, _momentOf, key) {
-      const { eventId, type, name } = value as TicketType
-      return [[tables.ticketTypes, [{ type_key: key, event_id: eventId, ticket_type: type, name }]]]
+      const { eventId, type, name, sells, prices } = value as TicketType
+      const sold = sells.by === 'area' ? [{ area_id: sells.areaId }] : sells.zones.map(zone => ({ zone }))
+      return [
+        [
+          tables.ticketTypes,
+          [
+            {
+              type_key: key,
+              event_id: eventId,
+              ticket_type: type,
+              name,
+              first_price_minor: prices[0]?.priceMinor ?? 0,
+            },
+          ],
+        ],
+        [tables.offers, sold.map(what => ({ type_key: key, ...what }))],
+      ]
     },
   },
   {
@@ -136,8 +157,8 @@ const all: readonly Telling[] = [
     kind: keyspace.terminal,
     tables: [tables.terminals],
     rows(value, _momentOf, key) {
-      const { name } = value as StoredTerminal
-      return [[tables.terminals, [{ terminal_id: key, name }]]]
+      const { name, hostedBy } = value as StoredTerminal
+      return [[tables.terminals, [{ terminal_id: key, name, hosted_by: hostedBy }]]]
     },
   },
   {

@@ -1,4 +1,5 @@
 import { type Account, accountNames, owedAccounts } from '#shared/domain/accounts'
+import { actorOf } from '#shared/domain/api-keys'
 import type { PaymentMethod } from '#shared/domain/order'
 
 /*
@@ -8,6 +9,13 @@ import type { PaymentMethod } from '#shared/domain/order'
  */
 
 const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join(', ')
+
+/** The till whose devices took each payment. Visitors pay at the card terminal of the window's host; programs at none. */
+const takenAt = `
+  SELECT shift, method, currency, day, amount_minor, rounding_minor,
+    CASE WHEN seller LIKE '${actorOf({ name: '%' }).username}' THEN terminal_id
+      ELSE coalesce(hosted_by, terminal_id) END AS terminal_id
+  FROM (FROM payments UNION ALL FROM stray_charges) LEFT JOIN terminals USING (terminal_id)`
 
 const accountByMethod: Partial<Record<PaymentMethod, Account>> = {
   cash: 'cash',
@@ -113,7 +121,7 @@ const inOrder = (names: readonly Account[]) => `list_position([${quoted(names)}]
 export const bookQueries = {
   'by-shift': `
     SELECT shift, terminal_id, coalesce(name, terminal_id), method, sum(amount_minor + rounding_minor)
-    FROM (FROM payments UNION ALL FROM stray_charges) LEFT JOIN terminals USING (terminal_id)
+    FROM (${takenAt}) LEFT JOIN terminals USING (terminal_id)
     WHERE currency = $currency AND day BETWEEN $from::DATE AND $until::DATE GROUP BY ALL ORDER BY ALL`,
   bookings: `${lines}
     SELECT * FROM (

@@ -5,6 +5,7 @@ import { gridPlan } from '#shared/testing/grid-plan'
 import { publishPlan } from '../../testing/halls'
 import { smallHouse } from '../../testing/house'
 import { putOnSale, saleOf } from '../../testing/moving'
+import { frontTicket, inDays, newPerformance } from '../../testing/performances'
 import { openReportingHouse, type ReportingHouse } from '../../testing/reporting-house'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 
@@ -149,4 +150,33 @@ it('does not count the seats as left that a taken wheelchair place stands instea
   await own.caughtUp()
   for (const name of ['seats', 'stock', 'occupancy'] as const)
     expect(await own.read(name, { eventId: 'gala' })).toMatchObject([{ capacity: 9, sold: 2, left: 4 }])
+  expect(await own.read('stock', { ticket: 'Front' })).toEqual(await own.read('stock', { eventId: 'gala' }))
+})
+
+it('row 19: tells what is left of one ticket type over all events, also where it sells only some seats of an area', async () => {
+  await using own = await openReportingHouse()
+  const { till } = own
+  // In each row, seats 1 to 3 are of the front zone, and seat 4 is of the back zone.
+  const change = ({ label }: PlanSeat) => (label === '4' ? { zone: 'b' } : {})
+  const plan = await publishPlan(till.halls, gridPlan({ rows: 3, seats: 4, change }))
+  const back = { ...frontTicket(), type: 'back', name: 'Back', sells: { by: 'zones' as const, zones: ['b'] } }
+  const ticketTypes = [frontTicket(), back]
+  for (const [n, eventId] of ['first', 'second'].entries())
+    await till.events.create(till.seller, newPerformance(eventId, { plan, ticketTypes }, inDays(n + 1)))
+  await till.selling.sellAtOnce(till.seller, saleOf('first', [0, 4]))
+  const ranges = [{ areaId: 's1', first: 2, last: 3 }]
+  const press = { operationId: newId(), eventId: 'second', kind: 'press' as const, reason: '', ranges }
+  await till.selling.blocks.block(till.seller, press)
+  await own.caughtUp()
+
+  expect(await own.read('stock', { ticket: 'Front' })).toMatchObject([
+    { eventId: 'first', capacity: 9, sold: 2, held: 0, left: 7 },
+    { eventId: 'second', capacity: 9, sold: 0, held: 1, left: 8 },
+  ])
+  expect(await own.read('stock', { ticket: 'back' })).toMatchObject([
+    { eventId: 'first', capacity: 3, sold: 0, held: 0, left: 3 },
+    { eventId: 'second', capacity: 3, sold: 0, held: 1, left: 2 },
+  ])
+  expect(await own.read('stock', { ticket: 'Standing' })).toMatchObject([{ area: 'Floor', left: 200 }])
+  expect(await own.read('stock', { ticket: 'No such ticket' })).toEqual([])
 })

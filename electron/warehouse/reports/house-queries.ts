@@ -1,3 +1,4 @@
+import type { ReportFilter } from '#shared/contract/reports'
 import type { BlockWhy } from '#shared/domain/block'
 import { saleRanges } from '#shared/domain/sale-ranges'
 
@@ -45,15 +46,40 @@ export const lostToWheelchairs = `
     GROUP BY ALL HAVING sum(quantity) > 0
     UNION SELECT event_id, area_id, slot FROM reservations
     UNION SELECT event_id, area_id, slot FROM blocks),
-  lost_places AS (
-    SELECT event_id, area_id, count(DISTINCT slot) FILTER (taken_too IS NULL) - count(DISTINCT wheelchair_slot) AS lost
-    FROM spots
-      SEMI JOIN (SELECT event_id, area_id, slot AS wheelchair_slot FROM taken) USING (event_id, area_id, wheelchair_slot)
-      LEFT JOIN (SELECT *, true AS taken_too FROM taken) USING (event_id, area_id, slot)
-    GROUP BY event_id, area_id)`
+  spots_in_use AS (
+    SELECT * FROM spots
+      SEMI JOIN (SELECT event_id, area_id, slot AS wheelchair_slot FROM taken) USING (event_id, area_id, wheelchair_slot)),
+  lost_slots AS (
+    SELECT event_id, area_id, slot, 1 AS lost FROM spots_in_use ANTI JOIN taken USING (event_id, area_id, slot)
+    UNION SELECT event_id, area_id, wheelchair_slot, -1 FROM spots_in_use),
+  lost_places AS (SELECT event_id, area_id, sum(lost) AS lost FROM lost_slots GROUP BY ALL)`
 
 const leftInArea = `
   capacity - coalesce(in_area.sold, 0) - coalesce(reserved, 0) - coalesce(held, 0) - coalesce(lost, 0)`
+
+/** Which places a report counts. `parts` defines the areas with their capacities; `among` narrows a table of slots. */
+interface Counted {
+  parts: string
+  among(table: string): string
+}
+
+const everyPlace: Counted = { parts: 'parts AS (FROM areas)', among: table => table }
+
+/** The places that the ticket types named `$ticket` sell. A place counts as taken whichever type has sold it. */
+const placesOfTicket: Counted = {
+  parts: `
+    named AS (
+      SELECT DISTINCT event_id, area_id, zone FROM offers JOIN ticket_types USING (type_key) SEMI JOIN ahead USING (event_id)
+      WHERE lower(name) = lower($ticket)),
+    runs AS (
+      SELECT event_id, area_id, name, 0 AS first_slot, 999999 AS last_slot, capacity FROM areas JOIN named USING (event_id, area_id)
+      UNION ALL SELECT event_id, areas.area_id, name, first_slot, last_slot, zones.capacity
+      FROM areas JOIN zones USING (section_key) JOIN named USING (event_id, zone)),
+    parts AS (SELECT event_id, area_id, name, sum(capacity) AS capacity FROM runs GROUP BY ALL)`,
+  among: table => `(
+    SELECT own.* FROM ${table} AS own SEMI JOIN runs
+      ON runs.event_id = own.event_id AND runs.area_id = own.area_id AND slot BETWEEN first_slot AND last_slot)`,
+}
 
 const byRange = saleRanges.map((_, range) => `count(*) FILTER (range = ${range}) AS range_${range}`)
 const ofRange = saleRanges.map((_, range) => `coalesce(range_${range}, 0)`)
@@ -79,20 +105,24 @@ export const houseQueries = {
     FROM reservations WHERE event_id = $eventId GROUP BY area_id
     UNION ALL SELECT area_id, ${heldForInWords}, json_group_array(slot), '[]', '[]', '[]'
     FROM blocks WHERE event_id = $eventId GROUP BY ALL`,
-  stock: `
+  stock({ ticket }: ReportFilter) {
+    const { parts, among } = ticket === undefined ? everyPlace : placesOfTicket
+    return `
     , ahead AS (SELECT * FROM chosen_events WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled'),
-      ${lostToWheelchairs},
+      ${lostToWheelchairs}, ${parts},
       in_area AS (
-        SELECT event_id, area_id, sum(quantity) AS sold FROM tickets SEMI JOIN ahead USING (event_id) GROUP BY ALL),
-      kept AS (SELECT event_id, area_id, count(*) AS reserved FROM reservations GROUP BY ALL),
+        SELECT event_id, area_id, sum(quantity) AS sold FROM ${among('tickets')} SEMI JOIN ahead USING (event_id) GROUP BY ALL),
+      kept AS (SELECT event_id, area_id, count(*) AS reserved FROM ${among('reservations')} GROUP BY ALL),
+      lost_in_part AS (SELECT event_id, area_id, sum(lost) AS lost FROM ${among('lost_slots')} GROUP BY ALL),
       held AS (
         SELECT event_id, area_id, sum(places) AS held, string_agg(places || ' ' || what, ', ' ORDER BY places DESC, what) AS what
-        FROM (SELECT event_id, area_id, ${heldForInWords} AS what, count(*) AS places FROM blocks GROUP BY ALL)
+        FROM (SELECT event_id, area_id, ${heldForInWords} AS what, count(*) AS places FROM ${among('blocks')} GROUP BY ALL)
         GROUP BY event_id, area_id)
-    SELECT event_id, ahead.name, starts_at, areas.name, capacity, coalesce(in_area.sold, 0), coalesce(reserved, 0),
+    SELECT event_id, ahead.name, starts_at, parts.name, capacity, coalesce(in_area.sold, 0), coalesce(reserved, 0),
       coalesce(held, 0), what, ${leftInArea}
-    FROM ahead JOIN areas USING (event_id) LEFT JOIN in_area USING (event_id, area_id)
+    FROM ahead JOIN parts USING (event_id) LEFT JOIN in_area USING (event_id, area_id)
       LEFT JOIN kept USING (event_id, area_id) LEFT JOIN held USING (event_id, area_id)
-      LEFT JOIN lost_places USING (event_id, area_id)
-    ORDER BY starts_at, ahead.name, event_id, areas.name, area_id`,
+      LEFT JOIN lost_in_part USING (event_id, area_id)
+    ORDER BY starts_at, ahead.name, event_id, parts.name, area_id`
+  },
 }

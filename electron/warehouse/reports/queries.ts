@@ -111,7 +111,7 @@ const settled = `
         FROM (SELECT *, sum(gross - fees) OVER (PARTITION BY event_id, tax_rate ORDER BY price_key) AS so_far FROM priced))`
 
 /** The query of each report, after `chosen`. Its columns are in the order of shared/domain/reports.ts. */
-export const queries: Record<ReportName, string> = {
+export const queries: Record<ReportName, string | ((filter: ReportFilter) => string)> = {
   ...houseQueries,
   ...bookQueries,
   overview: `
@@ -131,6 +131,9 @@ export const queries: Record<ReportName, string> = {
     'LEFT JOIN events USING (event_id) LEFT JOIN house USING (event_id) LEFT JOIN sold USING (event_id)',
     ', sold / nullif(capacity, 0)',
   ),
+  'with-comps': `
+    SELECT event_id, sum(quantity), coalesce(sum(quantity) FILTER (is_comp), 0), sum(paid_minor) + sum(due_minor)
+    FROM chosen GROUP BY event_id ORDER BY event_id`,
   'by-ticket-type': by(
     'price_key, any_value(price_name) AS price',
     "price_key, coalesce(events.name, split_part(price_key, ':', 1)), coalesce(ticket_types.name, split_part(price_key, ':', 2)), price",

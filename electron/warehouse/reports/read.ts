@@ -31,7 +31,9 @@ export function readReports(
       )
       const read: ReportPage['reports'] = []
       for (const name of names) {
-        const rows = await rowsOf(reader, name, `${beginning} ${queries[name]}`, parameters)
+        const query = queries[name]
+        const sql = `${beginning} ${typeof query === 'string' ? query : query(filter)}`
+        const rows = await rowsOf(reader, name, sql, parameters)
         read.push({ name, rows })
       }
       pages.push({ ...stamp, currency, currencies, reports: read })

@@ -52,7 +52,7 @@ async function oneEvening() {
 const soldMinor = 2 * hall.adultMinor + 3 * floor.adultMinor
 const taken = { tickets: 4, gross: soldMinor, refunds: -hall.adultMinor, net: soldMinor - hall.adultMinor }
 
-it('tells the same sum however sales are told apart', async () => {
+it('row 14: tells the same sum by event type, by ticket type and however else sales are told apart', async () => {
   expect(await read('overview')).toEqual([
     { ...taken, due: 0, orders: 2, reserved: hall.adultMinor, beside: 0 },
   ])
@@ -116,7 +116,7 @@ it('has an answer to every question, for a day without a sale too', async () => 
   }
 })
 
-it('never adds up two currencies, and tells an event by the name it has now', async () => {
+it('row 29: never adds up two currencies, and tells an event by the name it has now', async () => {
   const { till } = house
   const keys = till.connection
   const before = await read('overview')

@@ -162,6 +162,7 @@ export const areas = table('areas', 'area_key', 'The parts of each event’s hou
   name: text('Its name.'),
   capacity: count('How many places it has.'),
   section_id: optional(section),
+  section_key: optional(text('Venue and section together.')),
 })
 
 export const replacedSeats = table(
@@ -176,11 +177,26 @@ export const replacedSeats = table(
   },
 )
 
+export const zones = table('zones', 'section_key', 'The seats of each price zone, in runs of numbers.', {
+  section_key: text('Venue and section together.'),
+  zone: text('The price zone’s id.'),
+  first_slot: count('The first number of the run.'),
+  last_slot: count('The last number of the run.'),
+  capacity: count('How many places it has.'),
+})
+
+export const offers = table('offers', 'type_key', 'What each ticket type sells: an area, or price zones.', {
+  type_key: text('Event and ticket type together.'),
+  area_id: optional(text('The area’s id.')),
+  zone: optional(text('The price zone’s id.')),
+})
+
 export const ticketTypes = table('ticket_types', 'type_key', 'What was on sale for each event.', {
   type_key: text('Event and ticket type together.'),
   event_id: event,
   ticket_type: text('The ticket type’s id.'),
   name: text('Its name.'),
+  first_price_minor: minor('What it is listed at.'),
 })
 
 export const blocks = table('blocks', 'claim_key', 'Places that the house keeps back now.', {
@@ -202,6 +218,7 @@ export const people = table('people', 'username', 'Who sells, and who buys with 
 export const terminals = table('terminals', 'terminal_id', 'The tills of the house.', {
   terminal_id: text('Its id, such as T03.'),
   name: text('What it is called.'),
+  hosted_by: optional(text('For an unattended terminal: the till that runs it.')),
 })
 
 export type AnyTable = Omit<Table, 'key' | 'endsIn'> & { key: string; endsIn?: string }
@@ -221,7 +238,9 @@ export const tables: readonly AnyTable[] = [
     venues,
     areas,
     replacedSeats,
+    zones,
     ticketTypes,
+    offers,
     blocks,
     people,
     terminals,
@@ -254,4 +273,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 8
+export const schemaVersion = 10

@@ -11,6 +11,9 @@ const PasswordDialog = lazy(async () => ({
 const TrainingDialog = lazy(async () => ({
   default: (await import('../training/training-dialog')).TrainingDialog,
 }))
+const NotificationsDialog = lazy(async () => ({
+  default: (await import('../notifications/notifications-dialog')).NotificationsDialog,
+}))
 const KeySheet = lazy(async () => ({ default: (await import('./key-sheet')).KeySheet }))
 
 /** By then the screen itself has loaded. */
@@ -33,6 +36,7 @@ export function Overlays({ screens }: { screens: readonly Screen[] }) {
         {open === 'keys' && <KeySheet />}
         {open === 'password' && <PasswordDialog />}
         {open === 'training' && <TrainingDialog />}
+        {open === 'notifications' && <NotificationsDialog />}
       </Suspense>
     </>
   )

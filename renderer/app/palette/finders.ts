@@ -3,7 +3,7 @@ import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { dayAndTime } from '../../ui/dates'
 import type { Finder } from '../../ui/finder'
-import { counterPath, orderPath, ordersFoundPath } from '../../ui/paths'
+import { counterPath, orderPath, personPath } from '../../ui/paths'
 import { commonText, formatMoney, paletteText } from '../../ui/text'
 
 /** Enough results of one kind to choose from; typing more narrows the search. */
@@ -82,14 +82,14 @@ const events = (heading: string, isNamed: boolean): Finder => ({
 
 const customers: Finder = {
   heading: paletteText.customers,
-  screen: '/orders',
+  screen: '/people',
   async find(text, signal) {
     const found = await terminal.customers.find({ text, limit: mostOfAKind }, { signal })
-    return found.customers.map(({ username, name, email }) => ({
+    return found.customers.map(({ username, name, email, phone }) => ({
       id: username,
       title: name,
-      ...(email !== undefined && { detail: email }),
-      path: ordersFoundPath(name),
+      detail: email ?? phone ?? '',
+      path: personPath(username),
     }))
   },
 }

@@ -60,8 +60,11 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
       run: open(path),
     }),
   )
-  if (!trainingId && places.length > 0)
-    places.push({ id: 'training', title: appText.menu.training, run: () => toggleOverlay('training') })
+  if (!trainingId && screens.some(({ path }) => path === '/counter'))
+    places.push(
+      { id: 'training', title: appText.menu.training, run: () => toggleOverlay('training') },
+      { id: 'notifications', title: appText.notifications.title, run: () => toggleOverlay('notifications') },
+    )
   const things = found.map(
     ({ heading, found: own }): Group => ({
       heading,

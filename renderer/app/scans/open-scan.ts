@@ -1,8 +1,8 @@
 import { terminal } from '../../transport'
 import { foundOrderPath } from '../../ui/paths'
+import type { Scan } from '../../ui/scanner/bursts'
 import { appText, formatMoney } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
-import type { Scan } from './bursts'
 import { fill } from './fields'
 import { guess, type Recognised, recognise } from './recognise'
 

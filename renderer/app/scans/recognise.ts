@@ -1,7 +1,7 @@
 import { terminal } from '../../transport'
-import type { Scan } from './bursts'
+import type { Scan } from '../../ui/scanner/bursts'
+import { readingsOf, type Way } from '../../ui/scanner/strokes'
 import { bestOf, longestCode, type Shape } from './shapes'
-import { readingsOf, type Way } from './strokes'
 
 /** What was scanned: a gift card or voucher of this house, or else what it looks like. */
 export interface Recognised {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { packTicket, signatureBytes, testTicketCode, textOf } from '#shared/domain/ticket-code'
 import { keysOf, type Layout, layoutNames, type Scanner } from '#shared/testing/scanner'
+import { readingsOf, type Way } from '../../ui/scanner/strokes'
 import { bestOf } from './shapes'
-import { readingsOf, type Way } from './strokes'
 
 const ticket = textOf(
   Uint8Array.from([
@@ -38,6 +38,7 @@ it.each(scanners)('%o is understood, with and without the kind of code before it
   for (const prefix of ['', ']Q1', ']C0', ']E0', ']d2']) {
     for (const [text, shape] of [
       ['T01-R000167', 'order'],
+      ['T03-000123-K7QZM2AY', 'order'],
       ['F01-000001', 'order'],
       ['P1-3-000001', 'order'],
       [testTicketCode, 'test'],

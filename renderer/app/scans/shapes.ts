@@ -1,6 +1,6 @@
 import { id } from '#shared/domain/ids'
 import { scannedTicket, testTicketCode } from '#shared/domain/ticket-code'
-import type { Reading } from './strokes'
+import type { Reading } from '../../ui/scanner/strokes'
 
 /** `T01`; the demonstration has `F01`, and `populate` makes `P1-3`. */
 const terminalId = String.raw`(?:[A-Z]\d{2,}|P\d+-\d+)`
@@ -13,7 +13,8 @@ export const longestCode = 400
 
 /** What a text looks like, before anybody is asked. The first shape that fits counts; earlier ones are more telling. */
 const shapes = {
-  order: (text: string) => matches(`^${number}$`)(text) || scannedTicket(text) !== undefined,
+  /** A visitor's code is the number with eight more characters. */
+  order: (text: string) => matches(`^${number}(-[A-Z2-7]{8})?$`)(text) || scannedTicket(text) !== undefined,
   test: (text: string) => text.toUpperCase() === testTicketCode,
   several: (text: string) =>
     matches(`^${number}[\\]A-Z]|\\w{8}${number}$`)(text) ||

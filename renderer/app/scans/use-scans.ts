@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react'
 import { hearKeys, pressAgain, withdraw } from '../../ui/heard-keys'
-import { createBursts, longestStallMs, type Scan, type Verdict } from './bursts'
+import { createBursts, longestStallMs, type Scan, type Verdict } from '../../ui/scanner/bursts'
+import { roleOf } from '../../ui/scanner/strokes'
 import { type Field, focusedField, remember, takesScans } from './fields'
 import { guess } from './recognise'
-import { roleOf } from './strokes'
 
 type OnScan = (scan: Scan) => void
 

@@ -2,8 +2,10 @@ import { useUnreadable } from '../../stores/unreadable'
 import { Tag } from '../../ui/chip'
 import { SideScreen } from '../../ui/side-screen'
 import { count } from '../../ui/text'
-import { adminText } from '../../ui/text/later'
+import { adminText, logsText, programsText } from '../../ui/text/later'
 import { KeyspacePage } from './keyspace/keyspace-page'
+import { LogsPage } from './logs/logs-page'
+import { ProgramsPage } from './programs/programs-page'
 import { SalesQueryPage } from './sales-query/sales-query-page'
 import { UnreadablePage } from './unreadable-page'
 import { UsersPage } from './users/users-page'
@@ -17,7 +19,9 @@ export function AdminScreen() {
       label={navigation}
       pages={[
         { path: '/admin/users', name: pages.users, Component: UsersPage },
+        { path: '/admin/programs', name: programsText.title, Component: ProgramsPage },
         { path: '/admin/sales', name: pages.salesQuery, Component: SalesQueryPage },
+        { path: '/admin/logs', name: logsText.title, Component: LogsPage },
         { path: '/admin/keyspace', name: pages.keyspace, Component: KeyspacePage },
         {
           path: '/admin/unreadable',

@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect } from 'react'
 import { Route, Switch } from 'wouter'
+import { decodedPart } from '../../ui/paths'
 import { ShiftForm } from './acts/shift-form'
 import { FindPage } from './find/find-page'
 import { forgetSearch } from './find/finding'
@@ -10,11 +11,10 @@ export function OrdersScreen({ shiftForm }: { shiftForm: ReactNode }) {
   useEffect(() => forgetSearch, [])
   return (
     <Switch>
-      <Route path="/orders/find/:text">{({ text }) => <FindPage asked={decoded(text)} />}</Route>
       <Route path="/orders/:orderId/:code?">
         {({ orderId, code }) => (
           <ShiftForm value={shiftForm}>
-            <OrderPage key={orderId} orderId={decoded(orderId)} code={code} />
+            <OrderPage key={orderId} orderId={decodedPart(orderId)} code={code} />
           </ShiftForm>
         )}
       </Route>
@@ -23,13 +23,4 @@ export function OrdersScreen({ shiftForm }: { shiftForm: ReactNode }) {
       </Route>
     </Switch>
   )
-}
-
-/** The router has already decoded most of the text, so decoding it again may fail. */
-function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part)
-  } catch {
-    return part
-  }
 }

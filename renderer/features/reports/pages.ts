@@ -24,6 +24,8 @@ export interface ReportPage {
   needsEvent?: true
   /** Shows a seat map above the table, coloured by when each seat was sold. */
   showsHouse?: true
+  /** It can be narrowed to one ticket type. */
+  choosesTicket?: true
   /** Compares the event with the last similar one, or with one that the user chooses. */
   comparesEvents?: true
   /** A row's link: to another report, filtered by the row's columns, or to the order that a column names. */
@@ -31,7 +33,7 @@ export interface ReportPage {
 }
 
 /** The reports that are drawn as parts of a page with a layout of its own. */
-type PartOfPage = 'overview' | 'seats-packed' | 'by-shift' | 'safe' | 'bookings' | 'owed'
+type PartOfPage = 'overview' | 'seats-packed' | 'by-shift' | 'safe' | 'bookings' | 'owed' | 'with-comps'
 
 /** Every report with a page of its own, in the order of the navigation. */
 export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = {
@@ -98,6 +100,7 @@ export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = 
   stock: {
     group: 'house',
     period: 'none',
+    choosesTicket: true,
     chart: { as: 'bars', by: ['event', 'starts', 'area'], value: 'left', of: 'capacity' },
     leadsTo: { report: 'seats', by: { eventId: 'eventId' } },
   },

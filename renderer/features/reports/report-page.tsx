@@ -9,6 +9,7 @@ import { Legend } from './charts/legend'
 import { ExportMenu } from './export/export-menu'
 import { EventField } from './filter/event-field'
 import { FilterBar } from './filter/filter-bar'
+import { TicketField } from './filter/ticket-field'
 import { useChoices } from './filter/use-choices'
 import { NothingToShow } from './nothing-to-show'
 import { type ReportPage as PageOfReport, usualPeriod } from './pages'
@@ -63,7 +64,14 @@ export function ReportPage({ name, page }: { name: ReportName; page: PageOfRepor
 
   const when = isOfNow ? reportsText.filter.asItStands : periodText(period, today)
   // Spells the filter out, since a printout or a file does not show the filter bar.
-  const subject = [event && `${event.name}, ${event.when}`, asked.eventType, ...narrowedTo(asked), when]
+  const ticket = page.choosesTicket && asked.ticket
+  const subject = [
+    event && `${event.name}, ${event.when}`,
+    asked.eventType,
+    ticket,
+    ...narrowedTo(asked),
+    when,
+  ]
     .filter(Boolean)
     .join(' · ')
   const { question, about } = booksText.reports[name]
@@ -84,6 +92,7 @@ export function ReportPage({ name, page }: { name: ReportName; page: PageOfRepor
         onAsk={ask}
         usual={isOfNow ? 'none' : usualPeriod(page)}
       >
+        {page.choosesTicket && <TicketField asked={asked} onAsk={ask} />}
         {page.comparesEvents && (
           <EventField
             label={reportsText.filter.against}

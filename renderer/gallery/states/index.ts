@@ -5,16 +5,24 @@ import { dayStates } from './day'
 import { drawerStates } from './drawer'
 import { goodsStates } from './goods'
 import { hallStates } from './halls'
+import { mailStates } from './mail'
+import { notificationStates } from './notifications'
 import { officeStates } from './office'
+import { organiserStates } from './organisers'
+import { peopleStates } from './people'
 
 /** Every state that the gallery shows and e2e/looks tests, as `screen/state`. */
 export const states = {
   ...counterStates,
   ...goodsStates,
+  ...notificationStates,
   ...cardTerminalStates,
   ...drawerStates,
   ...dayStates,
+  ...mailStates,
   ...officeStates,
+  ...organiserStates,
+  ...peopleStates,
   ...hallStates,
   ...clusterStates,
 }

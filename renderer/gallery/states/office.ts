@@ -16,6 +16,8 @@ const reportStates = Object.entries(reports).map(([name, filter]): [string, Stat
   { path: `/reports/${name}${filter}`, shows: ({ reportsText }) => reportsText.out.label },
 ])
 
+const madeKey = { madeAt: '2026-03-02T09:00:00.000Z', madeBy: 'admin' }
+
 export const officeStates: Record<string, State> = {
   'reports/overview': {
     path: '/reports/overview?period=28-days',
@@ -33,6 +35,25 @@ export const officeStates: Record<string, State> = {
     path: '/reports/by-event',
     names: { 'Night Freight': longTitle },
     shows: () => longTitle,
+  },
+  'logs/failing': {
+    path: '/admin/logs',
+    answers: {
+      'logs.read': {
+        tills: [{ terminalId: 'T02', name: 'T02', state: 'off' }],
+        lines: [
+          {
+            terminalId: 'T01',
+            at: '2026-03-12T18:42:09Z',
+            level: 'warn',
+            action: '',
+            message: 'ECONNRESET',
+            detail: '',
+          },
+        ],
+      },
+    },
+    shows: ({ logsText }) => logsText.missing.off(['T02']),
   },
   'events/full': { path: '/manage/events', shows: () => 'Night Freight' },
   'events/empty': {
@@ -69,6 +90,17 @@ export const officeStates: Record<string, State> = {
     shows: ({ setupText }) => setupText.computer.diskIsShort,
   },
   'users/full': { path: '/admin/users', shows: () => 'Nora Keane' },
+  'programs/full': {
+    path: '/admin/programs',
+    answers: {
+      'houseServer.state': {
+        settings: { reach: 'network', port: 8480, servesApi: true },
+        addresses: ['http://192.0.2.7:8480'],
+      },
+      'apiKeys.list': { keys: [{ ...madeKey, keyId: 'shop', name: 'Tixly', task: 'sell', perMinute: 600 }] },
+    },
+    shows: ({ programsText }) => programsText.server.encryption.network,
+  },
   'sales-query/empty': { path: '/admin/sales', shows: () => 'paid_minor' },
   'keyspace/empty': { path: '/admin/keyspace', shows: ({ adminText }) => adminText.keyspace.notRun },
   'unreadable/empty': { path: '/admin/unreadable', shows: ({ adminText }) => adminText.unreadable.none },

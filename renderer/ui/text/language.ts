@@ -3,7 +3,7 @@ import * as english from '#shared/languages/en/first'
 import { type Catalogue, knownLanguage, type Language } from '#shared/languages/index'
 import { pretended } from '#shared/languages/pretend'
 
-/** This page's language and its words. `loadLanguage` sets both once, before any screen is loaded. */
+/** This page's language and its words. The staff's page sets both once, before any screen is loaded. */
 export let language: Language = 'en'
 export let catalogue: Pick<Catalogue, keyof typeof english> = english
 /** All words of this page's language, unless that is English. */
@@ -34,9 +34,13 @@ const forced = () => new URLSearchParams(globalThis.location?.search).get('langu
 export const computerLanguage = (): Language =>
   [localStorage.getItem(storageName), ...navigator.languages].map(knownLanguage).find(Boolean) ?? 'en'
 
-export async function loadLanguage(): Promise<void> {
-  language = knownLanguage(forced() ?? sessionStorage.getItem(storageName)) ?? computerLanguage()
-  translation = await translationInto(language)
+export const loadLanguage = (): Promise<void> =>
+  speak(knownLanguage(forced() ?? sessionStorage.getItem(storageName)) ?? computerLanguage())
+
+/** Changes `language` and `catalogue`. Words that a module has taken out of the catalogue stay as they are. */
+export async function speak(wanted: Language): Promise<void> {
+  translation = await translationInto(wanted)
+  language = wanted
   catalogue = inPageLanguage<keyof typeof english>(english)
   document.documentElement.lang = language
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { audienceRules } from '../../domain/audience'
 import { printerSettings } from '../../domain/printer'
 import { voucherSettings } from '../codes'
 import { article } from '../goods'
@@ -12,6 +13,8 @@ export const houseActions = {
   'house-set': z.object({ from: houseSettings.nullable(), to: houseSettings }),
   /** One of the house's lists: event types, locations, ticket types or price types. */
   'list-set': z.object({ list: text, names: z.array(text) }),
+  imported: nothing,
+  'import-taken-back': nothing,
   'house-raised': fromTo(number),
   'accounts-set': z.object({ names: z.record(text, text) }),
   'selling-set': fromTo(sellingSettings),
@@ -24,9 +27,16 @@ export const houseActions = {
   'drawer-opened': z.object({ reason: text }),
   'printer-set': z.object({ printer: printerSettings.nullable() }),
   'signing-device-set': z.object({ device: text.nullable() }),
+  'mail-server-set': z.object({ host: text.nullable() }),
+  /** An order's documents were queued as an e-mail. The address stands only in the message. */
+  'mail-queued': z.object({ number: text }),
   'card-device-set': z.object({ kind: text }),
   'summary-folder-set': folder,
   'backup-folder-set': folder,
+  'window-set': audienceRules,
+  'cancelling-set': z.object({ isAllowed: z.boolean() }),
+  /** The tickets of an order that no cashier has sold went to a printer. `order` is its number. */
+  'tickets-handed-out': z.object({ order: text }),
   'ticket-key-drawn': z.object({ publicKey: text }),
   'ticket-key-revoked': z.object({ publicKey: text, reason: text }),
   'till-renamed': named,

@@ -15,4 +15,12 @@ export const peopleActions = {
   'pin-set': nothing,
   'pin-last-try': z.object({ wrong: number }),
   'customer-created': nothing,
+  'customer-changed': z.object({ fields: z.array(text) }),
+  'customer-merged': nothing,
+  'customer-split': nothing,
+  'household-joined': nothing,
+  'household-left': nothing,
+  'customer-exported': nothing,
+  'customer-erased': z.object({ why: z.enum(['asked', 'no-visit']) }),
+  'retention-set': z.object({ months: number.optional(), invoiceYears: number }),
 }

@@ -50,6 +50,13 @@ export const adminText: Catalogue['adminText'] = {
 FROM sales
 GROUP BY event
 ORDER BY bezahlt DESC`,
+    examples: 'Gespeicherte Beispiele',
+    exampleNames: {
+      purchases: 'Käufe einer Person',
+      revenue: 'Umsatz nach Art',
+      buy: 'Erhältliche Karten',
+      search: 'Suche mit Filtern',
+    },
     run: 'Ausführen',
     answer: 'Ergebnis',
     rows: (rows, more, revision) => atRevision(counted(rows, 'Zeile', 'Zeilen'), revision, more),

@@ -5,8 +5,10 @@ const off = (aheadMs: number) => `${duration(Math.abs(aheadMs))} ${aheadMs < 0 ?
 
 export const appText: Catalogue['appText'] = {
   screens: {
+    organiser: 'Meine Veranstaltungen',
     counter: 'Verkauf',
     orders: 'Aufträge',
+    people: 'Kunden',
     drawer: 'Lade',
     reports: 'Berichte',
     manage: 'Verwaltung',
@@ -143,6 +145,7 @@ export const appText: Catalogue['appText'] = {
     body: at => `Stand ${at}, wird neu geladen. Jeder Verkauf wird trotzdem geprüft.`,
     bodyUnknown: 'Wird neu geladen. Jeder Verkauf wird trotzdem geprüft.',
   },
+  notifications: { title: 'Mitteilungen', markRead: 'Als gelesen markieren' },
   menu: {
     label: name => `${name}: Darstellung und Abmelden`,
     theme: 'Darstellung',
@@ -170,7 +173,7 @@ export const appText: Catalogue['appText'] = {
     'Nutzen Sie das Fenster des Programms, oder kopieren Sie die ganze ausgegebene Adresse, auch alles nach dem Fragezeichen.',
   noScreens: {
     title: role => `Für die Rolle ${role} gibt es hier nichts`,
-    body: 'Dieses Programm ist für das Personal des Hauses. Melden Sie sich ab, damit sich das Kassenpersonal anmelden kann.',
+    body: 'Diese Ansicht ist für Personal und Veranstalter. Kunden melden sich am Publikumsfenster an.',
   },
   connecting: { title: 'Verbindung zur Kasse wird aufgebaut' },
 }

@@ -22,6 +22,11 @@ export const booksText: Catalogue['booksText'] = {
       question: 'Welche Veranstaltungen bringen am meisten?',
       about: takenAbout,
     },
+    'with-comps': {
+      sheet: 'Mit Freikarten',
+      question: 'Wie viele Tickets jeder Veranstaltung waren Freikarten?',
+      about: takenAbout,
+    },
     'by-ticket-type': {
       sheet: 'Nach Ticketart',
       question: 'Welche Tickets verkaufen sich?',

@@ -59,6 +59,8 @@ export const reportsText: Catalogue['reportsText'] = {
     until: 'Letzter Tag',
     type: 'Sparte',
     allTypes: 'Alle Sparten',
+    ticket: 'Ticketart',
+    allTickets: 'Alle Ticketarten',
     event: 'Veranstaltung',
     against: 'Verglichen mit',
     allEvents: 'Alle Veranstaltungen',

@@ -53,6 +53,13 @@ export const adminText = {
 FROM sales
 GROUP BY event
 ORDER BY paid DESC`,
+    examples: 'Saved examples',
+    exampleNames: {
+      purchases: 'Purchases of a person',
+      revenue: 'Revenue by event type',
+      buy: 'Tickets to buy',
+      search: 'Search by filters',
+    },
     run: 'Run',
     answer: 'Answer',
     rows: (rows: number, more: boolean, revision: number) =>

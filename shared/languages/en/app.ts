@@ -4,8 +4,10 @@ import { count, duration, isOne } from './format'
 /** What the shell around the screens says. */
 export const appText = {
   screens: {
+    organiser: 'My events',
     counter: 'Counter',
     orders: 'Orders',
+    people: 'People',
     drawer: 'Drawer',
     reports: 'Reports',
     manage: 'Manage',
@@ -155,6 +157,7 @@ export const appText = {
     bodyUnknown: 'Reloading now. Every sale is still checked before it goes through.',
   },
 
+  notifications: { title: 'Notifications', markRead: 'Mark as read' },
   menu: {
     label: (name: string) => `${name}: appearance and sign-out`,
     theme: 'Appearance',
@@ -183,7 +186,7 @@ export const appText = {
     'Use the window that the application opened, or copy the whole address it printed, including everything after the question mark.',
   noScreens: {
     title: (role: string) => `There is nothing here for the role ${role}`,
-    body: 'This application is for venue staff. Sign out, and ask a cashier to sign in.',
+    body: 'This screen is for staff and organisers. Customers sign in at the audience’s window.',
   },
   connecting: { title: 'Connecting to the till' },
 }

@@ -23,6 +23,11 @@ export const booksText = {
       question: 'Which events earn most?',
       about: takenAbout,
     },
+    'with-comps': {
+      sheet: 'With comps',
+      question: 'How many tickets of each event were comps?',
+      about: takenAbout,
+    },
     'by-ticket-type': {
       sheet: 'By ticket type',
       question: 'Which tickets sell?',

@@ -23,6 +23,8 @@ export const paperText = {
   issued: 'Issued',
   due: 'Due',
   servedBy: 'Served by',
+  selfService: 'Self-service',
+  keptUntil: (time: string) => `Kept for you until ${time}. This code collects the tickets.`,
   till: 'Till',
   yourReference: 'Your reference',
   taxId: (taxId: string) => `VAT ID ${taxId}`,

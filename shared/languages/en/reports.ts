@@ -66,6 +66,8 @@ export const reportsText = {
     until: 'Last day',
     type: 'Event type',
     allTypes: 'All types',
+    ticket: 'Ticket type',
+    allTickets: 'All ticket types',
     event: 'Event',
     against: 'Compared with',
     allEvents: 'All events',

@@ -15,13 +15,14 @@ const writers: Record<string, (plan: HallPlan, name: string, house: House) => st
 }
 
 export const exportPlan: Kind['export'] = {
+  takesId: true,
   help: `export plan ID FILE writes a hall's plan: as our own CSV if FILE ends in .csv, for pretix if it ends in .json.
 ID is HALL, HALL/LAYOUT or HALL/LAYOUT/VERSION, with names or ids. Without a version it is the published one, or else
 the newest.
 
 With --json the last line is {"kind":"plan","hallId","layoutId","version","seats","sections","ok"}.`,
 
-  async run(id, path, invocation) {
+  async run({ id, path }, invocation) {
     const write = writers[extname(path).toLowerCase()]
     if (!write) throw new CommandFailure('FILE must end in .csv, or in .json for pretix.', 2)
     checkTarget(path)

@@ -53,7 +53,7 @@ describe('the lists of a house', () => {
     expect(namesIn(till, 'priceTypes')).toEqual(['Adult', 'Child', 'Concession', 'Pupil'])
   })
 
-  it('give a new name to the events that use the old one', async () => {
+  it('row 18: each list can be edited, and gives a new name to the events that use the old one', async () => {
     await using till = await house.start()
     const rename = (list: ListName, from: string, name: string, id = {}) =>
       edit(till, list, { kind: 'edit', seen: { ...id, name: from }, wanted: { ...id, name } })

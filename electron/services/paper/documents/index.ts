@@ -26,8 +26,12 @@ import { wordingOf } from './wording'
 export interface Documents extends Service<'paper', 'sheets'> {
   /** The tickets of an order that are asked for. @throws Refusal `NOT_ITS_TICKETS`, `ORDER_IS` unless it is sold */
   ticketsOf(order: Order, places?: readonly Place[]): TicketLine[]
+  /** The order's tickets, each with the text of its QR code. @throws Refusal as `ticketsOf` */
+  codedTickets(order: Order): (TicketLine & { code: string })[]
   /** Renders one piece of a job for the roll. Empty if the ticket has since been given back or reissued. */
   piece(job: StoredJob, piece: number, order: Order, width: RollWidth): Promise<Uint8Array>
+  /** A visitor's reservation, in their language, with the code that collects it. */
+  reservation(order: Order, code: string, width: RollWidth): Promise<Uint8Array>
   testPage(width: RollWidth): Promise<Uint8Array>
   /** A ticket that admits nobody, for a roll of this width or else as PDF. */
   testTicket(now: string, width?: RollWidth): Promise<Uint8Array>
@@ -103,6 +107,11 @@ export function documentsOf(options: {
   }
   return {
     ticketsOf,
+    codedTickets(order) {
+      const paid = paidPricesMinor(order)
+      const lines = ticketsOf(withEventsNow(replica.state, order))
+      return lines.map(line => ({ ...line, code: ticketOf(order, line, paid).code }))
+    },
     async piece({ places, gifts }, piece, order, width) {
       const place = places[piece]
       const gift = gifts?.[piece - places.length]
@@ -113,6 +122,13 @@ export function documentsOf(options: {
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
       return line ? rollTicket(ticketOf(order, line), width) : new Uint8Array()
+    },
+    reservation(order, code, width) {
+      const house = forGuest(order, houseOf(order))
+      const { text, shortDate, timeOfDay } = wordingOf(house)
+      const { reservedUntil: until = order.startedAt } = order
+      const closing = text.keptUntil(`${shortDate(until)}, ${timeOfDay(until)}`)
+      return rollBill({ ...receiptPaper(order, house), closing, code }, width)
     },
     testTicket(now, width) {
       const paper = testTicketPaper(paperHouse(replica.state), now)

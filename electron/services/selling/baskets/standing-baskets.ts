@@ -3,6 +3,7 @@ import { charged } from '#shared/domain/charges'
 import { goodsMinor, owedMinor } from '#shared/domain/order-rules'
 import type { StoredBasket } from '../../../keyspace'
 import { Feed, houseCharges, type Replica, type ReplicaState } from '../../../replica'
+import { hostOf } from '../../unattended'
 
 type StandingFeed = Feed<StandingBaskets, StandingBaskets>
 
@@ -65,7 +66,7 @@ function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
   }
   return {
     terminalId,
-    terminalPresent: state.presences.has(terminalId),
+    terminalPresent: state.presences.has(hostOf(state, terminalId)),
     basketId,
     sellerName,
     openedAt,

@@ -1,4 +1,5 @@
 import type { Wanted } from '#shared/contract/selling'
+import type { BlockKind } from '#shared/domain/block'
 import type { Place } from '#shared/domain/order'
 import { withPartyShares } from '#shared/domain/price-terms'
 import { Refusal } from '#shared/errors/refusals'
@@ -12,17 +13,21 @@ import { blankBaskets } from '../baskets/blank-basket'
 import type { HoldLeases } from '../baskets/hold-lease'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'
 import { choose } from '../places/choose'
-import { isLiftable, readClaims } from '../places/claim-reads'
+import { blockIn, isLiftable, readClaims } from '../places/claim-reads'
 import { readBack, takenPlaces } from '../places/conflicts'
 import type { Seller } from '../seller'
 import { blocksIntoBasketStep, comparedAtOnce } from './block-transactions'
 
 /** Taking blocked places into a basket of this terminal, so that nobody else can have them in between. */
 export interface UnblockIntoBasket {
-  unblockIntoBasket(
-    by: Seller,
-    step: { operationId: string; basketId: string; orderId: string; wanted: readonly WantedBlock[] },
-  ): Promise<OpenBasket>
+  unblockIntoBasket(by: Seller, step: Unblocking & { basketId: string; orderId: string }): Promise<OpenBasket>
+}
+
+interface Unblocking {
+  operationId: string
+  wanted: readonly WantedBlock[]
+  /** Takes only blocks of this kind. */
+  kind?: BlockKind
 }
 
 export type WantedBlock = Omit<Wanted & { pick: 'slot' }, 'pick'>
@@ -43,17 +48,17 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
 
   return {
     // Take the ledger's turn first, then the basket's, in the same order as a sale.
-    unblockIntoBasket: (by, { operationId, basketId, orderId, wanted }) =>
+    unblockIntoBasket: (by, { basketId, orderId, ...step }) =>
       book.inTurn(() =>
         baskets.inTurn(basketId, async () => {
           baskets.refuseSpent(basketId)
           const known = baskets.get(basketId)
           if (known) await baskets.makeCertain(known)
           baskets.refuseSpent(basketId)
-          if (known?.stored.stepId === operationId) return known
+          if (known?.stored.stepId === step.operationId) return known
           const basket = known ?? (await blank(by, basketId, orderId))
           try {
-            for (let attempt = 1; !(await tryOnce(options, by, basket, operationId, wanted)); attempt++)
+            for (let attempt = 1; !(await tryOnce(options, by, basket, step)); attempt++)
               if (attempt >= tries) throw new Refusal('EDITED_MEANWHILE', { what: basketId })
             if (!known) baskets.add(basket)
           } catch (error) {
@@ -78,8 +83,7 @@ async function tryOnce(
   options: UnblockIntoBasketOptions,
   by: Seller,
   basket: OpenBasket,
-  operationId: string,
-  wanted: readonly WantedBlock[],
+  { operationId, wanted, kind }: Unblocking,
 ): Promise<boolean> {
   const { replica, clock, random, book, baskets } = options
   const already = basket.stored.lines
@@ -89,7 +93,7 @@ async function tryOnce(
     { nowMs: houseClockMs(replica.state.presences, clock.now()), taken: [], already, random },
   )
   if (already.length > 0 && currency !== basket.stored.currency) throw new Refusal('ONE_CURRENCY', {})
-  const blocks = await blocksOn(options, lines)
+  const blocks = await blocksOn(options, lines, kind)
   const next: StoredBasket = {
     ...basket.stored,
     currency,
@@ -130,11 +134,12 @@ async function tryOnce(
 async function blocksOn(
   { connection }: UnblockIntoBasketOptions,
   places: readonly Place[],
+  kind: BlockKind | undefined,
 ): Promise<KeyValue[]> {
   const claims = await readClaims(connection, places)
   const others = places.filter((_, n) => {
     const kv = claims[n]
-    return !kv || !isLiftable(kv)
+    return !kv || !isLiftable(kv) || (kind !== undefined && blockIn(kv)?.kind !== kind)
   })
   if (others.length > 0)
     throw new Refusal('NOT_BLOCKED', {

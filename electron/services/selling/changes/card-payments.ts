@@ -56,7 +56,7 @@ export function waitingOrSold(
   return sold
 }
 
-const captured = (payment: Payment, numbers: StepNumbers): Payment => ({
+export const captured = (payment: Payment, numbers: StepNumbers): Payment => ({
   ...payment,
   status: 'captured',
   receipt: numbers.receipt(),

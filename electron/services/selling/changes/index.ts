@@ -21,6 +21,7 @@ import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
 import { collectPlan, extendPlan, paidBackPlan, type ReleaseReason, releasePlan } from './reservations'
 import type { PlanStep } from './step-plan'
+import type { Tender } from './tenders'
 
 export type { RefundMethod, Tender } from './tenders'
 
@@ -32,6 +33,8 @@ export interface OrderChanges
   /** Refunds an order's tickets for a cancelled event. Cancelling the event counts as the approval. */
   refundEvent(by: Seller, step: StepId & { eventId: string }): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
+  /** Collects a reservation whose cards were charged elsewhere, so that no device is waited for. */
+  collectPaid(by: Approved, step: StepId & { payments: readonly Tender[] }): Promise<Order>
   /** The unpaid invoices. */
   openInvoices(): Promise<OpenInvoice[]>
   /** Raises the issue of tickets that are printed again. */
@@ -92,6 +95,8 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     correctPayment: (by, step) => change(by, step, correctPaymentPlan({ ...step, ...limits() })),
     correctTendered: (by, step) => change(by, step, correctTenderedPlan({ ...step, ...limits() })),
     collect: (by, step) => change(by, step, collectPlan(connection, { ...step, terminalId })),
+    collectPaid: (by, step) =>
+      change(by, step, collectPlan(connection, { ...step, terminalId, isTaken: true })),
     deposit: (by, step) => change(by, step, depositPlan(connection, { ...step, terminalId })),
     extendReservation: (by, step) => change(by, step, extendPlan({ ...step, nowMs: clock.now() })),
     releaseReservation: (by, step) => change(by, step, releasePlan(connection, by, step)),

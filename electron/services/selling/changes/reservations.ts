@@ -2,7 +2,7 @@ import { depositedMinor, restMinor } from '#shared/domain/deposits'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
-import { paidOr, waitingOrSold } from './card-payments'
+import { captured, paidOr, waitingOrSold } from './card-payments'
 import { withDepositsBack } from './deposits'
 import { giftsSpent } from './gifts'
 import { requireNoInvoice } from './invoices'
@@ -12,18 +12,20 @@ import { paymentsOf, requirePaid, type Tender } from './tenders'
 
 /**
  * Pays the rest of a reservation or an invoice and collects it. With a card among the payments, the order first waits
- * for the device, and can neither expire nor be released meanwhile.
+ * for the device, and can neither expire nor be released meanwhile, unless the money `isTaken` already.
  */
 export function collectPlan(
   connection: Connection,
-  step: { operationId: string; terminalId: string; payments: readonly Tender[] },
+  step: { operationId: string; terminalId: string; payments: readonly Tender[]; isTaken?: boolean },
 ): PlanStep {
-  const { operationId, terminalId, payments } = step
+  const { operationId, terminalId, payments, isTaken } = step
   return async (order, numbers) => {
     requireStatus(order, 'reserved')
     requirePaid(payments, restMinor(order), order.currency)
     const money = { status: 'pending' as const, askedAt: terminalId, at: numbers.at }
-    const all = [...order.payments, ...paymentsOf(payments, operationId, money)]
+    const asked = paymentsOf(payments, operationId, money)
+    const added = isTaken ? asked.map(({ askedAt: _device, ...own }) => captured(own, numbers)) : asked
+    const all = [...order.payments, ...added]
     return {
       ...paidOr('payment-begun', waitingOrSold(order, all, { terminalId, numbers })),
       others: await giftsSpent(connection, payments, order.currency),

@@ -43,6 +43,7 @@ export interface Sale {
   terminalId: string
   seller: string
   sellerName: string
+  callId?: string | undefined
   /** Who approved the sale's comps. */
   approvedBy?: string | undefined
   buyer?: string | undefined
@@ -90,6 +91,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     startedAt,
     currency,
     ...(buyer !== undefined && { buyer }),
+    ...(sale.callId && { callId: sale.callId }),
     ...(sale.language && { language: sale.language }),
     ...(making.status === 'sold' && { settledAt: at }),
     ...('until' in making && { reservedUntil: making.until }),

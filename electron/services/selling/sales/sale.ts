@@ -44,6 +44,7 @@ export function saleOf(
     terminalId,
     seller: seller.username,
     sellerName: seller.name,
+    callId: seller.callId,
     at: instantOf(clock),
     ...approvalOf(seller, actionOf(what.making), { comps: compsIn(what.lines) }),
     ...what,

@@ -76,7 +76,7 @@ const look = async (...tills: TestTerminal[]) => {
 }
 
 describe('what has an end', () => {
-  it('is released by one of all terminals that see it, once', async () => {
+  it('row 34: what has expired is released by one of all terminals that see it, once', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     await using east = await start('T03')

@@ -1,8 +1,10 @@
 import { type KeyboardEvent, useState } from 'react'
 import type { QueryAnswer } from '#shared/contract/reports'
+import { exampleNames, exampleSql } from '#shared/ticketcd/examples'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import { Chip } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { adminText } from '../../../ui/text/later'
@@ -23,6 +25,10 @@ export function SalesQueryPage() {
   const ask = () => {
     if (sql.trim() !== '' && !busy) void run(sql)
   }
+  const show = (example: string) => {
+    setSql(example)
+    void run(example)
+  }
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
@@ -35,6 +41,14 @@ export function SalesQueryPage() {
           <Card className="shrink-0">
             {/* biome-ignore lint/a11y/noStaticElementInteractions: the text field in it takes the keys */}
             <div className="grid gap-3 p-4" onKeyDown={onKeyDown}>
+              <fieldset className="flex flex-wrap gap-1.5">
+                <legend className="sr-only">{text.examples}</legend>
+                {exampleNames.map(name => (
+                  <Chip key={name} pressed={sql === exampleSql(name)} onClick={() => show(exampleSql(name))}>
+                    {text.exampleNames[name]}
+                  </Chip>
+                ))}
+              </fieldset>
               <TextArea label={text.question} value={sql} onValue={setSql} rows={5} className="font-mono" />
               <Button kind="primary" keys="Ctrl ↵" busy={busy} className="justify-self-start" onClick={ask}>
                 {text.run}

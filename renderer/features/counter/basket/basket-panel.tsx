@@ -14,6 +14,8 @@ import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
 import { GoodsButton } from '../goods/goods-button'
+import { LeftOrderStrips } from '../paper/left-orders'
+import { useMailing } from '../paper/mailing'
 import { PaperLine } from '../paper/paper-line'
 import { Tender } from '../tender/tender'
 import { useTender } from '../tender/tender-store'
@@ -36,6 +38,7 @@ import { YesForm } from './yes-form'
 
 const GoodsList = loadedBeside(async () => (await import('../goods/goods-list')).GoodsList)
 const CashCorrection = loadedBeside(async () => (await import('./cash-correction')).CashCorrection)
+const MailLine = loadedBeside(async () => (await import('../paper/mail-line')).MailLine)
 const DrawerQuestion = loadedLater(async () => (await import('../drawer/drawer-question')).DrawerQuestion)
 
 /** The right side of the counter: the sale before this one, what this customer takes, and what they pay. */
@@ -52,6 +55,7 @@ export function BasketPanel() {
   const asked = useAskedYes(state => state.asked)
   const isDrawerAsking = useDrawerQuestion(state => state.question !== undefined)
   const corrected = useCorrecting(state => state.orderId)
+  const mailed = useMailing(state => state.orderId)
   const tool = useBasketTool(state => state.tool)
   // A payment form replaces the tools: together they would leave no room for the lines.
   const isForm = useTender(state => state.panel !== 'notes') || isDrawerAsking
@@ -70,6 +74,7 @@ export function BasketPanel() {
       className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface"
     >
       <CutShortStrips isBrief={whole.itemCount > 0} />
+      <LeftOrderStrips />
       {asking && exchange?.stands.is === 'sending' ? (
         <ExchangeChecking id={exchange.operationId} sentAt={exchange.stands.sentAt} />
       ) : isLost ? (
@@ -84,6 +89,9 @@ export function BasketPanel() {
         toldSale && <LastSaleStrip key={toldSale.orderId} sale={toldSale} hasNext={hasNext} />
       )}
       <PaperLine sale={undo || hasNext ? undefined : printed} />
+      {mailed && mailed === printed?.orderId && !undo && !hasNext && (
+        <MailLine key={mailed} orderId={mailed} />
+      )}
       <OpenPayments />
       {bill.itemCount > 0 && <BasketHead bill={bill} basket={basket} />}
       <div className="min-h-0 grow overflow-y-auto">

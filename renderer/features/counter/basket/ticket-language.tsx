@@ -1,5 +1,5 @@
 import { languageFor } from '#shared/domain/house-languages'
-import { languageNames, languages } from '#shared/languages/index'
+import { knownLanguage, languageNames, languages } from '#shared/languages/index'
 import { useTerminal } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
@@ -13,6 +13,12 @@ export function nextTicketLanguage(): void {
     const next = languages[(languages.indexOf(language) + 1) % languages.length]
     return { language: next === usual ? undefined : next }
   })
+}
+
+/** Gives the tickets a customer's own language, if they have one. */
+export function takeLanguageOf(own: string | undefined): void {
+  const language = knownLanguage(own)
+  if (language) useTill.setState({ language })
 }
 
 export function TicketLanguage() {

@@ -29,6 +29,8 @@ import { searchFieldId } from '../events/search-field'
 import { exchangeNow } from '../exchange'
 import { takeGoodsAway } from '../goods/acts'
 import { lastPapers, openLastDocument } from '../paper/documents'
+import { leftToPrint, printLeft } from '../paper/left-orders'
+import { mailLastPapers } from '../paper/mailing'
 import { printAgain, unprinted } from '../paper/print-again'
 import { toggleMorePrices } from '../prices/more-prices'
 import { zoomMap } from '../seat-map/current-map'
@@ -80,9 +82,10 @@ const acts: Record<CommandName, (given: Command) => void> = {
   noSale: () => toggleQuestion('no-sale'),
   undo: undoing.ask,
   lastOrder: correctLastSale,
-  printAgain: () => void printAgain(),
+  printAgain: () => void (unprinted() ? printAgain() : printLeft()),
   document: () => openLastDocument(),
   receipt: () => openLastDocument('receipt'),
+  mail: mailLastPapers,
 }
 
 /** Whether the key table allows `command` now. */
@@ -117,7 +120,7 @@ export function situationNow(): Situation {
     hasBasket: basket !== undefined,
     hasLastSale: lastSale !== undefined,
     hasPapers: lastPapers() !== undefined,
-    isUnprinted: unprinted() !== undefined,
+    isUnprinted: (unprinted() ?? leftToPrint()) !== undefined,
     isExchanging: exchangeNow() !== undefined,
     lineIsChosen: useDesk.getState().line !== undefined,
     hasMorePrices: keysBeyond(currentChoice()?.keys ?? []).length > 0,

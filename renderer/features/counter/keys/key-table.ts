@@ -1,4 +1,5 @@
 import { priceKeyCount } from '../../../till/rules/offers'
+import { trainingId } from '../../../transport/training-memory'
 import { counterText } from '../../../ui/text'
 import type { Situation } from './situation'
 
@@ -217,6 +218,12 @@ export const keyTable = [
     says: says.receipt,
     reach: 'control',
     when: now => now.hasPapers && now.sale === 'open',
+    inPalette: true,
+  }),
+  row('mail', 'tender', ['Shift+M'], {
+    says: says.mail,
+    reach: 'control',
+    when: now => !trainingId && now.hasPapers && now.sale === 'open' && !hasItems(now),
     inPalette: true,
   }),
 

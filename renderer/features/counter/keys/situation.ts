@@ -15,7 +15,7 @@ export interface Situation {
   hasLastSale: boolean
   /** This page's last sale or exchange has documents to open. */
   hasPapers: boolean
-  /** A print job of an earlier sale is waiting for the cashier to retry it. */
+  /** A print job of an earlier sale, or an order from the foyer, waits for the cashier to print it. */
   isUnprinted: boolean
   /** Tickets of an order are being exchanged for what is in the basket. */
   isExchanging: boolean

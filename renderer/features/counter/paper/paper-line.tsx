@@ -1,15 +1,17 @@
-import { FileText, Printer, PrinterCheck, TriangleAlert } from 'lucide-react'
+import { FileText, Mail, Printer, PrinterCheck, TriangleAlert } from 'lucide-react'
 import type { PaperJob } from '#shared/contract/paper'
 import { usePaper } from '../../../stores/paper'
 import { useTill } from '../../../till/page-till'
 import type { LastSale } from '../../../till/payment/sale'
 import { terminal } from '../../../transport'
+import { trainingId } from '../../../transport/training-memory'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { printingText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { documentOf, openDocument, openJobDocument, useMaking } from './documents'
+import { mailLastPapers } from './mailing'
 import { printAgain } from './print-again'
 import { mayPrint, needsHelp, printedTogether, shownJob } from './shown-job'
 
@@ -56,6 +58,18 @@ function Quiet({ job, sale, hasPrinter }: { job: PaperJob | undefined; sale: Sal
       >
         {printingText.document}
       </Button>
+      {!trainingId && (
+        <Button
+          kind="quiet"
+          size="tight"
+          keys={isOpen ? printingText.mailKey : undefined}
+          aria-label={printingText.mail}
+          title={printingText.mail}
+          onClick={mailLastPapers}
+        >
+          <Mail aria-hidden className="size-4" />
+        </Button>
+      )}
     </section>
   )
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { gridIndexOf } from '../../../seat-map/grid-index'
+import { look } from '../../../seat-map/occupancy/looks'
 import { planOf } from '../../../seat-plan/plan'
 import { hallSection } from '../../../testing/hall'
 import { chosenOf, seatsBetween, seatsInFrame, seatsInWords } from './choosing'
-import { look } from './looks'
 
 const plan = planOf(
   [{ areaId: 'stalls', section: hallSection({ sectionId: 'stalls', rows: [6, 6, 6, 6], at: [0, 0] }) }],

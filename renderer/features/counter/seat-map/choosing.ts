@@ -1,11 +1,11 @@
 import type { Camera } from '../../../seat-map/camera'
 import { toPlan } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
+import { look } from '../../../seat-map/occupancy/looks'
 import type { Frame } from '../../../seat-map/use-gestures'
 import { labelOf, type Plan, rowOf } from '../../../seat-plan/plan'
 import { numbersInWords } from '../../../till/rules/bill'
 import { mapText } from '../../../ui/text'
-import { look } from './looks'
 
 /** Seats that were chosen together: those to ask for, and those that somebody else has. */
 export interface Chosen {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { HouseArea } from '#shared/contract/events'
+import { createBoard } from '../../../seat-map/occupancy/board'
 import { spoken } from '../../../seat-map/seat-words'
 import { planOf } from '../../../seat-plan/plan'
 import { hallArea, hallSection } from '../../../testing/hall'
-import { createBoard } from './board'
 import { describeSeat, type SeatFacts } from './describe'
 
 const stalls = hallSection({ sectionId: 'Stalls', rows: [6], at: [0, 0] })

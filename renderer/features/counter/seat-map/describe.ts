@@ -1,11 +1,11 @@
 import { slotState } from '#shared/domain/occupancy'
 import type { Zone } from '#shared/domain/venue'
+import type { Board } from '../../../seat-map/occupancy/board'
+import { type AreaView, look } from '../../../seat-map/occupancy/looks'
 import type { SeatWords } from '../../../seat-map/seat-words'
 import { areaOf, labelOf, marksOf, type Plan, rowOf, seatKinds } from '../../../seat-plan/plan'
 import { type Offer, offerForZone, priceFor } from '../../../till/rules/offers'
 import { counterText, formatMoney, named, placeText, translated } from '../../../ui/text'
-import type { Board } from './board'
-import { type AreaView, look } from './looks'
 
 export interface SeatFacts {
   board: Board

@@ -1,8 +1,14 @@
 import { Shapes, X } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
+import {
+  clearFilter,
+  isSame,
+  type LegendEntry,
+  toggleFilter,
+  useMapFilter,
+} from '../../../seat-map/occupancy/filter'
 import { classes } from '../../../ui/classes'
 import { counterText, mapText } from '../../../ui/text'
-import { clearFilter, isSame, type LegendEntry, toggleFilter, useMapFilter } from './filter'
 import type { LegendPlace } from './legend-place'
 
 const text = counterText.legendEntries

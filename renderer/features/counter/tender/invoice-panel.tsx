@@ -7,13 +7,19 @@ import { classes } from '../../../ui/classes'
 import { shortDay } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
+import { countries, countryOfTimeZone } from '../../../ui/invoice/countries'
+import {
+  dueChoices,
+  emptyInvoice,
+  type InvoiceForm,
+  invoiceProblems,
+  invoiceTo,
+} from '../../../ui/invoice/invoice-form'
 import { Select } from '../../../ui/select'
 import { commonText, counterText, formatMoney, tenderText } from '../../../ui/text'
 import { focusProblem } from '../../../ui/use-form'
 import { issueInvoice } from './acts'
 import { ChoiceRow } from './choice-row'
-import { countries, countryOfTimeZone } from './countries'
-import { dueChoices, emptyInvoice, type InvoiceForm, invoiceProblems, invoiceTo } from './invoice-form'
 import { Problem, TenderPanel } from './panel'
 
 const text = tenderText.invoice

@@ -5,6 +5,7 @@ import type { House } from '#shared/contract/events'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import { CheckBox } from '../../../ui/check-box'
 import { Tag, type Tone } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Meter } from '../../../ui/meter'
@@ -38,6 +39,9 @@ export function SaleCard({ house }: { house: House }) {
     await terminal.events.remove({ eventId })
     navigate('/manage/events')
   })
+  const setCancellable = useAction(
+    async (isAllowed: boolean) => void (await terminal.foyer.setCancelling({ eventId, isAllowed })),
+  )
   const isOpen = status === 'on-sale'
   const { cancellation } = event
   return (
@@ -74,6 +78,11 @@ export function SaleCard({ house }: { house: House }) {
                   {isOpen ? text.close : status === 'draft' ? text.openDraft : text.open}
                 </Button>
                 {isOpen && <p className="text-ink-faint text-meta">{text.closeHint}</p>}
+                <CheckBox
+                  label={text.visitorsCancel}
+                  checked={event.visitorsCancel ?? false}
+                  onChecked={is => void setCancellable.run(is)}
+                />
               </>
             )}
             <Button
@@ -106,6 +115,7 @@ export function SaleCard({ house }: { house: House }) {
           </div>
         )}
         <FailureCallout state={setState.state} />
+        <FailureCallout state={setCancellable.state} />
         <FailureCallout state={remove.state} />
       </div>
     </Card>

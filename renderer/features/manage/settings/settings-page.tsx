@@ -11,12 +11,14 @@ import { DrawersCard } from './drawers-card'
 import { FreeTicketsCard } from './free-tickets-card'
 import { HouseCard } from './house-card'
 import { LanguagesCard } from './languages-card'
+import { MailServerCard } from './mail-server-card'
 import { PrinterCard } from './printer-card'
 import { SigningCard } from './signing-card'
 import { SummariesCard } from './summaries-card'
 import { TicketKeysCard } from './ticket-keys-card'
 import { TimesCard } from './times-card'
 import { useSettings } from './use-settings'
+import { WindowCard } from './window-card'
 
 const text = settingsText
 
@@ -50,12 +52,14 @@ export function SettingsPage() {
               />
               {drawers && <DrawersCard now={drawers.rules} currency={drawers.currency} />}
               <LanguagesCard />
+              <WindowCard />
             </>
           )}
           <PrinterCard />
           <CardDeviceCard />
           <SigningCard />
           <SummariesCard />
+          {mayCall('admin', user?.role) && <MailServerCard />}
           {mayCall('admin', user?.role) && <TicketKeysCard />}
         </div>
       </div>

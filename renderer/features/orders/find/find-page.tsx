@@ -6,19 +6,18 @@ import { Spinner } from '../../../ui/spinner'
 import { named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { ordersText } from '../../../ui/text/later'
-import { refresh, search, showRecent, useFinding } from './finding'
+import { refresh, showRecent, useFinding } from './finding'
 import { type ListHandle, OrderList } from './order-list'
 import { SearchBar } from './search-bar'
 
 /** The order search and its results; without a search text, the latest orders. */
-export function FindPage({ asked }: { asked?: string }) {
+export function FindPage() {
   const { rows, next, shownFor, busy, failure, recent, text } = useFinding()
   const list = useRef<ListHandle>(null)
 
   useEffect(() => {
-    if (asked === undefined) void refresh()
-    else search(asked)
-  }, [asked])
+    void refresh()
+  }, [])
 
   const isRecent = text.trim() === ''
   return (

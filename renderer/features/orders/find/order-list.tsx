@@ -7,11 +7,11 @@ import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
+import { refundedOf, StatusTag } from '../../../ui/status-tag'
 import { basketText, named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { placesInWords } from '../rules/row-seats'
-import { StatusTag } from '../status-tag'
 import { showMore, useFinding } from './finding'
 
 const minuteMs = 60_000
@@ -100,8 +100,6 @@ function Row({ row }: { row: OrderRow }) {
   const now = useNow(minuteMs)
   const { orderId, number, status, startedAt, sellerName, terminalId, buyer, currency } = row
   const [event, ...others] = row.events
-  const refunded =
-    row.returnedMinor === 0 ? undefined : row.keptTickets + (row.keptGoods ?? 0) === 0 ? 'all' : 'partly'
   return (
     <tr className="relative h-12 transition-colors focus-within:bg-accent-soft hover:bg-hover/60">
       <td className={classes(cell, 'whitespace-nowrap')}>
@@ -120,7 +118,7 @@ function Row({ row }: { row: OrderRow }) {
         <StatusTag
           status={status}
           invoiced={row.isInvoiced}
-          refunded={refunded}
+          refunded={refundedOf(row)}
           dueBack={row.dueBackMinor > 0}
         />
       </td>

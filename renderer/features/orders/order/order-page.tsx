@@ -5,18 +5,21 @@ import type { OrderView } from '#shared/contract/find-orders'
 import { depositedMinor } from '#shared/domain/deposits'
 import { keptGoods } from '#shared/domain/goods'
 import { dueBackMinor, keptLines, nameOn, returnedMinor } from '#shared/domain/order-rules'
+import { useOrderMail } from '../../../stores/mail'
 import { useTimeZone } from '../../../stores/terminal'
 import { dayAndTime, shortDay } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { KeysWait } from '../../../ui/next-screen'
-import { ordersText } from '../../../ui/text/later'
+import { personPath } from '../../../ui/paths'
+import { StatusTag } from '../../../ui/status-tag'
+import { ordersText, peopleText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { ActsPanel } from '../acts/acts-panel'
 import { DocumentsCard } from '../documents/documents-card'
+import { MailCallout, MailCard } from '../documents/mail-card'
 import { Empty } from '../find/find-page'
 import { SearchBar } from '../find/search-bar'
 import { ticketKey } from '../rules/ticket-key'
-import { StatusTag } from '../status-tag'
 import { ChangedElsewhere } from './changed-elsewhere'
 import { GoodsCard } from './goods-card'
 import { MoneyCard } from './money-card'
@@ -56,6 +59,7 @@ export function OrderPage({ orderId, code }: { orderId: string; code: string | u
 function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
   const { order } = view
   const kept = keptLines(order)
+  const mail = useOrderMail(order.orderId)
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
   const goods = keptGoods(order).map(line => order.goods?.indexOf(line) ?? 0)
   const [tickedGoods, setTickedGoods] = useState<readonly number[]>([])
@@ -74,12 +78,14 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <OrderHead view={view} />
         <ChangedElsewhere view={view} />
         <PaperCallout order={order} code={code} />
+        <MailCallout mail={mail} />
         {order.lines.length > 0 && (
           <TicketsCard order={order} chosen={new Set(chosen.map(ticketKey))} onChosen={setTicked} />
         )}
         <GoodsCard order={order} chosen={chosenGoods} onChosen={isSingle ? undefined : setTickedGoods} />
         <MoneyCard order={order} />
         <DocumentsCard order={order} chosen={chosen.length > 0 ? chosen : kept} />
+        {mail && <MailCard order={order} mail={mail} />}
       </div>
       <aside
         aria-label={ordersText.actsTitle}
@@ -119,7 +125,13 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
         </div>
         <p className="mt-0.5 select-text text-ink-soft">
           <span dir="auto" className="font-[550] text-ink">
-            {buyer?.name ?? nameOn(order) ?? order.buyer ?? ordersText.noBuyer}
+            {buyer ? (
+              <Link href={personPath(buyer.username)} className="text-accent hover:underline">
+                {buyer.name}
+              </Link>
+            ) : (
+              (nameOn(order) ?? (order.erasedAt ? peopleText.erased : ordersText.noBuyer))
+            )}
           </span>
           {order.customerPhone && ` · ${order.customerPhone}`}
           {buyer?.email && ` · ${buyer.email}`}

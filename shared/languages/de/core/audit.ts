@@ -6,6 +6,10 @@ export const audit = {
   '{} is {}, and its rate makes {}': '{} beträgt {}, der Satz ergibt {}',
   "A voucher's uses are the orders that use it, and no more than it may have.":
     'Ein Gutschein zählt so viele Einlösungen, wie Aufträge ihn nutzen, und nicht mehr als erlaubt.',
+  'An e-mail has its one key in the outbox until it is forgotten, and the outbox has no other keys.':
+    'Eine E-Mail hat ihren einen Schlüssel im Postausgang, bis sie vergessen wird; andere Schlüssel hat der Postausgang nicht.',
+  'is not in the outbox': 'fehlt im Postausgang',
+  'stands for no e-mail': 'gehört zu keiner E-Mail',
   'is not there': 'fehlt',
   'says {} uses of at most {}; {} orders use it':
     'nennt {} Einlösungen von höchstens {}; {} Aufträge nutzen ihn',
@@ -32,6 +36,8 @@ export const audit = {
   'What was handed over in cash is no less than what it paid.':
     'Das gegebene Bargeld deckt den damit bezahlten Betrag.',
   '{} handed over for {}': '{} gegeben für {}',
+  'An import that was taken back has left no ledger, and so no order and no audit record.':
+    'Ein zurückgenommener Import hinterlässt keinen Zähler, also auch keinen Auftrag und keinen Protokolleintrag.',
   'An order that is being paid waits for a card; one that is reserved, or was let go, waits for none: its places may be gone.':
     'Ein Auftrag in Zahlung wartet auf eine Karte; ein reservierter oder freigegebener nicht, denn seine Plätze können weg sein.',
   'is being paid, and waits for no card': 'ist in Zahlung, wartet aber auf keine Karte',
@@ -82,6 +88,13 @@ export const audit = {
   'An address in small letters names the user who has it; a customer whom a counter made with one has its key.':
     'Eine E-Mail-Adresse verweist auf ihren Benutzer; an der Kasse angelegte Kunden mit Adresse haben diesen Verweis.',
   '{} has another address': '{} hat eine andere Adresse',
+  'The members of a household name each other, and so do a double and the customer it was merged into.':
+    'Die Mitglieder eines Haushalts nennen einander, ebenso eine Dublette und ihr Kunde.',
+  'only one of them names the other': 'nur einer der beiden nennt den anderen',
+  'An erased customer has no personal data, and an address that is kept belongs to an invoice.':
+    'Ein gelöschter Kunde hat keine persönlichen Daten, und eine aufbewahrte Anschrift gehört zu einer Rechnung.',
+  'it is erased, and still has personal data': 'gelöscht, hat aber noch persönliche Daten',
+  'there is no such invoice': 'diese Rechnung gibt es nicht',
   'its address is not kept for it': 'der Verweis der Adresse fehlt',
   'A PIN was set by somebody whom an audit record names; one that is locked has its last try recorded.':
     'Das Protokoll nennt, wer eine PIN gesetzt hat, und bei einer gesperrten den letzten Versuch.',
@@ -102,6 +115,7 @@ export const audit = {
   "An event's plan is a version that was published, and the sections of such a version are stored.":
     'Der Plan einer Veranstaltung ist eine freigegebene Fassung, und deren Blöcke sind gespeichert.',
   'there is no section {}': 'der Block {} fehlt',
+  'its ledger is still there': 'sein Zähler ist noch da',
   'A wheelchair place and a seat that it replaces are never both held, reserved or sold.':
     'Ein Rollstuhlplatz und ein Platz, den er ersetzt, sind nie beide gehalten, reserviert oder verkauft.',
   'stands where {} is': 'steht an der Stelle von {}',
@@ -110,6 +124,9 @@ export const audit = {
   'is kept for a guest, and no move is going on': 'wird für einen Gast freigehalten, doch kein Umzug läuft',
   'No area has more claims than its capacity.': 'Kein Bereich hat mehr Belegungen als Plätze.',
   '{} claims, and a capacity of {}': '{} Belegungen bei {} Plätzen',
+  'What a window has left to the counter is an order that exists.':
+    'Was die Selbstbedienung an die Kasse verweist, ist ein Auftrag, den es gibt.',
+  'there is no such order': 'einen solchen Auftrag gibt es nicht',
   'An order with a buyer has one purchase for each event in it, which says what the order says; there is no other.':
     'Ein Auftrag mit Kunde hat je Veranstaltung genau einen Kaufeintrag mit denselben Angaben.',
   'says "{}", and its order "{}"': 'nennt „{}“, der Auftrag „{}“',
@@ -161,11 +178,11 @@ export const audit = {
   '"{}" is not a number of {} digits': '„{}“ ist keine Zahl mit {} Ziffern',
   'would be written as {}': 'müsste {} heißen',
   'A value names the ids that its key is made of.': 'Ein Wert nennt die Kennungen seines Schlüssels.',
-  'Nothing but baskets, holds, presence, proofs and tasks hangs on a lease: what was sold never goes by itself.':
-    'Nur Warenkörbe, gehaltene Plätze, Anwesenheit, Prüfungen und Aufgaben hängen an einem Lease: Verkauftes verfällt nie.',
+  'Nothing but baskets, holds, presence, proofs, tasks and the API’s calls and sessions hangs on a lease: what was sold never goes by itself.':
+    'Nur Warenkörbe, gehaltene Plätze, Anwesenheit, Prüfungen, Aufgaben sowie Aufrufe und Sitzungen der API hängen an einem Lease: Verkauftes verfällt nie.',
   'hangs on lease {}': 'hängt an Lease {}',
-  'Every basket, hold, presence, proof and task hangs on a lease: a till that dies keeps no place for ever.':
-    'Warenkörbe, gehaltene Plätze, Anwesenheit, Prüfungen und Aufgaben hängen immer an einem Lease: Eine ausgefallene Kasse hält nichts für immer.',
+  'Every basket, hold, presence, proof, task, and call or session of the API hangs on a lease: a till that dies keeps no place for ever.':
+    'Warenkörbe, gehaltene Plätze, Anwesenheit, Prüfungen, Aufgaben sowie Aufrufe und Sitzungen der API hängen immer an einem Lease: Eine ausgefallene Kasse hält nichts für immer.',
   'hangs on no lease': 'hängt an keinem Lease',
   'its owner {} was given up': 'der Inhaber {} wurde aufgegeben',
   'its owner {} is not there': 'der Inhaber {} fehlt',

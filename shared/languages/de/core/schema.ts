@@ -5,6 +5,12 @@ export const schema = {
   'The parts of each event’s house.': 'Die Bereiche jeder Veranstaltung.',
   'Seats that are taken out while the wheelchair place on their spot is taken.':
     'Sitze, die entfallen, solange der Rollstuhlplatz an ihrer Stelle belegt ist.',
+  'The seats of each price zone, in runs of numbers.': 'Die Sitze jeder Preiszone, in Folgen von Nummern.',
+  'The price zone’s id.': 'Die Kennung der Preiszone.',
+  'The first number of the run.': 'Die erste Nummer der Folge.',
+  'The last number of the run.': 'Die letzte Nummer der Folge.',
+  'What each ticket type sells: an area, or price zones.':
+    'Was jede Ticketart verkauft: einen Bereich oder Preiszonen.',
   'What was on sale for each event.': 'Die Ticketarten jeder Veranstaltung.',
   'Places that the house keeps back now.': 'Plätze, die gerade gesperrt sind.',
   'Who sells, and who buys with a name.': 'Personal und Kunden mit Namen.',
@@ -87,6 +93,8 @@ export const schema = {
   'What it held: ticket_types has its name.': 'Der Inhalt: ticket_types hat den Namen.',
   'What it is a ticket for.': 'Wofür das Ticket gilt.',
   'What it is called.': 'Die Bezeichnung.',
+  'For an unattended terminal: the till that runs it.':
+    'Bei einer Kasse ohne Bedienung: die Kasse, auf der sie läuft.',
   'What it is kept for: press, companion…': 'Der Zweck der Sperre, etwa Presse oder Begleitung.',
   'What it is listed at.': 'Der Listenpreis.',
   'What it settled; below zero what was given back.': 'Der beglichene Betrag; negativ bei Erstattung.',

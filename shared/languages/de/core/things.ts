@@ -1,5 +1,6 @@
 export const things = {
   backup: 'Sicherung',
+  customer: 'Kunde',
   'lost sale': 'fehlender Verkauf',
   'node of this application': 'Knoten dieses Programms',
   node: 'Knoten',
@@ -19,6 +20,7 @@ export const things = {
   'invited till': 'eingeladene Kasse',
   till: 'Kasse',
   order: 'Auftrag',
+  retention: 'Aufbewahrung',
   invoice: 'Rechnung',
   shift: 'Schicht',
   movement: 'Geldbewegung',
@@ -42,6 +44,7 @@ export const things = {
   'the list of tills': 'Liste der Kassen',
   'one basket': 'einen Warenkorb',
   'one step': 'einen Schritt',
+  'keys of the API': 'Schlüssel der API',
   'places changed in one step': 'Plätze in einem Schritt',
   'areas in one step': 'Bereiche in einem Schritt',
   'ticket types in one event': 'Ticketarten einer Veranstaltung',
@@ -50,5 +53,7 @@ export const things = {
   articles: 'Artikel',
   'prices of {}': 'Preise von {}',
   'reprints of {}': 'Nachdrucke von {}',
+  'mail server': 'Mailserver',
+  message: 'Nachricht',
   record: 'Eintrag',
 }

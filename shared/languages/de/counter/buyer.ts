@@ -17,6 +17,8 @@ export const buyerText: Catalogue['buyerText'] = {
   optional: 'optional',
   badPhone: 'Das ist keine Telefonnummer.',
   save: 'Übernehmen',
+  likelyDoubles: 'Schon Kunde?',
+  saveAsNew: 'Neu anlegen',
   back: 'Zurück',
   cancel: 'Abbrechen',
   keys: { escape: 'Esc', enter: 'Enter' },

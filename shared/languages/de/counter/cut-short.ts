@@ -25,6 +25,11 @@ export const cutShortText: Catalogue['cutShortText'] = {
   noCard: 'Die Karte wurde nicht belastet.',
   askedCard: 'Wurde die Karte belastet, klären Sie die offene Kartenzahlung.',
   noGift: 'Von der Geschenkkarte wurde nichts abgebucht.',
+  left: {
+    title: 'Von der Selbstbedienung an die Kasse verwiesen',
+    why: { 'not-printed': 'Foyer: bezahlt, nicht gedruckt', 'card-unknown': 'Foyer: Kartenzahlung klären' },
+    print: 'Drucken',
+  },
   given: 'Zurückgegeben',
   read: 'OK',
 }

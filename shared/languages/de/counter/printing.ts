@@ -54,6 +54,8 @@ export const printingText: Catalogue['printingText'] = {
     `Sehen Sie auch für ${isOne(n) ? 'einen weiteren Verkauf' : `${count(n)} weitere Verkäufe`} am Drucker nach.`,
   document: 'PDF',
   documentKey: 'D',
+  mail: 'Per E-Mail senden',
+  mailKey: '⇧ M',
   asDocument: what => `${documentNames[what]} als PDF`,
   ticketsOf: number => `Tickets von ${number} als PDF`,
   noJob: (what, hasPrinter) =>

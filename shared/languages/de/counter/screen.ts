@@ -149,6 +149,7 @@ export const counterText: Catalogue['counterText'] = {
     printAgain: 'Fehlende Ausdrucke drucken',
     document: 'Letzte Tickets als PDF',
     receipt: 'Letzter Beleg als PDF',
+    mail: 'Letzten Verkauf per E-Mail senden',
     ticketLanguage: 'Tickets in anderer Sprache',
     tray: 'Lade einsetzen oder entnehmen',
     handOver: 'Übergabe: andere Lade einsetzen',

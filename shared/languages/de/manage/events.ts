@@ -186,6 +186,7 @@ export const eventsText: Catalogue['eventsText'] = {
     open: 'Verkauf öffnen',
     openDraft: 'Verkauf starten',
     close: 'Verkauf schließen',
+    visitorsCancel: 'Gäste dürfen Reservierungen aufheben',
     closeHint: 'Neue Plätze lassen sich nicht mehr halten. Offene Warenkörbe können noch bezahlt werden.',
     copy: 'Kopieren',
     cancel: 'Veranstaltung absagen…',

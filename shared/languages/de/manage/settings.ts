@@ -35,6 +35,18 @@ export const settingsText: Catalogue['settingsText'] = {
     hours: 'Stunden',
     times: 'Mal',
   },
+  window: {
+    title: 'Selbstbedienung',
+    placesAtMost: 'Gäste wählen auf einmal bis zu',
+    reservedAtMost: 'Ein Gast reserviert bis zu',
+    reserveForMs: 'Die Reservierung gilt für',
+    sharePercent: 'Alle Gäste einer Kasse halten je Vorstellung bis zu',
+    idleMs: 'Untätige Kunden werden abgemeldet nach',
+    places: 'Plätze',
+    seconds: 'Sekunden',
+    range: (least, most) => `Eine ganze Zahl von ${least} bis ${most}.`,
+    hint: 'Ein Start mit --window macht eine Kasse zum Gerät fürs Foyer. Richten Sie vorher dort Drucker und Kartenterminal ein.',
+  },
   free: {
     title: 'Freikarten',
     names: 'Freikarten ohne PIN',

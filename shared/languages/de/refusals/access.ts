@@ -15,6 +15,11 @@ export const accessSentences: Sentences<typeof accessRefusals> = {
       `Versuchen Sie es in ${counted(Math.max(1, Math.ceil(retryAfterMs / 1_000)), 'Sekunde', 'Sekunden')} erneut.`,
     ),
   ACCOUNT_DISABLED: () => says('Dieses Konto ist gesperrt.', 'Bitten Sie einen Admin, es zu entsperren.'),
+  ACCOUNT_MERGED: () =>
+    says(
+      'Dieses Konto wurde mit einem anderen zusammengeführt.',
+      'Melden Sie sich mit dem anderen an, oder fragen Sie an der Kasse.',
+    ),
   PASSWORD_WRONG: () =>
     says(
       'Das ist nicht Ihr aktuelles Passwort.',

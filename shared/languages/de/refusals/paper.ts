@@ -13,6 +13,9 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
       'Der Ticketschlüssel dieser Kasse wurde widerrufen.',
       'Drucken Sie an einer anderen Kasse. Ein Admin erstellt hier unter Verwaltung → Einstellungen einen neuen.',
     ),
+  NO_MAIL_ADDRESS: () => says('Dieser Auftrag hat keine E-Mail-Adresse.', 'Geben Sie die Adresse ein.'),
+  MAIL_PASSWORD_NEEDED: () =>
+    says('Das gespeicherte Passwort galt für andere Einstellungen.', 'Geben Sie das Passwort neu ein.'),
   ALREADY_PRINTED: ({ number }) =>
     says(
       `Die Tickets von ${number} sind schon gedruckt.`,

@@ -16,6 +16,8 @@ export const buyerText = {
   optional: 'optional',
   badPhone: 'This is not a telephone number.',
   save: 'Save and use',
+  likelyDoubles: 'Already a customer?',
+  saveAsNew: 'Save as new',
   back: 'Back',
   cancel: 'Cancel',
   keys: { escape: 'Esc', enter: 'Enter' },

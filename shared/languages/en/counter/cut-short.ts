@@ -24,6 +24,11 @@ export const cutShortText = {
   noCard: 'The card was not charged.',
   askedCard: 'If the card was charged, answer the open card payment.',
   noGift: 'Nothing was taken from the gift card.',
+  left: {
+    title: 'Left to the counter by the self-service window',
+    why: { 'not-printed': 'Foyer: paid, not printed', 'card-unknown': 'Foyer: check the card payment' },
+    print: 'Print',
+  },
   given: 'Given back',
   read: 'OK',
 }

@@ -51,6 +51,8 @@ export const printingText = {
       : `${count(n)} other sales need a look at the printer.`,
   document: 'PDF',
   documentKey: 'D',
+  mail: 'Send by e-mail',
+  mailKey: '⇧ M',
   asDocument: (what: LastDocument) => `${documentNames[what]} as PDF`,
   ticketsOf: (number: string) => `Tickets of ${number} as PDF`,
   /** Shown when nothing was printed automatically. */

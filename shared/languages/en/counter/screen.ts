@@ -162,6 +162,7 @@ export const counterText = {
     printAgain: 'Print what did not come out',
     document: 'The last sale’s tickets as PDF',
     receipt: 'The last sale’s receipt as PDF',
+    mail: 'Send the last sale by e-mail',
     ticketLanguage: 'Tickets in another language',
     tray: 'Put the drawer in, or take it out',
     handOver: 'Hand over: put another drawer in',

@@ -188,6 +188,7 @@ export const eventsText = {
     open: 'Open the sale',
     openDraft: 'Put on sale',
     close: 'Close the sale',
+    visitorsCancel: 'Visitors may cancel reservations',
     closeHint: 'No new places can be held. Baskets that already hold places can still be paid.',
     copy: 'Copy',
     cancel: 'Cancel the event…',

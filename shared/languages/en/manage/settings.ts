@@ -39,6 +39,19 @@ export const settingsText = {
     times: 'times',
   },
 
+  window: {
+    title: 'Self-service window',
+    placesAtMost: 'Visitors choose at once up to',
+    reservedAtMost: 'One visitor reserves up to',
+    reserveForMs: 'Their reservation is kept for',
+    sharePercent: 'All visitors of a till keep, of one event, up to',
+    idleMs: 'An idle customer is signed out after',
+    places: 'places',
+    seconds: 'seconds',
+    range: (least: number, most: number) => `A whole number from ${least} to ${most}.`,
+    hint: 'A start with --window makes a till a machine for the foyer. Set up its printer and card terminal first, at that till.',
+  },
+
   free: {
     title: 'Free tickets',
     names: 'Free tickets that need no PIN',

@@ -14,6 +14,10 @@ export const accessSentences: Sentences<typeof accessRefusals> = {
     next: `Try again in ${seconds(retryAfterMs)}.`,
   }),
   ACCOUNT_DISABLED: () => ({ what: 'This account is disabled.', next: 'Ask an admin to enable it.' }),
+  ACCOUNT_MERGED: () => ({
+    what: 'This account was merged into another.',
+    next: 'Sign in with the other one, or ask at the counter.',
+  }),
   PASSWORD_WRONG: () => ({
     what: 'This is not your present password.',
     next: 'Check whether Caps Lock is on, and type it again.',

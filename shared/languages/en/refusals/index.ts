@@ -1,6 +1,7 @@
 import type { refusals } from '../../../errors/refusals'
 import type { Sentences } from '../../sentence'
 import { accessSentences } from './access'
+import { audienceSentences } from './audience'
 import { callSentences } from './calls'
 import { clusterSentences } from './cluster'
 import { codeSentences } from './codes'
@@ -9,11 +10,13 @@ import { eventSentences } from './events'
 import { hallSentences } from './halls'
 import { orderSentences } from './orders'
 import { paperSentences } from './paper'
+import { peopleSentences } from './people'
 import { reportSentences } from './reports'
 import { sellingSentences } from './selling'
 
 export const refusalText: Sentences<typeof refusals> = {
   ...accessSentences,
+  ...audienceSentences,
   ...callSentences,
   ...clusterSentences,
   ...codeSentences,
@@ -22,6 +25,7 @@ export const refusalText: Sentences<typeof refusals> = {
   ...hallSentences,
   ...orderSentences,
   ...paperSentences,
+  ...peopleSentences,
   ...reportSentences,
   ...sellingSentences,
 }

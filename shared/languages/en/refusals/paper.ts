@@ -10,6 +10,14 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
     what: 'This till’s ticket key was revoked.',
     next: 'Print at another till. An admin can create a new key here, under Manage → Settings.',
   }),
+  NO_MAIL_ADDRESS: () => ({
+    what: 'This order has no e-mail address.',
+    next: 'Type the customer’s address.',
+  }),
+  MAIL_PASSWORD_NEEDED: () => ({
+    what: 'The saved password was for other settings.',
+    next: 'Type the password again.',
+  }),
   ALREADY_PRINTED: ({ number }) => ({
     what: `The tickets of ${number} have already been printed.`,
     next: 'Print them again as a reprint: the door then accepts only the new tickets.',

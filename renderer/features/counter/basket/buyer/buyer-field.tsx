@@ -12,7 +12,7 @@ import { failureSentence } from '../../../../ui/text/failures'
 import { useFormAction } from '../../keys/use-form-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
 import { closeTool, toggleTool, useBasketTool } from '../basket-tool'
-import { TicketLanguage } from '../ticket-language'
+import { TicketLanguage, takeLanguageOf } from '../ticket-language'
 
 const NewCustomerForm = loadedBeside(async () => (await import('./new-customer-form')).NewCustomerForm)
 
@@ -38,7 +38,7 @@ export function BuyerField() {
           <IconButton
             label={buyerText.remove(buyer.name)}
             size="small"
-            onClick={() => useTill.setState({ buyer: undefined })}
+            onClick={() => useTill.setState({ buyer: undefined, language: undefined })}
           >
             <X size={16} aria-hidden />
           </IconButton>
@@ -68,9 +68,10 @@ function BuyerSearch({ onClose }: { onClose(): void }) {
   const input = useRef<HTMLInputElement>(null)
   const listId = useId()
   // The till must hold a basket before it can have a buyer.
-  const { state, busy, run } = useFormAction(async ({ username, name }: BuyerName) => {
+  const { state, busy, run } = useFormAction(async ({ username, name, language }: BuyerName) => {
     if ((await basketActs.hold()) === undefined) return
     useTill.setState({ buyer: { username, name } })
+    takeLanguageOf(language)
     onClose()
   })
   useEffect(() => {
@@ -171,7 +172,7 @@ function BuyerSearch({ onClose }: { onClose(): void }) {
                     {customer.name}
                   </span>
                   <span className="block truncate text-ink-faint text-meta leading-3.75">
-                    {customer.email ?? customer.phone ?? customer.username}
+                    {[customer.accessNeeds, customer.email ?? customer.phone].filter(Boolean).join(' · ')}
                   </span>
                 </span>
               ) : (

@@ -1,0 +1,30 @@
+import { put } from '../../electron/cluster/txn/index'
+import { keptIn } from '../../electron/data-folder/index'
+import { keyspace } from '../../electron/keyspace/index'
+import { tillsNow } from './clock'
+import { connectTo } from './cluster'
+import type { Till } from './till'
+
+const idOf = ({ dataDir }: Till) =>
+  keptIn(dataDir)
+    .terminalId.read()
+    .catch(() => undefined)
+
+/**
+ * Signs off for a till that has ended, in case it was killed or cut off. Otherwise `remaining` would report it as off
+ * line a minute later, in the middle of another test.
+ */
+export async function signOffFor(ended: Till, remaining: Till): Promise<void> {
+  const terminalId = await idOf(ended)
+  if (terminalId === undefined || terminalId === (await idOf(remaining))) return
+  const keys = connectTo(remaining.endpoints)
+  try {
+    const beat = { terminalId, folder: '', clock: new Date(tillsNow()).toISOString(), beat: 0 }
+    const leaseId = await keys.leases.grant(15)
+    const success = [put(keyspace.presence.key(terminalId), keyspace.presence.encode(beat), { leaseId })]
+    await keys.txn({ compare: [], success })
+    await keys.leases.revoke(leaseId)
+  } finally {
+    keys.close()
+  }
+}

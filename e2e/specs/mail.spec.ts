@@ -1,0 +1,65 @@
+import {
+  account,
+  hasMailServers,
+  needsMailServers,
+  startMailServer,
+} from '../../electron/testing/mail-server'
+import { expect, test } from '../fixtures'
+import { CounterPage } from '../pages/counter-page'
+import { OrdersPage } from '../pages/orders-page'
+import { SettingsPage } from '../pages/settings-page'
+import { SignInPage } from '../pages/sign-in-page'
+
+test('tickets wait for a mail server, bounce at their order, and go to the right address', async ({
+  till,
+}) => {
+  test.skip(!hasMailServers, needsMailServers)
+  await using server = await startMailServer()
+  const page = await till.openWindow()
+  await new SignInPage(page).signInAs('admin')
+  const counter = new CounterPage(page)
+  /** The address follows the key at once: none of its letters may be taken for a command. */
+  const mailTo = async (address: string) => {
+    await page.keyboard.press('Shift+M')
+    await page.keyboard.type(address)
+    await page.keyboard.press('Enter')
+  }
+  await counter.openEvent('Night Freight')
+  for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+  const number = await counter.orderNumber()
+  await mailTo('nobody@example.test')
+  await expect(page.getByRole('status', { name: 'E-mail' })).toContainText('nobody@example.testWaiting')
+
+  const settings = new SettingsPage(page)
+  await settings.open()
+  const card = settings.card('Mail server')
+  await card.getByLabel('Server for sending').fill('127.0.0.1')
+  await card.getByLabel('Port', { exact: true }).fill(String(server.ports.starttls))
+  await card.getByLabel('User').fill(account.user)
+  await card.getByLabel('Password').fill(account.password)
+  await card.getByLabel('Sender’s address').fill(account.address)
+  await card.getByLabel('has signed its own certificate').check()
+  await card.getByLabel('Certificate to trust').fill(server.settings.certificate ?? '')
+  await settings.save(card)
+  await expect(card.getByLabel('Password')).toHaveValue('')
+  await card.getByRole('button', { name: 'Send a test message' }).click()
+  await expect(card).toContainText('The server has taken a test message')
+
+  await page.getByRole('link', { name: 'Outbox' }).click()
+  const listed = page.getByRole('listitem').filter({ hasText: number })
+  await expect(listed).toContainText('The server refuses this address.')
+  await listed.getByRole('button', { name: 'Read' }).click()
+  await expect(page.getByRole('article')).toContainText(`Your tickets for Night Freight (${number})`)
+
+  const orders = new OrdersPage(page)
+  await orders.open()
+  await orders.openOrder(number)
+  await expect(page.getByText('The e-mail was not delivered.')).toBeVisible()
+  await mailTo('vera@example.test')
+  await expect(page.getByRole('region', { name: 'E-mail' })).toContainText('Sentvera@example.test')
+  expect(await server.taken('vera@example.test')).toBe(1)
+
+  await settings.open()
+  await card.getByLabel('Server for sending').fill('')
+  await settings.save(card)
+})

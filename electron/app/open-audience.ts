@@ -1,0 +1,47 @@
+import { untilAnswered } from '../cluster/until-answered'
+import type { Audience } from '../services/audience'
+import type { AudienceParts } from '../services/audience-parts'
+import { ensureCollectSecret } from '../services/collect-code'
+import { readOrder } from '../services/orders'
+import { hostOf } from '../services/unattended'
+import { createSignInPauses } from '../services/users/sign-in-pauses'
+
+/**
+ * Loads the audience's window when its first page asks. The sales that an earlier run left half done there are ended
+ * at once, and its reservations expire on time, with or without a page.
+ */
+export function keepAudience(till: Omit<AudienceParts, 'pauses' | 'readOrder'>): () => Promise<Audience> {
+  const { connection, replica, terminalId, clock, signal, log } = till
+  const parts: AudienceParts = {
+    ...till,
+    pauses: createSignInPauses(clock),
+    readOrder: orderId => readOrder(connection, orderId),
+  }
+  const load = () => import('../services/audience')
+  for (const { orderId, why, terminalId: servedAt } of replica.state.pickups.values())
+    if (why !== 'not-printed' && hostOf(replica.state, servedAt) === terminalId)
+      load()
+        .then(({ clearUp }) => untilAnswered(() => clearUp(parts, orderId), { signal }))
+        .catch((err: unknown) => {
+          if (!signal.aborted)
+            log.error({ 'event.action': 'pickup-left', 'order.id': orderId, err }, 'could not end a sale')
+        })
+  let loaded: Promise<Audience> | undefined
+  const audience = () => (loaded ??= load().then(({ createAudience }) => createAudience(parts)))
+  const { terminals, reservations } = replica.state
+  if (reservations.size > 0 && [...terminals.values()].some(({ hostedBy }) => hostedBy === terminalId))
+    audience()
+      .then(({ resume }) => untilAnswered(resume, { signal }))
+      .catch((err: unknown) => {
+        if (!signal.aborted)
+          log.warn(
+            { 'event.action': 'expiry-not-done', err },
+            'visitors’ reservations stay until they are needed',
+          )
+      })
+  return async () => {
+    // At every call, because a restored backup may be older than the secret.
+    await ensureCollectSecret(parts)
+    return audience()
+  }
+}

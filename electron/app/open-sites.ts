@@ -1,0 +1,20 @@
+import type { ServerSettings } from '#shared/domain/house-server'
+import type { Site } from '../house-server'
+import type { Services } from '../router'
+import type { TerminalOptions } from './start-terminal'
+
+/**
+ * Everything that the house's server serves, in the order in which the sites are asked for a path. Whatever is not
+ * listed here cannot be reached through it.
+ */
+export async function openSites(
+  settings: ServerSettings,
+  services: Services,
+  { files, log }: TerminalOptions,
+): Promise<Site[]> {
+  const sites: Site[] = []
+  if (settings.servesApi) sites.push((await import('../house-server/api')).openApiSite(services, log))
+  if (settings.servesWindow && files)
+    sites.push((await import('../house-server/window-site')).windowSite(services, files, log))
+  return sites
+}

@@ -1,0 +1,78 @@
+import { mkdir } from 'node:fs/promises'
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import { newId } from '#shared/domain/ids'
+import { Refusal } from '#shared/errors/refusals'
+import { untilAnswered } from '../cluster/until-answered'
+import { keptIn } from '../data-folder'
+import { createBook } from '../services/book'
+import { createSelling } from '../services/selling'
+import { holdLimits } from '../services/selling/baskets/hold-limits'
+import { journalName } from '../services/selling/journal'
+import { keepLostSales } from '../services/selling/journal/lost-sales'
+import { createSigning, type Signing } from '../services/signing'
+import { enrol, stayEnrolled } from '../services/terminal/enrol'
+import type { Unattended } from '../services/unattended'
+import type { Enrolled } from './join-cluster'
+import { Running } from './running'
+
+/** The till that hosts the unattended terminal. */
+type Host = Enrolled & { signing: Pick<Signing, 'device'> }
+
+/**
+ * Opens the unattended terminal at its first use. One that was ever used opens at each start, to settle what it left
+ * open and to compare its journal with the cluster.
+ * @returns a function that gives the terminal, or throws a ClusterFailure; the next call then tries again
+ */
+export function keepUnattended(host: Host, signal: AbortSignal, running: Running): () => Promise<Unattended> {
+  const dataDir = join(host.ownDir, 'unattended')
+  const own = new Running()
+  let opening: Promise<Unattended> | undefined
+  const unattended = async () => {
+    if (signal.aborted) throw new Refusal('STARTING', {})
+    opening ??= open(host, dataDir, own).catch(async (error: unknown) => {
+      await own.close()
+      opening = undefined
+      throw error
+    })
+    return opening
+  }
+  running.atEnd(async () => {
+    await opening?.catch(() => {})
+    await own.close()
+  })
+  keptIn(dataDir)
+    .terminalId.read()
+    .then(known => (known ? untilAnswered(unattended, { signal }) : undefined))
+    .catch((err: unknown) => {
+      if (!signal.aborted)
+        host.log.error({ 'event.action': 'unattended-failed', err }, 'the unattended terminal does not start')
+    })
+  return unattended
+}
+
+/** It has no presence of its own: it runs whenever its host does, and no cashier can hand it a basket. */
+async function open(host: Host, dataDir: string, running: Running): Promise<Unattended> {
+  const { connection, replica, clock, terminalId: hostedBy } = host
+  await mkdir(dataDir, { recursive: true, mode: 0o700 })
+  const { terminalId: id, clusterSeen } = keptIn(dataDir)
+  const folder = { folder: `${hostname()}:${dataDir}`, folderId: hostedBy, hostedBy }
+  const terminalId = await enrol(connection, { ...folder, id }, clock)
+  const book = createBook({ connection, terminalId, clock, version: host.book.version })
+  const log = host.log.child({ 'labels.unattended': terminalId })
+  const terminal = { terminalId, connection, replica, book, clock, log }
+  running.atEnd(stayEnrolled({ ...terminal, folder }))
+
+  const selling = running.add(
+    await createSelling({ ...terminal, dataDir, holdTtlMs: () => holdLimits(replica).holdTtlMs }),
+  )
+  const signing = running.add(await createSigning(terminal))
+  selling.onDone(signing.wake)
+  await selling.recover()
+  const [hosts, signs] = await Promise.all([host.signing.device({}), signing.device({})])
+  if (hosts.device !== signs.device)
+    await signing.setDevice({ username: terminalId }, { operationId: newId(), device: hosts.device })
+  signing.wake()
+  running.add(keepLostSales({ ...terminal, journalPath: join(dataDir, journalName), seen: clusterSeen }))
+  return { ...terminal, selling }
+}

@@ -1,0 +1,29 @@
+import { writeFile } from 'node:fs/promises'
+import { counted } from '#shared/languages/en/format'
+import { withCluster } from '../../cluster-access'
+import { CommandFailure } from '../../command'
+import { checkTarget, whyNot } from '../../file-argument'
+import type { Kind } from '../kind'
+import { aggregatesOf } from './export/aggregates'
+import { storedNow } from './export/stored'
+
+export const exportShop: Kind['export'] = {
+  takesId: false,
+  help: `export ticketcd FILE writes the house's customers, events and sales as one JSON object in TickETCD's shape. It has
+names and addresses, but no passwords.
+
+With --json the last line is {"kind":"ticketcd","written","users","events","ticketTypes","purchases","ok"}.`,
+
+  async run({ path }, invocation) {
+    checkTarget(path)
+    const { aggregates, counts } = aggregatesOf(await withCluster(invocation, storedNow))
+    const text = `${JSON.stringify(Object.fromEntries(aggregates), null, 2)}\n`
+    await writeFile(path, text, { mode: 0o600 }).catch(cause => {
+      throw new CommandFailure(`${path} cannot be written: ${whyNot(cause)}.`, 1, { cause })
+    })
+    return {
+      lines: [`Wrote ${counted(aggregates.size, 'aggregate')} to ${path}.`],
+      result: { written: aggregates.size, ...counts, ok: true },
+    }
+  },
+}

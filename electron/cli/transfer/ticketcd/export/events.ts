@@ -1,0 +1,94 @@
+import { type Area, type Event, placeCount, type TicketType } from '#shared/domain/event'
+import { localAt } from '#shared/domain/local-time'
+import { amountText } from '#shared/domain/money'
+import { keptLines } from '#shared/domain/order-rules'
+import { dateIn } from '../file/dates'
+import { eventIdOf } from '../file/ids'
+import { listKeys } from '../file/shapes'
+import { groupsOf } from './groups'
+import type { Stored } from './stored'
+
+/** An event as TickETCD has it. `tickets` is by the house's id of each type. */
+export interface OldEvent {
+  id: string
+  value: Pick<Event, 'name' | 'description' | 'location' | 'type'> & {
+    date: string
+    current_quantity: number
+  }
+  tickets: Map<
+    string,
+    { name: string; value: { total_quantity: number; current_quantity: number; price: number } }
+  >
+}
+
+/** `2024-03-14 13:45`, as TickETCD's form for a new event writes it. */
+export const oldDate = (instant: string, timeZone: string): string =>
+  localAt(Date.parse(instant), timeZone).replace('T', ' ')
+
+/** The events that are or were on sale, by the house's id. */
+export function oldEventsOf(stored: Stored): Map<string, OldEvent> {
+  const typesOf = groupsOf(stored.ticketTypes, type => type.eventId)
+  const areasOf = groupsOf(stored.areas, area => area.eventId)
+  const soldOf = groupsOf(stored.orders.flatMap(keptLines), line => `${line.eventId} ${line.ticketType}`)
+  const oldEvent = (event: Event): OldEvent => {
+    const { eventId, name, description, location, type, imported, currency } = event
+    const types = (typesOf.get(eventId) ?? []).sort((a, b) => a.rank - b.rank)
+    const tickets: OldEvent['tickets'] = new Map()
+    let left = 0
+    for (const own of types) {
+      const total = placesOf(own, areasOf.get(eventId) ?? [], stored)
+      const current = total - (soldOf.get(`${eventId} ${own.type}`)?.length ?? 0)
+      const price = Number(amountText(own.prices[0]?.priceMinor ?? 0, currency))
+      const isUnique = types.every(other => other === own || other.name !== own.name)
+      const value = { total_quantity: total, current_quantity: current, price }
+      tickets.set(own.type, { name: isUnique ? own.name : own.type, value })
+      left += current
+    }
+    const value = { name, description, location, type, date: dateOf(event, stored), current_quantity: left }
+    // A copy of an imported event has its fields too.
+    return { id: imported && eventIdOf(imported.id) === eventId ? imported.id : eventId, value, tickets }
+  }
+  const shown = stored.events.filter(({ status }) => status !== 'draft' && status !== 'cancelled')
+  return new Map(shown.map(event => [event.eventId, oldEvent(event)]))
+}
+
+/** A date keeps its spelling until the event is moved. */
+function dateOf({ start, imported }: Event, { timeZone, importZones }: Stored): string {
+  const isKept = imported && importZones.some(zone => dateIn(imported.date, zone)?.atMs === Date.parse(start))
+  return isKept ? imported.date : oldDate(start, timeZone)
+}
+
+function placesOf({ sells }: TicketType, areas: readonly Area[], { sections }: Stored): number {
+  const inArea = (area: Area) => {
+    if (sells.by === 'area') return area.areaId === sells.areaId ? placeCount(area) : 0
+    if (area.kind !== 'seated') return 0
+    const section = sections.find(one => one.venueId === area.venueId && one.sectionId === area.sectionId)
+    const seats = section?.rows.flatMap(row => row.seats) ?? []
+    return seats.filter(seat => sells.zones.includes(seat.zone) && !seat.insteadOf).length
+  }
+  return areas.reduce((sum, area) => sum + inArea(area), 0)
+}
+
+/** TickETCD's static lists and its inverted index, in which every listed type and location has a key. */
+export function* indexOf(events: readonly OldEvent[], { lists }: Stored): Generator<[string, string[]]> {
+  const names = new Map(lists)
+  const listed = (key: string, used: string[]) => [...new Set([...(names.get(key) ?? []), ...used])]
+  const words = events.flatMap(({ id, value: { name, description, location } }) =>
+    [...new Set(`${name} ${description} ${location}`.toLowerCase().match(/[\p{L}\p{M}\p{N}_]+/gu))].map(
+      word => ({ word, id }),
+    ),
+  )
+  for (const [word, found] of groupsOf(words, ({ word }) => word))
+    yield [`search:text:${word}`, found.map(({ id }) => id)]
+  for (const [field, key] of [
+    ['type', listKeys.eventTypes],
+    ['location', listKeys.locations],
+  ] as const) {
+    const groups = groupsOf(events, ({ value }) => value[field])
+    const all = listed(key, [...groups.keys()])
+    yield [key, all]
+    for (const name of all) yield [`search:${field}:${name}`, groups.get(name)?.map(({ id }) => id) ?? []]
+  }
+  const used = events.flatMap(({ tickets }) => [...tickets.values()].map(({ name }) => name))
+  yield [listKeys.ticketTypes, listed(listKeys.ticketTypes, used)]
+}

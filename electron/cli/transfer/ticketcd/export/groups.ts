@@ -1,0 +1,6 @@
+/** The things by their key, each group in the order in which they came. */
+export function groupsOf<T>(things: Iterable<T>, keyOf: (thing: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>()
+  for (const thing of things) if (!groups.get(keyOf(thing))?.push(thing)) groups.set(keyOf(thing), [thing])
+  return groups
+}

@@ -1,0 +1,20 @@
+import { hash } from 'node:crypto'
+import { v5 } from 'uuid'
+
+/* The house's ids follow from TickETCD's, so that a second import finds what the first one wrote. */
+
+export const uuidForm = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/
+const wholeUuid = new RegExp(`^${uuidForm.source}$`)
+
+const idOf = (old: string, ...more: string[]) =>
+  wholeUuid.test(old) ? old : v5(JSON.stringify(['ticketcd', old, ...more]), v5.URL)
+
+export const eventIdOf = (oldId: string): string => idOf(oldId, 'event')
+
+/** The address counts too: the `johndoe` of another shop is somebody else. */
+export const usernameOf = (oldName: string, email: string): string =>
+  idOf(oldName, 'user', email.toLowerCase())
+
+/** Short, because a ticket's code contains it. */
+export const typeIdOf = (name: string): string =>
+  /^[\w.-]{1,24}$/.test(name) ? name : `type-${hash('sha256', name).slice(0, 10)}`

@@ -1,0 +1,118 @@
+import { z } from 'zod'
+import { ticketTypesAtMost } from '#shared/domain/event'
+import { eventIdOf, typeIdOf, usernameOf } from './ids'
+import type { Line } from './lines'
+import { type Known, salesOf } from './sales'
+import { type Kind, kindOfKey, type Locale, shapesIn, type Value } from './shapes'
+import {
+  type Ask,
+  askingInto,
+  type Question,
+  type Shop,
+  type ShopEvent,
+  type ShopUser,
+  type Where,
+} from './shop'
+
+type Read<K extends Kind> = { where: Where; parts: string[]; value: Value<K> }
+type All = <K extends Kind>(kind: K) => Read<K>[]
+
+const leftOut = 'The line is left out.'
+
+/** Checks each line by itself, then against the others. */
+export function readShop(lines: readonly Line[], locale: Locale): Shop {
+  const questions: Question[] = []
+  const ask = askingInto(questions)
+  const all = byKind(lines, locale, ask)
+  const users = usersOf(all('user'), ask)
+  const events = eventsOf(all, ask)
+  const known: Known = (where, oldName, oldId) => {
+    const [user, event] = [users.get(oldName), events.get(oldId)]
+    if (!user) ask(where, 'unknown-user', `There is no user "${oldName}". ${leftOut}`)
+    else if (!event) ask(where, 'unknown-event', `There is no event "${oldId}". It is left out.`)
+    return user && event && { user, event }
+  }
+  const listed = (kind: keyof Shop['lists']) => all(kind).flatMap(({ value }) => value)
+  return {
+    users: [...users.values()],
+    events: [...events.values()],
+    sales: salesOf(all('purchase'), [...events.values()], known, ask),
+    favourites: all('favourite').flatMap(({ where, parts: [oldName = ''], value }) =>
+      [...new Set(value)].flatMap(oldId => known(where, oldName, oldId) ?? []),
+    ),
+    notifications: all('notification').flatMap(({ where, parts: [oldName = '', oldId = ''], value }) => {
+      const both = known(where, oldName, oldId)
+      return both ? [{ ...both, ...value }] : []
+    }),
+    lists: {
+      eventTypes: listed('eventTypes'),
+      locations: listed('locations'),
+      ticketTypes: listed('ticketTypes'),
+    },
+    questions,
+  }
+}
+
+function byKind(lines: readonly Line[], locale: Locale, ask: Ask): All {
+  const shapes = shapesIn(locale)
+  const read = new Map(Object.keys(shapes).map(kind => [kind, [] as Read<Kind>[]]))
+  for (const { value, isReplaced, ...where } of lines) {
+    const { kind, parts = [] } = kindOfKey(where.key) ?? {}
+    if (!kind) ask(where, 'unknown-key', `TickETCD has no such key. ${leftOut}`)
+    else if (isReplaced) ask(where, 'twice', `The key comes again further down. ${leftOut}`)
+    else {
+      const { data, error } = shapes[kind].safeParse(value)
+      const [issue] = error?.issues ?? []
+      const what = issue?.path.length ? `"${z.core.toDotPath(issue.path)}"` : 'The value'
+      if (issue) ask(where, 'unreadable', `${what} ${issue.message}. ${leftOut}`)
+      else read.get(kind)?.push({ where, parts, value: data })
+    }
+  }
+  return <K extends Kind>(kind: K) => read.get(kind) as Read<K>[]
+}
+
+export const withoutAddress = 'The person comes in without an address, and cannot sign in.'
+
+/** By their name in TickETCD. */
+function usersOf(read: readonly Read<'user'>[], ask: Ask): Map<string, ShopUser> {
+  const address = z.email().max(254)
+  const owners = new Map<string, Where>()
+  const usable = (email: string, where: Where) => {
+    const owner = owners.get(email.toLowerCase())
+    if (owner) return ask(where, 'address', `${owner.key} has the same address. ${withoutAddress}`)
+    if (!address.safeParse(email).success)
+      return ask(where, 'address', `"email" is not an e-mail address. ${withoutAddress}`)
+    owners.set(email.toLowerCase(), where)
+    return email
+  }
+  return new Map(
+    read.map(({ where, parts: [oldName = ''], value }) => {
+      const username = usernameOf(oldName, value.email ?? '')
+      const email = (value.email && usable(value.email, where)) || undefined
+      return [oldName, { ...value, where, oldName, username, email }]
+    }),
+  )
+}
+
+/** By their id in TickETCD, each with its ticket types. */
+function eventsOf(all: All, ask: Ask): Map<string, ShopEvent> {
+  const events = new Map<string, ShopEvent>()
+  for (const {
+    where,
+    parts: [oldId = ''],
+    value,
+  } of all('event'))
+    events.set(oldId, { ...value, where, oldId, eventId: eventIdOf(oldId), offers: new Map() })
+  for (const {
+    where,
+    parts: [oldId = '', name = ''],
+    value,
+  } of all('ticket')) {
+    const offers = events.get(oldId)?.offers
+    if (!offers) ask(where, 'unknown-event', `There is no event "${oldId}". ${leftOut}`)
+    else if (offers.size === ticketTypesAtMost)
+      ask(where, 'unreadable', `An event has at most ${ticketTypesAtMost} ticket types. ${leftOut}`)
+    else offers.set(name, { ...value, where, name, type: typeIdOf(name), sold: 0 })
+  }
+  return events
+}

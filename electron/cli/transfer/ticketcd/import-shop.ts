@@ -1,0 +1,157 @@
+import { hash } from 'node:crypto'
+import { readFile, stat } from 'node:fs/promises'
+import { basename } from 'node:path'
+import { counted } from '#shared/languages/en/format'
+import type { Connection } from '../../../cluster/model'
+import { keyspace } from '../../../keyspace'
+import type { StoredImport } from '../../../keyspace/imports'
+import type { Log } from '../../../logging/log'
+import { withCluster } from '../../cluster-access'
+import { CommandFailure, type Invocation } from '../../command'
+import { whyNot } from '../../file-argument'
+import type { Imported, Kind } from '../kind'
+import { type Line, linesOf, noAggregates } from './file/lines'
+import { readShop } from './file/read-shop'
+import { kindOfKey } from './file/shapes'
+import { type ShopFlags, shopFlags, shopOptions } from './flags'
+import { bringIn } from './house/bring-in'
+import { fullHashesAtMost } from './house/people'
+import { allUnder, openRun } from './house/run'
+import { type Missing, missingOf } from './house/survey'
+import { takeBack } from './house/take-back'
+import { houseNow, prepareHouse, termsOf } from './house/terms'
+import { type Checked, plainReport, reportOf } from './report'
+
+const bytesAtMost = 200_000_000
+const builtOnShown = 10
+
+export const importShop: Kind['import'] = {
+  help: `--as ticketcd reads TickETCD's users, events, tickets, purchases, favourites and notifications, from its generated
+JSON or from what etcdctl prints. If a line does not add up, it is named, nothing is written, and the exit status is 1.
+If the command is stopped, run it again to continue. What the house has already is not written twice.
+
+  --allow-rejected   brings the rest in although some lines do not add up
+  --currency CODE    of the prices (default: the house's)
+  --time-zone ZONE   of the dates (default: the house's)
+  --full-hashes      gives more than ${fullHashesAtMost} passwords their full hash now, instead of at each first sign-in
+  --take-back        removes the import of FILE, unless something was built on it. FILE may be its id, such as TCD1
+
+With --json the last line is {"kind":"ticketcd","read","written","rejected","users","events","ticketTypes","purchases","questions":[…],"ok"}.`,
+  options: shopOptions,
+
+  async run(path, invocation) {
+    const flags = shopFlags(invocation)
+    try {
+      if (flags.takesBack) return await takeBackFile(path, invocation)
+      const lines = await linesIn(path)
+      if (flags.isTrial) return trialOf(lines, flags)
+      return await withCluster({ ...invocation, makesFolder: true }, (connection, log) =>
+        importInto({ connection, log, signal: invocation.signal }, lines, flags),
+      )
+    } catch (error) {
+      if (error instanceof CommandFailure && error.exitStatus === 1)
+        return plainReport([error.message], false)
+      throw error
+    }
+  },
+}
+
+async function linesIn(path: string): Promise<Line[]> {
+  const unreadable = (cause: unknown) => {
+    throw new CommandFailure(`${path} cannot be read: ${whyNot(cause)}.`, 1, { cause })
+  }
+  if ((await stat(path).catch(unreadable)).size > bytesAtMost)
+    throw new CommandFailure(`${path} is larger than ${bytesAtMost / 1e6} MB. Leave its "search:" keys out.`)
+  const lines = linesOf(await readFile(path).catch(unreadable))
+  if (!lines.some(({ key }) => kindOfKey(key))) throw noAggregates()
+  return lines
+}
+
+function fingerprintOf(lines: readonly Line[]): string {
+  const pairs = lines.map(({ key, value }) => [key, value])
+  return hash(
+    'sha256',
+    JSON.stringify(pairs, (name, value) => (name === 'password' ? undefined : value)),
+  )
+}
+
+const mustAsk = ({ questions }: Checked, flags: ShopFlags) => questions.length > 0 && !flags.allowsRejected
+
+function unwritten(checked: Checked, flags: ShopFlags): Imported {
+  const ok = !mustAsk(checked, flags)
+  const advice = ok ? [] : ['Mend these lines, or add --allow-rejected to bring the rest in.']
+  return reportOf(checked, { sentences: [...advice, 'Nothing was written.'], isWritten: false, ok })
+}
+
+function trialOf(lines: readonly Line[], flags: ShopFlags): Imported {
+  const shop = readShop(lines, { currency: 'EUR', timeZone: 'UTC', ...flags.locale })
+  return unwritten({ read: lines.length, shop, questions: shop.questions }, flags)
+}
+
+/** The stored import that `isIt` and was not taken back, and the id that a new one would get. */
+async function findImport(connection: Connection, isIt: (record: StoredImport) => boolean) {
+  const all = await allUnder(connection, keyspace.importRun.prefix())
+  const kv = all.find(
+    one => keyspace.importRun.read(one).state !== 'taken-back' && isIt(keyspace.importRun.read(one)),
+  )
+  return { kv, nextId: `TCD${all.length + 1}` }
+}
+
+async function importInto(
+  { connection, log, signal }: { connection: Connection; log: Log; signal: AbortSignal },
+  lines: readonly Line[],
+  flags: ShopFlags,
+): Promise<Imported> {
+  const house = await houseNow(connection, log)
+  const fingerprint = fingerprintOf(lines)
+  const { kv, nextId: importId } = await findImport(connection, record => record.fingerprint === fingerprint)
+  const startedAt = new Date().toISOString()
+  const terms = termsOf(house, flags.locale)
+  const fresh = { importId, fingerprint, state: 'writing' as const, startedAt, terms, revisions: [] }
+  const run = openRun(connection, kv ? { kv } : { fresh }, signal)
+  const shop = readShop(lines, run.record.terms)
+  const missing = await missingOf(shop, run)
+  const checked = { read: lines.length, shop, questions: [...shop.questions, ...missing.questions] }
+  if (mustAsk(checked, flags)) return unwritten(checked, flags)
+  if (kv ? run.record.state === 'done' : isNothing(missing))
+    return reportOf(checked, { sentences: ['The house has all of it already.'], isWritten: false, ok: true })
+
+  const hashesFully = flags.hashesFully || missing.users.length <= fullHashesAtMost
+  await prepareHouse(connection, house, run.record.terms, shop.lists)
+  await bringIn(run, missing, hashesFully)
+  return reportOf(checked, {
+    sentences: notesOn(checked, run.record, hashesFully),
+    isWritten: true,
+    ok: true,
+  })
+}
+
+const isNothing = ({ users, events, favourites, notifications }: Missing) =>
+  [users, events, favourites, notifications].every(things => things.length === 0)
+
+function notesOn({ shop }: Checked, { importId, terms }: StoredImport, hashesFully: boolean): string[] {
+  const admins = shop.users.filter(({ role }) => role.toLowerCase() === 'admin').map(({ oldName }) => oldName)
+  return [
+    admins.length > 0 &&
+      `${counted(admins.length, 'admin')} came in without power: ${admins.join(', ')}. Give those who need one an account under Admin → Users.`,
+    !hashesFully && 'The passwords have a quick hash until each first sign-in.',
+    `Done, as import ${importId}, in ${terms.currency} and ${terms.timeZone}. Delete the file if it holds passwords.`,
+  ].filter(note => note !== false)
+}
+
+async function takeBackFile(path: string, invocation: Invocation): Promise<Imported> {
+  const id = /^TCD\d+$/.exec(basename(path))?.[0]
+  const fingerprint = id ? undefined : fingerprintOf(await linesIn(path))
+  return withCluster(invocation, async connection => {
+    const { kv } = await findImport(connection, one => one.importId === id || one.fingerprint === fingerprint)
+    if (!kv)
+      throw new CommandFailure(`The house has no import ${id ?? 'of this file'}, or it was taken back.`)
+    const run = openRun(connection, { kv }, invocation.signal)
+    const { importId } = run.record
+    const builtOn = await takeBack(run)
+    if (builtOn.length === 0) return plainReport([`Import ${importId} is taken back.`], true)
+    const more = builtOn.length > builtOnShown ? [`And ${builtOn.length - builtOnShown} more.`] : []
+    const refusal = `Import ${importId} cannot be taken back, because something was built on it:`
+    return plainReport([refusal, ...builtOn.slice(0, builtOnShown), ...more], false)
+  })
+}

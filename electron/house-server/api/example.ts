@@ -1,0 +1,44 @@
+/** The script that the API's page prints. A test runs it as it stands there. */
+export const exampleScript = (address: string): string => `const api = '${address}'
+
+async function call(method, path, body) {
+  const response = await fetch(api + path, {
+    method,
+    headers: {
+      Authorization: 'Bearer ' + process.argv[2],
+      'Content-Type': 'application/json',
+      'Idempotency-Key': crypto.randomUUID(), // To repeat a call, send the same one again.
+    },
+    body: body && JSON.stringify(body),
+  })
+  const answer = await response.json()
+  if (!response.ok) throw new Error(answer.code + ': ' + answer.message + ' ' + answer.next)
+  return answer
+}
+
+// 1. Choose an event, a ticket type and a price.
+const { events } = await call('GET', '/events')
+const eventId = events.find(event => event.isOnSale && event.left > 0)?.eventId
+if (!eventId) throw new Error('Nothing is on sale.')
+const event = await call('GET', '/events/' + eventId)
+const { ticketType, prices } = event.ticketTypes.find(type => type.isOnSale)
+
+// 2. Hold one place. Nobody else can buy it now.
+const hold = await call('POST', '/holds', {
+  tickets: [{ eventId, ticketType, priceType: prices[0].priceType, count: 1 }],
+})
+
+// 3. Here your program takes hold.totalMinor from its customer. Then it makes the order.
+const order = await call('POST', '/orders', {
+  holdId: hold.holdId,
+  payments: [{ method: 'card', amountMinor: hold.totalMinor, reference: 'first try' }],
+})
+
+// 4. Fetch the ticket. Its code goes into a QR code.
+const { tickets } = await call('GET', '/orders/' + order.orderId + '/tickets')
+console.log('Sold:', order.number, event.name, tickets[0].placeLabel, tickets[0].code)
+
+// 5. This was only a try, so void the sale.
+const { status } = await call('POST', '/orders/' + order.orderId + '/cancel')
+console.log('The order is now', status)
+`

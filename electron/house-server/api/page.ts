@@ -1,0 +1,113 @@
+import { hash } from 'node:crypto'
+import { apiErrors } from '#shared/contract/api/errors'
+import { type ApiOperation, apiOperations } from '#shared/contract/api/index'
+import { apiTasks } from '#shared/domain/api-keys'
+import { exampleScript } from './example'
+
+const style = `
+  :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif }
+  body { max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
+  h2 { margin-top: 2.5rem }
+  pre { padding: 1rem; overflow-x: auto; border-radius: 0.5rem; background: #8882 }
+  code { font: 0.875rem/1.5 ui-monospace, monospace }
+  table { width: 100%; border-collapse: collapse }
+  th, td { padding: 0.3rem 1rem 0.3rem 0; border-top: 1px solid #8885; text-align: left; vertical-align: top }
+  li { margin-block: 0.4rem }`
+
+/** The page has no script, and only its own style. */
+export const pagePolicy = `default-src 'none'; style-src 'sha256-${hash('sha256', style, 'base64')}'; frame-ancestors 'none'`
+
+const escaped = (text: string) =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+const code = (text: string) => `<code>${escaped(text)}</code>`
+
+const table = (headings: string[], rows: string[][]) => `<table>
+<tr>${headings.map(heading => `<th>${heading}</th>`).join('')}</tr>
+${rows.map(row => `<tr>${row.map(cell => `<td>${cell}</td>`).join('')}</tr>`).join('\n')}
+</table>`
+
+const calls = (operations: ApiOperation[]) =>
+  table(
+    ['Call', 'What it does', 'Key'],
+    operations.map(({ method, path, summary, tasks }) => [
+      code(`${method} ${path}`),
+      escaped(summary),
+      tasks.length === apiTasks.length ? 'any' : tasks.map(code).join(' '),
+    ]),
+  )
+
+/** The page that explains the API. @param address where its reader has reached the API, such as `http://…/api/v1` */
+export const apiPage = (address: string): string => `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>The box office’s API</title>
+<style>${style}</style>
+<main>
+<h1>The box office’s API</h1>
+<p>Programs sell here by the same rules as the counter. Every call is under ${code(address)}, and
+<a href="${address}/openapi.json">openapi.json</a> describes each field.</p>
+<p>${
+  address.startsWith('https:')
+    ? 'This connection is encrypted.'
+    : '<strong>This connection is not encrypted.</strong> Whoever can listen to the network between you and this till can read keys, passwords, names and tickets.'
+}</p>
+
+<h2>Sell your first ticket</h2>
+<ol>
+<li>Ask an admin for a key with the task <em>Sell</em> (<em>Admin → Other programs</em>).</li>
+<li>Save this script as ${code('sell.mjs')}.</li>
+<li>With Node.js 20 or newer, run ${code('node sell.mjs YOUR-KEY')}. It makes a real sale, and voids it again.</li>
+</ol>
+<pre id="example">${code(exampleScript(address))}</pre>
+
+<h2>Rules</h2>
+<ul>
+<li><strong>Key.</strong> Send ${code('Authorization: Bearer KEY')}. A key for reading events or sales also works as
+${code('?key=KEY')}, for calendars, spreadsheets and web pages.</li>
+<li><strong>Exactly once.</strong> Every call but GET needs an ${code('Idempotency-Key')}. Without an answer, or after a
+status of 500 or more, repeat the call with the same one, at any till. For a day you get the first answer again, even a refusal.</li>
+<li><strong>Money</strong> is a whole number of the currency’s smallest unit. Your program takes the money and reports it;
+there is no cash. If the order is refused, or you void it, your program gives the money back.</li>
+<li><strong>Holds</strong> take all places or none. For a certain seat, give ${code('areaId')} and ${code('slot')} from the plan
+instead of ${code('count')}. ${code('SEAT_TAKEN')} lists those that clash in ${code('details.taken')}.</li>
+<li><strong>Reservations.</strong> An order without ${code('payments')} is reserved. Pay it later, or let the customer pay at the counter.</li>
+<li><strong>No supervisor.</strong> Comps, refunds and late voids stay with the box office.</li>
+<li><strong>Limit.</strong> ${code('RateLimit-Remaining')} says how many calls are left for ${code('RateLimit-Reset')} seconds.</li>
+<li>Answers may get more fields. Ignore those that you do not know.</li>
+</ul>
+
+<h2>Follow an event</h2>
+<p>A WebSocket first gets the availability, then each change. Keep the last ${code('position')}. After a break, connect with
+${code('&after=POSITION')}: you get what you missed, or the availability again. A client that does not read is dropped,
+and the close code 4401 says that the key is revoked.</p>
+<pre>${code(`const socket = new WebSocket('${address.replace('http', 'ws')}/events/EVENT/changes?key=KEY')
+socket.onmessage = ({ data }) => console.log(JSON.parse(data))
+// { type: 'availability', position, left, areas: [{ areaId, notFree: 'BQ==' }] }
+// { type: 'change', position, left, areas: [{ areaId, notFree: [7, 8], free: [2] }], isEdited }
+
+// The availability has one bit for each place that is not free: 'BQ==' is slots 0 and 2.
+const bits = atob(area.notFree)
+const isFree = slot => !((bits.charCodeAt(slot >> 3) >> (slot & 7)) & 1)`)}</pre>
+
+<h2>Calls</h2>
+${calls(apiOperations.filter(({ name, servedBy }) => name === servedBy))}
+
+<h2>Errors</h2>
+<p>Every error is ${code('{ code, message, next, details }')}: what happened, and what to do. Beside the counter’s refusals,
+such as ${code('SOLD_OUT')}, ${code('HOLD_EXPIRED')} or ${code('PAYMENT_WRONG')}, there are these:</p>
+${table(
+  ['Code', 'Status', 'Meaning'],
+  Object.entries(apiErrors).map(([name, { status, what, next }]) => [
+    code(name),
+    `${status}`,
+    `${what} ${next}`,
+  ]),
+)}
+
+<h2>Paths of E-Ticket and of the reservation system</h2>
+<p>Ids go into the query or the body. ${code('/subscribe-to-event?eventId=EVENT')} is also a WebSocket.</p>
+${calls(apiOperations.filter(({ name, servedBy }) => name !== servedBy))}
+</main>
+</html>
+`

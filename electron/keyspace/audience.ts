@@ -1,0 +1,24 @@
+import { z } from 'zod'
+import { leftWhy } from '#shared/domain/audience'
+import { instant } from '#shared/domain/event'
+import { id } from '#shared/domain/ids'
+import { aggregate } from './aggregate'
+
+/**
+ * An order that the audience's window has begun to take money for or to print. It is written before the card terminal
+ * is asked, and removed when the tickets are out, so no crash forgets the visitor.
+ */
+export const pickup = aggregate(
+  'pickup',
+  ['orderId'],
+  z.looseObject({
+    orderId: id,
+    /** The unattended terminal that serves the visitor. */
+    terminalId: id,
+    at: instant,
+    /** Set when the window has given up: the order stands open at the counter. */
+    why: leftWhy.optional(),
+  }),
+  { since: '0.10.0' },
+)
+export type Pickup = ReturnType<typeof pickup.read>

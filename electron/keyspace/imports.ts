@@ -1,0 +1,33 @@
+import { z } from 'zod'
+import { instant } from '#shared/domain/event'
+import { id } from '#shared/domain/ids'
+import { currency } from '#shared/domain/money'
+import { aggregate } from './aggregate'
+
+/** One import of TickETCD's data. Each of its transactions compares and writes this key. */
+export const importRun = aggregate(
+  'import',
+  ['importId'],
+  z.looseObject({
+    /** Such as `TCD1`. It stands for a till in the import's orders, ledger and audit trail. */
+    importId: id,
+    /** Recognises the file, whatever its form. Passwords are no part of it. */
+    fingerprint: z.string(),
+    state: z.enum(['writing', 'done', 'taking-back', 'taken-back', 'other']),
+    startedAt: instant,
+    /** What the file does not say. A resumed import keeps to it. */
+    terms: z.looseObject({
+      venueId: id,
+      timeZone: z.string(),
+      currency,
+      priceType: id,
+      priceName: z.string(),
+    }),
+    /** The revisions of its transactions before the last one. A key that one of them created is the import's. */
+    revisions: z.array(z.number().int()),
+    /** The command that wrote it last. After a lost answer, it shows whether the transaction was applied. */
+    runId: id,
+  }),
+  { since: '0.10.0' },
+)
+export type StoredImport = ReturnType<typeof importRun.read>

@@ -1,0 +1,24 @@
+import { z } from 'zod'
+import { id } from '#shared/domain/ids'
+import { logFilter, logLine } from '#shared/domain/log-lines'
+import { aggregate } from './aggregate'
+
+/** The first release whose tills answer. */
+export const logsSince = '0.10.0'
+
+/** A question to the running tills: which lines of your log match this filter? On a lease. */
+export const logQuestion = aggregate(
+  'log-question',
+  ['questionId'],
+  z.looseObject({ questionId: id, askedBy: id, filter: logFilter }),
+  { since: logsSince },
+)
+export type LogQuestion = ReturnType<typeof logQuestion.read>
+
+/** A till's answer, on the same lease. */
+export const logAnswer = aggregate(
+  'log-answer',
+  ['questionId', 'terminalId'],
+  z.looseObject({ questionId: id, terminalId: id, lines: z.array(logLine) }),
+  { since: logsSince },
+)

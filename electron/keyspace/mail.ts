@@ -1,0 +1,51 @@
+import { z } from 'zod'
+import { instant } from '#shared/domain/event'
+import { id, nameId } from '#shared/domain/ids'
+import { mailProgress } from '#shared/domain/mail'
+import { aggregate } from './aggregate'
+
+/** An e-mail: for whom, of which kind, and what has become of it. Its words are written when it is sent. */
+export const mail = aggregate(
+  'mail',
+  ['about', 'mailId'],
+  mailProgress.extend({
+    /** The id of its order, or else the username of its reader. */
+    about: nameId,
+    mailId: z.string().min(1).max(400),
+    kind: z.string(),
+    /** What its kind needs for writing it. */
+    data: z.unknown(),
+    username: nameId.optional(),
+    /** An address that was typed. It goes when the message is forgotten. */
+    address: z.string().max(254).optional(),
+    language: z.string().max(20).optional(),
+    /** The till that has the first turn to send it, and then the one that tried last. */
+    terminalId: id.optional(),
+    /** It is dropped if it has not gone out by then. */
+    notAfter: instant.optional(),
+    /** When a till next has to do something with it; absent once it is forgotten. */
+    dueAt: instant.optional(),
+  }),
+  { since: '0.10.0' },
+)
+export type StoredMail = ReturnType<typeof mail.read>
+
+/** An index of the messages that are not forgotten yet, in the order in which they are due. */
+export const outbox = aggregate('outbox', ['shelf', 'dueAt', 'about', 'mailId'], z.looseObject({}), {
+  since: '0.10.0',
+})
+
+/** `trouble` has the messages that a person should look at. */
+export type Shelf = 'waiting' | 'sending' | 'trouble' | 'done'
+
+function shelfOf({ state, isSettled }: StoredMail): Shelf {
+  if (state === 'waiting' || state === 'sending') return state
+  return (state === 'uncertain' || state === 'bounced') && !isSettled ? 'trouble' : 'done'
+}
+
+export const mailKey = ({ about, mailId }: Pick<StoredMail, 'about' | 'mailId'>): string =>
+  mail.key(about, mailId)
+
+/** The one key that a message has in the index. */
+export const outboxKey = (message: StoredMail): string | undefined =>
+  message.dueAt && outbox.key(shelfOf(message), message.dueAt, message.about, message.mailId)

@@ -1,0 +1,45 @@
+import { z } from 'zod'
+import { instant } from '#shared/domain/event'
+import { id } from '#shared/domain/ids'
+import { aggregate } from './aggregate'
+
+/** A user's subscription to an event. While it is `active`, they wait to hear that at most `limit` places are left. */
+export const notification = aggregate(
+  'notification',
+  ['username', 'eventId'],
+  z.looseObject({
+    limit: z.number().int().min(0),
+    active: z.boolean(),
+    /** The user has named no limit. `limit` is 0 then, and `active` false. */
+    hasNoLimit: z.boolean().optional(),
+    /** Reaching the limit is news. Without this, the limit may have been reached long before any till looked. */
+    isArmed: z.boolean().optional(),
+  }),
+)
+export type StoredSubscription = ReturnType<typeof notification.read>
+
+/** The `eventId` of a notification that is about no event: earlier releases need one. */
+export const noEvent = '-'
+export const textAtMost = 500
+
+/** A notification that was delivered. Its id follows from its cause, and it is created only if absent. */
+export const inbox = aggregate(
+  'inbox',
+  ['username', 'id'],
+  z.looseObject({
+    eventId: id,
+    at: instant,
+    text: z.string().max(textAtMost),
+    read: z.boolean().default(false),
+    /** Its `News`, from which any language makes the text. A later release may have other kinds. */
+    news: z.unknown().optional(),
+  }),
+)
+
+/** Says that everybody has heard of a cause about an event, so that no till goes through its guests again. */
+export const told = aggregate(
+  'told',
+  ['cause'],
+  z.looseObject({ at: instant, people: z.number().int().min(0) }),
+  { since: '0.10.0' },
+)

@@ -1,0 +1,58 @@
+import type { NewOrder, salesOperations } from '#shared/contract/api/sales'
+import type { FindOrders } from '#shared/contract/find-orders'
+import type { ApiKey } from '#shared/domain/api-keys'
+import { hold, readHold, release } from '../../services/api/holds'
+import { cancelOrder, makeOrder, payOrder, requireOrder, shownOrder } from '../../services/api/orders'
+import { readOrder } from '../../services/orders'
+import type { Serving } from './serving'
+
+export const sales: Serving<typeof salesOperations> = (
+  { connection, replica, unattended, orders, customers, paper },
+  { sessions },
+) => {
+  const own = (key: ApiKey, orderId: string) => requireOrder(connection, key, orderId)
+
+  async function listed(query: FindOrders) {
+    const { rows, next } = await orders.find(query)
+    const found = await Promise.all(rows.map(({ orderId }) => readOrder(connection, orderId)))
+    return { orders: found.map(shownOrder), next }
+  }
+
+  /** @throws Refusal `NOT_FOUND` for somebody who is no customer, or was erased */
+  async function buyerOf(key: ApiKey, { session, customerId }: NewOrder): Promise<string | undefined> {
+    const username = session === undefined ? customerId : await sessions.whose(key, session)
+    return username && (await customers.profile(username)).username
+  }
+
+  return {
+    createHold: async ({ tickets }, { key, callId }) =>
+      hold(await unattended(), key, { holdId: callId, tickets }),
+    getHold: ({ holdId }, { key }) => readHold(replica.state, key, holdId),
+    async releaseHold({ holdId }, { key }) {
+      await release(await unattended(), key, holdId)
+      return {}
+    },
+
+    async createOrder(wish, call) {
+      const buyer = () => buyerOf(call.key, wish)
+      return shownOrder(await makeOrder(await unattended(), call.key, call, { ...wish, buyer }))
+    },
+    listOrders: ({ eventId, after }) =>
+      listed({ of: eventId ? { by: 'event', eventId } : { by: 'recent', at: 'all' }, after }),
+    listMyOrders: async ({ session, after }, { key }) =>
+      listed({ of: { by: 'buyer', username: await sessions.whose(key, session) }, after }),
+    getOrder: async ({ orderId }, { key }) => shownOrder(await own(key, orderId)),
+    cancelOrder: async ({ orderId }, call) =>
+      shownOrder(await cancelOrder(await unattended(), call.key, call, orderId)),
+
+    createPayment: async (wish, call) => shownOrder(await payOrder(await unattended(), call.key, call, wish)),
+    listPayments: async ({ orderId }, { key }) => shownOrder(await own(key, orderId)),
+
+    listTickets: async ({ orderId }, { key }) => ({ tickets: paper.codedTickets(await own(key, orderId)) }),
+    async getTicketsPdf({ orderId }, { key }) {
+      await own(key, orderId)
+      const { fileName, base64 } = await paper.pdf({ orderId, what: 'tickets' })
+      return new File([Buffer.from(base64, 'base64')], fileName, { type: 'application/pdf' })
+    },
+  }
+}

@@ -1,0 +1,21 @@
+import type { Answer, Asked, OperationName } from '#shared/contract/api/index'
+import type { ApiKey } from '#shared/domain/api-keys'
+import type { Api } from '../../services/api'
+import type { Attempt } from '../../services/api/calls'
+import type { Services } from '../services'
+
+/** Who calls. Only a writing call has an `Attempt`'s fields. */
+interface Call extends Attempt {
+  key: ApiKey
+}
+
+/** Says what serves these operations. The compiler asks for a method for each. */
+export type Serving<Operations> = (
+  services: Services,
+  api: Api,
+) => {
+  [Name in keyof Operations & OperationName]: (
+    input: Asked<Name>,
+    call: Call,
+  ) => Answer<Name> | Promise<Answer<Name>>
+}

@@ -1,0 +1,67 @@
+import { ORPCError } from '@orpc/server'
+import { apiErrors, type ErrorBody } from '#shared/contract/api/errors'
+import type { RefusalCode, RefusalData } from '#shared/errors/refusals'
+import { refusalText } from '#shared/languages/en/refusals/index'
+import type { Sentence } from '#shared/languages/sentence'
+
+/** What a refusal says for the staff alone: who has a place or an address, and at which till. */
+const forStaff = new Set(['sellerName', 'byName', 'usedBy', 'email', 'terminalId'])
+
+/** A refusal's data as a program may see it, and as it may be stored. */
+export const publicData = (data: unknown): Record<string, unknown> =>
+  JSON.parse(
+    JSON.stringify(data ?? {}, function (this: { state?: string }, name, value: unknown) {
+      return forStaff.has(name) || (name === 'reason' && this.state === 'block') ? undefined : value
+    }),
+  )
+
+const again = 'Repeat the call in a few seconds, with the same Idempotency-Key.'
+const holdAgain = {
+  what: 'The hold has ended: it ran out, was freed, or is an order now.',
+  next: 'Make a new hold.',
+}
+
+/** Where the counter's sentence is about its screen, or names people. */
+const forPrograms: { [Code in RefusalCode]?: (data: RefusalData<Code>) => Partial<Sentence> } = {
+  SEAT_TAKEN: ({ taken }) => ({
+    what: `Not free: ${taken.map(({ placeLabel }) => placeLabel).join('; ') || 'the places that were tried'}.`,
+    next: 'Nothing was held. Choose other places.',
+  }),
+  SOLD_OUT: () => ({ next: 'Nothing was held. Ask for fewer, or for another ticket type.' }),
+  HOLD_EXPIRED: () => holdAgain,
+  BASKET_TAKEN: () => holdAgain,
+  BASKET_CHANGED: () => ({ what: 'The box office has changed the hold.', next: 'Read it again.' }),
+  NOT_FOUND: () => ({ next: 'Check the id. A key for selling sees only its own orders.' }),
+  PAYMENT_WRONG: () => ({ next: 'Nothing was sold. Send payments that add up to “dueMinor” in “details”.' }),
+  ORDER_EXISTS: () => ({
+    what: 'This hold is an order already.',
+    next: 'Read that order. Take no money twice.',
+  }),
+  ORDER_ABANDONED: () => ({ what: 'The order was not made.', next: 'Make a new hold.' }),
+  APPROVAL_NEEDED: () => ({ next: 'A program cannot ask for that. Send the customer to the box office.' }),
+  EMAIL_TAKEN: () => ({
+    what: 'Another customer has this e-mail address.',
+    next: 'Sign that customer in, or leave out the address.',
+  }),
+  SIGN_IN_FAILED: () => ({ what: 'The e-mail address or the password is wrong.' }),
+  NOT_SIGNED_IN: () => ({ what: 'This session has ended.', next: 'Sign the customer in again.' }),
+  OUTCOME_UNKNOWN: () => ({ next: again }),
+  NO_QUORUM: () => ({ next: again }),
+  STARTING: () => ({ next: again }),
+}
+
+type Words = Partial<Record<string, (data: never) => Partial<Sentence>>>
+const own: Partial<Record<string, Sentence>> = apiErrors
+
+/** What a program is told of an error that the router has thrown. A bug says nothing of itself. */
+export function told(error: unknown): { status: number; body: ErrorBody } {
+  const { code = '', status = 500, data = {} } = error instanceof ORPCError ? error : {}
+  const usual = (refusalText as Words)[code]
+  if (!usual && !own[code]) return told(new ORPCError('FAILED'))
+  const details = publicData(data)
+  const instead = own[code] ?? (forPrograms as Words)[code]?.(details as never)
+  // The counter's sentence may need data that was taken out.
+  const { what = '', next = '' } =
+    instead?.what && instead.next ? instead : { ...usual?.(details as never), ...instead }
+  return { status, body: { code, message: what, next, details } }
+}

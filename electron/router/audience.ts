@@ -1,0 +1,66 @@
+import type { AnyContractProcedure } from '@orpc/contract'
+import { contract } from '#shared/contract/index'
+import { isRefusal, Refusal, type TakenPlace } from '#shared/errors/refusals'
+import type { Log } from '../logging/log'
+import type { Origin } from '../services/audience'
+import { type Base, createBase, type Routes } from './base'
+import { openPage, type Page } from './page'
+import type { Served } from './pass-on'
+import type { Pages } from './serve'
+import { type RouterOptions, running, type Services } from './services'
+
+type Name = keyof typeof contract.audience
+type Method = (input: unknown, signal: AbortSignal | undefined) => unknown
+type Call = { input: unknown; context: Page; signal: AbortSignal | undefined }
+
+/** The compiler asks for a method for each procedure. None gets a user: the visit knows its own customer. */
+type Methods = {
+  [Own in Name]: Served<'audience', never>[Own] extends (...given: infer Given) => infer Said
+    ? (...given: Given extends [unknown, infer Input, infer Signal] ? [Input, Signal] : Given) => Said
+    : never
+}
+
+/** A page asks for these by itself, so they do not show that somebody is there. */
+const unprompted: readonly string[] = ['welcome', 'events', 'house', 'visit', 'inbox'] satisfies Name[]
+
+/** Passes each procedure on to the page's own visit. The loop cannot be typed name by name. */
+export function audienceRoutes(base: Base, options: Pick<RouterOptions, 'services'>): Routes<'audience'> {
+  const builders = base.audience as unknown as Record<
+    string,
+    { handler(serve: (call: Call) => unknown): unknown }
+  >
+  const procedures: Record<string, AnyContractProcedure> = contract.audience
+  const routes = Object.keys(procedures).map(name => {
+    const serve = async ({ input, context: { visitor, closed }, signal }: Call) => {
+      if (!visitor) throw new Refusal('FORBIDDEN', { needs: 'customer' })
+      const audience = await running(options).audience()
+      const methods: Methods = audience.visitOf(visitor, closed, !unprompted.includes(name))
+      try {
+        return (await (methods[name as Name] as Method)(input, signal)) ?? {}
+      } catch (error) {
+        throw discreet(error)
+      }
+    }
+    return [name, builders[name]?.handler(serve)]
+  })
+  return Object.fromEntries(routes)
+}
+
+/** The pages of one device in the network. Their router has no other procedures than the audience's. */
+export function audiencePages(services: Services, log: Log): (visitor: Origin) => Pages {
+  const options = { services: () => services }
+  const router = { audience: audienceRoutes(createBase(options.services, log), options) }
+  return visitor => ({ router, openPage: () => openPage(() => {}, visitor) })
+}
+
+/** A visitor learns that a place is taken, but not by whom or what for. */
+function discreet(error: unknown): unknown {
+  const bare = ({ eventId, areaId, slot, placeLabel }: TakenPlace): TakenPlace => {
+    return { eventId, areaId, slot, placeLabel, state: 'sale' }
+  }
+  if (isRefusal(error, 'SEAT_TAKEN')) return new Refusal('SEAT_TAKEN', { taken: error.data.taken.map(bare) })
+  if (isRefusal(error, 'HOLD_EXPIRED'))
+    return new Refusal('HOLD_EXPIRED', { ...error.data, gone: error.data.gone.map(bare) })
+  if (isRefusal(error, 'BASKET_TAKEN')) return new Refusal('HOLD_EXPIRED', { stillFree: [], gone: [] })
+  return error
+}

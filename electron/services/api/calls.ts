@@ -1,0 +1,118 @@
+import { createHmac, hash } from 'node:crypto'
+import { setTimeout as pause } from 'node:timers/promises'
+import { apiError } from '#shared/contract/api/errors'
+import { type ApiKey, actorOf } from '#shared/domain/api-keys'
+import { newId } from '#shared/domain/ids'
+import type { KeyValue } from '../../cluster/model'
+import { get, put, unchanged } from '../../cluster/txn'
+import { keyspace, type StoredCall } from '../../keyspace'
+import type { Book } from '../book'
+import { instantOf } from '../clock'
+import type { Uses } from '../uses'
+import type { DayLease } from './day-lease'
+import { isRevoked } from './keys'
+
+export type Outcome = NonNullable<StoredCall['outcome']>
+
+export interface WritingCall {
+  key: ApiKey
+  secret: string
+  idempotencyKey: string
+  operation: string
+  input: unknown
+}
+
+export interface Attempt {
+  /** The same for every repetition of the call. It is the id of whatever the call makes. */
+  callId: string
+}
+
+/**
+ * Carries a call out once, and gives every repetition the same outcome, at whichever till. The till that first writes
+ * the call's key does the work. If it dies, a repetition does the work again under the same ids, which the services
+ * recognise.
+ * @param work throws only where the outcome is open, so that the call can be repeated
+ * @throws `KEY_UNKNOWN`, `CALL_ID_REUSED`, `CALL_RUNNING`
+ */
+export type Once = (
+  call: WritingCall,
+  work: (attempt: Attempt) => Promise<Outcome>,
+) => Promise<{ outcome: Outcome; isRepeated: boolean }>
+
+const lookEveryMs = 25
+/** How long a repetition waits for another till. */
+const waitForMs = 10_000
+/** No attempt takes this long: the till that began it has given up. */
+const givenUpAfterMs = 60_000
+
+interface CallsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
+  lease: DayLease
+  book(): Promise<Book>
+}
+
+export function createOnce({ connection, replica, terminalId, clock, lease, book }: CallsOptions): Once {
+  const kind = keyspace.apiCall
+  /** The last attempt at each call that runs here. The next one waits for it. */
+  const turns = new Map<string, Promise<unknown>>()
+
+  const isOthers = ({ terminalId: owner, at }: StoredCall) =>
+    owner !== terminalId &&
+    replica.state.presences.has(owner) &&
+    clock.now() - Date.parse(at) < givenUpAfterMs
+
+  /** Makes the call this till's, unless it has an outcome. */
+  async function claim(key: string, fingerprint: string) {
+    let seen: KeyValue | undefined
+    for (const giveUpAt = clock.monotonic() + waitForMs; clock.monotonic() < giveUpAt; ) {
+      const stored = seen && kind.edit(seen)
+      if (stored && stored.fingerprint !== fingerprint) throw apiError('CALL_ID_REUSED')
+      if (stored?.outcome) return { outcome: stored.outcome }
+      if (stored && isOthers(stored)) {
+        await pause(lookEveryMs)
+        seen = await connection.get(key)
+        continue
+      }
+      const claimed = { callId: stored?.callId ?? newId(), fingerprint, terminalId, at: instantOf(clock) }
+      const { succeeded, revision, results } = await lease.with(leaseId =>
+        connection.txn({
+          compare: [unchanged(key, seen?.modRevision ?? 0)],
+          success: [put(key, kind.encode(claimed), { leaseId })],
+          failure: [get(key)],
+        }),
+      )
+      if (succeeded) return { claimed, revision }
+      seen = results[0]?.op === 'get' ? results[0].kvs[0] : undefined
+    }
+    throw apiError('CALL_RUNNING')
+  }
+
+  async function attempt(key: string, ...[call, work]: Parameters<Once>): ReturnType<Once> {
+    const { operation, input, secret } = call
+    const fingerprint = createHmac('sha256', secret)
+      .update(JSON.stringify([operation, input]))
+      .digest('base64url')
+    const { outcome: known, claimed, revision } = await claim(key, fingerprint)
+    if (known) return { outcome: known, isRepeated: true }
+    // From here on the replica has all that was done before the call: revocations, and holds made at other tills.
+    await replica.reached(revision)
+    if (isRevoked(replica.state, call.key)) throw apiError('KEY_UNKNOWN')
+    const outcome = await work({ callId: claimed.callId })
+    const detail = { operation, outcome: outcome.refusal?.code ?? 'done' }
+    const written = await (await book()).administer({
+      compare: [unchanged(key, revision)],
+      success: [put(key, kind.encode({ ...claimed, outcome }), { ignoreLease: true })],
+      entry: { actor: actorOf(call.key).username, action: 'api-called', subject: key, detail },
+    })
+    if (!written.succeeded) throw apiError('CALL_RUNNING')
+    await replica.reached(written.revision)
+    return { outcome, isRepeated: false }
+  }
+
+  return (call, work) => {
+    const key = kind.key(call.key.keyId, hash('sha256', call.idempotencyKey))
+    const next = () => attempt(key, call, work)
+    const turn = turns.get(key)?.then(next, next) ?? next()
+    turns.set(key, turn)
+    return turn.finally(() => turns.get(key) === turn && turns.delete(key))
+  }
+}

@@ -1,0 +1,104 @@
+import type { Availability, News } from '#shared/contract/api/programme'
+import { canBeTaken } from '#shared/domain/occupancy'
+import { eventRow, type Replica, rivalSlots, shownState, shownText, type Touched } from '../../replica'
+
+/** How many changes a client may have missed and still get only those. */
+const remembered = 1_000
+
+/**
+ * The news of one event. A reader is only a revision: what it gets is everything since then, merged into one message,
+ * so a slow reader costs no queue. Readers at the same revision share one message.
+ */
+export interface Channel {
+  /** The revision of the last change. */
+  readonly revision: number
+  availability(): Availability
+  /** The revision that a position names; 0 for one that this cluster did not give. */
+  revisionAt(position: string | undefined): number
+  since(revision: number): News
+  /** The same as the bytes of its JSON. */
+  bytesSince(revision: number): Buffer
+  /** Notes what the replica has changed. @returns whether it concerns this event */
+  take(touched: Touched, revision: number): boolean
+}
+
+interface Change {
+  revision: number
+  slots: ReadonlyMap<string, ReadonlySet<number>> | undefined
+  isEdited: boolean
+}
+
+export function openChannel(replica: Replica, eventId: string): Channel {
+  let { revision } = replica.state
+  /** A reader at this revision or later can go on from `past`. */
+  let knownSince = revision
+  let past: Change[] = []
+  let whole: Availability | undefined
+  const bytes = new Map<number, Buffer>()
+
+  const house = () => replica.state.houses.get(eventId)
+  const head = () => ({ position: `${replica.epoch}.${revision}`, left: eventRow(house())?.left ?? 0 })
+  const isKnown = (from: number) => from >= knownSince && from <= replica.state.revision
+
+  function availability(): Availability {
+    whole ??= {
+      type: 'availability',
+      ...head(),
+      areas: [...(house()?.areas ?? [])].flatMap(([areaId, kept]) =>
+        kept.area ? { areaId, notFree: bitsOf(shownText(kept, kept.area.value.capacity)) } : [],
+      ),
+    }
+    return whole
+  }
+
+  function since(from: number): News {
+    if (!isKnown(from)) return availability()
+    const missed = past.slice(past.findLastIndex(change => change.revision <= from) + 1)
+    const areas = [...(house()?.areas ?? [])].flatMap(([areaId, kept]) => {
+      const touched = missed.flatMap(({ slots }) => [...(slots?.get(areaId) ?? [])])
+      const slots = [...new Set(touched.flatMap(slot => [slot, ...rivalSlots(kept, slot)]))]
+      const isFree = (slot: number) => canBeTaken(shownState(kept, slot))
+      return slots.length > 0
+        ? { areaId, notFree: slots.filter(slot => !isFree(slot)), free: slots.filter(isFree) }
+        : []
+    })
+    return { type: 'change', ...head(), areas, isEdited: missed.some(({ isEdited }) => isEdited) }
+  }
+
+  return {
+    get revision() {
+      return revision
+    },
+    availability,
+    since,
+    revisionAt(position = '') {
+      const [, epoch, number] = /^(.*)\.(\d+)$/.exec(position) ?? []
+      return epoch === replica.epoch && isKnown(Number(number)) ? Number(number) : 0
+    },
+    bytesSince(from) {
+      const made = bytes.get(from) ?? Buffer.from(JSON.stringify(since(from)))
+      bytes.set(from, made)
+      return made
+    },
+    take(touched, now) {
+      const slots = touched.slots.get(eventId)
+      const isEdited = touched.edited.has(eventId)
+      if (touched.anew || touched.rebuilt.has(eventId)) [past, knownSince] = [[], now]
+      else if (slots || isEdited) past.push({ revision: now, slots, isEdited })
+      else return false
+      if (past.length > remembered) knownSince = past.shift()?.revision ?? knownSince
+      revision = now
+      whole = undefined
+      bytes.clear()
+      return true
+    },
+  }
+}
+
+/** One bit for each slot that is not free, up to the last such slot, as base64. 50,000 seats are at most 8.4 kB. */
+function bitsOf(states: string): string {
+  const bits = Buffer.alloc(Math.ceil(states.length / 8))
+  for (let slot = 0; slot < states.length; slot++)
+    if (!canBeTaken(states[slot])) bits[slot >> 3] = (bits[slot >> 3] ?? 0) | (1 << (slot & 7))
+  return bits.subarray(0, bits.findLastIndex(byte => byte > 0) + 1).toString('base64')
+}

@@ -1,0 +1,42 @@
+import type { OfferedEvent } from '#shared/contract/api/programme'
+import { currencyDigits } from '#shared/domain/currencies'
+import { isForOne } from '#shared/domain/price-terms'
+
+const schema = 'https://schema.org'
+
+/** The programme as JSON-LD. It has no `<`, so it can stand in a web page's script element as it is. */
+export function structuredDataOf(
+  events: readonly OfferedEvent[],
+  house: { name: string; address?: string | undefined; city: string },
+): string {
+  const graph = events.map(event => ({
+    '@type': 'Event',
+    identifier: event.eventId,
+    name: event.name,
+    description: event.description || undefined,
+    startDate: event.start,
+    endDate: event.end,
+    doorTime: event.doors,
+    eventStatus: `${schema}/${event.status === 'cancelled' ? 'EventCancelled' : 'EventScheduled'}`,
+    location: { '@type': 'Place', name: event.location, address: house.address || house.city || undefined },
+    organizer: { '@type': 'Organization', name: event.presenter || house.name },
+    offers: offersOf(event),
+  }))
+  return JSON.stringify({ '@context': schema, '@graph': graph }).replaceAll('<', '\\u003c')
+}
+
+/** The prices that one person can pay now, with the fee. */
+function offersOf({ ticketTypes, currency, feeMinor, left }: OfferedEvent) {
+  const digits = currencyDigits(currency)
+  return ticketTypes
+    .filter(({ isOnSale }) => isOnSale)
+    .flatMap(({ name, prices }) =>
+      prices.filter(isForOne).map(({ name: priceName, priceMinor }) => ({
+        '@type': 'Offer',
+        name: `${name}, ${priceName}`,
+        price: ((priceMinor > 0 ? priceMinor + feeMinor : 0) / 10 ** digits).toFixed(digits),
+        priceCurrency: currency,
+        availability: `${schema}/${left > 0 ? 'InStock' : 'SoldOut'}`,
+      })),
+    )
+}

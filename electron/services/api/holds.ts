@@ -1,0 +1,90 @@
+import { apiError } from '#shared/contract/api/errors'
+import type { Hold, WantedTickets } from '#shared/contract/api/sales'
+import type { Wanted } from '#shared/contract/selling'
+import { type ApiKey, actorOf } from '#shared/domain/api-keys'
+import { charged } from '#shared/domain/charges'
+import { newId } from '#shared/domain/ids'
+import { owedMinor } from '#shared/domain/order-rules'
+import { Refusal } from '#shared/errors/refusals'
+import type { StoredBasket } from '../../keyspace'
+import { houseCharges, type ReplicaState } from '../../replica'
+import type { Unattended } from '../unattended'
+import { basketsOf, isRevoked } from './keys'
+import { publishedHouse } from './programme'
+
+/* A hold is a basket of an unattended terminal. It is known by its order's id, which stays when the basket moves. */
+
+const basketOf = (state: ReplicaState, key: ApiKey, holdId: string) =>
+  basketsOf(state, key).find(({ orderId }) => orderId === holdId)
+
+/** @throws Refusal `HOLD_EXPIRED` */
+function requireBasket(state: ReplicaState, key: ApiKey, holdId: string): StoredBasket {
+  const basket = basketOf(state, key, holdId)
+  if (!basket) throw new Refusal('HOLD_EXPIRED', { stillFree: [], gone: [] })
+  return basket
+}
+
+function shown(state: ReplicaState, { orderId, openUntil, currency, lines }: StoredBasket): Hold {
+  const { fees } = charged({ currency, lines, discounts: [] }, houseCharges(state))
+  const totalMinor = owedMinor({ lines, discounts: [], fees })
+  return { holdId: orderId, until: openUntil, currency, totalMinor, tickets: lines }
+}
+
+/** @throws Refusal `HOLD_EXPIRED` */
+export const readHold = (state: ReplicaState, key: ApiKey, holdId: string): Hold =>
+  shown(state, requireBasket(state, key, holdId))
+
+/** Holds all places or none. A hold that has this id already is the answer. */
+export async function hold(
+  { selling, replica }: Unattended,
+  key: ApiKey,
+  { holdId, tickets }: { holdId: string; tickets: WantedTickets },
+): Promise<Hold> {
+  const known = basketOf(replica.state, key, holdId)
+  if (known) return shown(replica.state, known)
+  const basketId = newId()
+  const wanted = wantedOf(replica.state, tickets)
+  const { stored, modRevision } = await selling.hold(actorOf(key), { basketId, orderId: holdId, wanted })
+  await replica.reached(modRevision)
+  if (!isRevoked(replica.state, key)) return shown(replica.state, stored)
+  await selling.release(basketId)
+  throw apiError('KEY_UNKNOWN')
+}
+
+/** Tickets of one type are one wish, so that an adult and a child sit together. */
+function wantedOf(state: ReplicaState, tickets: WantedTickets): Wanted[] {
+  const together = new Map<string, Wanted & { pick: 'best' }>()
+  const others: Wanted[] = []
+  for (const ticket of tickets) {
+    const { eventId, ticketType, priceType } = ticket
+    const type = publishedHouse(state, eventId).house.ticketTypes.get(ticketType)?.value
+    if ('slot' in ticket) others.push({ pick: 'slot', ...ticket })
+    else if (type?.sells.by !== 'zones') others.push({ pick: 'any', ...ticket })
+    else {
+      const name = `${eventId}:${ticketType}`
+      const priceTypes = [...(together.get(name)?.priceTypes ?? []), ...Array(ticket.count).fill(priceType)]
+      if (priceTypes.length > 100) throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: 100 })
+      together.set(name, { pick: 'best', eventId, ticketType, priceTypes, count: priceTypes.length })
+    }
+  }
+  return [...others, ...together.values()]
+}
+
+/** Frees a hold, whichever till has it. One that has ended counts as freed. */
+export async function release({ selling, replica, terminalId }: Unattended, key: ApiKey, holdId: string) {
+  const basket = basketOf(replica.state, key, holdId)
+  if (basket?.terminalId === terminalId) await selling.release(basket.basketId)
+  else if (basket) await selling.baskets.free(actorOf(key), basket)
+}
+
+/** Brings a hold to this terminal, where it can be sold. @returns its basket's id here */
+export async function fetchHold(
+  { selling, replica, terminalId: here }: Unattended,
+  key: ApiKey,
+  holdId: string,
+): Promise<string> {
+  const { terminalId, basketId } = requireBasket(replica.state, key, holdId)
+  if (terminalId === here) return basketId
+  const move = { terminalId, basketId, newBasketId: newId(), orderId: holdId }
+  return (await selling.baskets.takeOver(actorOf(key), move)).stored.basketId
+}

@@ -1,0 +1,88 @@
+import { hash, randomBytes } from 'node:crypto'
+import type { Service } from '#shared/contract/service'
+import { type ApiKey, actorOf, apiKeysAtMost } from '#shared/domain/api-keys'
+import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { keyspace } from '../../keyspace'
+import { type ReplicaState, settingOf } from '../../replica'
+import { instantOf } from '../clock'
+import { editRecord } from '../edit-record'
+import type { Approved, Unattended } from '../unattended'
+import type { Uses } from '../uses'
+
+export type ApiKeys = Service<'apiKeys', 'list' | 'create' | 'revoke', Omit<Approved, 'approvedBy'>>
+
+/** A secret has 256 random bits, so a fast hash is enough. */
+const hashOf = (secret: string) => hash('sha256', secret, 'base64url')
+const keysIn = (state: ReplicaState) => settingOf(state, 'apiKeys')?.keys ?? []
+
+export const keyWithSecret = (state: ReplicaState, secret: string): ApiKey | undefined => {
+  const wanted = hashOf(secret)
+  return keysIn(state).find(({ secretHash }) => secretHash === wanted)
+}
+
+export const isRevoked = (state: ReplicaState, { keyId }: ApiKey): boolean =>
+  !keysIn(state).some(key => key.keyId === keyId)
+
+/** The baskets that a key holds, at whichever till. */
+export const basketsOf = (state: ReplicaState, key: ApiKey) =>
+  [...state.baskets.values()]
+    .map(({ value }) => value)
+    .filter(({ seller }) => seller === actorOf(key).username)
+
+interface ApiKeysOptions extends Uses<'connection' | 'replica' | 'book' | 'clock'> {
+  baskets: Pick<Unattended['selling']['baskets'], 'free'>
+}
+
+export function createApiKeys(options: ApiKeysOptions): ApiKeys {
+  const { connection, replica, clock, baskets } = options
+  const kind = keyspace.config.apiKeys
+  const record = { kind, key: kind.key(), what: kind.key() }
+  const onWritten = (revision: number) => replica.reached(revision)
+
+  return {
+    async list() {
+      const kv = await connection.get(record.key)
+      return { keys: kv ? kind.read(kv).keys.map(({ secretHash: _hash, ...key }) => key) : [] }
+    },
+
+    async create(by, wish) {
+      const secret = `tcd_${randomBytes(32).toString('base64url')}`
+      const key = { ...wish, madeAt: instantOf(clock), madeBy: by.username }
+      await editRecord(options, { ...record, by }, now => {
+        const others = (now?.keys ?? []).filter(({ keyId }) => keyId !== key.keyId)
+        if (others.some(({ name }) => name === key.name))
+          throw new Refusal('EDITED_MEANWHILE', { what: key.name })
+        if (others.length >= apiKeysAtMost)
+          throw new Refusal('LIMIT_EXCEEDED', { name: 'keys of the API', limit: apiKeysAtMost })
+        return {
+          value: { ...now, keys: [...others, { ...key, secretHash: hashOf(secret) }] },
+          action: 'api-key-made',
+          detail: { name: key.name, task: key.task },
+          onWritten,
+        }
+      })
+      return { key, secret }
+    },
+
+    async revoke(by, { keyId }) {
+      let revoked: ApiKey | undefined
+      await editRecord(options, { ...record, by }, now => {
+        revoked = now?.keys.find(key => key.keyId === keyId)
+        if (!now || !revoked) return { value: now }
+        const keys = now.keys.filter(key => key !== revoked)
+        return {
+          value: { ...now, keys },
+          action: 'api-key-revoked',
+          detail: { name: revoked.name },
+          onWritten,
+        }
+      })
+      // A hold that is made after this look finds the key revoked, and frees itself.
+      for (const { terminalId, basketId } of revoked ? basketsOf(replica.state, revoked) : [])
+        await baskets.free(by, { terminalId, basketId }).catch((error: unknown) => {
+          // It has ended meanwhile.
+          if (!isRefusal(error)) throw error
+        })
+    },
+  }
+}

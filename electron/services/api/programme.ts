@@ -1,0 +1,88 @@
+import type { Answer, Asked } from '#shared/contract/api/index'
+import type { ListedEvent, OfferedEvent } from '#shared/contract/api/programme'
+import { type Event, isListed, placeCount, type TicketType, whyNotOnSale } from '#shared/domain/event'
+import { isComp } from '#shared/domain/yes'
+import { Refusal } from '#shared/errors/refusals'
+import { eventRow, type HouseState, houseCharges, type ReplicaState, venueOf } from '../../replica'
+import { houseClockMs } from '../house-clock'
+import type { Uses } from '../uses'
+
+interface Published {
+  house: HouseState
+  event: Event
+}
+
+/** An event with its house, unless it is a draft. */
+export function published(house: HouseState | undefined): Published | undefined {
+  const event = house?.event?.value
+  return house && event && event.status !== 'draft' ? { house, event } : undefined
+}
+
+/** @throws Refusal `NOT_FOUND`, also for a draft */
+export function publishedHouse({ houses }: ReplicaState, eventId: string): Published {
+  const found = published(houses.get(eventId))
+  if (!found) throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
+  return found
+}
+
+/** What is on, as programs see it. */
+export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll(): readonly string[] }) {
+  const { replica, clock } = options
+  const nowMs = () => houseClockMs(replica.state.presences, clock.now())
+  const timeZone = () => venueOf(replica.state)?.timeZone ?? 'UTC'
+  const typesOf = (house: HouseState) => [...house.ticketTypes.values()].map(({ value }) => value)
+  const sells = (event: Event, type: TicketType) => !whyNotOnSale(event, type, nowMs(), timeZone())
+
+  const row = ({ house, event }: Published): ListedEvent => ({
+    ...event,
+    isOnSale: typesOf(house).some(type => sells(event, type)),
+    left: eventRow(house)?.left ?? 0,
+  })
+
+  /** Comps need a supervisor, so they are not offered. */
+  const offer = (event: Event, type: TicketType): OfferedEvent['ticketTypes'][number] => ({
+    ...type,
+    ...type.sells,
+    ticketType: type.type,
+    isOnSale: sells(event, type),
+    perOrder: type.limits.perOrder,
+    prices: type.prices.filter(({ priceType }) => !isComp({ ...type, priceType }, options.freeToAll())),
+  })
+
+  const offered = ({ house, event }: Published): OfferedEvent => {
+    const { fee } = houseCharges(replica.state)
+    const types = typesOf(house).sort((a, b) => a.rank - b.rank)
+    return {
+      ...event,
+      ...row({ house, event }),
+      timeZone: timeZone(),
+      feeMinor: fee?.currency === event.currency ? fee.perTicketMinor : 0,
+      ticketTypes: types.map(type => offer(event, type)),
+    }
+  }
+
+  /** The next one first. */
+  const listed = (): Published[] =>
+    [...replica.state.houses.values()]
+      .flatMap(house => published(house) ?? [])
+      .filter(({ event }) => event.status !== 'archived' && isListed(event, nowMs()))
+      .sort((a, b) => Date.parse(a.event.start) - Date.parse(b.event.start))
+
+  return {
+    list({ limit, ...query }: Asked<'listEvents'>) {
+      const everything = { ...query, withTicketsLeft: false, limit: replica.state.houses.size }
+      const matching = new Set(replica.search(everything).eventIds)
+      return listed()
+        .filter(({ event }) => matching.has(event.eventId))
+        .slice(0, limit)
+        .map(row)
+    },
+    all: () => listed().map(offered),
+    event: (eventId: string) => offered(publishedHouse(replica.state, eventId)),
+    plan: (eventId: string): Answer<'getPlan'> => ({
+      areas: [...publishedHouse(replica.state, eventId).house.areas.values()].flatMap(({ area, section }) =>
+        area ? { ...area.value, places: placeCount(area.value), rows: section?.rows } : [],
+      ),
+    }),
+  }
+}

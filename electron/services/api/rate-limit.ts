@@ -1,0 +1,30 @@
+import type { ApiKey } from '#shared/domain/api-keys'
+import type { Clock } from '../clock'
+
+const minuteMs = 60_000
+
+export interface Allowance {
+  isAllowed: boolean
+  limit: number
+  remaining: number
+  /** Until the count begins again. */
+  resetSeconds: number
+}
+
+/** Counts a call of a key. A key's minute begins with its first call after the last one has ended. */
+export function createRateLimit(clock: Pick<Clock, 'monotonic'>) {
+  const minutes = new Map<string, { endsAt: number; calls: number }>()
+  return ({ keyId, perMinute: limit }: Pick<ApiKey, 'keyId' | 'perMinute'>): Allowance => {
+    const now = clock.monotonic()
+    const known = minutes.get(keyId)
+    const minute = known && known.endsAt > now ? known : { endsAt: now + minuteMs, calls: 0 }
+    minutes.set(keyId, minute)
+    minute.calls++
+    return {
+      isAllowed: minute.calls <= limit,
+      limit,
+      remaining: Math.max(0, limit - minute.calls),
+      resetSeconds: Math.ceil((minute.endsAt - now) / 1_000 - 1e-6),
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import { randomBytes } from 'node:crypto'
+import type { ApiKey } from '#shared/domain/api-keys'
+import { Refusal } from '#shared/errors/refusals'
+import { put, remove } from '../../cluster/txn'
+import { keyspace, passwordMark } from '../../keyspace'
+import type { Uses } from '../uses'
+import { type DayLease, rememberedForMs } from './day-lease'
+
+/** Customers who are signed in through a program. A session works at every till, and only with its key. */
+export interface Sessions {
+  open(key: ApiKey, username: string): Promise<{ customerId: string; session: string; until: string }>
+  /** @throws Refusal `NOT_SIGNED_IN`, also once the customer is erased or merged, or has another password */
+  whose(key: ApiKey, session: string): Promise<string>
+  end(key: ApiKey, session: string): Promise<void>
+}
+
+export function createSessions({
+  connection,
+  clock,
+  lease,
+}: Uses<'connection' | 'clock'> & { lease: DayLease }): Sessions {
+  const kind = keyspace.apiSession
+  const markOf = async (username: string) => {
+    const kv = await connection.get(keyspace.user.key(username))
+    const user = kv && keyspace.user.read(kv)
+    if (user?.state !== 'active' || !user.passwordHash || user.mergedInto !== undefined)
+      throw new Refusal('NOT_SIGNED_IN', {})
+    return passwordMark(user.passwordHash)
+  }
+  return {
+    async open({ keyId }, username) {
+      const session = randomBytes(24).toString('hex')
+      const until = new Date(clock.now() + rememberedForMs).toISOString()
+      const text = kind.encode({ username, until, passwordMark: await markOf(username) })
+      await lease.with(leaseId =>
+        connection.txn({ compare: [], success: [put(kind.key(keyId, session), text, { leaseId })] }),
+      )
+      return { customerId: username, session, until }
+    },
+    async whose({ keyId }, session) {
+      const kv = await connection.get(kind.key(keyId, session))
+      const stored = kv && kind.read(kv)
+      const isOpen = stored && Date.parse(stored.until) > clock.now()
+      if (!isOpen || stored.passwordMark !== (await markOf(stored.username)))
+        throw new Refusal('NOT_SIGNED_IN', {})
+      return stored.username
+    },
+    async end({ keyId }, session) {
+      await connection.txn({ compare: [], success: [remove(kind.key(keyId, session))] })
+    },
+  }
+}

@@ -1,0 +1,68 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { type ApiKey, actorOf } from '#shared/domain/api-keys'
+import { newId } from '#shared/domain/ids'
+import { keyspace } from '../../keyspace'
+import type { Book } from '../book'
+import { instantOf } from '../clock'
+import type { Uses } from '../uses'
+
+/** A record for every read would outgrow the sales' own records within days, and would need a quorum. */
+const writeEveryMs = 5 * 60_000
+/** How long a till that closes waits for the cluster to take the last counts. */
+const lastWriteMs = 2_000
+
+export interface Tally {
+  /** Notes a call that changed nothing, for the key's next record in the audit trail. */
+  count(key: ApiKey, call: string): void
+  close(): Promise<void>
+}
+
+interface Counted {
+  operationId: string
+  actor: string
+  since: string
+  calls: Record<string, number>
+}
+
+export function createTally({ book, clock, log }: Uses<'clock' | 'log'> & { book(): Promise<Book> }): Tally {
+  const counting = new Map<string, Counted>()
+  /** Counts that the cluster has not confirmed. They are sent again under the same id. */
+  const due = new Set<Counted>()
+  let stopWaiting: (() => void) | undefined
+
+  async function write(): Promise<void> {
+    stopWaiting = undefined
+    for (const counted of counting.values()) due.add(counted)
+    counting.clear()
+    try {
+      for (const counted of due) {
+        const { operationId, actor, ...detail } = counted
+        const subject = keyspace.config.apiKeys.key()
+        const entry = { actor, action: 'api-calls-counted' as const, subject, detail }
+        await (await book()).administer({ operationId, compare: [], success: [], entry })
+        due.delete(counted)
+      }
+    } catch (error) {
+      log.warn({ 'event.action': 'api-calls-not-recorded', err: error }, 'could not record calls of the API')
+    }
+  }
+
+  return {
+    count(key, call) {
+      const actor = actorOf(key).username
+      const counted = counting.get(actor) ?? {
+        operationId: newId(),
+        actor,
+        since: instantOf(clock),
+        calls: {},
+      }
+      counting.set(actor, counted)
+      counted.calls[call] = (counted.calls[call] ?? 0) + 1
+      stopWaiting ??= clock.after(writeEveryMs, () => void write())
+    },
+    async close() {
+      stopWaiting?.()
+      await Promise.race([write(), pause(lastWriteMs, undefined, { ref: false })])
+    },
+  }
+}

@@ -1,0 +1,113 @@
+import { isDeepStrictEqual } from 'node:util'
+import { bulkhead } from 'cockatiel'
+import type { Basket, Wanted } from '#shared/contract/selling'
+import { newId } from '#shared/domain/ids'
+import type { Order } from '#shared/domain/order'
+import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { knownLanguage } from '#shared/languages/index'
+import { audienceRulesOf } from '../../replica'
+import type { AudienceParts } from '../audience-parts'
+import { houseClockMs } from '../house-clock'
+import { isUnanswered } from '../refusing'
+import type { Unattended } from '../unattended'
+import { createLimits } from './limits'
+import { keepReservations } from './reservations'
+import { sellerOf } from './seller'
+import type { Visit } from './visit'
+
+export type Baskets = Awaited<ReturnType<typeof openBaskets>>
+
+/** The visitors' baskets. The core draws their ids, so a visitor can name no basket but their own. */
+export async function openBaskets(parts: AudienceParts, terminal: Unattended, visits: ReadonlySet<Visit>) {
+  const { replica, clock, signal } = parts
+  const { selling } = terminal
+  const reservations = await keepReservations(parts, terminal)
+  const limits = createLimits(parts, visits, reservations)
+  /** One reservation at a time, so that two connections do not both get the last of a limit. */
+  const reserving = bulkhead(1, Number.MAX_SAFE_INTEGER)
+  const of = ({ state }: Visit): Basket | undefined => state.basket && selling.basket(state.basket.basketId)
+  const holding = new Set<Visit>()
+
+  /** A basket also ends by itself, or at a supervisor's word. */
+  async function followEnds() {
+    for await (const _ of selling.till.follow(undefined, signal))
+      for (const visit of visits)
+        if (visit.state.basket && !holding.has(visit) && !of(visit)) visit.set({ basket: undefined })
+  }
+  void followEnds()
+
+  async function release(visit: Visit): Promise<void> {
+    const { basket } = visit.state
+    if (!basket) return
+    await selling.release(basket.basketId).catch((error: unknown) => {
+      // Somebody else has it now.
+      if (!isRefusal(error)) throw error
+    })
+    visit.set({ basket: undefined })
+  }
+
+  async function choose(visit: Visit, wanted: Wanted[]): Promise<void> {
+    if (wanted.length === 0) return release(visit)
+    const held = of(visit)
+    const before = held && visit.state.basket
+    if (isDeepStrictEqual(before?.wanted, wanted)) return
+    limits.toHold(visit, wanted)
+    const { basketId, orderId } = before ?? { basketId: newId(), orderId: newId() }
+    // Noted first, so that visitors who ask at the same moment count against the limit together.
+    holding.add(visit)
+    visit.set({ basket: { basketId, orderId, wanted } })
+    try {
+      await selling.hold(sellerOf(parts), { basketId, orderId, wanted, instead: held?.lines })
+      visit.set({})
+    } catch (error) {
+      visit.set({ basket: before })
+      throw error
+    } finally {
+      holding.delete(visit)
+    }
+  }
+
+  /** The basket that the page means. @throws Refusal `HOLD_EXPIRED` */
+  function required(visit: Visit, orderId: string): Basket {
+    const basket = of(visit)
+    if (basket?.orderId !== orderId) throw new Refusal('HOLD_EXPIRED', { stillFree: [], gone: [] })
+    return basket
+  }
+
+  return {
+    of,
+    required,
+    choose,
+    release,
+
+    async extend(visit: Visit): Promise<void> {
+      const { basket } = visit.state
+      if (!basket || !of(visit)) return
+      const { stored } = await selling.baskets.extend(sellerOf(parts), { ...basket, newBasketId: newId() })
+      visit.set({ basket: { ...basket, basketId: stored.basketId } })
+    },
+
+    reserve: (visit: Visit, orderId: string, language: string | undefined): Promise<Order> =>
+      reserving.execute(async () => {
+        const { basketId } = required(visit, orderId)
+        limits.toReserve(visit, visit.state.basket?.wanted ?? [])
+        const untilMs =
+          houseClockMs(replica.state.presences, clock.now()) + audienceRulesOf(replica.state).reserveForMs
+        const wish = { basketId, orderId, ...whose(visit, language), until: new Date(untilMs).toISOString() }
+        const { names } = visit
+        const { order } = await selling.reserve(sellerOf(parts), wish).catch((error: unknown) => {
+          if (isUnanswered(error)) reservations.findOut(orderId, names)
+          throw error
+        })
+        reservations.note(order, names)
+        visit.set({ basket: undefined })
+        return order
+      }),
+  }
+}
+
+/** Who buys, and in which language. */
+export const whose = ({ state: { customer } }: Visit, language: string | undefined) => ({
+  buyer: customer?.username,
+  language: knownLanguage(language ?? customer?.profile.language),
+})

@@ -1,0 +1,87 @@
+import type { Input } from '#shared/contract/service'
+import { newId } from '#shared/domain/ids'
+import { isRefusal, Refusal } from '#shared/errors/refusals'
+import type { AudienceParts } from '../audience-parts'
+import { collectCode } from '../collect-code'
+import type { Baskets } from './baskets'
+import { cancel, orderByCard, orderByCode, shownOrder } from './orders'
+import type { Serving } from './serving'
+import { shownBasket } from './shown'
+import { slowed } from './slowed'
+import type { Visit } from './visit'
+
+/** What sells to all visitors. It opens when it is first needed, and the unattended terminal with it. */
+export interface Shop {
+  baskets: Baskets
+  serving: Serving
+}
+
+/** What one visitor does with places and orders. */
+export function createBoxOffice(parts: AudienceParts, visit: Visit, shop: () => Promise<Shop>) {
+  const guess = { of: 'code', counts: 'refused' } as const
+  const byCode = (codes: string[]) => slowed(parts, visit, guess, () => orderByCode(parts, codes))
+
+  /** A basket whose order was given up can never be sold, so it goes, and the visitor chooses again. */
+  async function unlessAbandoned(error: unknown): Promise<never> {
+    if (isRefusal(error, 'ORDER_ABANDONED')) await (await shop()).baskets.release(visit)
+    throw error
+  }
+
+  return {
+    choose: ({ wanted }: Input<'audience', 'choose'>) =>
+      // Two equal wishes with another between them are two calls.
+      visit.inTurn(newId(), async () => {
+        const { baskets } = await shop()
+        await baskets.choose(visit, wanted)
+        const basket = baskets.of(visit)
+        return { basket: basket && shownBasket(basket) }
+      }),
+
+    buy: ({ orderId, language }: Input<'audience', 'buy'>) =>
+      visit.once(`buy ${orderId}`, async () => {
+        const { baskets, serving } = await shop()
+        const basket = baskets.required(visit, orderId)
+        const served = await serving.buy(visit, basket, language).catch(unlessAbandoned)
+        visit.set({ basket: undefined })
+        if (served.is !== 'not-paid') return served
+        const wanted = basket.lines.map(({ eventId, areaId, slot, ticketType, priceType }) => {
+          return { pick: 'slot' as const, eventId, areaId, slot, ticketType, priceType }
+        })
+        await baskets.choose(visit, wanted).catch((error: unknown) => {
+          if (!isRefusal(error)) throw error
+        })
+        return served
+      }),
+
+    reserve: ({ orderId, language }: Input<'audience', 'reserve'>) =>
+      visit.once(`reserve ${orderId}`, async () => {
+        const order = await (await shop()).baskets.reserve(visit, orderId, language).catch(unlessAbandoned)
+        if (visit.origin.at === 'foyer') await parts.paper.printReservation(order, collectCode(parts, order))
+        return shownOrder(parts, order)
+      }),
+
+    find: ({ codes }: Input<'audience', 'find'>) =>
+      visit.inTurn(`find ${codes}`, async () => shownOrder(parts, await byCode(codes))),
+
+    collect: ({ codes }: Input<'audience', 'collect'>) =>
+      visit.inTurn(`collect ${codes}`, async () => {
+        const order = await byCode(codes)
+        return (await shop()).serving.collect(visit, order)
+      }),
+
+    collectByCard: ({ number, cardLastFour }: Input<'audience', 'collectByCard'>) =>
+      visit.inTurn(`collect ${number} ${cardLastFour}`, async () => {
+        // Four digits are safe only where a person has to type them.
+        if (visit.origin.at !== 'foyer') throw new Refusal('WINDOW_CANNOT', { why: 'no-paper' })
+        const order = await slowed(parts, visit, { ...guess, about: number.toUpperCase() }, () =>
+          orderByCard(parts, number, cardLastFour),
+        )
+        return (await shop()).serving.collect(visit, order)
+      }),
+
+    cancel: ({ codes }: Input<'audience', 'cancel'>) =>
+      visit.inTurn(`cancel ${codes}`, async () =>
+        shownOrder(parts, await cancel(parts, await byCode(codes))),
+      ),
+  }
+}

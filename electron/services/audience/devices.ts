@@ -1,0 +1,51 @@
+import { cardDeviceOf } from '#shared/domain/card-device'
+import type { CardOutcome } from '#shared/domain/card-terminal'
+import type { Order, Payment } from '#shared/domain/order'
+import { Refusal } from '#shared/errors/refusals'
+import type { AudienceParts } from '../audience-parts'
+import type { Uses } from '../uses'
+import type { Origin, Visit } from './visit'
+
+/**
+ * What a page can use of its till's devices: in the network, nothing. A real card terminal takes money only beside a
+ * printer. A simulated one takes none, so it may leave the tickets to the counter.
+ */
+export function devicesAt({ replica, terminalId }: Uses<'replica' | 'terminalId'>, { at }: Origin) {
+  const till = at === 'foyer' ? replica.state.terminals.get(terminalId) : undefined
+  const prints = till?.printer !== undefined
+  const device = cardDeviceOf(till)
+  return { prints, pays: device === 'simulated' || (device === 'driven' && prints) ? device : undefined }
+}
+
+/** Asks the printer itself. @throws Refusal `WINDOW_CANNOT` */
+export async function requirePaper({ paper }: AudienceParts): Promise<void> {
+  if ((await paper.look()).state !== 'ready') throw new Refusal('WINDOW_CANNOT', { why: 'no-paper' })
+}
+
+/** Has the card terminal take a payment, and shows the visitor what it is doing. */
+export async function charge(
+  parts: AudienceParts,
+  visit: Visit,
+  { orderId, currency }: Order,
+  { paymentId, amountMinor }: Payment,
+): Promise<CardOutcome> {
+  const { cardTerminal } = parts
+  if (amountMinor === 0) return { is: 'done' }
+  if (devicesAt(parts, visit.origin).pays === 'simulated') return { is: 'done', reference: 'SIMULATED' }
+  const paying = { paymentId, amountMinor, currency }
+  const over = new AbortController()
+  const follow = async () => {
+    for await (const { value } of cardTerminal.desk.follow(undefined, over.signal))
+      if (value.running?.taskId === paymentId && !over.signal.aborted)
+        visit.set({ paying: { ...paying, status: value.running.status } })
+  }
+  visit.set({ paying: { ...paying, status: 'connecting' } })
+  void follow()
+  try {
+    if (visit.closed.aborted) return { is: 'not-done', why: 'aborted' }
+    return await cardTerminal.charge({ orderId, paymentId })
+  } finally {
+    over.abort()
+    visit.set({ paying: undefined })
+  }
+}

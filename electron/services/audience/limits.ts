@@ -1,0 +1,66 @@
+import type { Wanted } from '#shared/contract/selling'
+import { Refusal } from '#shared/errors/refusals'
+import { audienceRulesOf, eventRow } from '../../replica'
+import { found } from '../edit-record'
+import type { Uses } from '../uses'
+import { published } from './programme'
+import type { Reservations } from './reservations'
+import { pricesForVisitors } from './shown'
+import type { Visit } from './visit'
+
+const countOf = (wanted: readonly Wanted[], eventId?: string) =>
+  wanted
+    .filter(want => eventId === undefined || want.eventId === eventId)
+    .reduce((sum, want) => sum + (want.pick === 'slot' ? 1 : want.count), 0)
+
+/** What keeps one visitor, and all of them together, from holding the house. Each method throws a Refusal. */
+export function createLimits(
+  parts: Uses<'replica' | 'clock'>,
+  visits: ReadonlySet<Visit>,
+  reservations: Reservations,
+) {
+  const { replica } = parts
+  const rules = () => audienceRulesOf(replica.state)
+
+  function requireOffered(want: Wanted) {
+    const { eventId, ticketType } = want
+    published(parts, eventId)
+    const type = replica.state.houses.get(eventId)?.ticketTypes.get(ticketType)?.value
+    const offered = pricesForVisitors(found(type, 'ticket type', ticketType))
+    for (const asked of (want.pick === 'best' && want.priceTypes) || [want.priceType ?? ''])
+      found(
+        offered.find(({ priceType }) => priceType === asked),
+        'price',
+        asked,
+      )
+  }
+
+  /** The basket in the foyer does not count, so that nobody in the network can keep that machine from selling. */
+  function requireShare(visit: Visit, wanted: readonly Wanted[]) {
+    const { sharePercent, placesAtMost } = rules()
+    const others = [...visits].flatMap(other =>
+      other !== visit && other.origin.at === 'network' ? (other.state.basket?.wanted ?? []) : [],
+    )
+    for (const { eventId } of wanted) {
+      const { capacity = 0 } = eventRow(replica.state.houses.get(eventId)) ?? {}
+      const limit = Math.max(placesAtMost, Math.floor((capacity * sharePercent) / 100))
+      if (countOf([...others, ...wanted], eventId) + reservations.placesAt(eventId) > limit)
+        throw new Refusal('TOO_MANY_PLACES', { of: 'event', limit })
+    }
+  }
+
+  return {
+    toHold(visit: Visit, wanted: readonly Wanted[]): void {
+      for (const want of wanted) requireOffered(want)
+      const limit = rules().placesAtMost
+      if (countOf(wanted) > limit) throw new Refusal('TOO_MANY_PLACES', { of: 'basket', limit })
+      if (visit.origin.at === 'network') requireShare(visit, wanted)
+    },
+    toReserve(visit: Visit, wanted: readonly Wanted[]): void {
+      const limit = rules().reservedAtMost
+      if (reservations.placesOf(visit.names) + countOf(wanted) > limit)
+        throw new Refusal('TOO_MANY_PLACES', { of: 'visitor', limit })
+      requireShare(visit, wanted)
+    },
+  }
+}

@@ -1,0 +1,75 @@
+import type { VisitorOrder } from '#shared/contract/audience'
+import { depositedMinor } from '#shared/domain/deposits'
+import type { Order } from '#shared/domain/order'
+import { keptLines } from '#shared/domain/order-rules'
+import { Refusal } from '#shared/errors/refusals'
+import { withEventsNow } from '../../replica'
+import type { AudienceParts } from '../audience-parts'
+import { collectCode, readCollectCode } from '../collect-code'
+import type { Uses } from '../uses'
+import { sellerOf } from './seller'
+import { shownTickets } from './shown'
+
+/** A reservation without an invoice, a deposit or goods. All others are the counter's business. */
+export const isPlainReservation = (order: Order): boolean =>
+  order.status === 'reserved' && !order.invoice && !order.goods && depositedMinor(order) === 0
+
+const mayCancel = ({ replica }: Uses<'replica'>, order: Order): boolean =>
+  isPlainReservation(order) &&
+  order.lines.every(({ eventId }) => replica.state.houses.get(eventId)?.event?.value.visitorsCancel)
+
+export function shownOrder(parts: Uses<'replica'>, stored: Order): VisitorOrder {
+  const order = withEventsNow(parts.replica.state, stored)
+  return {
+    ...order,
+    code: collectCode(parts, order),
+    at: order.startedAt,
+    lines: shownTickets(order, order.status === 'sold' ? keptLines(order) : order.lines),
+    mayCancel: mayCancel(parts, order),
+  }
+}
+
+async function withNumber({ orders, readOrder }: AudienceParts, typed: string): Promise<Order | undefined> {
+  const number = typed.toUpperCase()
+  // Any other text would search the customers' names.
+  if (!/^T\d{2,4}-\d{6,9}$/.test(number)) return undefined
+  const { rows } = await orders.find({ of: { by: 'text', text: number } })
+  const row = rows.find(one => one.number === number)
+  return row && readOrder(row.orderId)
+}
+
+/** A wrong code and a code of no order get the same answer. */
+const unknown = () => new Refusal('NOT_FOUND', { what: 'order', id: '' })
+
+/** @throws Refusal `NOT_FOUND` */
+export async function orderByCode(parts: AudienceParts, readings: readonly string[]): Promise<Order> {
+  for (const read of readings.map(readCollectCode)) {
+    const order = read && (await withNumber(parts, read.number))
+    if (order && collectCode(parts, order) === read.code) return order
+  }
+  throw unknown()
+}
+
+/** @throws Refusal `NOT_FOUND` */
+export async function orderByCard(parts: AudienceParts, number: string, lastFour: string): Promise<Order> {
+  const order = await withNumber(parts, number)
+  if (order?.payments.some(own => own.status === 'captured' && own.cardLastFour === lastFour)) return order
+  throw unknown()
+}
+
+/** Lets a reservation go. Every try is the same step. */
+export async function letGo(parts: AudienceParts, { orderId }: Order): Promise<Order> {
+  const { selling } = await parts.unattended()
+  const step = { orderId, operationId: `let-go.${orderId}`, why: 'let-go' } as const
+  return selling.releaseReservation(sellerOf(parts), step)
+}
+
+/** @throws Refusal `ASK_AT_COUNTER` */
+export async function cancel(parts: AudienceParts, order: Order): Promise<Order> {
+  if (order.status === 'released') return order
+  if (!mayCancel(parts, order)) throw askAtCounter('staff-only', order)
+  return letGo(parts, order)
+}
+
+export const askAtCounter = (why: 'collected' | 'over' | 'staff-only', { number }: Pick<Order, 'number'>) =>
+  new Refusal('ASK_AT_COUNTER', { why, number })

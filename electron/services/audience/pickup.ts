@@ -1,0 +1,80 @@
+import type { LeftWhy } from '#shared/domain/audience'
+import type { CardOutcome } from '#shared/domain/card-terminal'
+import type { Order, Payment } from '#shared/domain/order'
+import { openCard } from '#shared/domain/order-rules'
+import { isRefusal } from '#shared/errors/refusals'
+import { absent, put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import type { AudienceParts } from '../audience-parts'
+import { instantOf } from '../clock'
+import { endPickup } from '../pickups'
+import { isPaidUnattended, type Unattended } from '../unattended'
+import { sellerOf } from './seller'
+
+async function write(terminal: Unattended, orderId: string, why?: LeftWhy): Promise<boolean> {
+  const { connection, replica, terminalId, clock } = terminal
+  const key = keyspace.pickup.key(orderId)
+  const text = keyspace.pickup.encode({ orderId, terminalId, at: instantOf(clock), why })
+  const { succeeded, revision } = await connection.txn({
+    compare: why ? [] : [absent(key)],
+    success: [put(key, text)],
+  })
+  if (succeeded) await replica.reached(revision)
+  return succeeded
+}
+
+/** @returns false if another window has the order, or has left it to the counter */
+export const beginPickup = (terminal: Unattended, orderId: string): Promise<boolean> =>
+  write(terminal, orderId)
+
+export const leaveToCounter = (terminal: Unattended, orderId: string, why: LeftWhy): Promise<unknown> =>
+  write(terminal, orderId, why)
+
+/** Books what the card terminal has said. An unknown outcome leaves the order as it is. */
+export async function settle(
+  terminal: Unattended,
+  order: Order,
+  { paymentId }: Payment,
+  outcome: CardOutcome,
+) {
+  if (outcome.is === 'unknown') return order
+  const step = {
+    orderId: order.orderId,
+    operationId: `settled.${paymentId}`,
+    paymentId,
+    by: 'device',
+  } as const
+  return terminal.selling.settlePayment(
+    sellerOf(terminal),
+    outcome.is === 'done'
+      ? { ...step, outcome: 'charged', reference: outcome.reference, cardLastFour: outcome.cardLastFour }
+      : { ...step, outcome: 'not-charged' },
+  )
+}
+
+/**
+ * Ends a pickup that a crash or a failure has cut short. Nothing is charged or printed any more: the card's outcome is
+ * booked, and an order that was paid, or may have been, goes to the counter.
+ * @param operationId the step that was to pay a reservation. A start has settled those of earlier runs.
+ * @throws ClusterFailure
+ */
+export async function clearUp(parts: AudienceParts, orderId: string, operationId?: string): Promise<void> {
+  const terminal = await parts.unattended()
+  // After these two, no late message can begin the payment or make the order.
+  if (operationId) await terminal.selling.settleStep({ orderId, operationId })
+  let order = (await terminal.selling.settle(orderId)) && (await parts.readOrder(orderId))
+  const card = order && openCard(order)
+  if (order && card?.askedAt === terminal.terminalId)
+    order = await settle(terminal, order, card, await parts.cardTerminal.lastWord(card.paymentId)).catch(
+      (error: unknown) => {
+        // A supervisor was faster.
+        if (!isRefusal(error, 'ORDER_IS')) throw error
+        return parts.readOrder(orderId)
+      },
+    )
+  if (card && order?.status === 'paying' && card.askedAt === terminal.terminalId)
+    await leaveToCounter(terminal, orderId, 'card-unknown')
+  else if (order && isPaidUnattended(parts.replica.state, order))
+    await leaveToCounter(terminal, orderId, 'not-printed')
+  else await endPickup(parts, orderId)
+}

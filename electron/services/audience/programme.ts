@@ -1,0 +1,68 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Event } from '#shared/domain/event'
+import { type Feed, type FeedItem, houseCharges, type Replica, summarise } from '../../replica'
+import { found } from '../edit-record'
+import type { Uses } from '../uses'
+import { feeIn, shownChange, shownHouse, shownRow } from './shown'
+
+/** An event that visitors may know of. @throws Refusal `NOT_FOUND` for a draft, as for one that is over */
+export function published({ replica, clock }: Uses<'replica' | 'clock'>, eventId: string): Event {
+  const house = replica.state.houses.get(eventId)
+  return found(summarise(house, clock.now()) && house?.event?.value, 'event', eventId)
+}
+
+/** What is on, live. A page that comes back gets a snapshot, because the fee may have changed meanwhile. */
+export function createProgramme(parts: Uses<'replica' | 'clock'>) {
+  const { replica, clock } = parts
+  const charges = () => houseCharges(replica.state)
+  return {
+    async *events(signal: AbortSignal | undefined) {
+      for await (const item of atEachFee(replica, replica.events, signal))
+        if (item.kind === 'snapshot')
+          yield { ...item, value: { events: item.value.events.map(row => shownRow(row, charges())) } }
+        else {
+          const changed = item.value.changed.map(row => shownRow(row, charges()))
+          yield { ...item, value: { changed, removed: item.value.removed } }
+        }
+    },
+
+    search: (text: string) => ({
+      eventIds: replica
+        .search({ text, withTicketsLeft: false, limit: 500 })
+        .eventIds.filter(eventId => summarise(replica.state.houses.get(eventId), clock.now())),
+    }),
+
+    house(eventId: string, signal: AbortSignal | undefined) {
+      published(parts, eventId)
+      const feed = found(replica.house(eventId), 'event', eventId)
+      return (async function* () {
+        for await (const item of atEachFee(replica, feed, signal)) {
+          const feeMinor = feeIn(published(parts, eventId).currency, charges())
+          yield item.kind === 'snapshot'
+            ? { ...item, value: shownHouse(item.value, feeMinor) }
+            : { ...item, value: shownChange(item.value, feeMinor) }
+        }
+      })()
+    },
+  }
+}
+
+/** Follows a feed, and begins again with a snapshot whenever the house's fee changes. */
+async function* atEachFee<S, C>(
+  replica: Replica,
+  feed: Feed<S, C>,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<FeedItem<S, C>, void> {
+  while (!signal?.aborted) {
+    const { fee } = houseCharges(replica.state)
+    const outdated = new AbortController()
+    const stop = replica.onChange(({ welcome }) => {
+      if (welcome && !isDeepStrictEqual(houseCharges(replica.state).fee, fee)) outdated.abort()
+    })
+    try {
+      yield* feed.follow(undefined, signal ? AbortSignal.any([signal, outdated.signal]) : outdated.signal)
+    } finally {
+      stop()
+    }
+  }
+}

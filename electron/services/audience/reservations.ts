@@ -1,0 +1,104 @@
+import type { Order } from '#shared/domain/order'
+import { untilAnswered } from '../../cluster/until-answered'
+import { keyspace } from '../../keyspace'
+import type { AudienceParts } from '../audience-parts'
+import { houseClockMs } from '../house-clock'
+import type { Unattended } from '../unattended'
+import { sellerOf, windowSeller } from './seller'
+
+interface Kept {
+  order: Order
+  /** What limits count its visitor by. */
+  names: readonly string[]
+  stop(): void
+}
+
+/** The reservations that visitors have at this window now. */
+export interface Reservations {
+  note(order: Order, names: readonly string[]): void
+  /** Settles a reservation that had no answer, as soon as the cluster lets it, and notes it if it was made. */
+  findOut(orderId: string, names: readonly string[]): void
+  placesOf(names: readonly string[]): number
+  placesAt(eventId: string): number
+}
+
+/** Orders that are read side by side. */
+const readAtOnce = 32
+
+/**
+ * Finds the window's reservations, and releases each when its time is over. A counter's stay until their places are
+ * needed, but those of visitors would pile up and make the house look full.
+ */
+export async function keepReservations(parts: AudienceParts, terminal: Unattended): Promise<Reservations> {
+  const { replica, clock, log, signal, readOrder } = parts
+  const kept = new Map<string, Kept>()
+
+  function forget(key: string) {
+    kept.get(key)?.stop()
+    kept.delete(key)
+  }
+
+  /** Forgets an order that has ended or that the staff have taken over, and releases one whose time is over. */
+  async function look(key: string, isDue: boolean) {
+    const { orderId, reservedUntil } = kept.get(key)?.order ?? {}
+    if (!orderId || !reservedUntil) return
+    const order = await readOrder(orderId)
+    if (order.status === 'paying') return
+    if (order.status !== 'reserved' || order.reservedUntil !== reservedUntil) return forget(key)
+    if (!isDue && leftMs(order) > 0) return
+    await terminal.selling.overdue.release(sellerOf(parts), { ...order, reservedUntil })
+    forget(key)
+  }
+
+  function warn(err: unknown) {
+    if (!signal.aborted)
+      log.warn({ 'event.action': 'expiry-not-done', err }, 'a visitor’s reservation stays until it is needed')
+  }
+
+  const lookLater = (key: string, isDue: boolean) =>
+    void untilAnswered(() => look(key, isDue), { signal }).catch((err: unknown) => {
+      if (isDue) forget(key)
+      warn(err)
+    })
+  const leftMs = ({ reservedUntil = '' }: Order) =>
+    Date.parse(reservedUntil) - houseClockMs(replica.state.presences, clock.now())
+
+  function note(order: Order, names: readonly string[]) {
+    const key = keyspace.order.key(order.orderId)
+    forget(key)
+    kept.set(key, { order, names, stop: clock.after(Math.max(0, leftMs(order)), () => lookLater(key, true)) })
+  }
+
+  const keys = [...replica.state.reservations.keys()]
+  while (keys.length > 0)
+    for (const kv of await Promise.all(keys.splice(0, readAtOnce).map(key => parts.connection.get(key)))) {
+      const decoded = kv && keyspace.order.decode(kv.value)
+      const order = decoded?.ok && decoded.value.status === 'reserved' ? decoded.value : undefined
+      const isOwn = order?.terminalId === terminal.terminalId && order.seller === windowSeller
+      const isExtended = order?.steps?.some(({ action }) => action === 'reservation-extended')
+      if (isOwn && !isExtended) note(order, order.buyer ? [order.buyer] : [])
+    }
+  const stopWatching = replica.onChange(({ orders }) => {
+    for (const key of orders) if (kept.has(key)) lookLater(key, false)
+  })
+  terminal.selling.onDone(({ order: { orderId, status } }) => {
+    if (status === 'sold' || status === 'released') forget(keyspace.order.key(orderId))
+  })
+  signal.addEventListener('abort', () => {
+    stopWatching()
+    for (const key of [...kept.keys()]) forget(key)
+  })
+
+  const linesOf = (fits: (one: Kept) => boolean) =>
+    [...kept.values()].filter(fits).flatMap(({ order }) => order.lines)
+  return {
+    note,
+    findOut: (orderId, names) =>
+      void untilAnswered(() => terminal.selling.settle(orderId), { signal }).then(
+        made => made && note(made.order, names),
+        warn,
+      ),
+    placesOf: names => linesOf(one => one.names.some(name => names.includes(name))).length,
+    placesAt: eventId => linesOf(() => true).filter(line => line.eventId === eventId).length,
+  }
+}

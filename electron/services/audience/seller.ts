@@ -1,0 +1,14 @@
+import { languageFor } from '#shared/domain/house-languages'
+import { catalogues } from '#shared/languages/all'
+import { settingOf } from '../../replica'
+import type { Approved } from '../unattended'
+import type { Uses } from '../uses'
+
+/** Orders and audit records name this in place of a cashier. */
+export const windowSeller = 'self-service'
+
+/** Nobody approves anything for the window, so selling refuses it whatever needs a supervisor. */
+export function sellerOf({ replica }: Uses<'replica'>): Approved {
+  const language = languageFor('books', settingOf(replica.state, 'venue')?.languages)
+  return { username: windowSeller, name: catalogues[language].paperText.selfService, approvedBy: undefined }
+}

@@ -1,0 +1,321 @@
+import { createHmac } from 'node:crypto'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { usualAudienceRules } from '#shared/domain/audience'
+import { newId } from '#shared/domain/ids'
+import { textOf } from '#shared/domain/ticket-code'
+import { auditKeyspace } from '../../audit/audit-keyspace'
+import { put } from '../../cluster/txn'
+import { keyspace, printable } from '../../keyspace'
+import { makeKey, programAt, serveApi } from '../../testing/api-house'
+import { chosen, type Foyer, firstOf, refusalOf, startFoyer, visitWhen } from '../../testing/foyer'
+import { smallHouse } from '../../testing/house'
+import { held, seats, standing } from '../../testing/terminal'
+import { startUnluckyTerminal, type UnluckyTerminal } from '../../testing/unlucky-terminal'
+import type { AudienceParts } from '../audience-parts'
+import { readOrder } from '../orders'
+import { openBaskets } from './baskets'
+import { clearUp } from './pickup'
+import { Visit } from './visit'
+
+const { eventId } = smallHouse
+const phone = (address: string) => foyer.visitor({ at: 'network', address })
+const left = async () => (await firstOf(foyer.staff.foyer.left())).orders
+const placesLeft = async () => {
+  const item = await firstOf(foyer.staff.events.feed({}))
+  return item.kind === 'snapshot' && item.value.events[0]?.left
+}
+
+let foyer: Foyer
+beforeEach(async () => {
+  foyer = await startFoyer()
+})
+afterEach(() => foyer[Symbol.asyncDispose]())
+
+it('row 33: a visitor pays several ticket types at the card terminal, once however often the page asks', async () => {
+  const visitor = foyer.visitor()
+  const basket = await chosen(visitor, [...seats(0, 1), ...standing(1)])
+  expect((await firstOf(foyer.staff.selling.baskets({}))).value.baskets).toEqual([])
+
+  const presented = foyer.device.nextCard()
+  const twice = Promise.all([visitor.window.buy(basket), visitor.window.buy(basket)])
+  const answer = await presented
+  expect((await visitWhen(visitor, now => now.paying)).paying).toMatchObject({ amountMinor: 95_00 })
+  answer('approves')
+  const [served, again] = await twice
+  expect(served).toMatchObject({ is: 'printed', order: { number: 'T02-000001', status: 'sold' } })
+  expect([again, await visitor.window.buy(basket)]).toEqual([served, served])
+  expect(foyer.device.books.made()).toEqual(['payment 9500'])
+  expect([foyer.printer.sheets.length, foyer.printer.kicks]).toEqual([3, 0])
+  expect(await left()).toEqual([])
+
+  expect((await auditKeyspace(foyer.keys)).kept).toEqual({ EUR: 95_00 })
+  const filter = { from: '2000-01-01', until: '2100-01-01' }
+  const tills = async () =>
+    JSON.stringify(await foyer.staff.reports.read([{ names: ['by-terminal'], filter }]))
+  await expect.poll(tills, { timeout: 20_000 }).toMatch(/T02.*9500/)
+})
+
+it('keeps a program’s cards apart from the card terminal’s, and lets it void nothing that the foyer has printed', async () => {
+  const program = programAt(await serveApi(foyer.staff), await makeKey(foyer.staff, 'sell'))
+  const tickets = [{ eventId, ticketType: 'floor', priceType: 'adult', count: 1 }]
+  const payments = [{ method: 'card', amountMinor: 15_00, cardLastFour: '4242' }]
+  const { orderId, number } = (await program('POST /orders', { tickets, payments })).body
+  const visitor = foyer.visitor()
+  expect(await visitor.window.collectByCard({ number, cardLastFour: '4242' })).toMatchObject({
+    is: 'printed',
+  })
+  expect((await program(`POST /orders/${orderId}/cancel`)).body.code).toBe('APPROVAL_NEEDED')
+
+  await visitor.window.buy(await chosen(visitor, seats(0)))
+  const filter = { from: '2000-01-01', until: '2100-01-01' }
+  const tills = async () => JSON.stringify(await foyer.staff.reports.read([{ names: ['by-shift'], filter }]))
+  await expect
+    .poll(tills, { timeout: 20_000 })
+    .toMatch(/"T01","[^"]*","card",4000\].*"T02","[^"]*","card",1500\]/)
+})
+
+it('takes no money without paper, and keeps the places after a declined card', async () => {
+  const visitor = foyer.visitor()
+  const basket = await chosen(visitor, seats(3))
+  await foyer.printer.become('out-of-paper')
+  expect(await refusalOf(visitor.window.buy(basket))).toEqual({ code: 'WINDOW_CANNOT', why: 'no-paper' })
+  await foyer.printer.become('well')
+  foyer.device.plan('declines')
+  expect(await visitor.window.buy(basket)).toEqual({ is: 'not-paid', why: 'declined' })
+  expect(foyer.device.books.made()).toEqual([])
+
+  const { orderId = '', lines } = (await visitWhen(visitor, now => now.basket)).basket ?? {}
+  expect(lines).toMatchObject([{ slot: 3 }])
+  expect(await visitor.window.buy({ orderId })).toMatchObject({ is: 'printed' })
+})
+
+it('leaves a paid order to the counter when the paper ends, until a cashier prints it', async () => {
+  const visitor = foyer.visitor()
+  foyer.printer.becomeAfter(1, 'off')
+  const served = await visitor.window.buy(await chosen(visitor, seats(0, 1)))
+  if (served.is !== 'at-counter') throw new Error(served.is)
+  await foyer.printer.become('well')
+  const [open] = await left()
+  expect(open).toMatchObject({ number: served.order.number, why: 'not-printed' })
+  const collect = () => refusalOf(visitor.window.collect({ codes: [served.order.code] }))
+  expect(await collect()).toMatchObject({ code: 'ASK_AT_COUNTER' })
+
+  const { orderId = '', places = [] } = open ?? {}
+  await foyer.staff.paper.reprint({ orderId, places, operationId: newId() })
+  await expect.poll(left).toEqual([])
+  await foyer.printer.printed(3)
+  await expect.poll(collect).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'collected' })
+})
+
+it('finds out at the next start that the card was charged, and leaves the order to the counter', async () => {
+  const visitor = foyer.visitor()
+  const presented = foyer.device.nextCard()
+  const buying = visitor.window.buy(await chosen(visitor, seats(0))).catch(() => {})
+  const answer = await presented
+  foyer.device.behaviour.isBusy = true
+  answer('cut-after-charge')
+  await visitWhen(visitor, now => now.paying?.status === 'finding-out')
+  await foyer.restart()
+  foyer.device.behaviour.isBusy = false
+  await buying
+  await expect.poll(left, { timeout: 15_000 }).toMatchObject([{ why: 'not-printed' }])
+  expect(foyer.device.books.made()).toEqual(['payment 4000'])
+  expect((await auditKeyspace(foyer.keys)).kept).toEqual({ EUR: 40_00 })
+})
+
+it('makes an order’s code with a secret of the house, which a restart keeps and the query window hides', async () => {
+  const home = phone('10.0.0.7')
+  const basket = await chosen(home, seats(4))
+  const { code, number } = await home.window.reserve(basket)
+  await foyer.restart()
+  expect(await phone('10.0.0.8').window.find({ codes: [code] })).toMatchObject({ number })
+
+  const kv = await foyer.keys.get(keyspace.config.collectSecret.key())
+  if (!kv) throw new Error('the house has no secret')
+  const digest = createHmac('sha256', keyspace.config.collectSecret.read(kv).collectSecret)
+  expect(code).toBe(`${number}-${textOf(digest.update(basket.orderId).digest().subarray(0, 5))}`)
+  expect(printable(kv.key, kv.value)).toMatchObject({ collectSecret: '(hidden)' })
+})
+
+it('row 32: a visitor reserves in the network, collects by code only once, and cancels where allowed', async () => {
+  const [home, screen] = [phone('10.0.0.7'), foyer.visitor()]
+  const basket = await chosen(home, seats(4))
+  expect(await refusalOf(home.window.buy(basket))).toEqual({ code: 'WINDOW_CANNOT', why: 'no-card-terminal' })
+  const { code, number } = await home.window.reserve(basket)
+  for (const guess of [number, `${number}-AAAAAAAA`, 'Self-service'])
+    expect(await refusalOf(screen.window.collect({ codes: [guess] }))).toMatchObject({ code: 'NOT_FOUND' })
+  expect((await foyer.staff.orders.find({ of: { by: 'text', text: code } })).rows).toMatchObject([{ number }])
+
+  const codes = ['ß', code.toLowerCase()]
+  const thrice = await Promise.all([1, 2, 3].map(() => screen.window.collect({ codes })))
+  expect(thrice.map(({ is }) => is)).toEqual(['printed', 'printed', 'printed'])
+  const collected = { code: 'ASK_AT_COUNTER', why: 'collected', number }
+  expect(await refusalOf(screen.window.collect({ codes }))).toEqual(collected)
+  expect([foyer.device.books.made(), foyer.printer.sheets.length]).toEqual([['payment 4000'], 1])
+
+  const other = await screen.window.reserve(await chosen(screen, seats(5)))
+  await foyer.printer.printed(2)
+  expect(foyer.printer.sheets[1]?.code).toBe(other.code)
+  const cancel = () => screen.window.cancel({ codes: [other.code] })
+  expect(await refusalOf(cancel())).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'staff-only' })
+  await foyer.staff.foyer.setCancelling({ eventId, isAllowed: true })
+  expect([await cancel(), await cancel()]).toMatchObject([{ status: 'released' }, { status: 'released' }])
+  await expect.poll(placesLeft).toBe(39)
+})
+
+it('knows an order by its number and its card, and slows down a guesser', async () => {
+  const screen = foyer.visitor()
+  const { code, number } = await screen.window.reserve(await chosen(screen, seats(4)))
+  await screen.window.collect({ codes: [code] })
+  const [row] = (await foyer.staff.orders.find({ of: { by: 'text', text: number } })).rows
+  const { cardLastFour = '' } =
+    (await foyer.staff.orders.get({ orderId: row?.orderId ?? '' })).payments[0] ?? {}
+  const byCard = (digits: string) => refusalOf(screen.window.collectByCard({ number, cardLastFour: digits }))
+  expect(await byCard(cardLastFour)).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'collected' })
+  for (let guess = 0; guess < 5; guess++)
+    expect(await byCard(`000${guess}`)).toMatchObject({ code: 'NOT_FOUND' })
+  expect(await byCard(cardLastFour)).toMatchObject({ code: 'SIGN_IN_PAUSED' })
+})
+
+it('lets nobody hold the house, and frees what a visitor has left behind', async () => {
+  const wanted = { ...usualAudienceRules, placesAtMost: 4, reservedAtMost: 4, reserveForMs: 60_000 }
+  await foyer.staff.foyer.setRules({ seen: usualAudienceRules, wanted })
+  const [one, twin, second, third] = [
+    phone('10.0.0.1'),
+    phone('10.0.0.1'),
+    phone('10.0.0.2'),
+    phone('10.0.0.3'),
+  ]
+  const tooMany = (of: string, limit: number) => ({ code: 'TOO_MANY_PLACES', of, limit })
+  expect(await refusalOf(chosen(one, standing(5)))).toEqual(tooMany('basket', 4))
+  await one.window.reserve(await chosen(one, standing(4)))
+  expect(await refusalOf(twin.window.reserve(await chosen(twin, standing(1))))).toEqual(tooMany('visitor', 4))
+  await chosen(second, standing(4))
+  expect(await refusalOf(chosen(third, standing(2)))).toEqual(tooMany('event', 10))
+
+  twin.hangUp()
+  await second.window.leave({})
+  await expect.poll(placesLeft).toBe(36)
+  foyer.pass(61_000)
+  await expect.poll(placesLeft).toBe(40)
+})
+
+it('frees a reservation on time after a restart, before any visitor has come', async () => {
+  const home = phone('10.0.0.7')
+  await home.window.reserve(await chosen(home, seats(4)))
+  await foyer.restart()
+  expect(await placesLeft()).toBe(39)
+  const later = () => {
+    foyer.pass(usualAudienceRules.reserveForMs)
+    return placesLeft()
+  }
+  await expect.poll(later, { timeout: 10_000 }).toBe(40)
+})
+
+/** The parts of a window that sells at this terminal. It has no devices and no customers. */
+function windowAt({ parts }: UnluckyTerminal) {
+  const some: Partial<AudienceParts> = {
+    ...parts,
+    readOrder: orderId => readOrder(parts.connection, orderId),
+  }
+  return some as AudienceParts
+}
+
+it('counts a reservation whose answer was lost, and frees it although the first try fails', async () => {
+  const wanted = { ...usualAudienceRules, reservedAtMost: 1 }
+  await foyer.staff.foyer.setRules({ seen: usualAudienceRules, wanted })
+  await using unlucky = await startUnluckyTerminal(foyer.keys.namespace)
+  const timers: (() => void)[] = []
+  const after = (_: number, work: () => void) => {
+    timers.push(work)
+    return () => {}
+  }
+  const parts = { ...windowAt(unlucky), clock: { ...unlucky.parts.clock, after } }
+  const visit = new Visit({ at: 'foyer' }, parts.signal)
+  const baskets = await openBaskets(parts, unlucky.parts, new Set())
+  const reserve = async (slot: number) => {
+    await baskets.choose(visit, seats(slot))
+    return baskets.reserve(visit, visit.state.basket?.orderId ?? '', undefined)
+  }
+  unlucky.fail('reservedUntil', 'answer-lost')
+  await expect(reserve(4)).rejects.toMatchObject({ kind: 'outcome-unknown' })
+  await expect.poll(() => [timers.length, baskets.of(visit)]).toEqual([1, undefined])
+  await expect(reserve(5)).rejects.toMatchObject({ code: 'TOO_MANY_PLACES' })
+  await baskets.release(visit)
+
+  unlucky.fail('reservation-expired', 'not-taken')
+  timers[0]?.()
+  await expect.poll(placesLeft, { timeout: 10_000 }).toBe(40)
+})
+
+it('lets no late message begin the payment of a reservation whose pickup was cleared up', async () => {
+  await using unlucky = await startUnluckyTerminal(foyer.keys.namespace)
+  const { selling, seller } = unlucky.till
+  const { basketId, orderId } = await held(unlucky.till, 4)
+  await selling.reserve(seller, { basketId, orderId, until: '2100-01-01T00:00:00.000Z' })
+  const step = { orderId, operationId: newId(), payments: [{ method: 'card' as const, amountMinor: 40_00 }] }
+  unlucky.fail('payment-begun', 'delayed')
+  await expect(selling.collect(seller, step)).rejects.toMatchObject({ kind: 'outcome-unknown' })
+  await clearUp(windowAt(unlucky), orderId, step.operationId)
+  expect(await unlucky.arrive()).toEqual([false])
+})
+
+it('prints what a program has sold, once, for its code or for its number and card', async () => {
+  const shop = programAt(await serveApi(foyer.staff), await makeKey(foyer.staff, 'sell'))
+  const { window } = foyer.visitor()
+  const login = { email: 'zoe@example.org', password: 'correct horse' }
+  const { session } = (await shop('POST /auth/sign-up', { ...login, name: 'Zoë' })).body
+  const tickets = [{ eventId, ticketType: 'floor', priceType: 'adult', count: 1 }]
+  const payments = [{ method: 'card', amountMinor: 15_00, cardLastFour: '4242' }]
+  await shop('POST /orders', { tickets, payments, session })
+  const { number } = (await shop('POST /orders', { tickets, payments })).body
+
+  await window.signIn(login)
+  const codes = (await window.purchases({})).orders.map(({ code }) => code)
+  for (const collect of [
+    () => window.collect({ codes }),
+    () => window.collectByCard({ number, cardLastFour: '4242' }),
+  ]) {
+    expect(await collect()).toMatchObject({ is: 'printed' })
+    expect(await refusalOf(collect())).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'collected' })
+  }
+  expect([foyer.device.books.made(), foyer.printer.sheets.length]).toEqual([[], 2])
+})
+
+it('shows full prices and only whether a seat is free, and sells no comp and no draft', async () => {
+  const { keys, staff } = foyer
+  const { selling: seen } = await staff.settings.read()
+  const fee = { name: 'Fee', perTicketMinor: 1_50, currency: 'EUR' }
+  await staff.settings.setSelling({ seen, wanted: { ...seen, fee } })
+  await staff.events.setPrice({ eventId, type: 'hall', priceType: 'child', priceMinor: 0, seenMinor: 20_00 })
+  await staff.selling.hold({ basketId: newId(), orderId: newId(), wanted: seats(1) })
+  const visitor = foyer.visitor()
+  const house = async () => (await firstOf(visitor.window.house({ eventId }))).value
+  await expect.poll(house).toMatchObject({
+    ticketTypes: [
+      { prices: [{ priceType: 'adult', priceMinor: 41_50 }] },
+      { prices: [{ priceMinor: 16_50 }] },
+    ],
+    areas: expect.arrayContaining([expect.objectContaining({ states: '.s'.padEnd(20, '.'), holders: {} })]),
+  })
+  const { value } = await firstOf(visitor.window.events({}))
+  expect(value).toMatchObject({ events: [{ fromMinor: 16_50 }] })
+  expect(JSON.stringify(value)).not.toMatch(/sold|held|blocked/)
+  expect(JSON.stringify(await refusalOf(chosen(visitor, seats(1))))).toMatch(/^(?!.*(T01|hold)).*SEAT_TAKEN/)
+  const comp = seats(2).map(seat => ({ ...seat, priceType: 'child' }))
+  expect(await refusalOf(chosen(visitor, comp))).toMatchObject({ code: 'NOT_FOUND' })
+  const { basket } = await visitor.window.choose({ wanted: seats(2) })
+  expect(basket).toMatchObject({ totalMinor: 41_50, feeMinor: 1_50, lines: [{ priceMinor: 41_50 }] })
+
+  await staff.events.setPrice({ eventId, type: 'floor', priceType: 'adult', priceMinor: 0, seenMinor: 15_00 })
+  await expect.poll(async () => JSON.stringify(await house())).toMatch(/"priceMinor":0/)
+  expect(await visitor.window.buy(await chosen(visitor, standing(1)))).toMatchObject({ is: 'printed' })
+  expect(foyer.device.books.made()).toEqual([])
+
+  const key = keyspace.event.key(eventId)
+  const stored = await keys.get(key)
+  const draft = stored && keyspace.event.encode({ ...keyspace.event.read(stored), status: 'draft' })
+  await keys.txn({ compare: [], success: [put(key, draft ?? '')] })
+  await expect.poll(() => refusalOf(house())).toMatchObject({ code: 'NOT_FOUND' })
+  expect(await visitor.window.search({ text: 'recital' })).toEqual({ eventIds: [] })
+})

@@ -1,0 +1,145 @@
+import type { Served } from '#shared/contract/audience'
+import type { Basket } from '#shared/contract/selling'
+import { salesEndMs } from '#shared/domain/event'
+import { newId } from '#shared/domain/ids'
+import type { Order } from '#shared/domain/order'
+import { keptLines, openCard } from '#shared/domain/order-rules'
+import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { untilAnswered } from '../../cluster/until-answered'
+import type { AudienceParts } from '../audience-parts'
+import { endPickup, handOut, wasHandedOut } from '../pickups'
+import { isPaidUnattended, type Unattended } from '../unattended'
+import { whose } from './baskets'
+import { charge, devicesAt, requirePaper } from './devices'
+import { askAtCounter, isPlainReservation, shownOrder } from './orders'
+import { beginPickup, clearUp, leaveToCounter, settle } from './pickup'
+import { sellerOf } from './seller'
+import type { Visit } from './visit'
+
+export type Serving = ReturnType<typeof createServing>
+
+/** The order that is served, and for a reservation the step that begins its payment. */
+interface Sale {
+  orderId: string
+  operationId?: string
+}
+
+/** Takes money and prints tickets, for one visitor at a time: the till has one card terminal and one printer. */
+export function createServing(parts: AudienceParts, terminal: Unattended) {
+  const { replica, paper, clock, signal, log } = parts
+  const { selling } = terminal
+  let isBusy = false
+  /** Orders whose last try is still being ended. A new try would be taken for a part of it. */
+  const clearing = new Set<string>()
+
+  /** Checks the devices, and then pays and prints the order that `begin` gives. */
+  async function serve(visit: Visit, sale: Sale, dueMinor: number, begin: () => Promise<Order>) {
+    const { pays, prints } = devicesAt(parts, visit.origin)
+    if (dueMinor > 0 && !pays) throw new Refusal('WINDOW_CANNOT', { why: 'no-card-terminal' })
+    if (visit.origin.at !== 'foyer') throw new Refusal('WINDOW_CANNOT', { why: 'no-paper' })
+    if (isBusy || clearing.has(sale.orderId)) throw new Refusal('WINDOW_CANNOT', { why: 'busy' })
+    isBusy = true
+    try {
+      if (prints || dueMinor === 0) await requirePaper(parts)
+      return await withPickup(visit, sale, begin)
+    } finally {
+      isBusy = false
+    }
+  }
+
+  async function withPickup(visit: Visit, sale: Sale, begin: () => Promise<Order>): Promise<Served> {
+    const { orderId } = sale
+    const isOwn = await beginPickup(terminal, orderId).catch((error: unknown) => giveUp(sale, error))
+    if (!isOwn) throw new Refusal('WINDOW_CANNOT', { why: 'busy' })
+    let order = await begin().catch((error: unknown) => giveUp(sale, error))
+    try {
+      const card = openCard(order)
+      const outcome = card && (await charge(parts, visit, order, card))
+      if (card && outcome) order = await settle(terminal, order, card, outcome)
+      if (outcome?.is === 'not-done') {
+        await end(orderId)
+        return { is: 'not-paid', why: outcome.why }
+      }
+      if (order.status === 'sold') return await print(visit, order)
+      await leaveToCounter(terminal, orderId, 'card-unknown')
+    } catch (err) {
+      if (isRefusal(err, 'ASK_AT_COUNTER')) return giveUp(sale, err)
+      log.warn({ 'event.action': 'pickup-failed', 'order.id': orderId, err }, 'left an order to the counter')
+      later(orderId, () => clearUp(parts, orderId))
+    }
+    return { is: order.status === 'sold' ? 'at-counter' : 'unknown', order: shownOrder(parts, order) }
+  }
+
+  /** A plain refusal has changed nothing. After any other failure, a late message may still change the order. */
+  async function giveUp({ orderId, operationId }: Sale, error: unknown): Promise<never> {
+    if (isRefusal(error) && error.code !== 'OUTCOME_UNKNOWN') await end(orderId)
+    else later(orderId, () => clearUp(parts, orderId, operationId))
+    throw error
+  }
+
+  async function print(visit: Visit, order: Order): Promise<Served> {
+    if (!(await handOut(terminal, sellerOf(parts), order))) throw askAtCounter('collected', order)
+    visit.set({ isPrinting: true })
+    const isOut = await paper.handOver(order).finally(() => visit.set({ isPrinting: false }))
+    if (!isOut) await leaveToCounter(terminal, order.orderId, 'not-printed')
+    else await end(order.orderId)
+    return { is: isOut ? 'printed' : 'at-counter', order: shownOrder(parts, order) }
+  }
+
+  /** Tries once, and then goes on trying without keeping the visitor waiting. */
+  const end = (orderId: string) =>
+    endPickup(parts, orderId).catch(() => later(orderId, () => endPickup(parts, orderId)))
+
+  function later(orderId: string, work: () => Promise<void>): void {
+    clearing.add(orderId)
+    untilAnswered(work, { signal })
+      .catch((err: unknown) => {
+        if (!signal.aborted)
+          log.error(
+            { 'event.action': 'pickup-left', 'order.id': orderId, err },
+            'the next start ends this sale',
+          )
+      })
+      .finally(() => clearing.delete(orderId))
+  }
+
+  /** Free tickets have a payment too, because it carries their receipt's number. */
+  const byCard = (amountMinor: number) => [{ method: 'card' as const, amountMinor }]
+
+  function isOnSale({ lines }: Order): boolean {
+    const events = lines.map(({ eventId }) => replica.state.houses.get(eventId)?.event?.value)
+    return events.every(event => event && event.status !== 'cancelled' && salesEndMs(event) > clock.now())
+  }
+
+  return {
+    buy(visit: Visit, { basketId, orderId, totalMinor }: Basket, language: string | undefined) {
+      const sale = { basketId, orderId, ...whose(visit, language), payments: byCard(totalMinor) }
+      return serve(
+        visit,
+        sale,
+        totalMinor,
+        async () => (await selling.beginPayment(sellerOf(parts), sale)).order,
+      )
+    },
+
+    /** @throws Refusal `ASK_AT_COUNTER`, `WINDOW_CANNOT` */
+    async collect(visit: Visit, order: Order): Promise<Served> {
+      const { orderId, totalMinor } = order
+      if (replica.state.pickups.has(orderId)) throw askAtCounter('staff-only', order)
+      if (order.status !== 'paying' && keptLines(order).length === 0) throw askAtCounter('over', order)
+      if (order.status === 'sold') {
+        const isReissued = order.lines.some(({ issue }) => issue) || order.exchanges !== undefined
+        if (!isPaidUnattended(replica.state, order) || isReissued || (await wasHandedOut(parts, order)))
+          throw askAtCounter('collected', order)
+        return serve(visit, { orderId }, 0, async () => order)
+      }
+      if (!isPlainReservation(order) || !isOnSale(order)) throw askAtCounter('staff-only', order)
+      const step = { orderId, operationId: newId(), payments: byCard(totalMinor) }
+      return serve(visit, step, totalMinor, () =>
+        selling.collect(sellerOf(parts), step).catch((error: unknown) => {
+          throw isRefusal(error, 'ORDER_IS') ? askAtCounter('staff-only', order) : error
+        }),
+      )
+    },
+  }
+}

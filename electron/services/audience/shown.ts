@@ -1,0 +1,83 @@
+import type { ListedEvent, VisitorBasket, VisitorTicket } from '#shared/contract/audience'
+import type { EventSummary, House, HouseChange } from '#shared/contract/events'
+import type { Basket } from '#shared/contract/selling'
+import type { Charges } from '#shared/domain/charges'
+import type { Event, Price, TicketType } from '#shared/domain/event'
+import { canBeTaken, type SlotState, slotState } from '#shared/domain/occupancy'
+import type { Order, TicketLine } from '#shared/domain/order'
+import { feesBorneMinor, paidPricesMinor } from '#shared/domain/order-rules'
+
+/* What visitors get to see of what the counter sees. The contract drops the other fields of rows and tickets. */
+
+export const feeIn = (currency: string, { fee }: Charges): number =>
+  fee?.currency === currency ? fee.perTicketMinor : 0
+
+/** A free ticket beside paid ones is a comp, or needs a proof that only a cashier can look at. */
+export function pricesForVisitors({ prices }: Pick<TicketType, 'prices'>): Price[] {
+  const paid = prices.filter(({ priceMinor }) => priceMinor > 0)
+  return paid.length > 0 ? paid : prices
+}
+
+const shownType = (type: TicketType, feeMinor: number): TicketType => ({
+  ...type,
+  prices: pricesForVisitors(type).map(price =>
+    price.priceMinor > 0 ? { ...price, priceMinor: price.priceMinor + feeMinor * (price.party ?? 1) } : price,
+  ),
+})
+
+export const shownRow = (row: EventSummary, charges: Charges): ListedEvent => ({
+  ...row,
+  fromMinor: row.fromMinor && row.fromMinor + feeIn(row.currency, charges),
+})
+
+/** These two name the staff. */
+const shownEvent = ({ cancellation: _by, move: _moved, ...event }: Event): Event => event
+
+const shownState = (state: SlotState): SlotState =>
+  canBeTaken(state) || state === slotState.none ? state : slotState.sold
+
+const notFree = new RegExp(`[^${slotState.free}${slotState.spare}${slotState.none}]`, 'g')
+const heldBack = /,"heldFor":"[^"]*"/g
+
+export const shownHouse = (house: House, feeMinor: number): House => ({
+  ...house,
+  event: shownEvent(house.event),
+  ticketTypes: house.ticketTypes.map(type => shownType(type, feeMinor)),
+  areas: house.areas.map(({ area, sectionJson, states }) => ({
+    area,
+    sectionJson: sectionJson?.replace(heldBack, ''),
+    states: states.replace(notFree, slotState.sold),
+    holders: {},
+  })),
+})
+
+export const shownChange = ({ event, ticketTypes, slots }: HouseChange, feeMinor: number): HouseChange => ({
+  event: event && shownEvent(event),
+  ticketTypes: ticketTypes?.map(type => shownType(type, feeMinor)),
+  slots:
+    slots &&
+    Object.fromEntries(
+      Object.entries(slots).map(([areaId, changed]) => [
+        areaId,
+        changed.map(([slot, state]) => [slot, shownState(state)]),
+      ]),
+    ),
+})
+
+/** `lines` of an order or a basket, each at what it costs after discounts and with its fee. */
+export function shownTickets(
+  of: Pick<Order, 'lines' | 'discounts' | 'fees'>,
+  lines: readonly TicketLine[] = of.lines,
+): VisitorTicket[] {
+  const paid = paidPricesMinor(of)
+  return lines.map(line => ({
+    ...line,
+    priceMinor: (paid[of.lines.indexOf(line)] ?? 0) + feesBorneMinor(of, [line]),
+  }))
+}
+
+export const shownBasket = (basket: Basket): VisitorBasket => ({
+  ...basket,
+  lines: shownTickets({ ...basket, discounts: [] }),
+  feeMinor: feesBorneMinor(basket, basket.lines),
+})

@@ -1,0 +1,76 @@
+import { bulkhead } from 'cockatiel'
+import type { VisitorProfile, Visit as VisitView } from '#shared/contract/audience'
+import type { Wanted } from '#shared/contract/selling'
+import { newId } from '#shared/domain/ids'
+import { Refusal } from '#shared/errors/refusals'
+import { toldState } from '../../replica'
+
+/** Where a page of the audience runs. Its host decides that. `address` is that of the visitor's device. */
+export type Origin = { at: 'foyer' } | { at: 'network'; address: string }
+
+interface State {
+  /** `wanted` is what the visitor has asked for last. */
+  basket?: { basketId: string; orderId: string; wanted: readonly Wanted[] } | undefined
+  customer?: { username: string; token: string; profile: VisitorProfile } | undefined
+  paying?: (NonNullable<VisitView['paying']> & { paymentId: string }) | undefined
+  isPrinting?: boolean
+}
+
+/** A page whose calls pile up beyond this is no visitor's. */
+const waitingAtMost = 20
+
+/** What the core knows of one connection of the audience. Its work runs one step at a time. */
+export class Visit {
+  readonly told = toldState<State>({})
+  /** Tells the visitors apart who come to one screen one after another. */
+  stranger = newId()
+  /** When the visitor last did something, on the monotonic clock. */
+  activeAt = 0
+  /** What has become of the last basket, for a page that asks again. */
+  last: { call: string; answer: unknown } | undefined
+  readonly #queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
+  readonly #running = new Map<string, Promise<unknown>>()
+
+  constructor(
+    readonly origin: Origin,
+    /** Aborts when the connection ends. */
+    readonly closed: AbortSignal,
+  ) {}
+
+  get state(): State {
+    return this.told.state()
+  }
+
+  set(change: State): void {
+    this.told.set({ ...this.state, ...change })
+  }
+
+  /** Everything that limits count this visitor by. */
+  get names(): string[] {
+    const from = this.origin.at === 'network' ? this.origin.address : this.stranger
+    return this.state.customer ? [from, this.state.customer.username] : [from]
+  }
+
+  /** Runs `work` after the calls before it. The same `call` joins one that has not been answered yet. */
+  async inTurn<T>(call: string, work: () => Promise<T>): Promise<T> {
+    const same = this.#running.get(call)
+    if (same) return same as Promise<T>
+    if (this.#running.size >= waitingAtMost) throw new Refusal('WINDOW_CANNOT', { why: 'busy' })
+    const running = this.#queue.execute(work).finally(() => this.#running.delete(call))
+    this.#running.set(call, running)
+    return running
+  }
+
+  /** Runs `work` after all calls so far, however many wait. */
+  atLast(work: () => Promise<void>): Promise<void> {
+    return this.#queue.execute(work)
+  }
+
+  /** Like `inTurn`, and the same `call` gets the same answer later, too. */
+  once<T>(call: string, work: () => Promise<T>): Promise<T> {
+    return this.inTurn(call, async () => {
+      if (this.last?.call !== call) this.last = { call, answer: await work() }
+      return this.last.answer as T
+    })
+  }
+}

@@ -1,0 +1,14 @@
+import { keyspace, prefixEnd } from '../keyspace'
+import type { ReplicaState } from '../replica'
+import type { Uses } from './uses'
+
+/** Waits until the replica has all that the cluster has now. @throws ClusterFailure */
+export async function caughtUp({
+  connection,
+  replica,
+}: Uses<'connection' | 'replica'>): Promise<ReplicaState> {
+  const key = keyspace.venue.prefix()
+  const { revision } = await connection.range(key, prefixEnd(key), { limit: 1 })
+  await replica.reached(revision)
+  return replica.state
+}

@@ -1,0 +1,42 @@
+import { createHmac, randomBytes } from 'node:crypto'
+import type { Order } from '#shared/domain/order'
+import { textOf } from '#shared/domain/ticket-code'
+import { absent, put } from '../cluster/txn'
+import { keyspace } from '../keyspace'
+import { settingOf } from '../replica'
+import { found } from './edit-record'
+import type { Uses } from './uses'
+
+const setting = keyspace.config.collectSecret
+
+/** Eight letters and digits: too many to guess, and few enough to type. */
+const endBytes = 5
+
+/** Makes the house's secret for these codes, unless the house has one. @throws ClusterFailure */
+export async function ensureCollectSecret({ connection, replica }: Uses<'connection' | 'replica'>) {
+  if (settingOf(replica.state, 'collectSecret')) return
+  const value = setting.encode({ collectSecret: randomBytes(32).toString('base64url') })
+  const { revision } = await connection.txn({
+    compare: [absent(setting.key())],
+    success: [put(setting.key(), value)],
+  })
+  await replica.reached(revision)
+}
+
+/**
+ * The code that collects an order at the audience's window, such as `T03-000123-K7QXM2AB`. Its end follows from the
+ * order's id and the house's secret, so whoever reads an order cannot work it out.
+ */
+export function collectCode({ replica }: Uses<'replica'>, { number, orderId }: Order): string {
+  const { collectSecret } = found(settingOf(replica.state, 'collectSecret'), 'record', setting.key())
+  const digest = createHmac('sha256', collectSecret).update(orderId).digest()
+  return `${number}-${textOf(digest.subarray(0, endBytes))}`
+}
+
+/** Reads a code as people type it: in any case, with spaces for dashes, with 0 for O and 1 for I. */
+export function readCollectCode(text: string): { number: string; code: string } | undefined {
+  const [, till, count, secret] = /^(\w+)[\s-]+(\d{6,9})[\s-]+(\w{8})$/.exec(text.trim().toUpperCase()) ?? []
+  if (!secret) return undefined
+  const number = `${till}-${count}`
+  return { number, code: `${number}-${secret.replaceAll('0', 'O').replaceAll('1', 'I')}` }
+}

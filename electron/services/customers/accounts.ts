@@ -1,0 +1,124 @@
+import type { NewCustomer } from '#shared/contract/customers'
+import type { BuyerName } from '#shared/contract/find-orders'
+import type { Service } from '#shared/contract/service'
+import type { Profile } from '#shared/domain/profile'
+import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { absent, put, unchanged } from '../../cluster/txn'
+import { keyspace, type User } from '../../keyspace'
+import type { Actor } from '../book'
+import { instantOf } from '../clock'
+import { addressKey, ownerOf, requireFree } from './addresses'
+import type { Parts } from './options'
+import {
+  buyerOf,
+  changed,
+  entryAbout,
+  livingPerson,
+  type PersonRecord,
+  profileOf,
+  recordOf,
+  writeRecords,
+} from './records'
+
+/** How customers come to be, and how they sign in. */
+export interface Accounts extends Service<'customers', 'create'> {
+  /**
+   * Creates a customer who can sign in. A retry with the same `username` creates no second one.
+   * @throws Refusal `EMAIL_TAKEN`, which does not say whose address it is; `USERNAME_TAKEN`
+   */
+  register(
+    by: Actor,
+    customer: NewCustomer & { email: string; password: string; presenter?: string },
+  ): Promise<Profile>
+  /**
+   * @param login an e-mail address, or a username
+   * @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED`, `ACCOUNT_MERGED`
+   */
+  checkPassword(login: string, password: string): Promise<Profile>
+  /**
+   * Replaces a customer's password, or with `undefined` removes it. The caller has checked that `by` may do this.
+   * @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE`
+   */
+  setPassword(by: Actor, wish: { username: string; password: string | undefined }): Promise<void>
+}
+
+export function createAccounts(parts: Parts): Accounts {
+  const { connection, book, clock, passwords } = parts
+
+  async function create(by: Actor, customer: NewCustomer, more: Partial<User> = {}): Promise<BuyerName> {
+    const { username, email } = customer
+    const key = keyspace.user.key(username)
+    const user: User = {
+      ...customer,
+      ...more,
+      role: 'customer',
+      state: 'active',
+      createdAt: instantOf(clock),
+    }
+    await requireFree(parts, email, username)
+    const address = email === undefined ? [] : [addressKey(email)]
+    const { succeeded, repeated } = await book.administer({
+      operationId: username,
+      compare: [key, ...address].map(absent),
+      success: [
+        put(key, keyspace.user.encode(user)),
+        ...address.map(one => put(one, keyspace.email.encode({ username }))),
+      ],
+      entry: { actor: by.username, action: 'customer-created', subject: key, detail: {} },
+    })
+    if (repeated) return buyerOf((await recordOf(connection, username))?.user ?? user)
+    if (succeeded) return buyerOf(user)
+    await requireFree(parts, email, username)
+    throw new Refusal('USERNAME_TAKEN', { username })
+  }
+
+  async function checkPassword(typed: string, password: string): Promise<Profile> {
+    const login = typed.trim()
+    const username = login.includes('@') ? await ownerOf(parts, login) : login
+    const account = username ? await recordOf(connection, username) : undefined
+    const fits = await passwords.fits(login.toLowerCase(), account?.user.passwordHash, password)
+    if (!account || !fits) throw new Refusal('SIGN_IN_FAILED', {})
+    // Anybody can register under a customer's name, so a double's password proves nothing about that customer.
+    if (account.user.mergedInto !== undefined) throw new Refusal('ACCOUNT_MERGED', {})
+    if (account.user.state !== 'active') throw new Refusal('ACCOUNT_DISABLED', {})
+    if (passwords.isQuickHash(account.user.passwordHash)) await hashAgain(account, password)
+    return profileOf(account.user)
+  }
+
+  /** If the record has changed meanwhile, the next sign-in tries again. */
+  async function hashAgain(account: PersonRecord, password: string): Promise<void> {
+    const success = [changed(account, { passwordHash: await passwords.hash(password) })]
+    await connection.txn({ compare: [unchanged(account.kv.key, account.kv.modRevision)], success })
+  }
+
+  return {
+    create: (by, customer) => create(by, customer),
+    checkPassword,
+
+    async register(by, { password, presenter, ...customer }) {
+      const { username, email } = customer
+      const passwordHash = await passwords.hash(password)
+      await create(by, customer, { passwordHash, presenter }).catch((error: unknown) => {
+        throw isRefusal(error, 'EMAIL_TAKEN') ? new Refusal('EMAIL_TAKEN', { email }) : error
+      })
+      const { user } = await livingPerson(connection, username)
+      // A username that was used before does not prove who is asking.
+      if (user.passwordHash === passwordHash || (await passwords.fits(username, user.passwordHash, password)))
+        return profileOf(user)
+      throw new Refusal('USERNAME_TAKEN', { username })
+    },
+
+    async setPassword(by, { username, password }) {
+      const passwordHash = password === undefined ? undefined : await passwords.hash(password)
+      await writeRecords(parts, async () => {
+        const person = await livingPerson(connection, username)
+        if (person.user.passwordHash === passwordHash) return undefined
+        return {
+          read: [person],
+          success: [changed(person, { passwordHash })],
+          entry: entryAbout(person.user.username, by, { action: 'password-changed', detail: {} }),
+        }
+      })
+    },
+  }
+}

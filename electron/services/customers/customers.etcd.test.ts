@@ -1,0 +1,134 @@
+import { beforeEach, expect, it } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import { buyingAt, newCustomerAt } from '../../testing/buying'
+import { smallHouse } from '../../testing/house'
+import { houseForEachTest } from '../../testing/house-for-each-test'
+import type { TestTerminal } from '../../testing/terminal'
+import type { Customers } from '.'
+
+const house = houseForEachTest()
+const by = { username: 'mira' }
+let till: TestTerminal
+let customers: Customers
+
+beforeEach(async () => {
+  till = await house.start()
+  customers = till.customers
+})
+
+const namesFor = async (text: string) =>
+  (await customers.list({ text, limit: 10 })).customers.map(({ name }) => name)
+
+it('lets history, search and favourites, but no password, follow a merge, and puts all back when it is undone', async () => {
+  const zoe = await newCustomerAt(till, { name: 'Zoë Quist' })
+  const account = { username: newId(), name: 'Z. Quist', email: 'zq@example.org', phone: '087 550 4321' }
+  const double = (await customers.register(by, { ...account, password: 'a long secret' })).username
+  const { sell } = buyingAt(till)
+  const [first, second] = [await sell(1, zoe), await sell(2, double)]
+  await customers.setFavourite(double, smallHouse.eventId, true)
+  const numbers = async (username: string) =>
+    (await customers.purchases(username)).map(({ number }) => number).sort()
+
+  await customers.merge(by, { username: double, into: zoe })
+  await customers.merge(by, { username: zoe, into: double })
+  expect(await numbers(zoe)).toEqual([first.number, second.number])
+  expect(await customers.favourites(zoe)).toEqual([smallHouse.eventId])
+  expect((await customers.named([double])).get(double)?.username).toBe(zoe)
+  const signIn = () => customers.checkPassword('ZQ@example.org', 'a long secret')
+  await expect(signIn()).rejects.toMatchObject({ code: 'ACCOUNT_MERGED' })
+  expect((await customers.read({ username: zoe })).maySignIn).toBe(false)
+  await customers.setPassword(by, { username: zoe, password: 'her own secret' })
+  await expect.poll(() => namesFor('5504321')).toEqual(['Zoë Quist'])
+  expect(await namesFor('')).toEqual(['Zoë Quist'])
+
+  await customers.split(by, { username: double })
+  expect(await numbers(zoe)).toEqual([first.number])
+  expect((await signIn()).username).toBe(double)
+  expect(await customers.profile(double)).toEqual({ ...account, createdAt: expect.any(String) })
+  await expect.poll(() => namesFor('quist')).toEqual(['Zoë Quist', 'Z. Quist'])
+})
+
+it('offers those with the same address or number as doubles, and then those with nearly the same name', async () => {
+  await newCustomerAt(till, { name: 'Jürgen Müller' })
+  await newCustomerAt(till, { name: 'Anna Müller' })
+  await newCustomerAt(till, { name: 'Chor der Stadt', phone: '+49 30 12345678' })
+  const { customers: found } = await customers.likelyDoubles({
+    name: 'mueller jurgen',
+    email: '',
+    phone: '030/12345678',
+  })
+  expect(found.map(({ name }) => name)).toEqual(['Chor der Stadt', 'Jürgen Müller'])
+})
+
+it('keeps text in five scripts, with markup and formulae, as it was typed', async () => {
+  const name = '=1+1 <b>Ωμέγα</b> Жанна 王 ليلى אבי'
+  const username = await newCustomerAt(till, { name })
+  const notes = '<script>alert(1)</script>\n@SUM(A1) "नमस्ते"'
+  await customers.change(by, { username, wanted: { notes } })
+  expect((await customers.exportOf(by, { username })).records).toMatchObject([{ name, notes }])
+  for (const typed of ['ωμεγα', 'жанна', '王', 'ليلى', 'אבי']) expect(await namesFor(typed)).toEqual([name])
+})
+
+it('keeps both of two edits to different fields, and refuses the second edit of one field', async () => {
+  const username = await newCustomerAt(till, { name: 'Zoë Quist' })
+  const seen = { notes: '', accessNeeds: '' }
+  await customers.change(by, { username, seen, wanted: { notes: 'Aisle', accessNeeds: '' } })
+  await customers.change(by, { username, seen, wanted: { notes: '', accessNeeds: 'Hearing loop' } })
+  await expect(customers.change(by, { username, seen, wanted: { notes: 'Front' } })).rejects.toMatchObject({
+    code: 'EDITED_MEANWHILE',
+  })
+  expect(await customers.profile(username)).toMatchObject({ notes: 'Aisle', accessNeeds: 'Hearing loop' })
+})
+
+it('frees an e-mail address that was changed, and tells a visitor nothing about its new owner', async () => {
+  const username = await newCustomerAt(till, { name: 'Zoë Quist', email: 'old@example.org' })
+  await customers.change(by, { username, wanted: { email: 'new@example.org' } })
+  const register = (email: string) =>
+    customers.register(by, { username: newId(), name: 'Ada', email, password: 'a long secret' })
+  await expect(register('NEW@example.org')).rejects.toHaveProperty('data', { email: 'NEW@example.org' })
+  await expect.poll(() => namesFor('new@')).toEqual(['Zoë Quist'])
+  await register('old@example.org')
+  await expect(customers.checkPassword('old@example.org', 'a wrong one')).rejects.toMatchObject({
+    code: 'SIGN_IN_FAILED',
+  })
+})
+
+it('keeps the date and source of a consent until the answer changes', async () => {
+  const wish = { username: await newCustomerAt(till, { name: 'Zoë Quist' }), purpose: 'post' } as const
+  const { consents } = await customers.setConsent(by, { ...wish, isGiven: true, source: 'letter' })
+  expect(consents).toEqual({ post: { isGiven: true, source: 'letter', at: expect.any(String) } })
+  expect((await customers.setConsent(by, { ...wish, isGiven: true, source: 'counter' })).consents).toEqual(
+    consents,
+  )
+  const taken = await customers.setConsent(by, { ...wish, isGiven: false, source: 'telephone' })
+  expect(taken.consents?.post).toMatchObject({ isGiven: false, source: 'telephone' })
+})
+
+it('has one household for all who were joined, without those who left or were erased', async () => {
+  const [ann = '', bob = '', cy = '', di = ''] = await Promise.all(
+    ['Ann', 'Bob', 'Cy', 'Di'].map(name => newCustomerAt(till, { name })),
+  )
+  for (const [username, other] of [
+    [ann, bob],
+    [cy, di],
+    [bob, cy],
+  ] as const)
+    await customers.joinHousehold(by, { username, with: other })
+  const others = async () =>
+    (await customers.read({ username: ann })).household.map(({ name }) => name).sort()
+  expect(await others()).toEqual(['Bob', 'Cy', 'Di'])
+  await customers.leaveHousehold(by, { username: bob })
+  await customers.erase(by, { username: cy, operationId: newId() })
+  expect(await others()).toEqual(['Di'])
+})
+
+it('does not treat a member of the staff as a customer', async () => {
+  const value = JSON.stringify({ v: 1, username: 'nora', name: 'Nora', role: 'admin', state: 'active' })
+  await house.keys.txn({ compare: [], success: [{ op: 'put', key: 'user:nora', value }] })
+  for (const asked of [
+    () => customers.read({ username: 'nora' }),
+    () => customers.setPassword(by, { username: 'nora', password: 'a long secret' }),
+    () => customers.erase(by, { username: 'nora', operationId: newId() }),
+  ])
+    await expect(asked()).rejects.toMatchObject({ code: 'NOT_FOUND' })
+})

@@ -1,0 +1,84 @@
+import type { Erasure, PersonExport } from '#shared/contract/people'
+import type { Order } from '#shared/domain/order'
+import type { Connection, KeyValue } from '../../cluster/model'
+import { type OrderRecord, ordersOf, withDatesNow } from './history'
+import { lostSales } from './lost-names'
+import { futureTickets, isOpen, keptUntil, type Moment } from './nameless'
+import { kindName, mailAbout, personalKeys } from './personal-keys'
+import { type PersonRecord, profileOf, withDoubles } from './records'
+
+/** Everything that the cluster has about one customer. */
+export interface Dossier {
+  person: PersonRecord
+  /** The customer's own record, then their doubles. */
+  records: PersonRecord[]
+  usernames: string[]
+  orders: OrderRecord[]
+  /** The same orders, with their performances' present dates. */
+  current: Order[]
+  others: KeyValue[]
+  /** The messages about their orders. */
+  mail: KeyValue[]
+  /** The numbers of their lost sales about which nobody has decided yet. */
+  undecided: string[]
+}
+
+export async function dossierOf(connection: Connection, person: PersonRecord): Promise<Dossier> {
+  const records = await withDoubles(connection, person)
+  const usernames = records.map(({ user }) => user.username)
+  const [orders, others, lost] = await Promise.all([
+    ordersOf(connection, usernames),
+    personalKeys(connection, usernames),
+    lostSales(connection),
+  ])
+  const mail = await Promise.all(orders.map(({ order }) => mailAbout(connection, order.orderId)))
+  const undecided = lost.flatMap(({ lost: { buyer = '', settled, number } }) =>
+    usernames.includes(buyer) && !settled ? [number] : [],
+  )
+  const current = await withDatesNow(
+    connection,
+    orders.map(({ order }) => order),
+  )
+  return { person, records, usernames, orders, current, others, mail: mail.flat(), undecided }
+}
+
+export const exportOf = ({ records, orders, others, mail }: Dossier, exportedAt: string): PersonExport => ({
+  format: 'ticketcd-person/1',
+  exportedAt,
+  records: records.map(({ user }) => profileOf(user)),
+  orders: orders.map(({ order }) => order),
+  others: [...others, ...mail].map(kv => ({ kind: kindName(kv), key: kv.key, value: JSON.parse(kv.value) })),
+})
+
+const personalFields = [
+  'name',
+  'email',
+  'phone',
+  'address',
+  'language',
+  'accessNeeds',
+  'notes',
+  'consents',
+  'household',
+  'passwordHash',
+] as const
+
+export function erasureOf(
+  { records, current: orders, others, mail, undecided }: Dossier,
+  moment: Moment,
+): Erasure {
+  const counts: Erasure['others'] = {}
+  for (const kind of [...others, ...mail].map(kindName)) counts[kind] = (counts[kind] ?? 0) + 1
+  return {
+    at: moment.at,
+    fields: personalFields.filter(field => records.some(({ user }) => user[field] !== undefined)),
+    others: counts,
+    orders: orders.map(({ number }) => number),
+    invoices: orders.flatMap(order => {
+      const until = keptUntil(order, moment)
+      return order.invoice && until ? [{ number: order.invoice.number, keptUntil: until }] : []
+    }),
+    open: [...orders.filter(isOpen).map(({ number }) => number), ...undecided],
+    futureTickets: orders.reduce((sum, order) => sum + futureTickets(order, moment.at), 0),
+  }
+}

@@ -1,0 +1,186 @@
+import { validate as isGenerated } from 'uuid'
+import type { Erasure } from '#shared/contract/people'
+import type { Service } from '#shared/contract/service'
+import { newId } from '#shared/domain/ids'
+import type { Order } from '#shared/domain/order'
+import { noName, usualRetention } from '#shared/domain/profile'
+import { Refusal } from '#shared/errors/refusals'
+import type { Compare, Connection, Op } from '../../cluster/model'
+import { put, remove } from '../../cluster/txn'
+import { keyspace, prefixEnd } from '../../keyspace'
+import type { Actor } from '../book'
+import { instantOf } from '../clock'
+import { editTries, found } from '../edit-record'
+import { addressKey } from './addresses'
+import { type Dossier, dossierOf, erasureOf, exportOf } from './dossier'
+import { withDatesNow } from './history'
+import { isSameName, isSamePhone } from './likeness'
+import { forgetInLostSales } from './lost-names'
+import { erasedMark, futureTickets, isOpen, type Moment, makeNameless, withTypedNames } from './nameless'
+import type { Parts } from './options'
+import { noPersonalKeys, removal } from './personal-keys'
+import {
+  asRead,
+  changed,
+  entryAbout,
+  livingPerson,
+  type PersonRecord,
+  personOf,
+  recordsOf,
+  without,
+} from './records'
+
+/** A customer's rights to see their data, and to have them deleted. */
+export type Rights = Service<'people', 'exportOf' | 'erasureOf' | 'erase'>
+
+export async function momentOf({ connection, clock }: Parts): Promise<Moment> {
+  const { retention } = keyspace.config
+  const kv = await connection.get(retention.key())
+  return { at: instantOf(clock), retention: kv ? retention.read(kv) : usualRetention }
+}
+
+export function createRights(parts: Parts): Rights {
+  const { connection, book, clock } = parts
+  const dossier = async (username: string) => dossierOf(connection, await livingPerson(connection, username))
+  return {
+    async exportOf(by, { username }) {
+      const all = await dossier(username)
+      const entry = entryAbout(all.person.user.username, by, { action: 'customer-exported', detail: {} })
+      await book.administer({ compare: [], success: [], entry })
+      return exportOf(all, instantOf(clock))
+    },
+
+    erasureOf: async ({ username }) => erasureOf(await dossier(username), await momentOf(parts)),
+
+    async erase(by, { username, operationId }) {
+      const moment = await momentOf(parts)
+      let told: Erasure | undefined
+      for (let tries = 0; tries < editTries; tries++) {
+        const person = await personOf(connection, username)
+        const isDone = person ? person.user.erasedAt !== undefined : await book.wasAdministered(operationId)
+        if (isDone) return told ?? nothingLeft(moment)
+        const all = await dossierOf(connection, found(person, 'customer', username))
+        const now = erasureOf(all, moment)
+        if (now.open.length > 0) throw new Refusal('ORDERS_STILL_OPEN', { numbers: now.open })
+        if (!told) await forgetTypedNames(connection, all, moment)
+        told ??= now
+        if (await eraseAsRead(parts, by, all, { ...moment, why: 'asked', operationId })) return told
+      }
+      throw new Refusal('EDITED_MEANWHILE', { what: 'customer' })
+    },
+  }
+}
+
+function nothingLeft({ at }: Moment): Erasure {
+  return { at, fields: [], others: {}, orders: [], invoices: [], open: [], futureTickets: 0 }
+}
+
+/**
+ * The same person may have reserved under their name or number, without their record. So may a namesake: another number
+ * outweighs the name, and an order that is open or has tickets to come keeps both.
+ */
+async function forgetTypedNames(connection: Connection, { records }: Dossier, moment: Moment) {
+  const phones = records.flatMap(({ user }) => user.phone || [])
+  const isTheirs = ({ customerName, customerPhone, invoice }: Partial<Order>) =>
+    customerPhone && phones.length > 0
+      ? phones.some(phone => isSamePhone(phone, customerPhone))
+      : records.some(({ user }) => isSameName(user.name, customerName ?? invoice?.buyer.name))
+  const isOver = (order: Order) => !isOpen(order) && futureTickets(order, moment.at) === 0
+  for await (const record of withTypedNames(connection))
+    if (isTheirs(record.order) && (await withDatesNow(connection, [record.order])).every(isOver))
+      await makeNameless(connection, record, moment)
+  await forgetInLostSales(
+    connection,
+    moment,
+    lost => lost.buyer === undefined && isTheirs(lost.order ?? lost),
+  )
+}
+
+/**
+ * Erases a customer, unless something of theirs has changed since it was read. Their record goes last, so that an
+ * erasure that was cut short can be asked for again.
+ * @returns whether it was done; if not, the caller reads the dossier anew
+ */
+export async function eraseAsRead(
+  { connection, book }: Parts,
+  by: Actor,
+  { person, records, usernames, orders, others }: Dossier,
+  moment: Moment & { why: 'asked' | 'no-visit'; operationId?: string },
+): Promise<boolean> {
+  // A username that is not generated may be made from the name, so the orders get another.
+  const heir = usernames.find(isGenerated) ?? newId()
+  if (orders.length > 0 && !usernames.includes(heir)) {
+    await addHeir(connection, person, heir)
+    return false
+  }
+  const kept = (username = heir) => (isGenerated(username) ? username : heir)
+  for (const record of orders)
+    if (!(await makeNameless(connection, record, moment, kept(record.order.buyer)))) return false
+  await forgetInLostSales(connection, moment, ({ buyer = '' }) => usernames.includes(buyer))
+  for (let from = 0; from < others.length; from += keysAtOnce) {
+    const some = others.slice(from, from + keysAtOnce)
+    if (!(await connection.txn({ compare: some.map(asRead), success: some.flatMap(removal) })).succeeded)
+      return false
+  }
+
+  const neighbours = [...new Set(records.flatMap(({ user }) => without(user.household, usernames) ?? []))]
+  const household = await recordsOf(connection, neighbours)
+  const { at: erasedAt, why, operationId } = moment
+  const actor = usernames.includes(by.username) ? kept(by.username) : by.username
+  const { succeeded } = await book.administer({
+    operationId,
+    compare: [
+      ...[...records, ...household].map(({ kv }) => asRead(kv)),
+      ...usernames.map(username => noNewOrder(username, records, orders)),
+      ...noPersonalKeys(usernames),
+    ],
+    success: [
+      ...usernames.filter(username => !isGenerated(username)).map(one => remove(keyspace.user.key(one))),
+      ...[...new Set(usernames.map(kept))].map(username => erasedRecord(username, erasedAt)),
+      ...(await addressesFreed(connection, records)),
+      ...household.map(one => changed(one, { household: without(one.user.household, usernames) })),
+      erasedMark(erasedAt),
+    ],
+    entry: entryAbout(heir, { username: actor }, { action: 'customer-erased', detail: { why } }),
+  })
+  // etcd remembers the names of the keys that its newest revision deleted, and one of them is the e-mail address.
+  if (succeeded) await connection.txn({ compare: [], success: [erasedMark(erasedAt)] })
+  return succeeded
+}
+
+const keysAtOnce = 50
+
+/** Until the erasure is done the heir is a double, so every further try finds it, with the orders that it has got. */
+async function addHeir(connection: Connection, person: PersonRecord, heir: string) {
+  const { username: mergedInto, doubles = [] } = person.user
+  const double = { username: heir, name: noName, role: 'customer', state: 'disabled', mergedInto } as const
+  await connection.txn({
+    compare: [asRead(person.kv)],
+    success: [
+      put(keyspace.user.key(heir), keyspace.user.encode(double)),
+      changed(person, { doubles: [...doubles, heir] }),
+    ],
+  })
+}
+
+/** The compare that this buyer has got no order beside those that were read. */
+function noNewOrder(username: string, records: Dossier['records'], orders: Dossier['orders']): Compare {
+  const key = keyspace.purchase.prefix(username)
+  const newest = [...records, ...orders].reduce((most, { kv }) => Math.max(most, kv.modRevision), 0)
+  return { key, rangeEnd: prefixEnd(key), target: 'create', is: '<', revision: newest + 1 }
+}
+
+const erasedRecord = (username: string, erasedAt: string): Op =>
+  put(
+    keyspace.user.key(username),
+    keyspace.user.encode({ username, name: noName, role: 'customer', state: 'disabled', erasedAt }),
+  )
+
+async function addressesFreed(connection: Connection, records: Dossier['records']): Promise<Op[]> {
+  const freed: Op[] = []
+  for (const { user } of records) {
+    const kv = user.email === undefined ? undefined : await connection.get(addressKey(user.email))
+    if (kv && keyspace.email.read(kv).username === user.username) freed.push(remove(kv.key))
+  }
+  return freed
+}

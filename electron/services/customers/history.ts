@@ -1,0 +1,108 @@
+import type { Order } from '#shared/domain/order'
+import type { Connection, KeyValue } from '../../cluster/model'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { instantOf } from '../clock'
+import type { Parts } from './options'
+import { allUnder } from './personal-keys'
+import { livingPerson, personOf, withDoubles } from './records'
+
+/** What one order has for one event. `totalMinor` is that of the whole order. */
+type Purchase = ReturnType<typeof keyspace.purchase.read> & { eventId: string }
+
+/** What a customer has bought and likes, with what their doubles have. No method needs the directory. */
+export interface History {
+  /** The usernames under which a customer's keys stand: their own, then those of their doubles. */
+  usernamesOf(username: string): Promise<string[]>
+  /** From the index, without reading the orders; the newest first. */
+  purchases(username: string): Promise<Purchase[]>
+  /** The newest first. */
+  orders(username: string): Promise<Order[]>
+  /** The ids of the events. */
+  favourites(username: string): Promise<string[]>
+  /** @throws Refusal `NOT_FOUND` */
+  setFavourite(username: string, eventId: string, isFavourite: boolean): Promise<void>
+}
+
+/** An order as it was read. */
+export interface OrderRecord {
+  kv: KeyValue
+  order: Order
+}
+
+/** Orders that are read side by side. */
+const readAtOnce = 32
+
+async function keysOf(
+  connection: Connection,
+  kind: { prefix(username: string): string },
+  usernames: readonly string[],
+) {
+  return (await Promise.all(usernames.map(username => allUnder(connection, kind.prefix(username))))).flat()
+}
+
+/** The orders of these buyers, the newest first. @throws Refusal `UNREADABLE` */
+export async function ordersOf(connection: Connection, usernames: readonly string[]): Promise<OrderRecord[]> {
+  const index = await keysOf(connection, keyspace.purchase, usernames)
+  const keys = [...new Set(index.map(kv => keyspace.order.key(keyspace.purchase.read(kv).orderId)))]
+  const records: OrderRecord[] = []
+  for (let from = 0; from < keys.length; from += readAtOnce)
+    for (const kv of await Promise.all(keys.slice(from, from + readAtOnce).map(key => connection.get(key)))) {
+      const order = kv && keyspace.order.read(kv)
+      if (kv && order && order.status !== 'abandoned') records.push({ kv, order })
+    }
+  return records.sort((one, other) => other.order.startedAt.localeCompare(one.order.startedAt))
+}
+
+/** Orders whose tickets have their performances' present dates: a stored ticket keeps the date that it was sold with. */
+export async function withDatesNow(connection: Connection, orders: readonly Order[]): Promise<Order[]> {
+  const starts = new Map<string, string>()
+  for (const eventId of new Set(orders.flatMap(({ lines }) => lines.map(line => line.eventId)))) {
+    const kv = await connection.get(keyspace.event.key(eventId))
+    if (kv) starts.set(eventId, keyspace.event.read(kv).start)
+  }
+  return orders.map(order => ({
+    ...order,
+    lines: order.lines.map(line => ({ ...line, eventStart: starts.get(line.eventId) ?? line.eventStart })),
+  }))
+}
+
+export function createHistory({ connection, clock }: Parts): History {
+  const usernamesOf = async (username: string) => {
+    const person = await personOf(connection, username)
+    return person ? (await withDoubles(connection, person)).map(({ user }) => user.username) : [username]
+  }
+  return {
+    usernamesOf,
+
+    async purchases(username) {
+      const of = (usernames: string[]) => keysOf(connection, keyspace.purchase, usernames)
+      // Most customers have no doubles, so their own purchases are read at the same time as their record.
+      const [own, usernames] = await Promise.all([of([username]), usernamesOf(username)])
+      return [...own, ...(await of(usernames.filter(one => one !== username)))]
+        .map(kv => ({ ...keyspace.purchase.read(kv), eventId: keyspace.purchase.parts(kv.key)?.[1] ?? '' }))
+        .sort((one, other) => other.at.localeCompare(one.at))
+    },
+
+    orders: async username =>
+      (await ordersOf(connection, await usernamesOf(username))).map(({ order }) => order),
+
+    async favourites(username) {
+      const kvs = await keysOf(connection, keyspace.favourite, await usernamesOf(username))
+      return [...new Set(kvs.flatMap(({ key }) => keyspace.favourite.parts(key)?.[1] ?? []))]
+    },
+
+    async setFavourite(username, eventId, isFavourite) {
+      const { favourite } = keyspace
+      for (let isDone = false; !isDone; ) {
+        const person = await livingPerson(connection, username)
+        const success = isFavourite
+          ? [put(favourite.key(person.user.username, eventId), favourite.encode({ at: instantOf(clock) }))]
+          : (await usernamesOf(username)).map(one => remove(favourite.key(one, eventId)))
+        // An erasure at the same moment must not leave a favourite behind.
+        const compare = [unchanged(person.kv.key, person.kv.modRevision)]
+        isDone = (await connection.txn({ compare, success })).succeeded
+      }
+    },
+  }
+}

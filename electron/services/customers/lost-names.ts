@@ -1,0 +1,37 @@
+import type { Connection } from '../../cluster/model'
+import { put, unchanged } from '../../cluster/txn'
+import { keyspace, type StoredLostSale } from '../../keyspace'
+import { type Moment, nameless } from './nameless'
+import { allUnder } from './personal-keys'
+
+/** The records of lost sales, which are few. Each has a copy of its order. */
+export async function lostSales(connection: Connection) {
+  return (await allUnder(connection, keyspace.lost.prefix())).flatMap(kv => {
+    const decoded = keyspace.lost.decode(kv.value)
+    return decoded.ok && !decoded.readOnly ? [{ kv, lost: decoded.value }] : []
+  })
+}
+
+/**
+ * Takes the customer off the settled lost sales that `fits` chooses. The books need no address of a sale that they lack.
+ * @returns how many there were
+ */
+export async function forgetInLostSales(
+  connection: Connection,
+  { at }: Moment,
+  fits: (lost: StoredLostSale) => boolean,
+): Promise<number> {
+  const keepingNothing = { at, retention: { invoiceYears: -1 } }
+  const named = (await lostSales(connection)).filter(
+    ({ lost }) => lost.settled && (lost.buyer ?? lost.customerName ?? isNamed(lost)) && fits(lost),
+  )
+  for (const { kv, lost } of named) {
+    const order = lost.order && { ...nameless(lost.order, keepingNothing), buyer: undefined }
+    const text = keyspace.lost.encode({ ...lost, buyer: undefined, customerName: undefined, order })
+    await connection.txn({ compare: [unchanged(kv.key, kv.modRevision)], success: [put(kv.key, text)] })
+  }
+  return named.length
+}
+
+const isNamed = ({ order }: StoredLostSale) =>
+  order !== undefined && order.erasedAt === undefined && (order.invoice ?? order.customerPhone) !== undefined

@@ -1,0 +1,84 @@
+import { noPostalCode } from '#shared/domain/invoice'
+import type { Order } from '#shared/domain/order'
+import { dueBackMinor, keptLines, openCard } from '#shared/domain/order-rules'
+import { hasValidTickets, stateOf } from '#shared/domain/order-states'
+import { invoiceKeptUntil, noName, type Retention } from '#shared/domain/profile'
+import type { Connection, KeyValue, Op } from '../../cluster/model'
+import { packed, put, remove } from '../../cluster/txn'
+import { keyspace, purchasesOf } from '../../keyspace'
+import type { OrderRecord } from './history'
+import { mailAbout, removal } from './personal-keys'
+import { asRead } from './records'
+
+/** When an erasure takes place, and by which rule. */
+export interface Moment {
+  at: string
+  retention: Retention
+}
+
+/** Whether the house still needs to reach the customer about money. */
+export const isOpen = (order: Order): boolean =>
+  stateOf(order).owes || openCard(order) !== undefined || dueBackMinor(order) > 0
+
+export const futureTickets = (order: Order, at: string): number =>
+  hasValidTickets(order)
+    ? keptLines(order).filter(line => Date.parse(line.eventStart) > Date.parse(at)).length
+    : 0
+
+/** The last day of the address on an order's invoice; undefined if there is no invoice, or its time is over. */
+export function keptUntil({ invoice }: Order, { at, retention }: Moment): string | undefined {
+  const day = invoice && invoiceKeptUntil(invoice.issuedAt, retention)
+  return day !== undefined && day >= at.slice(0, 10) ? day : undefined
+}
+
+/** An order without anything that names its customer, except the address of an invoice that must be kept. */
+export function nameless(order: Order, moment: Moment): Order {
+  const { customerName: _name, customerPhone: _phone, invoice, ...rest } = order
+  const erased = { ...rest, erasedAt: order.erasedAt ?? moment.at }
+  if (!invoice) return erased
+  const { country } = invoice.buyer
+  const nobody = { name: noName, street: noName, postalCode: noPostalCode, city: noName, country }
+  return { ...erased, invoice: keptUntil(order, moment) ? invoice : { ...invoice, buyer: nobody } }
+}
+
+/**
+ * Takes the names off a stored order and deletes its messages, unless it has changed since it was read.
+ * @param buyer the username that the order and its index have afterwards
+ * @returns whether it was done
+ */
+export async function makeNameless(
+  connection: Connection,
+  { kv, order }: OrderRecord,
+  moment: Moment,
+  buyer = order.buyer,
+): Promise<boolean> {
+  keyspace.order.edit(kv)
+  const after = { ...nameless(order, moment), buyer }
+  const mail = await mailAbout(connection, order.orderId)
+  const success: Op[] = [put(kv.key, keyspace.order.encode(after)), ...mail.flatMap(removal)]
+  if (buyer !== order.buyer)
+    success.push(
+      ...[...purchasesOf(order).keys()].map(key => remove(key)),
+      ...[...purchasesOf(after)].map(([key, text]) => put(key, text)),
+    )
+  const { keptInvoice } = keyspace
+  if (keptUntil(order, moment) && order.invoice)
+    success.push(put(keptInvoice.key(order.invoice.issuedAt, order.orderId), keptInvoice.encode({})))
+  return (await connection.txn(packed({ compare: [kv, ...mail].map(asRead), success }))).succeeded
+}
+
+/** The orders without a customer record that have a name typed on them. It reads all orders, and parses only these. */
+export async function* withTypedNames(connection: Connection): AsyncGenerator<OrderRecord> {
+  const mayHaveName = ({ value }: KeyValue) => /"(customerName|customerPhone|invoice)":/.test(value)
+  for await (const { kvs } of connection.pages(keyspace.order.prefix()))
+    for (const kv of kvs.filter(mayHaveName)) {
+      const decoded = keyspace.order.decode(kv.value)
+      if (!decoded.ok || decoded.readOnly || decoded.value.status === 'abandoned') continue
+      const order = decoded.value
+      if (order.buyer === undefined && order.erasedAt === undefined) yield { kv, order }
+    }
+}
+
+/** Tells the reporting copies and the backups that they must forget what was deleted. */
+export const erasedMark = (at: string): Op =>
+  put(keyspace.config.erased.key(), keyspace.config.erased.encode({ at }))

@@ -1,0 +1,54 @@
+import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
+import { remove } from '../../cluster/txn'
+import { keyspace, outboxKey, prefixEnd } from '../../keyspace'
+
+/** Every key under `prefix`, or those that `fits` chooses. */
+export async function allUnder(
+  connection: Connection,
+  prefix: string,
+  fits: (kv: KeyValue) => boolean = () => true,
+): Promise<KeyValue[]> {
+  const all: KeyValue[] = []
+  for await (const { kvs } of connection.pages(prefix)) all.push(...kvs.filter(fits))
+  return all
+}
+
+/**
+ * The kinds of keys that belong to a customer, beside their record and their orders. An export has these keys, and an
+ * erasure deletes them. Every new kind that names a customer joins this list; its keys begin with the username.
+ */
+const personalKinds = [keyspace.favourite, keyspace.notification, keyspace.inbox, keyspace.mail]
+
+const personalPrefixes = (usernames: readonly string[]) =>
+  usernames.flatMap(username => personalKinds.map(kind => kind.prefix(username)))
+
+export async function personalKeys(
+  connection: Connection,
+  usernames: readonly string[],
+): Promise<KeyValue[]> {
+  return (await Promise.all(personalPrefixes(usernames).map(prefix => allUnder(connection, prefix)))).flat()
+}
+
+/** The compares that none of these keys exists. */
+export const noPersonalKeys = (usernames: readonly string[]): Compare[] =>
+  personalPrefixes(usernames).map(key => ({
+    key,
+    rangeEnd: prefixEnd(key),
+    target: 'create',
+    is: '=',
+    revision: 0,
+  }))
+
+/** The messages about an order. They may have an address that was typed. */
+export const mailAbout = (connection: Connection, orderId: string): Promise<KeyValue[]> =>
+  allUnder(connection, keyspace.mail.prefix(orderId))
+
+/** Deletes a key, and for a message its entry in the outbox. */
+export function removal({ key, value }: KeyValue): Op[] {
+  const message = keyspace.mail.parts(key) && keyspace.mail.decode(value)
+  const entry = message?.ok ? outboxKey(message.value) : undefined
+  return [remove(key), ...(entry ? [remove(entry)] : [])]
+}
+
+/** The part of a key before its first colon. */
+export const kindName = ({ key }: KeyValue) => key.slice(0, key.indexOf(':'))

@@ -1,0 +1,108 @@
+import type { PersonFields } from '#shared/contract/people'
+import type { Service } from '#shared/contract/service'
+import type { Profile } from '#shared/domain/profile'
+import { Refusal } from '#shared/errors/refusals'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { keyspace, type User } from '../../keyspace'
+import type { Actor } from '../book'
+import { instantOf } from '../clock'
+import { found } from '../edit-record'
+import { addressKey, requireFree } from './addresses'
+import type { Parts } from './options'
+import {
+  buyerOf,
+  changed,
+  entryAbout,
+  livingPerson,
+  personOf,
+  profileOf,
+  recordsOf,
+  withDoubles,
+  writeRecords,
+} from './records'
+
+/** Reads and edits one customer, without the directory. */
+export interface Profiles extends Service<'people', 'read' | 'change' | 'setConsent'> {
+  /** It has the staff's `notes`. @throws Refusal `NOT_FOUND`, also for somebody who was erased */
+  profile(username: string): Promise<Profile>
+  /** Makes a customer the organiser of a presenter, or with `undefined` an ordinary customer again. */
+  setPresenter(by: Actor, wish: { username: string; presenter: string | undefined }): Promise<Profile>
+}
+
+export function createProfiles(parts: Parts): Profiles {
+  const { connection, clock } = parts
+  const profile = async (username: string) => profileOf((await livingPerson(connection, username)).user)
+
+  /** The writes that keep an address for its owner, and free the one before. */
+  async function addressMoved({ username, email: before }: User, email: string | undefined) {
+    await requireFree(parts, email, username)
+    const [from, to] = [before, email].map(one => one && addressKey(one))
+    const taken = to ? await connection.get(to) : undefined
+    const left = from && from !== to ? await connection.get(from) : undefined
+    const isOwn = (kv: typeof left) => kv !== undefined && keyspace.email.read(kv).username === username
+    return {
+      compare: to ? [unchanged(to, taken && isOwn(taken) ? taken.modRevision : 0)] : [],
+      success: [
+        ...(left && isOwn(left) ? [remove(left.key)] : []),
+        ...(to ? [put(to, keyspace.email.encode({ username }))] : []),
+      ],
+    }
+  }
+
+  async function edit(by: Actor, username: string, change: (user: User) => Partial<User>): Promise<Profile> {
+    await writeRecords(parts, async () => {
+      const person = await livingPerson(connection, username)
+      const { user } = person
+      const wanted = change(user)
+      const fields = Object.keys(wanted)
+      if (fields.length === 0) return undefined
+      const address = 'email' in wanted ? await addressMoved(user, wanted.email) : { success: [] }
+      return {
+        ...address,
+        read: [person],
+        success: [changed(person, wanted), ...address.success],
+        entry: entryAbout(user.username, by, { action: 'customer-changed', detail: { fields } }),
+      }
+    })
+    return profile(username)
+  }
+
+  return {
+    profile,
+
+    async read({ username }) {
+      const record = found(await personOf(connection, username), 'customer', username)
+      const [all, household] = await Promise.all([
+        withDoubles(connection, record),
+        recordsOf(connection, record.user.household),
+      ])
+      return {
+        person: profileOf(record.user),
+        maySignIn: record.user.passwordHash !== undefined,
+        household: household.map(({ user }) => buyerOf(user)),
+        doubles: all.slice(1).map(({ user }) => profileOf(user)),
+      }
+    },
+
+    change: (by, { username, wanted, seen = {} }) =>
+      edit(by, username, user => {
+        const entries = Object.entries(wanted) as [keyof PersonFields, string | undefined][]
+        const changes = entries.filter(
+          ([field, text]) => text !== undefined && text !== seen[field] && text !== (user[field] ?? ''),
+        )
+        if (changes.some(([field]) => seen[field] !== undefined && seen[field] !== (user[field] ?? '')))
+          throw new Refusal('EDITED_MEANWHILE', { what: user.name })
+        return Object.fromEntries(changes.map(([field, text]) => [field, text || undefined]))
+      }),
+
+    setConsent: (by, { username, purpose, isGiven, source }) =>
+      edit(by, username, ({ consents }) =>
+        consents?.[purpose]?.isGiven === isGiven
+          ? {}
+          : { consents: { ...consents, [purpose]: { isGiven, source, at: instantOf(clock) } } },
+      ),
+
+    setPresenter: (by, { username, presenter }) =>
+      edit(by, username, user => (user.presenter === presenter ? {} : { presenter })),
+  }
+}

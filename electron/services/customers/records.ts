@@ -1,0 +1,107 @@
+import { validate as isGenerated } from 'uuid'
+import type { Action } from '#shared/contract/actions'
+import type { BuyerName } from '#shared/contract/find-orders'
+import { type Profile, profile } from '#shared/domain/profile'
+import { Refusal } from '#shared/errors/refusals'
+import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
+import { put, unchanged } from '../../cluster/txn'
+import { keyspace, type User } from '../../keyspace'
+import type { Actor, Entry } from '../book'
+import { type EditOptions, editTries, found } from '../edit-record'
+
+/** A customer's key as it was read. */
+export interface PersonRecord {
+  kv: KeyValue
+  user: User
+}
+
+/** How many records a household, or a customer with their doubles, may have. One transaction writes them all. */
+export const linkedAtMost = 12
+
+export const profileOf = (user: User): Profile => profile.parse(user)
+
+export const buyerOf = ({ username, name, email, phone, language, accessNeeds }: Profile): BuyerName => ({
+  username,
+  name,
+  ...(email && { email }),
+  ...(phone && { phone }),
+  ...(language && { language }),
+  ...(accessNeeds && { accessNeeds }),
+})
+
+/** The record of exactly this username; undefined if it is nobody's, or a member of the staff's. */
+export async function recordOf(connection: Connection, username: string): Promise<PersonRecord | undefined> {
+  const kv = await connection.get(keyspace.user.key(username))
+  const user = kv && keyspace.user.read(kv)
+  return kv && user?.role === 'customer' ? { kv, user } : undefined
+}
+
+export async function recordsOf(connection: Connection, usernames: readonly string[] = []) {
+  const records = await Promise.all(usernames.map(username => recordOf(connection, username)))
+  return records.filter(record => record !== undefined)
+}
+
+/** The record that stands for this username now: its own, or the one that it was merged into. */
+export async function personOf(connection: Connection, username: string): Promise<PersonRecord | undefined> {
+  let record = await recordOf(connection, username)
+  for (let links = 0; record?.user.mergedInto !== undefined && links < linkedAtMost; links++)
+    record = await recordOf(connection, record.user.mergedInto)
+  return record
+}
+
+/** As `personOf`. @throws Refusal `NOT_FOUND`, also for somebody who was erased */
+export async function livingPerson(connection: Connection, username: string): Promise<PersonRecord> {
+  const record = await personOf(connection, username)
+  return found(record?.user.erasedAt ? undefined : record, 'customer', username)
+}
+
+/** A record, followed by all that were merged into it. */
+export async function withDoubles(connection: Connection, record: PersonRecord): Promise<PersonRecord[]> {
+  const all = [record]
+  for (const { user } of all)
+    if (all.length <= linkedAtMost) all.push(...(await recordsOf(connection, user.doubles)))
+  return all
+}
+
+export const asRead = ({ key, modRevision }: KeyValue): Compare => unchanged(key, modRevision)
+
+/** Writes a record with these fields changed. @throws Refusal `UPDATE_NEEDED` */
+export const changed = ({ kv }: PersonRecord, fields: Partial<User>): Op =>
+  put(kv.key, keyspace.user.encode({ ...keyspace.user.edit(kv), ...fields }))
+
+/** A list of usernames without some. An empty list is not stored. */
+export function without(usernames: readonly string[] | undefined, gone: readonly string[]) {
+  const left = usernames?.filter(username => !gone.includes(username))
+  return left?.length ? left : undefined
+}
+
+/** An audit record stays for good, so it does not name a customer whose username may be made from their name. */
+export function entryAbout(username: string, by: Actor, action: Action): Entry {
+  if (isGenerated(username)) return { actor: by.username, subject: keyspace.user.key(username), ...action }
+  const actor = by.username === username ? 'customer' : by.username
+  return { actor, subject: keyspace.user.prefix(), ...action }
+}
+
+/** A transaction that holds only while the records that were `read` are unchanged. */
+interface Writing {
+  read: readonly PersonRecord[]
+  compare?: readonly Compare[]
+  success: readonly Op[]
+  entry: Entry
+}
+
+/**
+ * Changes several records at once, with an audit record.
+ * @param plan is called again when another till was faster. It returns nothing when all is as wanted already.
+ * @throws Refusal `EDITED_MEANWHILE`, and those of `plan`
+ */
+export async function writeRecords({ book }: EditOptions, plan: () => Promise<Writing | undefined>) {
+  for (let tries = 0; tries < editTries; tries++) {
+    const writing = await plan()
+    if (!writing) return
+    const { read, compare = [], success, entry } = writing
+    const same = read.map(({ kv }) => asRead(kv))
+    if ((await book.administer({ compare: [...same, ...compare], success, entry })).succeeded) return
+  }
+  throw new Refusal('EDITED_MEANWHILE', { what: 'customer' })
+}

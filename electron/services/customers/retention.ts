@@ -1,0 +1,171 @@
+import type { Service } from '#shared/contract/service'
+import type { Order } from '#shared/domain/order'
+import { invoiceKeptUntil } from '#shared/domain/profile'
+import { ClusterFailure } from '../../cluster/model'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { keyspace, prefixEnd } from '../../keyspace'
+import type { Actor } from '../book'
+import { editRecord, editTries } from '../edit-record'
+import { dossierOf, erasureOf } from './dossier'
+import { eraseAsRead, momentOf } from './erasure'
+import { withDatesNow } from './history'
+import { forgetInLostSales } from './lost-names'
+import { erasedMark, isOpen, type Moment, makeNameless, withTypedNames } from './nameless'
+import type { Parts } from './options'
+import { asRead, changed, type PersonRecord, recordOf } from './records'
+
+/** Lets names go by themselves. */
+export interface Retaining extends Service<'people', 'retention' | 'setRetention'> {
+  /**
+   * Erases what is due, unless a till has looked already today. Each write compares what was read, so nobody is erased
+   * twice, and nobody who has come back meanwhile.
+   */
+  eraseDue(by: Actor, signal?: AbortSignal): Promise<void>
+}
+
+/** The last time at which an order shows that its customer was here, or will be. */
+const lastVisit = ({ startedAt, steps = [], lines }: Order): number =>
+  [startedAt, ...steps.map(({ at }) => at), ...lines.map(({ eventStart }) => eventStart)].reduce(
+    (last, at) => Math.max(last, Date.parse(at)),
+    0,
+  )
+
+function monthsBefore(at: string, months: number): number {
+  const date = new Date(at)
+  return date.setUTCMonth(date.getUTCMonth() - months)
+}
+
+export function createRetention(parts: Parts): Retaining {
+  const { connection, log } = parts
+  const { retention, swept } = keyspace.config
+
+  /** What cannot be read, or was written by a newer release, must not keep the other names from going. */
+  function skip(error: unknown): void {
+    if (error instanceof ClusterFailure) throw error
+    log.warn(
+      { 'event.action': 'retention-skipped', err: error },
+      'could not erase one customer or order; going on with the others',
+    )
+  }
+
+  /** @returns whether this till is the first to look today */
+  async function takesTheDay(day: string): Promise<boolean> {
+    const kv = await connection.get(swept.key())
+    if (kv && swept.read(kv).day === day) return false
+    const compare = [unchanged(swept.key(), kv?.modRevision ?? 0)]
+    return (await connection.txn({ compare, success: [put(swept.key(), swept.encode({ day }))] })).succeeded
+  }
+
+  /** The keys sort by the invoices' dates, so the first ones are due first. */
+  async function dueInvoices({ at, retention: rule }: Moment) {
+    const from = keyspace.keptInvoice.prefix()
+    const { kvs } = await connection.range(from, prefixEnd(from), { limit: 5_000, keysOnly: true })
+    return kvs.flatMap(({ key }) => {
+      const [issuedAt = at, orderId = ''] = keyspace.keptInvoice.parts(key) ?? []
+      return invoiceKeptUntil(issuedAt, rule) < at.slice(0, 10) ? [{ key, orderId }] : []
+    })
+  }
+
+  async function forgetAddress({ key, orderId }: { key: string; orderId: string }, moment: Moment) {
+    const kv = await connection.get(keyspace.order.key(orderId))
+    const order = kv && keyspace.order.read(kv)
+    if (
+      kv &&
+      order &&
+      order.status !== 'abandoned' &&
+      !(await makeNameless(connection, { kv, order }, moment))
+    )
+      return
+    await connection.txn({ compare: [], success: [remove(key), erasedMark(moment.at)] })
+  }
+
+  /** @returns whether nothing is left to do for this customer today */
+  async function eraseIfAway(by: Actor, username: string, moment: Moment, since: number): Promise<boolean> {
+    const person = await recordOf(connection, username)
+    if (!person || !isOrdinary(person.user)) return true
+    const all = await dossierOf(connection, person)
+    const own = all.records.flatMap(({ user }) => [
+      ...(user.createdAt ? [user.createdAt] : []),
+      ...Object.values(user.consents ?? {}).flatMap(({ isGiven, at }) => (isGiven ? [at] : [])),
+    ])
+    const seen = [...own.map(Date.parse), ...all.current.map(lastVisit)]
+    if (seen.length === 0) {
+      // A till of 0.9.0 stores no date, so the months count from today.
+      const success = [changed(person, { createdAt: moment.at })]
+      return (await connection.txn({ compare: [asRead(person.kv)], success })).succeeded
+    }
+    const isAway = seen.every(at => at < since) && erasureOf(all, moment).open.length === 0
+    return !isAway || eraseAsRead(parts, by, all, { ...moment, why: 'no-visit' })
+  }
+
+  async function* customersBefore(since: number): AsyncGenerator<string> {
+    for await (const { kvs } of connection.pages(keyspace.user.prefix()))
+      for (const kv of kvs) {
+        const decoded = keyspace.user.decode(kv.value)
+        if (!decoded.ok || decoded.readOnly || decoded.value.role !== 'customer') continue
+        const { username, createdAt } = decoded.value
+        if (isOrdinary(decoded.value) && !(createdAt && Date.parse(createdAt) >= since)) yield username
+      }
+  }
+
+  /** The buyers who have bought since then, by the index alone. It spares reading the orders of most customers. */
+  async function buyersSince(since: number): Promise<Set<string>> {
+    const buyers = new Set<string>()
+    for await (const { kvs } of connection.pages(keyspace.purchase.prefix()))
+      for (const kv of kvs) {
+        const decoded = keyspace.purchase.decode(kv.value)
+        if (!decoded.ok || Date.parse(decoded.value.at) >= since)
+          buyers.add(keyspace.purchase.parts(kv.key)?.[0] ?? '')
+      }
+    return buyers
+  }
+
+  async function eraseAway(by: Actor, moment: Moment, since: number, signal: AbortSignal | undefined) {
+    const recent = await buyersSince(since)
+    for await (const username of customersBefore(since)) {
+      signal?.throwIfAborted()
+      if (recent.has(username)) continue
+      for (let tries = 0; tries < editTries; tries++)
+        if ((await eraseIfAway(by, username, moment, since).catch(skip)) !== false) break
+    }
+    const isOver = (order: Order) => !isOpen(order) && lastVisit(order) < since
+    let typed = await forgetInLostSales(connection, moment, ({ at }) => Date.parse(at) < since)
+    for await (const record of withTypedNames(connection))
+      try {
+        if (isOver(record.order) && (await withDatesNow(connection, [record.order])).every(isOver))
+          typed += Number(await makeNameless(connection, record, moment))
+      } catch (error) {
+        skip(error)
+      }
+    if (typed > 0) await connection.txn({ compare: [], success: [erasedMark(moment.at)] })
+  }
+
+  return {
+    async retention() {
+      const { months, invoiceYears } = (await momentOf(parts)).retention
+      return { months, invoiceYears }
+    },
+
+    async setRetention(by, { months, invoiceYears }) {
+      await editRecord(parts, { kind: retention, key: retention.key(), by, what: 'retention' }, now => ({
+        value: { ...now, months, invoiceYears },
+        action: 'retention-set',
+        detail: { months, invoiceYears },
+      }))
+    },
+
+    async eraseDue(by, signal) {
+      const moment = await momentOf(parts)
+      const { months } = moment.retention
+      const invoices = await dueInvoices(moment)
+      if (months === undefined && invoices.length === 0) return
+      if (!(await takesTheDay(moment.at.slice(0, 10)))) return
+      for (const invoice of invoices) await forgetAddress(invoice, moment).catch(skip)
+      if (months !== undefined) await eraseAway(by, moment, monthsBefore(moment.at, months), signal)
+    },
+  }
+}
+
+/** A double goes with its customer, and an organiser does business with the house without buying. */
+const isOrdinary = ({ erasedAt, mergedInto, presenter }: PersonRecord['user']) =>
+  (erasedAt ?? mergedInto ?? presenter) === undefined

@@ -1,0 +1,129 @@
+import type { MailHost, MailProblem } from '#shared/domain/mail'
+import { settingOf } from '../../replica'
+import { keyIn } from './compose'
+import { type Courier, pauseMs } from './deliver'
+import { type Failure, oneLine, problemOf, type Server, trustOf } from './failures'
+import { changeMail, ended, keptMs } from './store'
+
+/** A report has what is needed at its beginning; the rest is our own attachments. */
+const readBytes = 200_000
+
+/** Our message that a delivery status notification (RFC 3464) calls failed. A report of a delay is none. */
+export async function bounceIn(source: Uint8Array): Promise<{ key: string; answer: string } | undefined> {
+  const { default: PostalMime } = await import('postal-mime')
+  const { attachments } = await PostalMime.parse(source, { forceRfc822Attachments: true })
+  const part = (type: RegExp) => {
+    const content = attachments.find(({ mimeType }) => type.test(mimeType))?.content ?? ''
+    return typeof content === 'string' ? content : new TextDecoder().decode(content)
+  }
+  const status = part(/delivery-status$/).replace(/\r?\n[ \t]+/g, ' ')
+  const field = (name: string) => new RegExp(`^${name}: *(?:smtp;)?(.*)$`, 'im').exec(status)?.[1]
+  const key = keyIn(part(/rfc822|global(-headers)?$/))
+  if (!key || !/^failed/i.test(field('Action') ?? '')) return undefined
+  return { key, answer: oneLine(field('Diagnostic-Code') ?? field('Status') ?? '') }
+}
+
+/**
+ * Reads the sender's mailbox for messages that came back: a minute after this till has sent something, and then after
+ * growing pauses. It changes nothing in the mailbox, which people may use too.
+ */
+export function watchMailbox({ connection, replica, clock, log, silenceMs }: Omit<Courier, 'signal'>) {
+  /** How far this till has read which mailbox. Reading a report again does no harm. */
+  let read = { mailbox: '', uid: 0 }
+  let looks = 0
+  let cancel: (() => void) | undefined
+  let isClosed = false
+  const open = new Set<{ close(): void }>()
+
+  async function readReports(server: Server, { host, port, encryption }: MailHost): Promise<void> {
+    const { ImapFlow } = await import('imapflow')
+    const imap = new ImapFlow({
+      host,
+      port,
+      secure: encryption === 'tls',
+      ...(encryption !== 'tls' && { doSTARTTLS: encryption === 'starttls' }),
+      tls: trustOf(server),
+      auth: { user: server.user ?? server.sender, pass: server.mailPassword ?? '' },
+      logger: false,
+      connectionTimeout: silenceMs,
+      greetingTimeout: silenceMs,
+      socketTimeout: silenceMs,
+    })
+    // The command that is running fails with the same error.
+    imap.on('error', () => {})
+    open.add(imap)
+    try {
+      await imap.connect()
+      const { uidValidity } = await imap.mailboxOpen('INBOX', { readOnly: true })
+      const mailbox = `${server.user} ${host} ${uidValidity}`
+      if (read.mailbox !== mailbox) read = { mailbox, uid: 0 }
+      const recent = { since: new Date(clock.now() - keptMs), uid: `${read.uid + 1}:*` }
+      for (const { uid, bodyStructure } of await imap.fetchAll(
+        recent,
+        { bodyStructure: true },
+        { uid: true },
+      )) {
+        if (uid > read.uid && bodyStructure?.type === 'multipart/report') {
+          const report = await imap.fetchOne(`${uid}`, { source: { maxLength: readBytes } }, { uid: true })
+          const { source } = report || {}
+          if (source) await note(source)
+        }
+        read.uid = Math.max(read.uid, uid)
+      }
+      await imap.logout()
+    } finally {
+      open.delete(imap)
+      imap.close()
+    }
+  }
+
+  async function note(source: Uint8Array): Promise<void> {
+    // A report that cannot be parsed must not hide those after it.
+    const bounce = await bounceIn(source).catch(() => undefined)
+    if (!bounce) return
+    await changeMail(connection, bounce.key, message =>
+      message.dueAt && ['sending', 'sent', 'uncertain'].includes(message.state)
+        ? ended(message, 'bounced', clock.now(), { cause: 'returned', answer: bounce.answer })
+        : undefined,
+    )
+  }
+
+  /** Reads the mailbox now, if there is one. @returns why that failed */
+  const look = async (server: Server | undefined): Promise<MailProblem | undefined> =>
+    server?.mailbox &&
+    readReports(server, server.mailbox).then(
+      () => undefined,
+      (failure: Failure) => problemOf(failure),
+    )
+
+  function lookLater(): void {
+    cancel?.()
+    cancel = undefined
+    if (isClosed || !settingOf(replica.state, 'mail')?.mailbox) return
+    cancel = clock.after(pauseMs(++looks), async () => {
+      lookLater()
+      const problem = await look(settingOf(replica.state, 'mail'))
+      if (problem && !isClosed)
+        log.warn(
+          { 'event.action': 'mailbox-failed', 'labels.cause': problem.cause },
+          'could not read the mailbox',
+        )
+    })
+  }
+  lookLater()
+
+  return {
+    look,
+    /** Makes sure that the mailbox is read within a minute. */
+    soon() {
+      if (cancel && looks === 1) return
+      looks = 0
+      lookLater()
+    },
+    close() {
+      isClosed = true
+      cancel?.()
+      for (const imap of open) imap.close()
+    },
+  }
+}

@@ -1,0 +1,61 @@
+import { catalogues } from '#shared/languages/all'
+import { type ReplicaState, venueOf } from '../../replica'
+import type { Letter } from '../outbox'
+import { oneLine } from './failures'
+import { asHtml, asText } from './layout'
+import type { Addressee } from './readers'
+
+/** The letter between a greeting and the house's name and address. */
+export function framed(letter: Letter, { name, language }: Addressee, state: ReplicaState): Letter {
+  const text = catalogues[language].mailText.letter
+  const house = venueOf(state)
+  const place = [house?.address, house?.city].filter(Boolean).join(', ')
+  const closing = [text.regards, house?.name, place].filter(Boolean).join('\n')
+  return { ...letter, body: [text.greeting(name && oneLine(name)), ...letter.body, closing] }
+}
+
+/** The same at every try, so that a mailbox can tell a copy. It holds the key, by which a bounce finds its message. */
+const messageIdOf = (key: string, sender: string) =>
+  `<ticketcd.${Buffer.from(key).toString('base64url')}@${sender.split('@')[1]}>`
+
+/** The key of our message whose headers stand in `text`. */
+export function keyIn(text: string): string | undefined {
+  const [, encoded] = /^Message-ID:\s*<ticketcd\.([\w-]+)@/im.exec(text) ?? []
+  return encoded && Buffer.from(encoded, 'base64url').toString()
+}
+
+interface Envelope {
+  sender: string
+  reader: Addressee
+  state: ReplicaState
+  nowMs: number
+  /** A test message has none. */
+  key?: string
+}
+
+/** The whole message: headers, plain text, HTML and attachments. */
+export async function compose(
+  letter: Letter,
+  { sender, reader, state, nowMs, key }: Envelope,
+): Promise<Buffer> {
+  const { default: MailComposer } = await import('nodemailer/lib/mail-composer')
+  const { subject, body } = framed(letter, reader, state)
+  const attachments = (await letter.attachments?.()) ?? []
+  return new MailComposer({
+    from: { name: oneLine(venueOf(state)?.name ?? ''), address: sender },
+    to: { name: oneLine(reader.name ?? ''), address: reader.address ?? '' },
+    subject: oneLine(subject),
+    date: new Date(nowMs),
+    ...(key && { messageId: messageIdOf(key, sender) }),
+    // Asks for no out-of-office replies.
+    headers: { 'Auto-Submitted': 'auto-generated', 'Content-Language': reader.language },
+    text: asText(body),
+    html: asHtml(body, reader.language),
+    attachments: attachments.map(({ fileName, base64 }) => ({
+      filename: fileName,
+      content: Buffer.from(base64, 'base64'),
+    })),
+  })
+    .compile()
+    .build()
+}

@@ -1,0 +1,86 @@
+import { untilAnswered } from '../../cluster/until-answered'
+import { mailKey, type StoredMail } from '../../keyspace'
+import type { Writer } from '../outbox'
+import type { Uses } from '../uses'
+import { compose } from './compose'
+import { oneLine, type Server } from './failures'
+import { type Addressee, readerOf } from './readers'
+import { handOver, type Outcome } from './smtp'
+import { changeMail, ended, type Found, instantAt, replaceMail, waiting } from './store'
+
+export interface Courier extends Uses<'connection' | 'replica' | 'clock' | 'terminalId' | 'log'> {
+  writers: readonly Writer[]
+  /** How long a server may be silent. */
+  silenceMs: number
+  signal: AbortSignal
+}
+
+/** How long the other tills leave a message to the till that has begun with it. */
+export const turnMs = 3 * 60_000
+
+/** The pause after so many tries: a minute, doubled each time, up to an hour. */
+export const pauseMs = (tries: number): number => Math.min(2 ** (tries - 1), 60) * 60_000
+
+type End = Outcome | { state: 'dropped'; problem: { cause: 'no-address' | 'outdated' } }
+
+/**
+ * Tries once to send a message that waits, and records what came of it.
+ *
+ * The server takes a message with the dot that ends it. A till sends that dot only after it has itself changed the
+ * message from `waiting` to `sending`, which one till at most can do. If it dies before, the message is tried again. If
+ * it dies afterwards, the message becomes uncertain.
+ * @returns undefined if another till was faster
+ */
+export async function deliver(courier: Courier, server: Server, found: Found): Promise<End | undefined> {
+  const { connection, clock, terminalId, log, signal } = courier
+  const tries = found.value.tries + 1
+  const value = { ...waiting(found.value, clock.now(), turnMs), terminalId, tries }
+  const reader = await readerOf(courier, value)
+  const modRevision = await replaceMail(connection, found, value)
+  if (!modRevision) return undefined
+
+  const end = await attempt(courier, server, { value, modRevision }, reader).catch((error: unknown): End => {
+    log.warn(
+      { 'event.action': 'mail-not-written', err: error },
+      'could not prepare an e-mail; will try again',
+    )
+    const answer = oneLine(error instanceof Error ? error.message : String(error))
+    return { state: 'waiting', problem: { cause: 'unwritable', answer } }
+  })
+  // The log names neither the address nor the server's answer, which may repeat it.
+  const labels = {
+    'labels.mail': mailKey(value),
+    'labels.state': end.state,
+    'labels.cause': end.problem?.cause,
+  }
+  log.info({ 'event.action': 'mail-tried', ...labels }, 'tried to send an e-mail')
+
+  const record = (now: StoredMail) => {
+    // A late answer still counts after another till has called the message uncertain.
+    if (now.tries !== tries || !['waiting', 'sending', 'uncertain'].includes(now.state)) return undefined
+    return end.state === 'waiting'
+      ? waiting(now, clock.now(), pauseMs(tries), end.problem)
+      : ended(now, end.state, clock.now(), end.problem)
+  }
+  await untilAnswered(() => changeMail(connection, mailKey(value), record), { signal })
+  return end
+}
+
+async function attempt(courier: Courier, server: Server, own: Found, reader: Addressee): Promise<End> {
+  const { connection, replica, clock, writers } = courier
+  const { value: message } = own
+  if (!reader.address) return { state: 'dropped', problem: { cause: 'no-address' } }
+  const letter = await writers.find(({ kind }) => kind === message.kind)?.write(message.data, reader)
+  if (!letter) return { state: 'dropped', problem: { cause: 'outdated' } }
+  const envelope = { sender: server.sender, reader, state: replica.state, key: mailKey(message) }
+  return handOver(server, {
+    address: reader.address,
+    silenceMs: courier.silenceMs,
+    signal: courier.signal,
+    content: () => compose(letter, { ...envelope, nowMs: clock.now() }),
+    async beforeEnd() {
+      const sending = { ...message, state: 'sending' as const, dueAt: instantAt(clock.now() + turnMs) }
+      if (!(await replaceMail(connection, own, sending))) throw new Error('The message was changed meanwhile')
+    },
+  })
+}

@@ -1,0 +1,41 @@
+import type { LetterBlock } from '#shared/domain/mail'
+
+/** A letter as plain text. A table's columns are padded, for readers whose letters all have one width. */
+export function asText(body: readonly LetterBlock[]): string {
+  const blocks = body.map(block => {
+    if (typeof block === 'string') return block
+    if ('heading' in block) return block.heading
+    const rows = [block.head, ...block.rows]
+    const widths = block.head.map((_, n) => Math.max(...rows.map(row => row[n]?.length ?? 0)))
+    const padded = (cell: string, n: number) => cell[n === 0 ? 'padEnd' : 'padStart'](widths[n] ?? 0)
+    return rows.map(row => row.map(padded).join('  ').trimEnd()).join('\n')
+  })
+  return `${blocks.join('\n\n')}\n`
+}
+
+/** A letter as HTML that loads nothing. All its words stay text. */
+export function asHtml(body: readonly LetterBlock[], language: string): string {
+  const blocks = body.map(block => {
+    if (typeof block === 'string') return `<p dir="auto">${escaped(block)}</p>`
+    if ('heading' in block)
+      return `<h2 dir="auto" style="font-size:1.1em;margin:1.4em 0 0">${escaped(block.heading)}</h2>`
+    const rows = [tableRow('th', block.head), ...block.rows.map(row => tableRow('td', row))]
+    return `<table style="border-collapse:collapse;margin:0.8em 0">\n${rows.join('\n')}\n</table>`
+  })
+  return [
+    `<!doctype html><html lang="${language}">`,
+    '<head><meta charset="utf-8"><meta name="viewport" content="width=device-width"></head>',
+    '<body style="font-family:system-ui,sans-serif;line-height:1.5;max-width:40em">',
+    ...blocks,
+    '</body></html>',
+  ].join('\n')
+}
+
+function tableRow(tag: 'th' | 'td', cells: readonly string[]): string {
+  const look = (n: number) =>
+    `border-bottom:1px solid #ccc;padding:0.2em 0.6em;text-align:${n === 0 ? 'left' : 'right'}`
+  return `<tr>${cells.map((cell, n) => `<${tag} dir="auto" style="${look(n)}">${escaped(cell)}</${tag}>`).join('')}</tr>`
+}
+
+const escaped = (text: string) =>
+  text.replace(/[&<>"']/g, sign => `&#${sign.charCodeAt(0)};`).replaceAll('\n', '<br>')

@@ -1,0 +1,92 @@
+import type { MailList, MailRow } from '#shared/contract/mail'
+import { getPrefix, rangeAt } from '../../cluster/txn'
+import { keyspace, type StoredMail } from '../../keyspace'
+import { settingOf, toldState } from '../../replica'
+import { mailedOrder } from '../order-mail'
+import type { Uses } from '../uses'
+import { readerOf } from './readers'
+import { indexed, mailAbout, readMail } from './store'
+
+type Sources = Uses<'connection' | 'replica'>
+
+/** How many messages of each shelf the outbox lists. */
+const listedAtMost = 50
+
+export const newestFirst = async ({ connection }: Sources, orderId: string): Promise<StoredMail[]> =>
+  (await mailAbout(connection, orderId))
+    .map(({ value }) => value)
+    .sort((a, b) => b.queuedAt.localeCompare(a.queuedAt))
+
+export const orderList = async (sources: Sources, orderId: string): Promise<MailList> =>
+  listOf(sources, await newestFirst(sources, orderId))
+
+export async function outboxList(sources: Sources): Promise<MailList> {
+  const { connection } = sources
+  const shelves = ['trouble', 'sending', 'waiting'].map(shelf => keyspace.outbox.prefix(shelf))
+  const { results } = await connection.txn({
+    compare: [],
+    success: shelves.map(prefix => getPrefix(prefix, { limit: listedAtMost })),
+  })
+  const ranges = shelves.map((_, n) => rangeAt(results, n))
+  const found = await Promise.all(
+    ranges.flatMap(({ kvs }) => kvs.map(kv => readMail(connection, indexed(kv).key))),
+  )
+  const list = await listOf(
+    sources,
+    found.flatMap(one => one?.value ?? []),
+  )
+  return { ...list, count: ranges.reduce((sum, { count }) => sum + count, 0) }
+}
+
+async function listOf(sources: Sources, messages: readonly StoredMail[]): Promise<MailList> {
+  return {
+    hasServer: settingOf(sources.replica.state, 'mail') !== undefined,
+    messages: await Promise.all(messages.map(message => rowOf(sources, message))),
+    count: messages.length,
+  }
+}
+
+async function rowOf(sources: Sources, message: StoredMail): Promise<MailRow> {
+  const { about, mailId, kind, state, queuedAt, changedAt, tries, problem, isSettled, dueAt } = message
+  const { address, name } = await readerOf(sources, message)
+  return {
+    about,
+    mailId,
+    kind,
+    state,
+    queuedAt,
+    changedAt,
+    tries,
+    problem,
+    isSettled,
+    name,
+    address: dueAt && address,
+    nextTryAt: state === 'waiting' && problem ? dueAt : undefined,
+    order: mailedOrder.safeParse(message.data).data,
+  }
+}
+
+/** Yields a list now, and again after each change of the server's setting or of messages that `isAbout` wants. */
+export async function* follow(
+  { replica }: Sources,
+  read: () => Promise<MailList>,
+  isAbout: (changed: ReadonlySet<string>) => boolean,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<MailList, void, void> {
+  const changes = toldState(0)
+  let server = settingOf(replica.state, 'mail')
+  const stop = replica.onChange(({ anew, mail }) => {
+    const before = server
+    server = settingOf(replica.state, 'mail')
+    if (anew || server !== before || isAbout(mail)) changes.set(changes.state() + 1)
+  })
+  try {
+    while (!signal?.aborted) {
+      const known = changes.state()
+      yield await read()
+      await changes.changed(known, signal)
+    }
+  } finally {
+    stop()
+  }
+}

@@ -1,0 +1,221 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { MailServer } from '#shared/domain/mail'
+import { auditKeyspace } from '../../audit/audit-keyspace'
+import { ClusterFailure, type Connection } from '../../cluster/model'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { admin, openMailHouse } from '../../testing/mail-house'
+import {
+  freePorts,
+  hasMailServers,
+  needsMailServers,
+  startMailServer,
+  type TestMailServer,
+} from '../../testing/mail-server'
+import { type Cut, startCuttingLine } from '../../testing/mail-server/cutting-line'
+import { instantOf } from '../clock'
+import { pauseMs, turnMs } from './deliver'
+import { keptMs } from './store'
+
+const poll = <T>(read: () => Promise<T>) => expect.poll(read, { interval: 10 })
+const theDot = /(^|\r\n)\.\r\n$/
+const taken = /^250 OK id=/
+
+describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
+  let server: TestMailServer
+  beforeAll(async () => {
+    server = await startMailServer()
+  })
+  afterAll(() => server[Symbol.asyncDispose]())
+  const plainAt = (port: number): MailServer => ({
+    ...server.settings,
+    port,
+    encryption: 'none',
+    mailbox: undefined,
+  })
+
+  it('keeps messages until there is a server, and three tills then send each once', async () => {
+    await using house = await openMailHouse()
+    const [till] = [await house.startTill(), await house.startTill(), await house.startTill()] as const
+    const messages = await Promise.all(Array.from({ length: 12 }, () => house.queue()))
+    const { value: listed } = await till.mail.outbox({}, AbortSignal.timeout(1_000)).next()
+    expect(listed).toMatchObject({ hasServer: false, count: 12 })
+
+    await till.use(plainAt(server.ports.starttls))
+    for (const message of messages) {
+      await poll(message.stored).toMatchObject({ state: 'sent', tries: 1 })
+      await message.again()
+      expect(await message.stored()).toMatchObject({ state: 'sent' })
+      expect(await server.taken(message.address)).toBe(1)
+    }
+    expect((await auditKeyspace(house.keys)).violations.map(({ rule }) => rule)).not.toContain('outbox-index')
+  })
+
+  const cuts: [string, Omit<Cut, 'there'> & { goesOn?: true }, 'sent' | 'uncertain', number][] = [
+    ['before the greeting', { answers: /^220/ }, 'sent', 1],
+    ['while it signs in', { says: /^AUTH/ }, 'sent', 1],
+    ['while it names the reader', { says: /RCPT/ }, 'sent', 1],
+    ['with the whole text sent, but not the dot', { answers: /^354/m, goesOn: true }, 'sent', 1],
+    ['with the dot on its way', { says: theDot }, 'uncertain', 0],
+    ['with the server’s 250 on its way', { answers: taken }, 'uncertain', 1],
+    ['between the 250 and the write that records it', { answers: taken, goesOn: true }, 'uncertain', 1],
+  ]
+  it.each(cuts)('sends nothing twice when a till dies %s', async (_, { goesOn, ...where }, state, copies) => {
+    await using house = await openMailHouse()
+    const first = await house.startTill()
+    let hasDied = false
+    using line = await startCuttingLine(server.ports.starttls, {
+      ...where,
+      there() {
+        first.die()
+        hasDied = true
+        return goesOn && 'go-on'
+      },
+    })
+    await first.use(plainAt(line.port))
+    const message = await house.queue()
+    await poll(async () => hasDied).toBe(true)
+    if (!goesOn) line.hangUp()
+    await first.mail.close()
+
+    house.clock.pass(turnMs)
+    const second = await house.startTill()
+    await poll(message.stored).toMatchObject({ state })
+    // A later message that has gone out shows that the till has had its chance to repeat the first.
+    house.clock.pass(pauseMs(99))
+    await poll((await house.queue()).stored).toMatchObject({ state: 'sent' })
+    expect(await server.taken(message.address)).toBe(copies)
+
+    await second.mail.again(admin, message.name)
+    await poll(message.stored).toMatchObject({ state: 'sent' })
+    const all = state === 'sent' ? 1 : copies + 1
+    await poll(() => server.received(message.address)).toHaveLength(all)
+    expect(new Set((await server.received(message.address)).map(({ messageId }) => messageId)).size).toBe(1)
+  })
+
+  it('sends no dot when it is unknown whether the cluster has noted the handover, and tries again', async () => {
+    await using house = await openMailHouse()
+    let isLost = true
+    const through = (connection: Connection): Connection =>
+      Object.assign(Object.create(connection), {
+        async txn(...given: Parameters<Connection['txn']>) {
+          const result = await connection.txn(...given)
+          if (!isLost || !JSON.stringify(given[0].success).includes('outbox:sending:')) return result
+          isLost = false
+          throw new ClusterFailure('outcome-unknown', 'The answer was lost')
+        },
+      })
+    await (await house.startTill({ through })).use(server.settings)
+    const message = await house.queue()
+    await poll(message.stored).toMatchObject({ state: 'waiting', problem: { cause: 'unwritable' } })
+    house.clock.pass(pauseMs(1))
+    await poll(message.stored).toMatchObject({ state: 'sent', tries: 2 })
+    expect(await server.taken(message.address)).toBe(1)
+  })
+
+  it('does not let a till that was too slow finish a message that another has sent', async () => {
+    await using house = await openMailHouse()
+    let goOn: ((files: []) => void) | undefined
+    const slow = await house.startTill({ attachments: () => new Promise<[]>(resolve => (goOn = resolve)) })
+    await slow.use(server.settings)
+    const message = await house.queue()
+    await poll(async () => goOn).toBeDefined()
+    house.clock.pass(turnMs)
+    await house.startTill()
+    await poll(message.stored).toMatchObject({ state: 'sent', tries: 2 })
+    goOn?.([])
+    await slow.mail.close()
+    expect(await message.stored()).toMatchObject({ state: 'sent', tries: 2 })
+    expect(await server.taken(message.address)).toBe(1)
+  })
+
+  it.each([
+    ['before the dot waits', { says: /^EHLO/ }, { state: 'waiting', problem: { cause: 'no-answer' } }],
+    ['after the dot is uncertain', { answers: taken }, { state: 'uncertain', problem: { cause: 'cut-off' } }],
+  ])('a message whose server hangs %s', async (_, where, end) => {
+    await using house = await openMailHouse()
+    using line = await startCuttingLine(server.ports.starttls, { ...where, there: () => undefined })
+    await (await house.startTill({ silenceMs: 1_000 })).use(plainAt(line.port))
+    await poll((await house.queue()).stored).toMatchObject(end)
+  })
+
+  it('tries again after growing pauses, and holds no other message up meanwhile', async () => {
+    await using house = await openMailHouse()
+    await (await house.startTill()).use(server.settings)
+    const message = await house.queue('busy')
+    for (const [before, minutes] of [1, 2, 4].entries()) {
+      await poll(message.stored).toMatchObject({ tries: before + 1, problem: { cause: 'later' } })
+      expect(Date.parse((await message.stored())?.dueAt ?? '') - house.clock.now()).toBe(minutes * 60_000)
+      await poll((await house.queue()).stored).toMatchObject({ state: 'sent' })
+      if (minutes === 4) await server.beReady()
+      house.clock.pass(minutes * 60_000)
+    }
+    await poll(message.stored).toMatchObject({ state: 'sent', tries: 4 })
+  })
+
+  it('sends at once what has failed, when the setting is mended', async () => {
+    await using house = await openMailHouse()
+    const till = await house.startTill()
+    const [closed = 0] = await freePorts(1)
+    await till.use(plainAt(closed))
+    const message = await house.queue()
+    await poll(message.stored).toMatchObject({ state: 'waiting', problem: { cause: 'unreachable' } })
+    await till.use(server.settings)
+    await poll(message.stored).toMatchObject({ state: 'sent' })
+  })
+
+  it('sends neither what is withdrawn, nor what is out of date, nor what a restored backup holds', async () => {
+    await using house = await openMailHouse()
+    const till = await house.startTill()
+    const inBackup = await house.queue()
+    house.clock.pass(1_000)
+    const at = instantOf(house.clock)
+    const { restored } = keyspace.config
+    const text = restored.encode({ at, takenAt: at, by: 'ines', terminalId: 'T01' })
+    await house.keys.txn({ compare: [], success: [put(restored.key(), text)] })
+    const [withdrawn, stale] = [await house.queue(), await house.queue('guest', { notAfter: at })]
+    await till.mail.settle(admin, withdrawn.name)
+    house.clock.pass(1_000)
+    await till.use(server.settings)
+    await poll(inBackup.stored).toMatchObject({ state: 'uncertain', problem: { cause: 'restored' } })
+    await poll(stale.stored).toMatchObject({ state: 'dropped', problem: { cause: 'outdated' } })
+    expect(await withdrawn.stored()).toMatchObject({ state: 'dropped', tries: 0 })
+    await till.mail.again(admin, inBackup.name)
+    await poll(inBackup.stored).toMatchObject({ state: 'sent' })
+  })
+
+  it('says why a test message fails', async () => {
+    await using house = await openMailHouse()
+    const till = await house.startTill()
+    const tried = async (more: Partial<MailServer>, password?: string) => {
+      await till.use({ ...server.settings, ...more }, password)
+      const { sending, mailbox } = await till.mail.test({ address: 'test@example.test' })
+      return [sending?.cause, mailbox?.cause]
+    }
+    const mailbox = undefined
+    const [closed = 0] = await freePorts(1)
+    expect(await tried({})).toEqual([undefined, undefined])
+    expect(await tried({ encryption: 'tls', port: server.ports.tls, mailbox })).toEqual([
+      undefined,
+      undefined,
+    ])
+    expect(await tried({ certificate: undefined })).toEqual(['certificate', 'certificate'])
+    expect(await tried({ encryption: 'tls', mailbox })).toEqual(['no-encryption', undefined])
+    expect(await tried({ user: undefined, mailbox })).toEqual(['sender', undefined])
+    const nowhere = { host: '127.0.0.1', port: closed, encryption: 'tls' } as const
+    expect(await tried({ ...nowhere, mailbox: nowhere })).toEqual(['unreachable', 'unreachable'])
+    expect(await tried({}, 'wrong')).toEqual(['sign-in', 'sign-in'])
+    expect(await server.taken('test@example.test')).toBe(2)
+  })
+})
+
+it('drops a message that has waited for a server for 30 days, and leaves no key of it after 30 more', async () => {
+  await using house = await openMailHouse()
+  const message = await house.queue()
+  house.clock.pass(keptMs)
+  await house.startTill()
+  await poll(message.stored).toMatchObject({ state: 'dropped' })
+  house.clock.pass(keptMs)
+  await poll(message.stored).toBeUndefined()
+  expect((await house.keys.range('outbox:', 'outbox;')).count).toBe(0)
+})

@@ -1,0 +1,75 @@
+import type { Service } from '#shared/contract/service'
+import { depositedMinor } from '#shared/domain/deposits'
+import { namesIn } from '#shared/domain/house-languages'
+import { type LetterBlock, mailedPapers, mailedTickets } from '#shared/domain/mail'
+import type { Order, TicketLine } from '#shared/domain/order'
+import { keptLines } from '#shared/domain/order-rules'
+import { hasValidTickets, stateOf } from '#shared/domain/order-states'
+import { seatOf } from '#shared/domain/place-label'
+import { catalogues } from '#shared/languages/all'
+import { settingOf, withEventsNow } from '../../replica'
+import { orderMail } from '../order-mail'
+import type { Reader, Writer } from '../outbox'
+import type { Uses } from '../uses'
+
+export interface OrderSources extends Uses<'replica'>, Service<'paper', 'pdf'> {
+  readOrder(orderId: string): Promise<Order>
+}
+
+/** A group's seats are counted, and not listed. */
+const seatsListed = 12
+
+/** Writes the message that carries an order's documents, as the order stands when it is sent. */
+export const orderWriter = ({ replica, readOrder, pdf }: OrderSources): Writer =>
+  orderMail.writer(async ({ orderId }, reader) => {
+    const order = withEventsNow(replica.state, await readOrder(orderId))
+    const papers = mailedPapers(order)
+    if (papers.length === 0) return undefined
+    const text = catalogues[reader.language].mailText.letter
+    const named = namesIn(reader.language, settingOf(replica.state, 'venue')?.languages?.names ?? [])
+    const lines = stateOf(order).keepsPlacesAs === 'none' ? [] : keptLines(order)
+    const tickets = mailedTickets(order)
+    const hasMoved = tickets.length < lines.length
+    const isReserved = order.status === 'reserved' && !order.invoice
+    const names = papers.map(paper => (paper === 'receipt' && isReserved ? 'reservation' : paper))
+    const performances = [...new Set(lines.map(({ eventId }) => eventId))].map(eventId =>
+      lines.filter(line => line.eventId === eventId),
+    )
+    const [only, another] = performances.map(([line]) => named(line?.eventName ?? ''))
+    return {
+      subject: text.subject(names[0] ?? 'receipt', order.number, another === undefined ? only : undefined),
+      body: [
+        text.attached(names, order.number),
+        ...performances.flatMap(own => performance(own, reader, named)),
+        ...(hasValidTickets(order) && tickets.length > 0 ? [text.atDoor] : []),
+        ...(hasMoved && hasValidTickets(order) ? [text.moved] : []),
+        ...(isReserved && order.reservedUntil && depositedMinor(order) === 0
+          ? [text.collect(moment(order.reservedUntil, reader))]
+          : []),
+      ],
+      async attachments() {
+        const made = []
+        for (const what of papers)
+          made.push(await pdf({ orderId, what, ...(what === 'tickets' && hasMoved && { places: tickets }) }))
+        return made
+      },
+    }
+  })
+
+function performance(lines: TicketLine[], reader: Reader, named: (name: string) => string): LetterBlock[] {
+  const [first] = lines
+  if (!first) return []
+  const { mailText, placeText } = catalogues[reader.language]
+  const placeOf = ({ areaName, placeLabel }: TicketLine) => {
+    const seat = seatOf(placeLabel)
+    return seat ? placeText.seat(named(areaName), seat.row, seat.seat) : named(areaName)
+  }
+  const seats = lines.length > seatsListed ? [] : [...new Set(lines.map(placeOf))]
+  return [
+    { heading: named(first.eventName) },
+    [moment(first.eventStart, reader), mailText.letter.tickets(lines.length), ...seats].join('\n'),
+  ]
+}
+
+const moment = (instant: string, { language, timeZone }: Reader) =>
+  catalogues[language].format.date(instant, timeZone, { dateStyle: 'full', timeStyle: 'short' })

@@ -1,0 +1,45 @@
+import { languageFor } from '#shared/domain/house-languages'
+import { mailAddress } from '#shared/domain/mail'
+import { knownLanguage } from '#shared/languages/index'
+import type { Connection } from '../../cluster/model'
+import { keyspace, type StoredMail, type User } from '../../keyspace'
+import { settingOf, venueOf } from '../../replica'
+import type { Reader } from '../outbox'
+import type { Uses } from '../uses'
+
+export interface Addressee extends Reader {
+  /** Absent where the person has no usable address. */
+  address: string | undefined
+  name: string | undefined
+}
+
+/** Who reads a message, as the house knows them now. */
+export async function readerOf(
+  { connection, replica }: Uses<'connection' | 'replica'>,
+  { username, address, language }: Pick<StoredMail, 'username' | 'address' | 'language'>,
+): Promise<Addressee> {
+  const person = username === undefined ? undefined : await personAt(connection, username)
+  return {
+    username,
+    address: mailAddress.safeParse(address ?? person?.email).data,
+    name: person?.name,
+    language:
+      knownLanguage(person?.language) ??
+      knownLanguage(language) ??
+      languageFor('tickets', settingOf(replica.state, 'venue')?.languages),
+    timeZone: venueOf(replica.state)?.timeZone ?? 'UTC',
+  }
+}
+
+/** The person behind a username, also after a merge. Nobody once they are erased. */
+async function personAt(connection: Connection, username: string, links = 0): Promise<User | undefined> {
+  const kv = await connection.get(keyspace.user.key(username))
+  const decoded = kv && keyspace.user.decode(kv.value)
+  if (!decoded?.ok || decoded.value.erasedAt) return undefined
+  const { value: person } = decoded
+  if (person.mergedInto === undefined || links === linksAtMost) return person
+  const kept = await personAt(connection, person.mergedInto, links + 1)
+  return kept && { ...kept, email: kept.email ?? person.email }
+}
+
+const linksAtMost = 20

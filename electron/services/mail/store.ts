@@ -1,0 +1,122 @@
+import type { MailProblem, MailState } from '#shared/domain/mail'
+import { Refusal } from '#shared/errors/refusals'
+import type { Connection, KeyValue } from '../../cluster/model'
+import { unchanged } from '../../cluster/txn'
+import { keyspace, mailKey, type Shelf, type StoredMail } from '../../keyspace'
+import type { Versioned } from '../../replica'
+import { editTries } from '../edit-record'
+import { mailWrites } from '../outbox'
+
+export type Found = Versioned<StoredMail>
+
+/** A message waits this long at most, and keeps its address this long after it has ended. */
+export const keptMs = 30 * 86_400_000
+
+export const instantAt = (ms: number): string => new Date(ms).toISOString()
+
+/** Undefined for a message that this release cannot read or must not change. */
+export function foundIn(kv: KeyValue | undefined): Found | undefined {
+  const decoded = kv && keyspace.mail.decode(kv.value)
+  return kv && decoded?.ok && !decoded.readOnly
+    ? { value: decoded.value, modRevision: kv.modRevision }
+    : undefined
+}
+
+export const readMail = async (connection: Connection, key: string) => foundIn(await connection.get(key))
+
+/** The messages of an order or a user. */
+export async function mailAbout(connection: Connection, about: string): Promise<Found[]> {
+  const all: Found[] = []
+  for await (const { kvs } of connection.pages(keyspace.mail.prefix(about)))
+    all.push(...kvs.flatMap(kv => foundIn(kv) ?? []))
+  return all
+}
+
+/** The message that a key of the index stands for. */
+export function indexed({ key }: KeyValue): { key: string; dueMs: number } {
+  const [, dueAt = '', about = '', mailId = ''] = keyspace.outbox.parts(key) ?? []
+  return { key: mailKey({ about, mailId }), dueMs: Date.parse(dueAt) }
+}
+
+/** The messages on a shelf, in the order in which they are due. */
+export async function* onShelf(connection: Connection, shelf: Shelf) {
+  for await (const { kvs } of connection.pages(keyspace.outbox.prefix(shelf), { pageSize: 50 }))
+    yield* kvs.map(indexed)
+}
+
+/**
+ * Replaces or removes a message, unless somebody has changed it since it was found.
+ * @returns the revision that did so
+ */
+export async function replaceMail(
+  connection: Connection,
+  { value, modRevision }: Found,
+  next: StoredMail | undefined,
+): Promise<number | undefined> {
+  const { succeeded, revision } = await connection.txn({
+    compare: [unchanged(mailKey(value), modRevision)],
+    success: mailWrites(value, next),
+  })
+  return succeeded ? revision : undefined
+}
+
+/**
+ * Changes a message as it stands now, if there is one.
+ * @param change returns undefined to leave it
+ * @throws Refusal `EDITED_MEANWHILE`
+ */
+export async function changeMail(
+  connection: Connection,
+  key: string,
+  change: (now: StoredMail) => StoredMail | undefined,
+): Promise<void> {
+  for (let tries = 0; tries < editTries; tries++) {
+    const found = await readMail(connection, key)
+    const next = found && change(found.value)
+    if (!found || !next || (await replaceMail(connection, found, next))) return
+  }
+  throw new Refusal('EDITED_MEANWHILE', { what: key })
+}
+
+/** The message in a state that no till changes by itself. It is due when it is to be forgotten. */
+export const ended = (
+  message: StoredMail,
+  state: Exclude<MailState, 'waiting' | 'sending'>,
+  nowMs: number,
+  problem?: MailProblem,
+): StoredMail => ({
+  ...message,
+  state,
+  problem,
+  isSettled: undefined,
+  changedAt: instantAt(nowMs),
+  dueAt: instantAt(nowMs + keptMs),
+})
+
+/** The message as it waits for its next try. */
+export const waiting = (
+  message: StoredMail,
+  nowMs: number,
+  pauseMs = 0,
+  problem?: MailProblem,
+): StoredMail => ({
+  ...message,
+  state: 'waiting',
+  problem,
+  isSettled: undefined,
+  changedAt: instantAt(nowMs),
+  dueAt: instantAt(nowMs + pauseMs),
+})
+
+/** The message after somebody has dealt with its problem; undefined if it has none that is open. */
+export const settled = (message: StoredMail): StoredMail | undefined =>
+  (message.state === 'uncertain' || message.state === 'bounced') && !message.isSettled
+    ? { ...message, isSettled: true }
+    : undefined
+
+/** What stays of an old message: an order still shows when it went out, but not where. Any other goes. */
+export function forgotten({ address: _address, dueAt: _dueAt, ...kept }: StoredMail): StoredMail | undefined {
+  if (kept.about === kept.username) return undefined
+  // A server's answer often repeats the address.
+  return { ...kept, problem: kept.problem && { cause: kept.problem.cause } }
+}

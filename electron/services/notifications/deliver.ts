@@ -1,0 +1,88 @@
+import type { Compare, Op } from '../../cluster/model'
+import { absent, put, unchanged } from '../../cluster/txn'
+import { keyspace, noEvent, textAtMost } from '../../keyspace'
+import { houseClockMs } from '../house-clock'
+import type { Uses } from '../uses'
+import type { Cause } from './cause'
+import { newsMail } from './letter'
+import { linkedRecords } from './linked'
+import { readEach } from './reading'
+import { languageOf, wordingIn } from './wording'
+
+/** What one person is to be told, in one transaction and one e-mail. */
+export interface Delivery {
+  username: string
+  /** At most `causesAtOnce`. */
+  causes: readonly Cause[]
+  /** What must still hold. */
+  compare?: readonly Compare[]
+  /** What else the transaction writes. */
+  also?: readonly Op[]
+  isOnScreenOnly?: boolean
+}
+
+/** @returns whether nothing is left to do: the person has every notification, or can get none. */
+export type Deliver = (delivery: Delivery) => Promise<boolean>
+
+export const causesAtOnce = 40
+const peopleAtOnce = 4
+
+/**
+ * One transaction writes a person's new notifications and queues their e-mail, if none of them exists yet. So any till
+ * may try, at any time, and only one succeeds.
+ */
+export function createDeliver({
+  connection,
+  replica,
+  clock,
+}: Uses<'connection' | 'replica' | 'clock'>): Deliver {
+  const attempt: Deliver = async ({ username: named, causes, compare = [], also = [], isOnScreenOnly }) => {
+    const records = await linkedRecords(connection, named)
+    const [reader] = records
+    if (reader?.user.state !== 'active') return true
+    const { username, language } = reader.user
+    const keyOf = (id: string) => keyspace.inbox.key(username, id)
+    const untold = new Map(causes.map(cause => [keyOf(cause.id), cause]))
+    const keys = records.flatMap(({ user }) => causes.map(({ id }) => keyspace.inbox.key(user.username, id)))
+    for await (const [key, kv] of readEach(connection, keys))
+      if (kv) untold.delete(keyOf(keyspace.inbox.parts(key)?.[1] ?? ''))
+    const fresh = [...untold.values()]
+    if (!fresh[0]) return true
+
+    const at = new Date(houseClockMs(replica.state.presences, clock.now())).toISOString()
+    const { sentence } = wordingIn(replica.state, languageOf(replica.state, language))
+    const entries = [...untold].map(([key, { news }]) => {
+      const eventId = typeof news.eventId === 'string' ? news.eventId : noEvent
+      return put(key, keyspace.inbox.encode({ eventId, at, text: sentence(news).slice(0, textAtMost), news }))
+    })
+    // The e-mail names the record that has an address, which may be a double.
+    const addressee = records.find(({ user }) => user.email && user.state === 'active')?.user
+    const mail = newsMail.queue({
+      mailId: fresh[0].id,
+      to: { username: addressee?.username ?? username },
+      data: fresh.map(({ news }) => news),
+      at,
+      notAfter: new Date(Math.max(...fresh.map(({ lapsesMs }) => lapsesMs))).toISOString(),
+    })
+    const { succeeded } = await connection.txn({
+      compare: [
+        unchanged(reader.kv.key, reader.kv.modRevision),
+        ...[...untold.keys()].map(absent),
+        ...compare,
+      ],
+      success: [...entries, ...(addressee && !isOnScreenOnly ? [mail] : []), ...also],
+    })
+    return succeeded
+  }
+  // The second attempt sees what another till has written meanwhile.
+  return async delivery => (await attempt(delivery)) || attempt(delivery)
+}
+
+/** Calls `tell` for a few people at a time, so that sales do not wait behind them. @returns whether all calls did */
+export async function forAll<T>(people: Iterable<T>, tell: (one: T) => Promise<boolean>): Promise<boolean> {
+  const left = [...people]
+  let isDone = true
+  while (left.length > 0)
+    if ((await Promise.all(left.splice(0, peopleAtOnce).map(tell))).includes(false)) isDone = false
+  return isDone
+}

@@ -1,0 +1,51 @@
+import type { Event } from '#shared/domain/event'
+import type { Order } from '#shared/domain/order'
+import { keptLines } from '#shared/domain/order-rules'
+import type { Connection } from '../../cluster/model'
+import { keyspace } from '../../keyspace'
+import { orderIn, readEach } from './reading'
+
+/** The orders with a buyer that have a place of the event, or had one when it was cancelled. */
+export async function* ordersFor(
+  connection: Connection,
+  event: Event,
+): AsyncGenerator<Order & { buyer: string }> {
+  const { eventId, cancellation } = event
+  const orderIds = await (cancellation ? purchased : claiming)(connection, eventId)
+  const keys = [...orderIds].map(orderId => keyspace.order.key(orderId))
+  for await (const [, kv] of readEach(connection, keys)) {
+    const order = orderIn(kv)
+    if (order?.buyer === undefined) continue
+    const wasRefunded =
+      cancellation && order.operations.includes(`${cancellation.operationId}.${order.orderId}`)
+    if (wasRefunded || keptLines(order).some(line => line.eventId === eventId))
+      yield { ...order, buyer: order.buyer }
+  }
+}
+
+async function claiming(connection: Connection, eventId: string): Promise<Set<string>> {
+  const orderIds = new Set<string>()
+  for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
+    for (const { value } of kvs) {
+      const decoded = keyspace.claim.decode(value)
+      if (decoded.ok && typeof decoded.value.orderId === 'string') orderIds.add(decoded.value.orderId)
+    }
+  return orderIds
+}
+
+/** A cancellation frees the claims, so its orders are found among the keys of all purchases. */
+async function purchased(connection: Connection, eventId: string): Promise<Set<string>> {
+  const orderIds = new Set<string>()
+  for await (const { kvs } of connection.pages(keyspace.purchase.prefix(), { keysOnly: true }))
+    for (const { key } of kvs) {
+      const [, of, orderId] = keyspace.purchase.parts(key) ?? []
+      if (of === eventId && orderId) orderIds.add(orderId)
+    }
+  return orderIds
+}
+
+/** The order's last step that gave it other seats, or other names for them, at this event. */
+export function lastReseating({ moves, steps }: Order, eventId: string) {
+  const { operationId } = moves?.findLast(move => move.eventId === eventId) ?? {}
+  return steps?.find(step => step.operationId === operationId)
+}

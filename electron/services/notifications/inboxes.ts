@@ -1,0 +1,112 @@
+import type { Inbox, Notification } from '#shared/contract/notifications'
+import { news as newsShape } from '#shared/domain/news'
+import type { Language } from '#shared/languages/index'
+import type { KeyValue, Op } from '../../cluster/model'
+import { maxOps, nested, put, remove, unchanged } from '../../cluster/txn'
+import { keyspace, noEvent } from '../../keyspace'
+import { toldState } from '../../replica'
+import type { Uses } from '../uses'
+import { linkedUsernames } from './linked'
+import { wordingIn } from './wording'
+
+/** How many notifications a person sees. */
+const shownAtMost = 100
+/** Those beyond are removed at this age. Until then their keys keep a cause from being told again. */
+const keptForMs = 30 * 86_400_000
+
+/** A person's notifications include those of their doubles. */
+export interface Inboxes {
+  /** @param language default: each text as it was delivered, in the person's language */
+  list(username: string, language?: Language): Promise<Inbox>
+  /** Yields the list now and after each change, made at whichever till, until `signal` aborts. */
+  follow(
+    username: string,
+    signal: AbortSignal | undefined,
+    language?: Language,
+  ): AsyncGenerator<Inbox, void, void>
+  /** @param notificationIds default: all. Unknown ids are ignored. */
+  markRead(username: string, notificationIds?: readonly string[]): Promise<void>
+  close(): void
+}
+
+export function createInboxes({
+  connection,
+  replica,
+  clock,
+}: Uses<'connection' | 'replica' | 'clock'>): Inboxes {
+  const followers = new Set<{ usernames: string[]; wake(): void }>()
+  const close = replica.onChange(({ anew, inboxes }) => {
+    if (!anew && inboxes.size === 0) return
+    for (const { usernames, wake } of followers) if (anew || usernames.some(one => inboxes.has(one))) wake()
+  })
+
+  /** The newest first. */
+  const entriesOf = async (usernames: readonly string[]) => {
+    const found: Entry[] = []
+    for (const username of usernames)
+      for await (const { kvs } of connection.pages(keyspace.inbox.prefix(username)))
+        found.push(...kvs.flatMap(entryOf))
+    return found.sort((a, b) => b.kv.createRevision - a.kv.createRevision)
+  }
+
+  const inboxOf = async (usernames: readonly string[], language: Language | undefined): Promise<Inbox> => {
+    // Two records may have heard the same before they were merged.
+    const byId = new Map((await entriesOf(usernames)).map(entry => [entry.notificationId, entry]))
+    const entries = [...byId.values()].slice(0, shownAtMost)
+    const wording = language && wordingIn(replica.state, language)
+    const shown = ({ notificationId, value: { at, text, read, eventId, ...value } }: Entry): Notification => {
+      const news = newsShape.safeParse(value.news).data
+      return {
+        notificationId,
+        at,
+        text: news && wording ? wording.sentence(news) : text,
+        ...(wording && { title: news ? wording.subject(news) : text }),
+        isRead: read,
+        ...(news && { kind: news.is }),
+        ...(eventId !== noEvent && { eventId }),
+        ...(typeof news?.orderId === 'string' && { orderId: news.orderId }),
+      }
+    }
+    return { notifications: entries.map(shown) }
+  }
+
+  return {
+    list: async (username, language) => inboxOf(await linkedUsernames(connection, username), language),
+    async *follow(username, signal, language) {
+      const changes = toldState(0)
+      const follower = { usernames: [username], wake: () => changes.set(changes.state() + 1) }
+      followers.add(follower)
+      try {
+        while (!signal?.aborted) {
+          const seen = changes.state()
+          follower.usernames = await linkedUsernames(connection, username)
+          yield await inboxOf(follower.usernames, language)
+          await changes.changed(seen, signal)
+        }
+      } finally {
+        followers.delete(follower)
+      }
+    },
+    async markRead(username, notificationIds) {
+      const writes = (await entriesOf(await linkedUsernames(connection, username))).flatMap(
+        ({ kv, value, notificationId, readOnly }, rank): Op[] => {
+          if (rank >= shownAtMost && Date.parse(value.at) < clock.now() - keptForMs) return [remove(kv.key)]
+          if (value.read || readOnly || notificationIds?.includes(notificationId) === false) return []
+          // The compare keeps an erased person's entry from coming back.
+          const success = [put(kv.key, keyspace.inbox.encode({ ...value, read: true }))]
+          return [nested({ compare: [unchanged(kv.key, kv.modRevision)], success })]
+        },
+      )
+      while (writes.length > 0) await connection.txn({ compare: [], success: writes.splice(0, maxOps - 1) })
+    },
+    close,
+  }
+}
+
+type Entry = ReturnType<typeof entryOf>[number]
+
+function entryOf(kv: KeyValue) {
+  const decoded = keyspace.inbox.decode(kv.value)
+  const [, notificationId = ''] = keyspace.inbox.parts(kv.key) ?? []
+  return decoded.ok ? [{ kv, notificationId, ...decoded }] : []
+}

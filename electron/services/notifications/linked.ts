@@ -1,0 +1,29 @@
+import type { Connection, KeyValue } from '../../cluster/model'
+import { keyspace, type User } from '../../keyspace'
+
+interface Linked {
+  kv: KeyValue
+  user: User
+}
+
+/** The record that stands for a username after any merges, followed by its doubles. Empty for an unknown username. */
+export async function linkedRecords(connection: Connection, username: string): Promise<Linked[]> {
+  const all: Linked[] = []
+  const usernames = new Set([username])
+  for (const name of usernames) {
+    const kv = await connection.get(keyspace.user.key(name))
+    const decoded = kv && keyspace.user.decode(kv.value)
+    if (!kv || !decoded?.ok) continue
+    const { mergedInto = name, doubles = [] } = decoded.value
+    all.push({ kv, user: decoded.value })
+    for (const other of [mergedInto, ...doubles]) usernames.add(other)
+  }
+  const kept = all.find(({ user }) => user.mergedInto === undefined)
+  return kept ? [kept, ...all.filter(one => one !== kept)] : []
+}
+
+/** The usernames under which a person's subscriptions and notifications stand. A merge moves no key. */
+export async function linkedUsernames(connection: Connection, username: string): Promise<string[]> {
+  const records = await linkedRecords(connection, username)
+  return records.length > 0 ? records.map(({ user }) => user.username) : [username]
+}

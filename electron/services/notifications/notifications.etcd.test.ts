@@ -1,0 +1,208 @@
+import { describe, expect, it } from 'vitest'
+import type { Connection } from '../../cluster/model'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { smallHouse } from '../../testing/house'
+import { notifyingHouse } from '../../testing/notifying'
+import { hourMs } from './cause'
+import { newsWriter } from './letter'
+
+const { house, tills, write, person, hold, sell, pass, fromNow, step, look, told, notifierOf, serviceOf } =
+  notifyingHouse()
+const { eventId } = smallHouse
+const dayMs = 24 * hourMs
+const nothing = { inbox: [], mails: [] }
+const textsOf = async (username: string) =>
+  (await serviceOf().list(username)).notifications.map(({ text }) => text)
+
+describe('a subscription', () => {
+  it('reaches a reader at another till by itself, in their language, and is marked as read there', async () => {
+    await serviceOf().subscribe({ username: 'ben', eventId, limit: 219 })
+    await look(notifierOf(tills.north, { hasTimers: true }))
+    const service = serviceOf(tills.south)
+    const inbox = service.follow('ben', AbortSignal.timeout(10_000))
+    expect((await inbox.next()).value).toEqual({ notifications: [] })
+    await sell(0)
+    const text = expect.stringMatching(/^Für A Recital \(.+\) gibt es nur noch 219 Plätze\.$/)
+    expect((await inbox.next()).value).toMatchObject({
+      notifications: [{ text, kind: 'few-left', eventId, isRead: false }],
+    })
+    await service.markRead('ben')
+    expect((await inbox.next()).value).toMatchObject({ notifications: [{ isRead: true }] })
+    expect((await service.list('ben', 'en')).notifications[0]?.text).toContain('has only 219 places left')
+    await inbox.return()
+  })
+
+  it('is told once when the same call comes again, and again for a new limit', async () => {
+    const [service, notifier] = [serviceOf(), notifierOf(tills.north)]
+    for (const limit of [500, 500, 500, 400]) {
+      await service.subscribe({ username: 'ada', eventId, limit })
+      await look(notifier)
+    }
+    expect((await told()).inbox).toEqual(['ada few-left', 'ada few-left'])
+    expect(await service.subscriptionsOf('ada')).toMatchObject([
+      { name: 'A Recital', limit: 400, isReached: true },
+    ])
+  })
+
+  it('says nothing after it has ended, and is refused for an unknown person or event', async () => {
+    const [service, notifier] = [serviceOf(), notifierOf(tills.north)]
+    await service.subscribe({ username: 'ada', eventId, limit: 219 })
+    await look(notifier)
+    await service.unsubscribe({ username: 'ada', eventId })
+    await sell(0)
+    pass(6.5 * dayMs)
+    await look(notifier)
+    expect(await told()).toEqual(nothing)
+    for (const wish of [
+      { username: 'nobody', eventId },
+      { username: 'ada', eventId: 'none' },
+    ])
+      await expect(service.subscribe(wish)).rejects.toMatchObject({ code: 'NOT_FOUND' })
+  })
+})
+
+describe('old news', () => {
+  it('is a stored limit that was reached before; one that is reached later is told, also by the next till', async () => {
+    const stored = (username: string, limit: number) =>
+      put(keyspace.notification.key(username, eventId), JSON.stringify({ v: 1, limit, active: true }))
+    await write(stored('ada', 300), stored('ben', 218))
+    const first = notifierOf(tills.north)
+    await look(first)
+    await sell(0)
+    await look(first)
+    first.close()
+    await sell(1)
+    await look(notifierOf(tills.south))
+    expect((await told()).inbox).toEqual(['ben few-left'])
+  })
+
+  it('is an event that has begun, and a reservation that has run out', async () => {
+    await sell(0, 'ada')
+    await tills.north.selling.reserve(tills.north.seller, {
+      ...(await hold(1)),
+      buyer: 'ben',
+      until: fromNow(dayMs),
+    })
+    pass(7 * dayMs + hourMs)
+    await look(notifierOf(tills.north))
+    expect(await told()).toEqual(nothing)
+  })
+
+  it('is what was due before a demonstration was made', async () => {
+    await sell(0, 'ada')
+    pass(6.5 * dayMs)
+    const { demo } = keyspace.config
+    const users = [{ username: 'admin', password: 'shown' }]
+    await write(put(demo.key(), demo.encode({ seed: 1, asOf: fromNow(0), users })))
+    await look(notifierOf(tills.north))
+    expect(await told()).toEqual(nothing)
+  })
+})
+
+it('puts five reservations into one e-mail, which leaves out one that has ended before it is sent', async () => {
+  const { selling, seller } = tills.north
+  const orders = []
+  for (const slot of [0, 1, 2, 3, 4]) {
+    const wish = { ...(await hold(slot)), buyer: 'ben', until: fromNow(3 * dayMs + slot * hourMs) }
+    orders.push((await selling.reserve(seller, wish)).order)
+  }
+  const notifier = notifierOf(tills.north)
+  for (const ms of [2 * dayMs, 5 * hourMs]) {
+    pass(ms)
+    await look(notifier)
+  }
+  expect(await told()).toEqual({ inbox: Array(5).fill('ben reservation-ends'), mails: ['ben'] })
+
+  for (const order of orders.splice(0, 1))
+    await selling.releaseReservation(seller, { ...step(order), why: 'let-go' })
+  const [{ data } = expect.fail()] = (await house.all(keyspace.mail.prefix())).map(keyspace.mail.read)
+  const letter = await newsWriter(tills.south).write(data, { language: 'de', timeZone: 'UTC' })
+  expect(letter?.subject).toBe('Ihre Reservierung läuft ab: A Recital')
+  expect(letter?.body.toSorted()).toEqual(orders.map(({ number }) => expect.stringContaining(number)))
+})
+
+it('tells a merged customer once, an erased one nothing, and one without an address in the application only', async () => {
+  for (const [slot, buyer] of ['ada', 'ben', 'cara'].entries()) {
+    await write(person(buyer))
+    await sell(slot, buyer)
+  }
+  await write(
+    person('ada', { email: undefined, doubles: ['ben'] }),
+    person('ben', { email: undefined, mergedInto: 'ada' }),
+    person('cara', { name: '–', email: undefined, state: 'disabled' }),
+  )
+  pass(6.5 * dayMs)
+  await look(notifierOf(tills.north))
+  expect(await told()).toEqual({ inbox: ['ada soon'], mails: [] })
+  expect(await textsOf('ada')).toEqual([expect.stringMatching(/^A Recital is coming up: /)])
+})
+
+describe('after a merge', () => {
+  const merge = () =>
+    write(person('ada', { email: undefined, doubles: ['ben'] }), person('ben', { mergedInto: 'ada' }))
+
+  it('the e-mail goes to the double’s address if the customer has none', async () => {
+    await sell(0, 'ada')
+    await merge()
+    pass(6.5 * dayMs)
+    await look(notifierOf(tills.north))
+    expect(await told()).toEqual({ inbox: ['ada soon'], mails: ['ben'] })
+  })
+
+  it('the customer has the double’s notifications, and is not told them again', async () => {
+    const { selling, seller } = tills.north
+    await selling.reserve(seller, { ...(await hold(0)), buyer: 'ben', until: fromNow(3 * dayMs) })
+    pass(2.5 * dayMs)
+    await look(notifierOf(tills.north))
+    await merge()
+    await look(notifierOf(tills.south))
+    expect(await told()).toEqual({ inbox: ['ben reservation-ends'], mails: ['ben'] })
+    await serviceOf().markRead('ada')
+    expect(await serviceOf().list('ada')).toMatchObject({ notifications: [{ isRead: true }] })
+  })
+
+  it('the customer sees, changes and ends the double’s subscription', async () => {
+    const service = serviceOf()
+    await service.subscribe({ username: 'ben', eventId, limit: 5 })
+    await merge()
+    expect(await service.subscriptionsOf('ada')).toMatchObject([{ limit: 5 }])
+    await service.subscribe({ username: 'ada', eventId, limit: 7 })
+    expect((await house.all(keyspace.notification.prefix())).map(keyspace.notification.read)).toMatchObject([
+      { limit: 7 },
+    ])
+    await service.unsubscribe({ username: 'ada', eventId })
+    expect(await house.all(keyspace.notification.prefix())).toEqual([])
+  })
+})
+
+it('asks the cluster nothing while nothing changes, and nothing at all while another till is on duty', async () => {
+  await serviceOf().subscribe({ username: 'ada', eventId, limit: 3 })
+  await tills.north.selling.reserve(tills.north.seller, {
+    ...(await hold(0)),
+    buyer: 'ben',
+    until: fromNow(4 * dayMs),
+  })
+  const beat = { terminalId: 'T01', folder: 'x', clock: fromNow(0), beat: 1, notifies: true }
+  const leaseId = await house.keys.leases.grant(60)
+  await write(put(keyspace.presence.key('T01'), keyspace.presence.encode(beat), { leaseId }))
+  const calls: string[] = []
+  const counted = (till: typeof tills.north) => {
+    const connection: Connection = new Proxy(till.connection, {
+      get(real, name) {
+        calls.push(till.id)
+        return Reflect.get(real, name)
+      },
+    })
+    return notifierOf(till, { connection })
+  }
+  const notifiers = [counted(tills.north), counted(tills.south)]
+  await look(...notifiers)
+  expect(new Set(calls.splice(0))).toEqual(new Set(['T01']))
+  for (let round = 0; round < 5; round++) await look(...notifiers)
+  expect(calls).toEqual([])
+
+  await house.keys.leases.revoke(leaseId)
+  await look(...notifiers)
+  expect(calls).toContain('T02')
+})

@@ -1,0 +1,77 @@
+import type { Compare } from '../../cluster/model'
+import { unchanged } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import type { Touched } from '../../replica'
+import type { Uses } from '../uses'
+import { hourMs, isDue, type TimedCause } from './cause'
+import { causesAtOnce, type Deliver, forAll } from './deliver'
+import { orderCauses } from './order-causes'
+import { orderIn, readEach } from './reading'
+
+/** A buyer's other reminders of the same kind go into the same e-mail if they are due this soon. */
+const gatheredMs = 12 * hourMs
+
+interface Reminder extends TimedCause {
+  buyer: string
+  isUnchanged: Compare
+  isTold?: boolean
+}
+
+/** Reminds buyers of their reservations and pending payments. It reads an open order once, and when it has changed. */
+export function followOpenOrders({ connection, replica }: Uses<'connection' | 'replica'>, deliver: Deliver) {
+  /** By the order's key. */
+  const open = new Map<string, Reminder[]>()
+  const changed = new Set<string>()
+  let waitForCards: string[] | undefined
+
+  /** Each till's ledger names the orders that wait for its card device. */
+  const readLedgers = async () => {
+    const keys: string[] = []
+    for await (const { kvs } of connection.pages(keyspace.ledger.prefix()))
+      for (const { value } of kvs) {
+        const decoded = keyspace.ledger.decode(value)
+        if (decoded.ok) keys.push(...(decoded.value.asked ?? []).map(id => keyspace.order.key(id)))
+      }
+    return keys
+  }
+
+  const catchUp = async () => {
+    if (changed.size > 0) waitForCards = undefined
+    for (const key of changed) open.delete(key)
+    changed.clear()
+    waitForCards ??= await readLedgers()
+    const unread = [...replica.state.reservations.keys(), ...waitForCards].filter(key => !open.has(key))
+    for await (const [key, kv] of readEach(connection, unread)) {
+      const order = orderIn(kv)
+      const buyer = order?.buyer
+      const isUnchanged = unchanged(key, kv?.modRevision ?? 0)
+      open.set(key, order && buyer ? orderCauses(order).map(cause => ({ ...cause, buyer, isUnchanged })) : [])
+    }
+  }
+
+  const remind = async (username: string, reminders: Reminder[]) => {
+    const causes = reminders.slice(0, causesAtOnce)
+    const isTold = await deliver({ username, causes, compare: causes.map(own => own.isUnchanged) })
+    for (const reminder of causes) reminder.isTold = isTold
+    return isTold
+  }
+
+  return {
+    note({ orders }: Touched): void {
+      for (const key of orders) changed.add(key)
+    },
+    async look(nowMs: number): Promise<void> {
+      await catchUp()
+      const byBuyer = new Map<string, Reminder[]>()
+      for (const own of [...open.values()].flat())
+        if (!own.isTold && own.lapsesMs > nowMs && own.dueMs <= nowMs + gatheredMs)
+          byBuyer.set(own.buyer, [...(byBuyer.get(own.buyer) ?? []), own])
+      await forAll(byBuyer, async ([buyer, near]) => {
+        const due = near.filter(own => isDue(replica.state, own, nowMs))
+        const goesAlong = ({ news: { is } }: Reminder) =>
+          is !== 'card-pending' && due.some(({ news }) => news.is === is)
+        return due.length === 0 || remind(buyer, [...new Set([...due, ...near.filter(goesAlong)])])
+      })
+    },
+  }
+}

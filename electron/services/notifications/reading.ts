@@ -1,0 +1,23 @@
+import type { Order } from '#shared/domain/order'
+import type { Connection, KeyValue } from '../../cluster/model'
+import { get, maxOps, valueAt } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+
+/** Yields each key with what it holds. A request reads many keys, and the counter gets its turn between two. */
+export async function* readEach(
+  connection: Connection,
+  keys: Iterable<string>,
+): AsyncGenerator<[key: string, kv: KeyValue | undefined]> {
+  const left = [...keys]
+  while (left.length > 0) {
+    const some = left.splice(0, maxOps)
+    const { results } = await connection.txn({ compare: [], success: some.map(get) })
+    for (const [index, key] of some.entries()) yield [key, valueAt(results, index)]
+  }
+}
+
+/** Undefined for an order that is missing, unreadable or abandoned. */
+export function orderIn(kv: KeyValue | undefined): Order | undefined {
+  const decoded = kv && keyspace.order.decode(kv.value)
+  return decoded?.ok && decoded.value.status !== 'abandoned' ? (decoded.value as Order) : undefined
+}

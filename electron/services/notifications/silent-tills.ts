@@ -1,0 +1,42 @@
+import type { Touched } from '../../replica'
+import type { Uses } from '../uses'
+import type { Trouble } from './troubles'
+
+/** A till that is closed ends its presence at once. That of a till that falls silent outlasts its last beat by more. */
+const silentForMs = 7_000
+
+/**
+ * Notices the tills that went without being closed. Every till does this, because the one on duty may be the one that
+ * goes. They all saw the same last beat, so they derive the same id.
+ */
+export function followSilentTills({
+  replica,
+  clock,
+  terminalId: own,
+}: Uses<'replica' | 'clock' | 'terminalId'>) {
+  const lastBeats = new Map<string, { since: string; heardMs: number }>()
+  const gone = new Map<string, Trouble>()
+
+  const hear = (terminalId: string) => {
+    const beat = replica.state.presences.get(terminalId)
+    const last = lastBeats.get(terminalId)
+    if (beat) {
+      lastBeats.set(terminalId, { since: beat.clock, heardMs: clock.monotonic() })
+      gone.delete(terminalId)
+    } else if (lastBeats.delete(terminalId) && last && clock.monotonic() - last.heardMs > silentForMs) {
+      const { since } = last
+      const id = `till-offline.${terminalId}.${Date.parse(since)}`
+      if (terminalId !== own) gone.set(terminalId, { id, news: { is: 'till-offline', terminalId, since } })
+    }
+  }
+  for (const terminalId of replica.state.presences.keys()) hear(terminalId)
+
+  return {
+    note({ anew, presences }: Touched): void {
+      // After a gap in the watch, nobody knows how a till went.
+      if (anew) lastBeats.clear()
+      for (const terminalId of presences) hear(terminalId)
+    },
+    troubles: (): Trouble[] => [...gone.values()],
+  }
+}

@@ -1,0 +1,106 @@
+import { salesEndMs } from '#shared/domain/event'
+import type { KeyValue } from '../../cluster/model'
+import { put, unchanged } from '../../cluster/txn'
+import { keyspace, type StoredSubscription } from '../../keyspace'
+import type { Touched } from '../../replica'
+import type { Uses } from '../uses'
+import { freshForMs } from './cause'
+import { type Deliver, forAll } from './deliver'
+import { readEach } from './reading'
+import { placesLeft } from './subscriptions'
+
+interface Subscriber {
+  username: string
+  value: StoredSubscription
+  modRevision: number
+  /** Its limit needs no further look, until the key changes. */
+  isDone: boolean
+  /** The places that were left when this till first looked at it. */
+  leftAtFirst?: number
+}
+
+export type Subscribers = ReturnType<typeof followSubscribers>
+
+/** Keeps the subscriptions by event, and tells each subscriber when the places left have fallen to their limit. */
+export function followSubscribers({ connection, replica }: Uses<'connection' | 'replica'>, deliver: Deliver) {
+  const byEvent = new Map<string, Map<string, Subscriber>>()
+  const changedKeys = new Set<string>()
+  const changedEvents = new Set<string>()
+  let hasAll = false
+
+  const take = (key: string, kv: KeyValue | undefined) => {
+    const [username = '', eventId = ''] = keyspace.notification.parts(key) ?? []
+    const subscribers = byEvent.get(eventId) ?? new Map<string, Subscriber>()
+    const decoded = kv && keyspace.notification.decode(kv.value)
+    if (kv && decoded?.ok) {
+      const { value, readOnly } = decoded
+      subscribers.set(username, {
+        username,
+        value,
+        modRevision: kv.modRevision,
+        isDone: readOnly || !value.active,
+      })
+    } else subscribers.delete(username)
+    if (subscribers.size > 0) byEvent.set(eventId, subscribers)
+    else byEvent.delete(eventId)
+    changedEvents.add(eventId)
+  }
+
+  const catchUp = async () => {
+    if (!hasAll)
+      for await (const { kvs } of connection.pages(keyspace.notification.prefix()))
+        for (const kv of kvs) take(kv.key, kv)
+    hasAll = true
+    const keys = [...changedKeys]
+    changedKeys.clear()
+    for await (const [key, kv] of readEach(connection, keys)) take(key, kv)
+  }
+
+  /**
+   * A subscription from an import or an earlier release is not armed. It counts once a till has seen more places than
+   * its limit, and the next sale stores that, so that whichever till sees the limit reached tells it.
+   */
+  const lookAt = async (eventId: string, nowMs: number): Promise<boolean> => {
+    const event = replica.state.houses.get(eventId)?.event?.value
+    if (event?.status !== 'on-sale' || salesEndMs(event) <= nowMs) return true
+    const left = placesLeft(replica.state, eventId)
+    const waiting = [...(byEvent.get(eventId)?.values() ?? [])].filter(({ isDone }) => !isDone)
+    return forAll(waiting, async subscriber => {
+      const { username, value, modRevision } = subscriber
+      subscriber.leftAtFirst ??= left
+      const isReached = left <= value.limit
+      const isToTell = isReached && (value.isArmed || subscriber.leftAtFirst > value.limit)
+      const isToArm = !isReached && !value.isArmed && left !== subscriber.leftAtFirst
+      if (!isToTell && !isToArm) return true
+      const key = keyspace.notification.key(username, eventId)
+      const compare = [unchanged(key, modRevision)]
+      const also = [put(key, keyspace.notification.encode({ ...value, isArmed: true, active: !isReached }))]
+      const cause = {
+        id: `few-left.${eventId}.${modRevision}`,
+        news: { is: 'few-left', eventId, name: event.name, start: event.start, left } as const,
+        lapsesMs: Math.min(salesEndMs(event), nowMs + freshForMs),
+      }
+      subscriber.isDone = isReached
+        ? await deliver({ username, causes: [cause], compare, also })
+        : (await connection.txn({ compare, success: also })).succeeded
+      return subscriber.isDone
+    })
+  }
+
+  return {
+    of: (eventId: string): Iterable<string> => byEvent.get(eventId)?.keys() ?? [],
+    /** @returns whether there is something to look at */
+    note({ subscriptions, events }: Touched): boolean {
+      for (const key of subscriptions) changedKeys.add(key)
+      for (const eventId of events) if (byEvent.has(eventId)) changedEvents.add(eventId)
+      return changedKeys.size + changedEvents.size > 0
+    },
+    async look(nowMs: number): Promise<void> {
+      await catchUp()
+      for (const eventId of [...changedEvents]) {
+        changedEvents.delete(eventId)
+        if (!(await lookAt(eventId, nowMs))) changedEvents.add(eventId)
+      }
+    },
+  }
+}

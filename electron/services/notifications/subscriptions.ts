@@ -1,0 +1,103 @@
+import type { Subscription } from '#shared/contract/notifications'
+import { type Event, isListed } from '#shared/domain/event'
+import { Refusal } from '#shared/errors/refusals'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { keyspace, type StoredSubscription } from '../../keyspace'
+import { eventRow, type ReplicaState } from '../../replica'
+import { editTries, found } from '../edit-record'
+import { houseClockMs } from '../house-clock'
+import type { Uses } from '../uses'
+import { linkedRecords, linkedUsernames } from './linked'
+
+interface Whose {
+  username: string
+  eventId: string
+}
+
+/** A person's subscriptions include those of their doubles. Where both have one to an event, their own is shown. */
+export interface Subscriptions {
+  /**
+   * Subscribes a person to an event, or changes their limit. Asking again changes nothing.
+   * @throws Refusal `NOT_FOUND` for a person who is not active, or an event that is a draft or over; `EDITED_MEANWHILE`
+   */
+  subscribe(wish: Whose & { limit?: number | undefined }): Promise<Subscription>
+  unsubscribe(whose: Whose): Promise<void>
+  /** Those to events that are not over, the next event first. */
+  subscriptionsOf(username: string): Promise<Subscription[]>
+}
+
+/** The places that a limit is compared with. Those in baskets count as left, because they often come back. */
+export function placesLeft(state: ReplicaState, eventId: string): number {
+  const { left = 0, held = 0 } = eventRow(state.houses.get(eventId)) ?? {}
+  return left + held
+}
+
+export function createSubscriptions({
+  connection,
+  replica,
+  clock,
+}: Uses<'connection' | 'replica' | 'clock'>): Subscriptions {
+  const listed = (eventId: string): Event | undefined => {
+    const event = replica.state.houses.get(eventId)?.event?.value
+    const nowMs = houseClockMs(replica.state.presences, clock.now())
+    return event && event.status !== 'draft' && isListed(event, nowMs) ? event : undefined
+  }
+
+  return {
+    async subscribe({ username, eventId, limit }) {
+      const event = found(listed(eventId), 'event', eventId)
+      for (let tries = 0; tries < editTries; tries++) {
+        const records = await linkedRecords(connection, username)
+        const [person] = records
+        if (person?.user.state !== 'active')
+          throw new Refusal('NOT_FOUND', { what: 'customer', id: username })
+        const keys = records.map(({ user }) => keyspace.notification.key(user.username, eventId))
+        const stored = await Promise.all(keys.map(key => connection.get(key)))
+        const [kv, ...surplus] = stored.filter(one => one !== undefined)
+        const key = kv?.key ?? keyspace.notification.key(person.user.username, eventId)
+        const before = kv && shown(event, keyspace.notification.edit(kv))
+        // A limit that was told waits again only if places have come back since.
+        const waitsAgain = before?.isReached && placesLeft(replica.state, eventId) > (limit ?? 0)
+        if (before && before.limit === limit && !waitsAgain && surplus.length === 0) return before
+        const wanted: StoredSubscription =
+          limit === undefined
+            ? { limit: 0, active: false, hasNoLimit: true }
+            : { limit, active: true, isArmed: true }
+        const { succeeded } = await connection.txn({
+          compare: [unchanged(person.kv.key, person.kv.modRevision), unchanged(key, kv?.modRevision ?? 0)],
+          success: [put(key, keyspace.notification.encode(wanted)), ...surplus.map(one => remove(one.key))],
+        })
+        if (succeeded) return shown(event, wanted)
+      }
+      throw new Refusal('EDITED_MEANWHILE', { what: event.name })
+    },
+    async unsubscribe({ username, eventId }) {
+      const usernames = await linkedUsernames(connection, username)
+      const success = usernames.map(one => remove(keyspace.notification.key(one, eventId)))
+      await connection.txn({ compare: [], success })
+    },
+    async subscriptionsOf(username) {
+      const all = new Map<string, Subscription>()
+      for (const one of await linkedUsernames(connection, username))
+        for await (const { kvs } of connection.pages(keyspace.notification.prefix(one)))
+          for (const kv of kvs) {
+            const event = listed(keyspace.notification.parts(kv.key)?.[1] ?? '')
+            const decoded = keyspace.notification.decode(kv.value)
+            if (event && decoded.ok && !all.has(event.eventId))
+              all.set(event.eventId, shown(event, decoded.value))
+          }
+      return [...all.values()].sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
+    },
+  }
+}
+
+const shown = (
+  { eventId, name, start }: Event,
+  { limit, active, hasNoLimit }: StoredSubscription,
+): Subscription => ({
+  eventId,
+  name,
+  start,
+  ...(!hasNoLimit && { limit }),
+  isReached: !hasNoLimit && !active,
+})

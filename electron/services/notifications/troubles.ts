@@ -1,0 +1,89 @@
+import type { PaperDesk } from '#shared/contract/paper'
+import { oldBackupMs } from '#shared/domain/backups'
+import { mayCall, type Role } from '#shared/domain/roles'
+import { isLeftOpen } from '#shared/drawer/shift'
+import { type ReplicaState, settingOf } from '../../replica'
+import { dayAt } from '../house-day'
+import type { Uses } from '../uses'
+import { aheadMs, type Cause, minuteMs } from './cause'
+import { type Deliver, forAll } from './deliver'
+
+/** Something that is wrong now. */
+export interface Trouble extends Pick<Cause, 'id' | 'news'> {
+  /** Stays the same while the trouble lasts. Default: its `id`. */
+  about?: string
+  /** Asked just before anybody is told. */
+  isStillSo?(): Promise<boolean>
+}
+
+/** The lowest role that hears of a trouble, and how long the trouble must last: most are mended at once. */
+const rules: Partial<Record<Cause['news']['is'], { role: Exclude<Role, 'customer'>; afterMs: number }>> = {
+  'paper-out': { role: 'cashier', afterMs: minuteMs },
+  'till-offline': { role: 'cashier', afterMs: minuteMs },
+  'shift-open': { role: 'manager', afterMs: 10 * minuteMs },
+  'backup-old': { role: 'admin', afterMs: 10 * minuteMs },
+}
+
+/** Tells the staff of the troubles that last. Cashiers hear of them on their screens only. */
+export function followTroubles({ replica, clock }: Uses<'replica' | 'clock'>, deliver: Deliver) {
+  let known = new Map<string, { sinceMs: number; isTold: boolean }>()
+  return {
+    async look(troubles: readonly Trouble[], nowMs: number): Promise<void> {
+      const lasting = troubles.map(trouble => {
+        const about = trouble.about ?? trouble.id
+        return { trouble, about, seen: known.get(about) ?? { sinceMs: clock.monotonic(), isTold: false } }
+      })
+      known = new Map(lasting.map(({ about, seen }) => [about, seen]))
+      for (const { trouble, seen } of lasting) {
+        const { id, news, isStillSo } = trouble
+        const rule = rules[news.is]
+        if (!rule || seen.isTold || clock.monotonic() - seen.sinceMs < rule.afterMs) continue
+        if (isStillSo && !(await isStillSo())) continue
+        const causes = [{ id, news, lapsesMs: nowMs + aheadMs }]
+        const staff = [...replica.state.staff.values()].filter(({ role }) => mayCall(rule.role, role))
+        seen.isTold = await forAll(staff, ({ username, role }) =>
+          deliver({ username, causes, isOnScreenOnly: !mayCall('manager', role) }),
+        )
+      }
+    },
+  }
+}
+
+/** This till's printer. */
+export interface Printing {
+  desk: { readonly current: PaperDesk }
+  look(): Promise<PaperDesk['printer']>
+}
+
+/** The first job that found no paper names the cause, also after a restart. */
+export function paperTroubles(paper: Printing, terminalId: string, today: string): Trouble[] {
+  const { printer, jobs } = paper.desk.current
+  if (printer.state !== 'out-of-paper') return []
+  const stuck = jobs
+    .filter(({ problem }) => problem === 'out-of-paper')
+    .sort((a, b) => a.at.localeCompare(b.at))
+  return [
+    {
+      id: `paper-out.${terminalId}.${today}.${stuck[0]?.jobId ?? ''}`,
+      about: 'paper',
+      news: { is: 'paper-out', terminalId },
+      isStillSo: async () => (await paper.look()).state === 'out-of-paper',
+    },
+  ]
+}
+
+/** Shifts and backups, by the rules of the checks before the doors open. A demonstration needs no backup. */
+export function houseTroubles(state: ReplicaState, nowMs: number): Trouble[] {
+  const demo = settingOf(state, 'demo')
+  const today = dayAt(state, nowMs)
+  const troubles = [...state.drawers.values()].flatMap((drawer): Trouble[] => {
+    if (!isLeftOpen(drawer, today) || (demo && drawer.shift.openedAt < demo.asOf)) return []
+    const { day, number } = drawer.shift
+    return [{ id: `shift-open.${day}.${number}`, news: { is: 'shift-open', drawer: drawer.number, day } }]
+  })
+  const { takenAt } = settingOf(state, 'backup') ?? {}
+  const since = takenAt ?? [...state.terminals.values()].map(({ enrolledAt }) => enrolledAt).sort()[0]
+  if (!demo && since && nowMs - Date.parse(since) > oldBackupMs)
+    troubles.push({ id: `backup-old.${Date.parse(since)}`, news: { is: 'backup-old', takenAt } })
+  return troubles
+}

@@ -1,0 +1,63 @@
+import { languageFor, namesIn } from '#shared/domain/house-languages'
+import type { News } from '#shared/domain/news'
+import { catalogues } from '#shared/languages/all'
+import { knownLanguage, type Language } from '#shared/languages/index'
+import { type ReplicaState, settingOf, venueOf } from '../../replica'
+
+/** The language that a person has chosen, or else that of the house's tickets. */
+export const languageOf = (state: ReplicaState, chosen: string | undefined): Language =>
+  knownLanguage(chosen) ?? languageFor('tickets', settingOf(state, 'venue')?.languages)
+
+/** Puts news into the words of a language. Times are on the house's clock. */
+export function wordingIn(state: ReplicaState, language: Language) {
+  const { newsText: text, format } = catalogues[language]
+  const named = namesIn(language, settingOf(state, 'venue')?.languages?.names ?? [])
+  const { timeZone = 'UTC' } = venueOf(state) ?? {}
+  const day = (at: string, zone = timeZone) => format.date(at, zone, { dateStyle: 'medium' })
+  const when = (at: string) => format.date(at, timeZone, { dateStyle: 'medium', timeStyle: 'short' })
+  const event = ({ name, start }: { name: string; start: string }) => text.event(named(name), when(start))
+
+  const sentence = (news: News): string => {
+    switch (news.is) {
+      case 'few-left':
+        return news.left === 0 ? text.soldOut(event(news)) : text.fewLeft(event(news), news.left)
+      case 'soon':
+        return text.soon(named(news.name), when(news.start))
+      case 'sale-ends':
+        return news.ticketName === undefined
+          ? text.saleEnds(event(news), when(news.until))
+          : text.ticketSaleEnds(event(news), when(news.until), named(news.ticketName))
+      case 'rescheduled':
+        return text.rescheduled(named(news.name), when(news.from), when(news.start))
+      case 'reseated':
+        return text.reseated(event(news))
+      case 'cancelled':
+        return text.cancelled(event(news))
+      case 'reservation-ends':
+        return text.reservationEnds(news.number, event(news), when(news.until))
+      case 'card-pending':
+        return text.cardPending(news.number, event(news))
+      case 'invoice-due': {
+        const amount = format.formatMoney(news.amountMinor, news.currency)
+        return text.invoiceDue(news.number, event(news), amount, day(news.dueAt))
+      }
+      case 'paper-out':
+        return text.paperOut(news.terminalId)
+      case 'till-offline':
+        return text.tillOffline(news.terminalId, when(news.since))
+      case 'shift-open':
+        return text.shiftOpen(news.drawer, day(news.day, 'UTC'))
+      case 'backup-old':
+        return news.takenAt === undefined ? text.noBackup : text.backupOld(when(news.takenAt))
+    }
+  }
+
+  const subject = (news: News): string => {
+    if (news.is === 'paper-out' || news.is === 'till-offline')
+      return text.tillSubjects[news.is](news.terminalId)
+    const says = text.subjects[news.is]
+    return typeof news.name === 'string' ? `${says}: ${named(news.name)}` : says
+  }
+
+  return { sentence, subject }
+}

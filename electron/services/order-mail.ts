@@ -1,0 +1,8 @@
+import { z } from 'zod'
+import { id } from '#shared/domain/ids'
+import { mailKind } from './outbox'
+
+export const mailedOrder = z.looseObject({ orderId: id, number: z.string() })
+
+/** The message that carries an order's tickets, receipt and invoice. Any service may queue it. */
+export const orderMail = mailKind('order', mailedOrder)

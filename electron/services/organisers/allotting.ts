@@ -1,0 +1,72 @@
+import { setImmediate } from 'node:timers/promises'
+import type { QuotaRow } from '#shared/contract/organisers'
+import type { Service } from '#shared/contract/service'
+import { rangesOf } from '#shared/domain/block'
+import { isListed, type TicketType } from '#shared/domain/event'
+import { slotState } from '#shared/domain/occupancy'
+import { Refusal } from '#shared/errors/refusals'
+import { type HouseState, placeAt, type ReplicaState, shownState } from '../../replica'
+import { caughtUp } from '../caught-up'
+import { found } from '../edit-record'
+import type { Uses } from '../uses'
+import { isSoldBy } from './quota'
+import { eventsOf } from './right'
+
+interface AllottingOptions extends Uses<'connection' | 'replica' | 'clock'> {
+  blocks: Service<'blocks', 'block' | 'unblock'>
+}
+
+type Slot = { areaId: string; slot: number }
+
+/** The places of a ticket type that are in the quota, and the ordinary ones that are free, by area and number. */
+function placesOf(state: ReplicaState, house: HouseState, type: TicketType): { quota: Slot[]; free: Slot[] } {
+  const [quota, free]: [Slot[], Slot[]] = [[], []]
+  for (const [areaId, kept] of house.areas)
+    for (let slot = 0; slot < (kept.area?.value.capacity ?? 0); slot++) {
+      const place = placeAt(state, house, { areaId, slot })
+      if (!place || !isSoldBy(type, place)) continue
+      if (kept.claims.blocks.get(slot)?.kind === 'quota') quota.push({ areaId, slot })
+      else if ((place.kind ?? 'seat') === 'seat' && shownState(kept, slot) === slotState.free)
+        free.push({ areaId, slot })
+    }
+  return { quota, free }
+}
+
+/** Lets a manager say how many places an organiser may sell. */
+export function createAllotting(options: AllottingOptions): Service<'organisers', 'quotas' | 'setQuota'> {
+  const { clock, blocks } = options
+  return {
+    async quotas({ presenter }) {
+      const state = await caughtUp(options)
+      const coming = eventsOf(state, presenter).filter(
+        event => event.status !== 'cancelled' && isListed(event, clock.now()),
+      )
+      const rows: QuotaRow[] = []
+      for (const { eventId, name: eventName, start } of coming) {
+        // A large hall takes milliseconds for each event. The counter's calls get their turn in between.
+        await setImmediate()
+        const house = state.houses.get(eventId)
+        if (!house) continue
+        for (const { value: type } of house.ticketTypes.values()) {
+          const { quota, free } = placesOf(state, house, type)
+          const ticket = { ticketType: type.type, ticketName: type.name }
+          rows.push({ eventId, eventName, start, ...ticket, places: quota.length, free: free.length })
+        }
+      }
+      return rows
+    },
+
+    async setQuota(by, { operationId, eventId, ticketType, places }) {
+      const state = await caughtUp(options)
+      const house = found(state.houses.get(eventId), 'event', eventId)
+      const type = found(house.ticketTypes.get(ticketType), 'ticket type', ticketType).value
+      const { quota, free } = placesOf(state, house, type)
+      const more = places - quota.length
+      if (more > free.length) throw new Refusal('SOLD_OUT', { areaName: type.name, left: free.length })
+      const step = { operationId, eventId }
+      if (more > 0)
+        await blocks.block(by, { ...step, ranges: rangesOf(free.slice(-more)), kind: 'quota', reason: '' })
+      if (more < 0) await blocks.unblock(by, { ...step, ranges: rangesOf(quota.slice(0, -more)) })
+    },
+  }
+}

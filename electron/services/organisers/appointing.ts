@@ -1,0 +1,48 @@
+import type { Service } from '#shared/contract/service'
+import { passwordMark } from '../../keyspace'
+import type { Actor } from '../book'
+import { caughtUp } from '../caught-up'
+import type { Uses } from '../uses'
+
+interface AppointingOptions extends Uses<'connection' | 'replica'> {
+  /** All refuse anybody who is not a customer, so no manager sets a colleague's password this way. */
+  customers: {
+    profile(username: string): Promise<{ presenter?: string | undefined }>
+    setPresenter(by: Actor, wish: { username: string; presenter: string | undefined }): Promise<unknown>
+    setPassword(by: Actor, wish: { username: string; password: string | undefined }): Promise<void>
+  }
+}
+
+/** Gives customers the right to see a presenter's events, and takes it away. */
+export function createAppointing(
+  options: AppointingOptions,
+): Service<'organisers', 'list' | 'appoint' | 'dismiss'> {
+  const { customers } = options
+  return {
+    async list() {
+      // The page reads the list right after it has changed it.
+      const { organisers, passwords, houses } = await caughtUp(options)
+      const presenters = new Set([...houses.values()].flatMap(({ event }) => event?.value.presenter || []))
+      return {
+        organisers: [...organisers.values()]
+          .map(({ username, name, email, presenter }) => {
+            const hasPassword = passwords.get(username) !== passwordMark()
+            return { username, name, email, presenter, hasPassword }
+          })
+          .sort((one, other) => one.name.localeCompare(other.name)),
+        presenters: [...presenters].sort((one, other) => one.localeCompare(other)),
+      }
+    },
+
+    async appoint(by, { username, presenter, password }) {
+      const isNew = (await customers.profile(username)).presenter === undefined
+      // Anybody can register with an organiser's address. That password goes first, so it never opens the figures.
+      if (isNew || password !== undefined) await customers.setPassword(by, { username, password })
+      await customers.setPresenter(by, { username, presenter })
+    },
+
+    async dismiss(by, { username }) {
+      await customers.setPresenter(by, { username, presenter: undefined })
+    },
+  }
+}

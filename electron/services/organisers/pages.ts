@@ -1,0 +1,88 @@
+import { z } from 'zod'
+import { id } from '#shared/domain/ids'
+import { ClusterFailure } from '../../cluster/model'
+import { copyIsCurrent } from '../copy-reached'
+import { houseClockMs } from '../house-clock'
+import { dayAt } from '../house-day'
+import { mailKind, type Writer } from '../outbox'
+import type { Uses } from '../uses'
+import { type FiguresOptions, withSales } from './figures'
+import { letterOf } from './letter'
+import { currentOn, pagesDue } from './pages-due'
+import { eventsOf, presenterOf } from './right'
+
+const organiserPage = mailKind('organiser-page', z.object({ day: z.iso.date(), eventId: id.optional() }))
+
+const lookEveryMs = 60_000
+
+/** Queues the organisers' e-mails. Every till does, and the outbox takes each message once. */
+export interface OrganiserPages {
+  /** Only the till that sends a page reads its figures, so only that one opens its reporting copy. */
+  writer: Writer
+  /** Looks once, now. The timer does it by itself. */
+  look(): Promise<void>
+  close(): void
+}
+
+export function keepOrganiserPages(
+  options: FiguresOptions & Uses<'connection' | 'clock' | 'log'>,
+): OrganiserPages {
+  const { connection, replica, clock, log } = options
+  const closing = new AbortController()
+  /** The pages that are due, and that this till has seen into the outbox. */
+  let queued = new Set<string>()
+  let stop = () => {}
+
+  async function look(): Promise<void> {
+    const { state } = replica
+    const nowMs = houseClockMs(state.presences, clock.now())
+    const at = new Date(nowMs).toISOString()
+    const due = new Set<string>()
+    for (const { username, email, presenter } of state.organisers.values()) {
+      const pages = email ? pagesDue(eventsOf(state, presenter), nowMs, atMs => dayAt(state, atMs)) : []
+      for (const { goodForMs, ...page } of pages) {
+        const name = `${page.mailId} ${username}`
+        due.add(name)
+        if (queued.has(name)) continue
+        const notAfter = new Date(nowMs + goodForMs).toISOString()
+        const success = [organiserPage.queue({ ...page, to: { username }, at, notAfter })]
+        await connection.txn({ compare: [], success })
+      }
+    }
+    queued = due
+  }
+
+  const next = () => {
+    stop = clock.after(lookEveryMs, () => {
+      look()
+        .catch((err: unknown) => {
+          // The next look tries again, and the page already says that the cluster fails.
+          if (!(err instanceof ClusterFailure))
+            log.error(
+              { 'event.action': 'organiser-pages-failed', err },
+              'could not queue an organiser’s page',
+            )
+        })
+        .finally(() => closing.signal.aborted || next())
+    })
+  }
+  next()
+
+  return {
+    writer: organiserPage.writer(async ({ day, eventId }, reader) => {
+      const presenter = reader.username && (await presenterOf(connection, reader.username))
+      if (!presenter) return undefined
+      const own = eventsOf(replica.state, presenter)
+      const events = eventId ? own.filter(event => event.eventId === eventId) : currentOn(own, day)
+      if (events.length === 0) return undefined
+      await copyIsCurrent(options, closing.signal)
+      const figures = await withSales(options, events, day)
+      return letterOf({ presenter, day, events: figures, isAfterPerformance: eventId !== undefined }, reader)
+    }),
+    look,
+    close() {
+      closing.abort()
+      stop()
+    },
+  }
+}

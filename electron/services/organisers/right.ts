@@ -1,0 +1,39 @@
+import type { Event } from '#shared/domain/event'
+import { Refusal } from '#shared/errors/refusals'
+import type { Connection } from '../../cluster/model'
+import { keyspace, presenterIn } from '../../keyspace'
+import type { ReplicaState } from '../../replica'
+import { caughtUp } from '../caught-up'
+import { found } from '../edit-record'
+import type { Uses } from '../uses'
+
+/** The presenter whose events a person may see, as the cluster has it now. */
+export async function presenterOf(connection: Connection, username: string): Promise<string | undefined> {
+  const kv = await connection.get(keyspace.user.key(username))
+  return kv && presenterIn(keyspace.user.read(kv))
+}
+
+/** A presenter's events without drafts, the earliest first. */
+export const eventsOf = ({ houses }: ReplicaState, presenter: string): Event[] =>
+  [...houses.values()]
+    .flatMap(({ event }) => (event?.value.presenter === presenter ? [event.value] : []))
+    .filter(({ status }) => status !== 'draft')
+    .sort((one, other) => Date.parse(one.start) - Date.parse(other.start))
+
+/** @throws Refusal `FORBIDDEN` unless the person is an organiser now */
+export async function requireOwnEvents(
+  options: Uses<'connection' | 'replica'>,
+  username: string,
+): Promise<Event[]> {
+  const presenter = await presenterOf(options.connection, username)
+  if (presenter === undefined) throw new Refusal('FORBIDDEN', { needs: 'manager' })
+  return eventsOf(await caughtUp(options), presenter)
+}
+
+/** @throws Refusal `NOT_FOUND` */
+export const oneOf = (own: readonly Event[], eventId: string): Event =>
+  found(
+    own.find(event => event.eventId === eventId),
+    'event',
+    eventId,
+  )

@@ -1,0 +1,25 @@
+import { newId } from '#shared/domain/ids'
+import type { Order, TicketLine } from '#shared/domain/order'
+import { instantOf } from '../clock'
+import type { Uses } from '../uses'
+import type { StoredJob } from './journal'
+import { lastReceipt } from './receipt-copies'
+
+/** A new print job for these tickets of an order. */
+export function jobOf(
+  { clock }: Uses<'clock'>,
+  order: Order,
+  lines: readonly TicketLine[],
+  { gifts = [], ...more }: { jobId?: string; gifts?: number[] | undefined; receipt: boolean },
+): StoredJob {
+  return {
+    jobId: newId(),
+    orderId: order.orderId,
+    number: order.number,
+    at: instantOf(clock),
+    places: lines.map(({ eventId, areaId, slot, issue = 1 }) => ({ eventId, areaId, slot, issue })),
+    ...(gifts.length > 0 && { gifts }),
+    ...(more.receipt && { receiptNumber: lastReceipt(order)?.number }),
+    ...more,
+  }
+}

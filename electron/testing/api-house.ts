@@ -1,0 +1,49 @@
+import { on, once } from 'node:events'
+import { WebSocket } from 'ws'
+import type { News } from '#shared/contract/api/programme'
+import type { TerminalClient } from '#shared/contract/index'
+import type { ApiTask } from '#shared/domain/api-keys'
+import { apiPrefix } from '#shared/domain/house-server'
+import { newId } from '#shared/domain/ids'
+
+/** Turns a till's server on, for this computer only. @returns the address of its API */
+export async function serveApi(admin: TerminalClient): Promise<string> {
+  const settings = { reach: 'computer', port: 0, servesApi: true } as const
+  const { addresses } = await admin.houseServer.set({ operationId: newId(), settings })
+  return addresses[0] + apiPrefix
+}
+
+export async function makeKey(admin: TerminalClient, task: ApiTask, name: string = task, perMinute = 60_000) {
+  const { key, secret } = await admin.apiKeys.create({ keyId: newId(), name, task, perMinute })
+  return { ...key, secret }
+}
+
+/** Calls the API as a program does. Every call gets a new `Idempotency-Key`, unless one is given. */
+export const programAt =
+  (api: string, { secret }: { secret: string }) =>
+  async (address: string, body?: unknown, idempotencyKey = newId()) => {
+    const [method = '', path = ''] = address.split(' ')
+    const response = await fetch(api + path, {
+      method,
+      headers: {
+        authorization: `Bearer ${secret}`,
+        'content-type': 'application/json',
+        'idempotency-key': idempotencyKey,
+      },
+      ...(body !== undefined && { body: JSON.stringify(body) }),
+    })
+    const { status, headers } = response
+    const text = await response.text()
+    return { status, headers, text, body: headers.get('content-type')?.includes('json') && JSON.parse(text) }
+  }
+
+/** Subscribes to an event. @param path such as `/events/recital/changes` */
+export async function subscribe(api: string, { secret }: { secret: string }, path: string) {
+  const socket = new WebSocket(api + path, { headers: { authorization: `Bearer ${secret}` } })
+  const messages = on(socket, 'message')
+  await once(socket, 'open')
+  return {
+    socket,
+    next: async (): Promise<News> => JSON.parse(String((await messages.next()).value[0])),
+  }
+}

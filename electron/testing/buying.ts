@@ -1,0 +1,32 @@
+import type { NewCustomer } from '#shared/contract/customers'
+import { newId } from '#shared/domain/ids'
+import { smallHouse } from './house'
+import { cash, newSale, seats, type TestTerminal } from './terminal'
+
+/** Makes a customer at a till. @returns the username */
+export async function newCustomerAt(till: TestTerminal, customer: Omit<NewCustomer, 'username'>) {
+  return (await till.customers.create(till.seller, { username: newId(), ...customer })).username
+}
+
+/** The three ways in which somebody gets a seat of the small house. */
+export function buyingAt({ selling, seller }: TestTerminal) {
+  const payments = cash(smallHouse.hall.adultMinor)
+  const soon = new Date(Date.now() + 86_400_000).toISOString()
+  const held = async (slot: number) => {
+    const sale = newSale()
+    await selling.hold(seller, { ...sale, wanted: seats(slot) })
+    return sale
+  }
+  return {
+    sell: async (slot: number, buyer: string) =>
+      (await selling.commit(seller, { ...(await held(slot)), buyer, payments })).order,
+    reserve: async (slot: number, who: { buyer?: string; customerName?: string; customerPhone?: string }) =>
+      (await selling.reserve(seller, { ...(await held(slot)), ...who, until: soon })).order,
+    async invoice(slot: number, buyer: string, name: string) {
+      const to = { name, street: 'Quayside 7', postalCode: '1010', city: 'Town', country: 'AT' }
+      return (await selling.invoice(seller, { ...(await held(slot)), buyer, to, dueAt: soon })).order
+    },
+    pay: ({ orderId }: { orderId: string }) =>
+      selling.collect(seller, { orderId, operationId: newId(), payments }),
+  }
+}

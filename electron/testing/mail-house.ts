@@ -1,0 +1,129 @@
+import { z } from 'zod'
+import { newId } from '#shared/domain/ids'
+import type { MailServer } from '#shared/domain/mail'
+import type { Connection } from '../cluster/model'
+import { put } from '../cluster/txn'
+import { keyspace } from '../keyspace'
+import { createReplica } from '../replica'
+import { createBook } from '../services/book'
+import { type Clock, instantOf } from '../services/clock'
+import { createMail } from '../services/mail'
+import { type Letter, mailKind } from '../services/outbox'
+import { caughtUp } from './caught-up'
+import { quietLog } from './log'
+import { account } from './mail-server'
+import { workerCluster } from './worker-cluster'
+
+const note = mailKind('note', z.string())
+export const admin = { username: 'ines' }
+
+/** A clock that stands still until the test moves it. */
+function standingClock(): Clock & { pass(ms: number): void } {
+  let nowMs = Date.now()
+  const timers = new Set<{ atMs: number; callback(): void }>()
+  return {
+    now: () => nowMs,
+    monotonic: () => nowMs,
+    after(ms, callback) {
+      const timer = { atMs: nowMs + ms, callback }
+      timers.add(timer)
+      if (ms === 0) setImmediate(() => timers.delete(timer) && callback())
+      return () => void timers.delete(timer)
+    },
+    pass(ms) {
+      nowMs += ms
+      for (const timer of [...timers]) if (timer.atMs <= nowMs && timers.delete(timer)) timer.callback()
+    },
+  }
+}
+
+interface TillOptions {
+  silenceMs?: number
+  /** Changes the connection that the mail service uses. */
+  through?(connection: Connection): Connection
+  attachments?: Letter['attachments']
+}
+
+/** A house whose tills only send e-mail, on one clock. Each message is a note to a customer of its own. */
+export async function openMailHouse() {
+  const cluster = await workerCluster()
+  const namespace = cluster.freshNamespace()
+  const keys = cluster.connection(namespace)
+  const clock = standingClock()
+  const stops: (() => Promise<void>)[] = []
+
+  async function startTill({ silenceMs, through = own => own, attachments }: TillOptions = {}) {
+    const terminalId = `T0${stops.length + 1}`
+    const connection = cluster.connection(namespace, { seed: terminalId })
+    const replica = createReplica({ connection, log: quietLog, now: clock.now })
+    await replica.ready
+    const noOrders = () => Promise.reject(new Error('This house has no orders'))
+    const mail = createMail({
+      connection: through(connection),
+      replica,
+      terminalId,
+      clock,
+      log: quietLog,
+      silenceMs,
+      book: createBook({ connection, terminalId, clock }),
+      readOrder: noOrders,
+      pdf: noOrders,
+      writers: [
+        note.writer(async subject => ({ subject, body: [subject], ...(attachments && { attachments }) })),
+      ],
+    })
+    /** From now on the till reaches the cluster no more. */
+    const die = () => {
+      replica.close()
+      connection.close()
+    }
+    stops.push(() => mail.close().then(die))
+    return {
+      mail,
+      die,
+      async use(server: MailServer, password = account.password) {
+        await mail.setServer(admin, { operationId: newId(), server, password })
+        await caughtUp(connection, replica)
+      },
+    }
+  }
+
+  /** Queues a note for a customer whose address begins with `start`. */
+  async function queue(start = 'guest', more: { notAfter?: string; terminalId?: string } = {}) {
+    const username = newId()
+    const address = `${start}.${username}@example.test`
+    const person = {
+      username,
+      name: 'Nora Keane',
+      email: address,
+      role: 'customer',
+      state: 'active',
+    } as const
+    const name = { about: username, mailId: 'note' }
+    const op = note.queue({
+      mailId: name.mailId,
+      to: { username },
+      data: 'Hello',
+      at: instantOf(clock),
+      ...more,
+    })
+    const again = () => keys.txn({ compare: [], success: [op] })
+    await keys.txn({
+      compare: [],
+      success: [put(keyspace.user.key(username), keyspace.user.encode(person)), op],
+    })
+    const stored = async () => {
+      const kv = await keys.get(keyspace.mail.key(username, name.mailId))
+      return kv && keyspace.mail.read(kv)
+    }
+    return { name, address, stored, again }
+  }
+
+  return {
+    keys,
+    clock,
+    startTill,
+    queue,
+    [Symbol.asyncDispose]: async () => void (await Promise.all(stops.map(stop => stop()))),
+  }
+}

@@ -1,0 +1,134 @@
+import { beforeEach, onTestFinished } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import { ClusterFailure, type Connection, type Op } from '../cluster/model'
+import { put } from '../cluster/txn'
+import { keyspace, type User } from '../keyspace'
+import { type Clock, systemClock } from '../services/clock'
+import { createNotifications } from '../services/notifications'
+import { type Notifier, startNotifier } from '../services/notifications/notifier'
+import type { Printing } from '../services/notifications/troubles'
+import { smallHouse } from './house'
+import { houseForEachTest } from './house-for-each-test'
+import { quietLog as log } from './log'
+import { cash, newSale, seats, type TestTerminal } from './terminal'
+
+const noPrinter = { state: 'none', paperLow: false } as const
+
+interface NotifierWish {
+  connection?: Connection
+  paper?: Printing
+  /** Default: it looks only when the test says so. */
+  hasTimers?: boolean
+}
+
+/** The small house with two tills, two customers and three members of staff, and a time that the test moves on. */
+export function notifyingHouse() {
+  const house = houseForEachTest()
+  let passedMs = 0
+  const clock: Clock = {
+    ...systemClock,
+    now: () => Date.now() + passedMs,
+    monotonic: () => performance.now() + passedMs,
+  }
+  const tills = {} as Record<'north' | 'south', TestTerminal>
+
+  const caughtUp = () => Promise.all([tills.north.caughtUp(), tills.south.caughtUp()])
+  const write = async (...success: Op[]) => {
+    await house.keys.txn({ compare: [], success })
+    await caughtUp()
+  }
+  const person = (username: string, more: Partial<User> = {}) => {
+    const user = {
+      username,
+      name: username,
+      email: `${username}@example.org`,
+      role: 'customer',
+      state: 'active',
+      ...more,
+    } as const
+    return put(keyspace.user.key(username), keyspace.user.encode(user))
+  }
+
+  beforeEach(async () => {
+    passedMs = 0
+    tills.north = await house.start('T01', { clock })
+    tills.south = await house.start('T02', { clock })
+    const staff = (['cashier', 'manager', 'admin'] as const).map(role => person(role, { role }))
+    await write(person('ada'), person('ben', { language: 'de' }), ...staff)
+  })
+
+  const notifierOf = (till: TestTerminal, wish: NotifierWish = {}): Notifier => {
+    const { connection = till.connection, hasTimers = false } = wish
+    const { paper = { desk: { current: { printer: noPrinter, jobs: [] } }, look: async () => noPrinter } } =
+      wish
+    const timed = hasTimers ? clock : { ...clock, after: () => () => {} }
+    const notifier = startNotifier({
+      connection,
+      replica: till.replica,
+      terminalId: till.id,
+      clock: timed,
+      log,
+      paper,
+    })
+    onTestFinished(notifier.close)
+    return notifier
+  }
+
+  const hold = async (slot: number) => {
+    const sale = newSale()
+    await tills.north.selling.hold(tills.north.seller, { ...sale, wanted: seats(slot) })
+    return sale
+  }
+
+  return {
+    house,
+    tills,
+    clock,
+    write,
+    person,
+    hold,
+    notifierOf,
+    serviceOf: (till = tills.north) => createNotifications({ ...till, clock }),
+    pass(ms: number) {
+      passedMs += ms
+    },
+    fromNow: (ms: number) => new Date(clock.now() + ms).toISOString(),
+    step: ({ orderId }: { orderId: string }) => ({ orderId, operationId: newId() }),
+    async sell(slot: number, buyer?: string) {
+      const sale = { ...(await hold(slot)), buyer, payments: cash(smallHouse.hall.adultMinor) }
+      return (await tills.north.selling.commit(tills.north.seller, sale)).order
+    },
+    /** Lets these notifiers look at the same moment. */
+    async look(...notifiers: Notifier[]) {
+      await caughtUp()
+      await Promise.all(notifiers.map(notifier => notifier.look()))
+    },
+    /** A notifier whose till dies at its first delivery: just before it is sent, or before its answer. */
+    dying(till: TestTerminal, when: 'before' | 'after', wish: NotifierWish = {}) {
+      const death = { hasDied: false }
+      let lastWrite: Promise<unknown> | undefined
+      const txn: Connection['txn'] = async sent => {
+        const isDelivery = sent.success.some(op => op.op === 'put' && keyspace.inbox.parts(op.key))
+        const isAlive = !death.hasDied
+        if (isAlive && !isDelivery) return till.connection.txn(sent)
+        death.hasDied = true
+        if (isAlive && when === 'after') lastWrite = till.connection.txn(sent)
+        await lastWrite
+        throw new ClusterFailure('outcome-unknown', 'the till has died')
+      }
+      return Object.assign(death, notifierOf(till, { ...wish, connection: { ...till.connection, txn } }))
+    },
+    /** Each notification as `username kind`, and the reader of each e-mail. A key that was written twice counts twice. */
+    async told() {
+      const times = <T>(count: number, one: T) => Array.from({ length: count }, () => one)
+      const inbox = (await house.all(keyspace.inbox.prefix())).flatMap(kv => {
+        const [username, id = ''] = keyspace.inbox.parts(kv.key) ?? []
+        return times(kv.version, `${username} ${id.split('.')[0]}`)
+      })
+      const mails = (await house.all(keyspace.mail.prefix())).flatMap(kv =>
+        times(kv.version, keyspace.mail.read(kv).username),
+      )
+      return { inbox, mails }
+    },
+  }
+}

@@ -1,0 +1,20 @@
+import type { Section } from '#shared/domain/venue'
+import type { RowOf } from '../schema/column'
+import type { zones } from '../schema/tables'
+
+type ZoneRow = RowOf<typeof zones.columns>
+
+/** One row for each run of consecutive slots in one price zone, so that a stadium needs few rows. */
+export function zoneRows(section: Section, key: string): ZoneRow[] {
+  const runs: ZoneRow[] = []
+  const seats = section.rows.flatMap(row => row.seats).sort((one, other) => one.slot - other.slot)
+  for (const { slot, zone, insteadOf } of seats) {
+    // A wheelchair place that stands instead of other seats does not add to the capacity.
+    const capacity = insteadOf ? 0 : 1
+    const run = runs.at(-1)
+    if (run?.zone === zone && run.last_slot + 1 === slot)
+      runs[runs.length - 1] = { ...run, last_slot: slot, capacity: run.capacity + capacity }
+    else runs.push({ section_key: key, zone, first_slot: slot, last_slot: slot, capacity })
+  }
+  return runs
+}

@@ -1,0 +1,44 @@
+import { LogOut } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import type { VisitorProfile } from '#shared/contract/audience'
+import { Choices, Heading, Key, Sheet } from '../parts/controls'
+import { readLists, useLists } from '../state/customer'
+import { leave } from '../state/visit'
+import { text } from '../words'
+import { Favourites, Notifications, Purchases } from './lists'
+import { OwnData, Profile } from './profile'
+
+const parts = ['purchases', 'favourites', 'notifications', 'profile', 'data'] as const
+
+/** The pages of a customer who is signed in. */
+export function AccountScreen({ customer }: { customer: VisitorProfile }) {
+  const [part, setPart] = useState<(typeof parts)[number]>('purchases')
+  const unread = useLists(state => state.messages.filter(message => !message.read).length)
+  useEffect(() => void readLists(), [])
+  const say = text.account
+  return (
+    <Sheet>
+      <div className="flex items-start justify-between gap-3">
+        <Heading className="text-left">{customer.name}</Heading>
+        <Key icon={LogOut} className="shrink-0" onClick={leave}>
+          {say.signOut}
+        </Key>
+      </div>
+      <Choices
+        label={say.title}
+        value={part}
+        options={parts.map(own => [
+          own,
+          own === 'notifications' && unread > 0 ? `${say.parts[own]} (${unread})` : say.parts[own],
+        ])}
+        onValue={setPart}
+        className="flex-wrap"
+      />
+      {part === 'purchases' && <Purchases />}
+      {part === 'favourites' && <Favourites />}
+      {part === 'notifications' && <Notifications />}
+      {part === 'profile' && <Profile customer={customer} />}
+      {part === 'data' && <OwnData />}
+    </Sheet>
+  )
+}

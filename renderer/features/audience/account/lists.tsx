@@ -1,0 +1,98 @@
+import { BellOff } from 'lucide-react'
+import { classes } from '../../../ui/classes'
+import { useRead } from '../../../ui/use-latest'
+import { LimitPicker } from '../event/follow'
+import { cardLook, Empty, Key } from '../parts/controls'
+import { Columns } from '../parts/form'
+import { OwnOrder } from '../parts/own-order'
+import { TroubleWords } from '../parts/trouble-words'
+import { EventCards } from '../programme/event-card'
+import { changeLists, useLists } from '../state/customer'
+import { useEvents } from '../state/open-window'
+import { boxOffice } from '../state/visit'
+import { troubleOf } from '../troubles'
+import { momentOf, named, text } from '../words'
+
+export function Purchases() {
+  const { state, answer } = useRead(() => boxOffice.purchases({}))
+  if (state.status === 'failed') return <TroubleWords trouble={troubleOf(state.failure)} />
+  if (answer?.orders.length === 0) return <Empty>{text.account.noPurchases}</Empty>
+  return (
+    <Columns>
+      {answer?.orders.map(order => (
+        <OwnOrder key={order.number} order={order} />
+      ))}
+    </Columns>
+  )
+}
+
+/** The favourites that are still to come. */
+export function Favourites() {
+  const events = useEvents(state => state.events)
+  const coming = useLists(state => state.favourites).flatMap(eventId => events?.get(eventId) ?? [])
+  if (coming.length === 0) return <Empty>{text.account.noFavourites}</Empty>
+  return <EventCards events={coming.sort((a, b) => Date.parse(a.start) - Date.parse(b.start))} withDay />
+}
+
+const listLook = classes(cardLook, 'grid gap-3 p-4')
+
+/** What the customer was told, and what they have asked to be told. */
+export const Notifications = () => (
+  <Columns>
+    <Messages />
+    <Subscriptions />
+  </Columns>
+)
+
+function Messages() {
+  const messages = useLists(state => state.messages)
+  const ids = messages.flatMap(({ id, read }) => (read ? [] : [id])).slice(0, 200)
+  const say = text.account
+  return (
+    <section className={listLook}>
+      <h2 className="text-title">{say.messages}</h2>
+      {messages.length === 0 && <p className="text-ink-soft">{say.noMessages}</p>}
+      {ids.length > 0 && <Key onClick={() => changeLists(boxOffice.markRead({ ids }))}>{say.markRead}</Key>}
+      {messages.map(message => (
+        <p
+          key={message.id}
+          className={classes('rounded-control p-3', message.read ? 'bg-sunken' : 'bg-accent-soft')}
+        >
+          <span className="block text-ink-soft">
+            {!message.read && <strong className="text-accent">{say.unread} · </strong>}
+            {momentOf(message.at)}
+          </span>
+          <bdi>{message.text}</bdi>
+        </p>
+      ))}
+    </section>
+  )
+}
+
+function Subscriptions() {
+  const events = useEvents(state => state.events)
+  const coming = useLists(state => state.subscriptions).flatMap(({ eventId, limit }) => {
+    const event = events?.get(eventId)
+    return event ? [{ ...event, limit }] : []
+  })
+  const say = text.account
+  return (
+    <section className={listLook}>
+      <h2 className="text-title">{say.subscriptions}</h2>
+      {coming.length === 0 && <p className="text-ink-soft">{say.noSubscriptions}</p>}
+      {coming.map(({ eventId, name, start, limit }) => (
+        <div key={eventId} className="grid grid-cols-[1fr_auto] gap-x-2 gap-y-1">
+          <p className="col-span-2">
+            <bdi className="font-semibold">{named(name)}</bdi> {momentOf(start)}
+          </p>
+          <LimitPicker eventId={eventId} limit={limit} />
+          <Key
+            icon={BellOff}
+            aria-label={say.unsubscribe(named(name))}
+            onClick={() => changeLists(boxOffice.unsubscribe({ eventId }))}
+          />
+        </div>
+      ))}
+    </section>
+  )
+}

@@ -1,0 +1,118 @@
+import { Download } from 'lucide-react'
+import { useState } from 'react'
+import type { VisitorProfile } from '#shared/contract/audience'
+import { phoneNumber } from '#shared/contract/customers'
+import { knownLanguage, languageNames, languages } from '#shared/languages/index'
+import { classes } from '../../../ui/classes'
+import { saveFile } from '../../../ui/documents'
+import { useAction } from '../../../ui/use-action'
+import { useChecked, useForm } from '../../../ui/use-form'
+import { Choices, cardLook, Key } from '../parts/controls'
+import { Columns, Field, Form, problemsIn } from '../parts/form'
+import { boxOffice, leave, showIn, tellFailure, useVisit, useWelcome, useWindow } from '../state/visit'
+import { text } from '../words'
+
+export function Profile({ customer }: { customer: VisitorProfile }) {
+  const [name, setName] = useState(customer.name)
+  const [phone, setPhone] = useState(customer.phone ?? '')
+  const [language, setLanguage] = useState(knownLanguage(customer.language) ?? useWindow.getState().language)
+  const [saved, setSaved] = useState<string>()
+  const draft = JSON.stringify([name, phone, language])
+  const action = useAction(async () => {
+    await boxOffice.editProfile({ name, language, ...(phone.trim() && { phone }) })
+    await showIn(language)
+    setSaved(draft)
+  })
+  const { problems, submit } = useChecked(
+    () =>
+      problemsIn({
+        name: !name.trim() && text.problems.name,
+        phone: phone.trim() !== '' && !phoneNumber.safeParse(phone).success && text.problems.phone,
+      }),
+    () => action.run(),
+  )
+  const say = text.account
+  return (
+    <Columns>
+      <Form title={say.parts.profile} does={say.save} form={{ submit, action }}>
+        <p className="text-ink-soft">{customer.email}</p>
+        <Field
+          label={say.name}
+          name="name"
+          maxLength={120}
+          value={name}
+          onValue={setName}
+          error={problems.name}
+        />
+        <Field
+          label={say.phone}
+          name="phone"
+          type="tel"
+          value={phone}
+          onValue={setPhone}
+          error={problems.phone}
+        />
+        <Choices
+          label={say.language}
+          value={language}
+          options={languages.map(own => [own, languageNames[own]])}
+          onValue={setLanguage}
+        />
+        <p role="status" className="font-semibold text-ok empty:sr-only">
+          {saved === draft && say.saved}
+        </p>
+      </Form>
+    </Columns>
+  )
+}
+
+/** A customer's rights over their data: to have it, and to have it erased. */
+export const OwnData = () => (
+  <Columns>
+    <Export />
+    <Erase />
+  </Columns>
+)
+
+/** A file is of no use in the foyer, and would stay behind. There the data is only shown. */
+function Export() {
+  const isOwnScreen = useWelcome().at === 'network'
+  const [shown, setShown] = useState<string>()
+  const deliver = ({ json }: { json: string }) =>
+    isOwnScreen
+      ? saveFile(new Blob([json], { type: 'application/json' }), text.data.fileName)
+      : setShown(json)
+  const say = text.data
+  return (
+    <section className={classes(cardLook, 'grid gap-3 p-4')}>
+      <h2 className="text-title">{say.exportTitle}</h2>
+      <p>{isOwnScreen ? say.exportFile : say.exportShown}</p>
+      <Key icon={Download} onClick={() => boxOffice.exportData({}).then(deliver, tellFailure)}>
+        {isOwnScreen ? say.download : say.show}
+      </Key>
+      {shown && (
+        <pre className="whitespace-pre-wrap rounded-control bg-sunken p-3 font-mono text-meta">{shown}</pre>
+      )}
+    </section>
+  )
+}
+
+function Erase() {
+  const form = useForm({
+    blank: () => ({ password: '' }),
+    problemsOf: ({ password }) => problemsIn({ password: !password && text.problems.password }),
+    async send(draft) {
+      await boxOffice.erase(draft)
+      leave()
+      // As after any touch, the screen clears itself again.
+      useVisit.setState({ notice: () => text.data.erased, touchedAt: performance.now() })
+    },
+  })
+  const say = text.data
+  return (
+    <Form title={say.eraseTitle} does={say.erase} kind="danger" form={form}>
+      <p>{say.eraseWhat}</p>
+      <Field label={text.account.password} type="password" maxLength={200} {...form.field('password')} />
+    </Form>
+  )
+}

@@ -1,0 +1,143 @@
+import { Clock, CreditCard, X } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { VisitorBasket, VisitorTicket } from '#shared/contract/audience'
+import type { TicketType } from '#shared/domain/event'
+import { isForOne } from '#shared/domain/price-terms'
+import { catalogue } from '../../../ui/text/language'
+import { Key, Picker } from '../parts/controls'
+import { ByEvent, placeOf } from '../parts/order-card'
+import { choose } from '../state/basket'
+import { buy, reserve } from '../state/service'
+import { useVisit, useWelcome } from '../state/visit'
+import { money, named, text } from '../words'
+import { repriced, without } from './wishes'
+
+interface WithBasketProps {
+  /** Stands above the basket, and keeps the panel open while the basket is empty. */
+  top?: ReactNode
+  /** The ticket types of the event on the screen. Its tickets can change their price in the basket. */
+  types?: readonly TicketType[]
+  children: ReactNode
+}
+
+/** A screen with the basket beside it, or below it where the screen is upright. */
+export function WithBasket({ top, types = [], children }: WithBasketProps) {
+  const basket = useVisit(state => state.basket)
+  return (
+    <div className="flex min-h-0 grow flex-col md:landscape:flex-row">
+      {children}
+      {(top || basket) && (
+        <section
+          aria-label={text.basket.title}
+          className="flex max-h-[52%] shrink-0 flex-col gap-2 overflow-y-auto border-line border-t bg-surface p-3 shadow-floating sm:gap-3 sm:p-4 md:landscape:max-h-none md:landscape:w-84 md:landscape:border-t-0 md:landscape:border-l"
+        >
+          <div className={basket ? 'empty:hidden max-sm:hidden' : ''}>{top}</div>
+          {basket && (
+            <>
+              <div className="-m-1.5 grid min-h-20 grow content-start gap-3 overflow-y-auto p-1.5">
+                <ByEvent lines={basket.lines}>
+                  {line => <Ticket line={line} types={types} currency={basket.currency} />}
+                </ByEvent>
+              </div>
+              <Checkout basket={basket} />
+            </>
+          )}
+        </section>
+      )}
+    </div>
+  )
+}
+
+function Ticket(props: { line: VisitorTicket; types: readonly TicketType[]; currency: string }) {
+  const { line, types, currency } = props
+  const type = types.find(own => own.eventId === line.eventId && own.type === line.ticketType)
+  const prices = line.party || line.fromCount ? [] : (type?.prices.filter(isForOne) ?? [])
+  const kind = line.seatKind && catalogue.counterText.seatKind[line.seatKind]
+  const priced = (name: string, minor: number) => `${money(minor, currency)} ${named(name)}`
+  return (
+    <div className="grid grid-cols-[1fr_1.45fr_auto] items-center gap-x-1">
+      <bdi className="text-left text-meta">{placeOf(line)}</bdi>
+      {prices.length > 1 ? (
+        <Picker
+          label={text.basket.priceOf(placeOf(line))}
+          value={line.priceType}
+          options={prices.map(({ priceType, name, priceMinor }) => [priceType, priced(name, priceMinor)])}
+          onValue={priceType => choose(lines => repriced(lines, line, priceType))}
+          className="text-meta"
+        />
+      ) : (
+        <span className="text-right">{priced(line.priceName, line.priceMinor)}</span>
+      )}
+      <Key
+        kind="quiet"
+        icon={X}
+        aria-label={text.basket.remove(placeOf(line))}
+        onClick={() => choose(lines => without(lines, line))}
+      />
+      {kind && (
+        <p className="col-span-3 font-medium text-meta text-warn">
+          {[kind, named(line.viewNote ?? '')].filter(Boolean).join(': ')}
+        </p>
+      )}
+    </div>
+  )
+}
+
+function Checkout({ basket: { lines, totalMinor, feeMinor, currency } }: { basket: VisitorBasket }) {
+  const { pays, rules } = useWelcome()
+  const reserves = rules.reservedAtMost > 0
+  return (
+    <div className="grid gap-2 border-line border-t pt-2">
+      <p className="flex items-center justify-between gap-2">
+        <span>
+          <strong className="text-tender">{text.tickets(lines.length)}</strong>{' '}
+          {feeMinor > 0 && (
+            <span className="block text-ink-soft text-meta">
+              {text.basket.withFees(money(feeMinor, currency))}
+            </span>
+          )}
+        </span>
+        <strong className="figures shrink-0 text-figure">{money(totalMinor, currency)}</strong>
+      </p>
+      <div className="flex gap-2 whitespace-nowrap">
+        {reserves && (
+          <Key
+            {...(pays
+              ? { className: 'shrink-0' }
+              : { kind: 'primary', icon: Clock, isLarge: true, className: 'grow' })}
+            onClick={reserve}
+          >
+            {text.basket.reserve}
+          </Key>
+        )}
+        {pays && (
+          <Key kind="primary" isLarge icon={CreditCard} className="grow" onClick={buy}>
+            {totalMinor > 0 ? text.basket.pay : text.basket.take}
+          </Key>
+        )}
+      </div>
+      {!pays && (
+        <p className="text-ink-soft text-meta">
+          {reserves
+            ? text.basket.keptFor(catalogue.format.duration(rules.reserveForMs))
+            : text.basket.counterOnly}
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** Says each change of the basket to a screen reader. */
+export function BasketStatus() {
+  const basket = useVisit(state => state.basket)
+  return (
+    <p role="status" className="sr-only">
+      {basket &&
+        text.basket.holds(
+          basket.lines.length,
+          money(basket.totalMinor, basket.currency),
+          basket.lines.map(placeOf).join('; '),
+        )}
+    </p>
+  )
+}

@@ -1,0 +1,91 @@
+import {
+  CircleAlert,
+  CircleCheck,
+  CreditCard,
+  Hourglass,
+  type LucideIcon,
+  Printer,
+  Ticket,
+} from 'lucide-react'
+import type { ReactNode } from 'react'
+import { classes } from '../../../ui/classes'
+import { Heading, Key } from '../parts/controls'
+import { OrderCard } from '../parts/order-card'
+import { StaffCode } from '../parts/trouble-words'
+import { finish } from '../state/service'
+import { boxOffice, type Service, tellFailure, useVisit } from '../state/visit'
+import { outOfOrder, type Trouble } from '../troubles'
+import { money, text } from '../words'
+
+/** Paying, printing, and how it ended. */
+export function ServiceScreen({ service }: { service: Service }) {
+  if (service.is === 'working') return <Working />
+  const order = 'order' in service ? service.order : undefined
+  const { icon, words } = endingOf(service.is, order?.lines.length ?? 0)
+  return (
+    <Stage
+      key={service.is}
+      icon={icon}
+      words={words}
+      beside={order && service.is !== 'printed' && <OrderCard order={order} />}
+    >
+      <Key kind="primary" isLarge className="w-56" onClick={finish}>
+        {text.service.done}
+      </Key>
+    </Stage>
+  )
+}
+
+function endingOf(is: Service['is'], tickets: number): { icon: LucideIcon; words: Trouble } {
+  if (is === 'printed') return { icon: Ticket, words: text.service.printed(tickets) }
+  if (is === 'reserved') return { icon: CircleCheck, words: text.service.reserved(tickets) }
+  const what = is === 'at-counter' ? 'notPrinted' : is === 'unknown' ? 'paymentUnknown' : 'answerLost'
+  return { icon: CircleAlert, words: outOfOrder(what) }
+}
+
+function Working() {
+  const paying = useVisit(state => state.paying)
+  const isPrinting = useVisit(state => state.isPrinting)
+  if (isPrinting) return <Stage key="printing" icon={Printer} words={text.service.printing} />
+  if (!paying) return <Stage key="waiting" icon={Hourglass} words={text.service.waiting} />
+  const what = text.service.pay(money(paying.amountMinor, paying.currency))
+  return (
+    <Stage key="paying" icon={CreditCard} words={{ what, next: text.service.card[paying.status] }}>
+      <Key isLarge onClick={() => boxOffice.stopPaying({}).catch(tellFailure)}>
+        {text.service.stop}
+      </Key>
+    </Stage>
+  )
+}
+
+function Stage(props: { icon: LucideIcon; words: Trouble; beside?: ReactNode; children?: ReactNode }) {
+  const { icon: Icon, words, beside, children } = props
+  return (
+    <div className="grid min-h-0 grow grid-cols-1 overflow-y-auto p-4">
+      <div className="my-auto flex items-center justify-center gap-x-10 gap-y-3 max-sm:flex-col sm:flex-wrap">
+        <div
+          className={classes(
+            'grid justify-items-center gap-3 text-center max-sm:contents',
+            beside ? 'max-w-110' : 'max-w-160',
+          )}
+        >
+          <Icon
+            aria-hidden
+            strokeWidth={1.5}
+            className={classes(
+              'size-16 rounded-full p-3 sm:size-28 sm:p-6',
+              words.code ? 'bg-warn-soft text-warn' : 'bg-accent-soft text-accent',
+            )}
+          />
+          <Heading>{words.what}</Heading>
+          <p role="status" className="font-normal text-ink-soft text-tender sm:text-title sm:font-normal">
+            {words.next}
+          </p>
+          {words.code && <StaffCode code={words.code} />}
+          {children && <div className="order-last mt-3">{children}</div>}
+        </div>
+        {beside && <div className="w-92 max-w-full">{beside}</div>}
+      </div>
+    </div>
+  )
+}

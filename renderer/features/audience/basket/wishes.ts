@@ -1,0 +1,75 @@
+/* Each function takes the basket's tickets, and gives all that the basket is to hold after one touch. */
+import type { VisitorTicket } from '#shared/contract/audience'
+import type { Wanted } from '#shared/contract/selling'
+import type { Price, TicketType } from '#shared/domain/event'
+import { seatOf } from '#shared/domain/place-label'
+
+export type Line = Pick<
+  VisitorTicket,
+  'eventId' | 'areaId' | 'slot' | 'placeLabel' | 'ticketType' | 'priceType' | 'party' | 'fromCount'
+>
+type Lines = readonly Line[]
+type Type = Pick<TicketType, 'eventId' | 'type' | 'sells'>
+type Seat = Omit<Extract<Wanted, { pick: 'slot' }>, 'pick'>
+
+const isOf = ({ eventId, type }: Type, line: Line) => line.eventId === eventId && line.ticketType === type
+const isAt = (a: Seat, b: Seat) => a.eventId === b.eventId && a.areaId === b.areaId && a.slot === b.slot
+const isAlike = (a: Line, b: Line) =>
+  a.eventId === b.eventId && a.ticketType === b.ticketType && a.priceType === b.priceType
+
+/** The basket's tickets of one type at one price. */
+export const linesAt = (lines: Lines, type: Type, { priceType }: Price): Line[] =>
+  lines.filter(line => isOf(type, line) && line.priceType === priceType)
+
+/** The same seats, and as many standing places. */
+function kept(lines: Lines): Wanted[] {
+  return lines.flatMap((line): Wanted[] => {
+    const { eventId, areaId, slot, ticketType, priceType } = line
+    if (seatOf(line.placeLabel)) return [{ pick: 'slot', eventId, areaId, slot, ticketType, priceType }]
+    const alike = lines.filter(other => isAlike(line, other))
+    return alike[0] === line ? [{ pick: 'any', eventId, ticketType, priceType, count: alike.length }] : []
+  })
+}
+
+/** Standing places, or the best seats together. `before` are the prices of seats that are to sit with them. */
+function found(type: Type, priceType: string, count: number, before: string[] = []): Wanted {
+  const of = { eventId: type.eventId, ticketType: type.type }
+  if (type.sells.by === 'area') return { pick: 'any', ...of, priceType, count }
+  const priceTypes = [...before, ...Array.from({ length: count }, () => priceType)]
+  return { pick: 'best', ...of, count: priceTypes.length, priceTypes }
+}
+
+/** `count` places in place of all that the basket has for this event. */
+export const withBest = (lines: Lines, type: Type, { priceType }: Price, count: number): Wanted[] => [
+  ...kept(lines.filter(line => line.eventId !== type.eventId)),
+  found(type, priceType, count),
+]
+
+/**
+ * One more ticket, or as many as the price needs. The seats of this type are chosen again so that all sit together,
+ * unless the visitor has picked them.
+ */
+export function withMore(lines: Lines, type: Type, price: Price, isPicked: boolean): Wanted[] {
+  const count = price.party ?? Math.max(1, (price.fromCount ?? 0) - linesAt(lines, type, price).length)
+  const moves = (line: Line) => type.sells.by === 'zones' && !isPicked && isOf(type, line)
+  const before = lines.filter(moves).map(line => line.priceType)
+  return [...kept(lines.filter(line => !moves(line))), found(type, price.priceType, count, before)]
+}
+
+/** Without this ticket, and without those whose price needs it. */
+export function without(lines: Lines, ticket: Seat | undefined): Wanted[] {
+  const line = ticket && lines.find(own => isAt(own, ticket))
+  if (!line) return kept(lines)
+  const { party = 1, fromCount = 0 } = line
+  const alike = lines.filter(other => isAlike(line, other))
+  const first = alike.indexOf(line) - (alike.indexOf(line) % party)
+  const gone = alike.length <= fromCount ? alike : alike.slice(first, first + party)
+  return kept(lines.filter(own => !gone.includes(own)))
+}
+
+/** With this seat if the basket lacks it, and otherwise without. */
+export const toggled = (lines: Lines, seat: Seat): Wanted[] =>
+  lines.some(line => isAt(line, seat)) ? without(lines, seat) : [...kept(lines), { pick: 'slot', ...seat }]
+
+export const repriced = (lines: Lines, ticket: Seat, priceType: string): Wanted[] =>
+  kept(lines.map(line => (isAt(line, ticket) ? { ...line, priceType } : line)))

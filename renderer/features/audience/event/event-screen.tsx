@@ -1,0 +1,95 @@
+import { ArrowLeft } from 'lucide-react'
+import { useState } from 'react'
+import type { PlannedHouse } from '../../../stores/house'
+import { WithBasket } from '../basket/basket-panel'
+import { Choices, Empty, Heading, Key, Sheet } from '../parts/controls'
+import { go } from '../state/visit'
+import { dayOf, momentOf, named, text, timeOf } from '../words'
+import { Follow } from './follow'
+import { HowMany } from './how-many'
+import { Prices } from './prices'
+import { SeatList } from './seat-list'
+import { SeatMap } from './seat-map'
+import { toggleSeat } from './seats'
+import { useHouse, useSale } from './use-house'
+
+export function EventScreen({ eventId }: { eventId: string }) {
+  const house = useHouse(eventId)
+  if (typeof house === 'object') return <Event house={house} />
+  return (
+    house && (
+      <Sheet>
+        <Title name={text.event.gone} />
+        <Empty>{text.event.goneNext}</Empty>
+      </Sheet>
+    )
+  )
+}
+
+function Title({ name, facts }: { name: string; facts?: string }) {
+  return (
+    <div className="flex items-start gap-3">
+      <Key icon={ArrowLeft} aria-label={text.event.back} onClick={() => go({ is: 'programme' })} />
+      <div className="min-w-0">
+        <Heading className="text-left">{name}</Heading>
+        <p className="font-medium text-ink-soft">{facts}</p>
+      </div>
+    </div>
+  )
+}
+
+const parts = ['tickets', 'map', 'list'] as const
+
+/** An event's page: what it is and what it costs, its seats on the map or in a list, and the basket. */
+function Event({ house }: { house: PlannedHouse }) {
+  const sale = useSale(house)
+  const { name, presenter, description, location, start, end, doors, status } = house.event
+  const [part, setPart] = useState<(typeof parts)[number]>('tickets')
+  const [isPicked, setPicked] = useState(false)
+  const facts = [
+    `${dayOf(start, 'long')}, ${timeOf(start)}`,
+    end && text.programme.until(momentOf(end)),
+    doors && text.event.doors(timeOf(doors)),
+    named(location),
+  ]
+  const onSeat = (index: number) => {
+    setPicked(true)
+    toggleSeat(sale, index)
+  }
+  const onBest = (isSeated: boolean) => {
+    setPicked(false)
+    if (isSeated && part === 'tickets') setPart('map')
+  }
+  return (
+    <WithBasket top={<HowMany sale={sale} onBest={onBest} />} types={house.ticketTypes}>
+      <Sheet>
+        <Title name={named(name)} facts={facts.filter(Boolean).join(' · ')} />
+        {status === 'cancelled' && <p className="text-danger text-title">{text.whyNot.cancelled}</p>}
+        {house.plan.count > 0 && (
+          <Choices
+            label={text.event.show}
+            value={part}
+            options={parts.map(own => [own, text.event.parts[own]])}
+            onValue={setPart}
+          />
+        )}
+        {part === 'map' && <SeatMap sale={sale} onSeat={onSeat} />}
+        {part === 'list' && <SeatList sale={sale} onSeat={onSeat} />}
+        {part === 'tickets' && (
+          <>
+            <div className="grid max-w-[75ch] gap-1">
+              <p dir="auto" className="text-tender empty:hidden">
+                {presenter}
+              </p>
+              <p dir="auto" className="whitespace-pre-line font-normal text-tender leading-normal">
+                {description}
+              </p>
+            </div>
+            <Follow eventId={house.event.eventId} />
+            <Prices sale={sale} isPicked={isPicked} />
+          </>
+        )}
+      </Sheet>
+    </WithBasket>
+  )
+}

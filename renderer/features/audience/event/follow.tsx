@@ -1,0 +1,53 @@
+import { Bell, Heart } from 'lucide-react'
+import { Key, Picker } from '../parts/controls'
+import { changeLists, useLists } from '../state/customer'
+import { boxOffice, go, useVisit } from '../state/visit'
+import { text } from '../words'
+
+const usualLimits = [5, 10, 20, 50, 100]
+
+/** Makes an event a favourite, and asks for news of it. A visitor who is not signed in does that first. */
+export function Follow({ eventId }: { eventId: string }) {
+  const isSignedIn = useVisit(state => state.customer !== undefined)
+  const isFavourite = useLists(state => state.favourites.includes(eventId))
+  const subscription = useLists(state => state.subscriptions.find(own => own.eventId === eventId))
+  const change = (send: () => Promise<unknown>) => () =>
+    isSignedIn ? changeLists(send()) : go({ is: 'sign-in', eventId })
+  return (
+    <div className="flex flex-wrap gap-2">
+      <Key
+        icon={Heart}
+        aria-pressed={isFavourite}
+        onClick={change(() => boxOffice.setFavourite({ eventId, is: !isFavourite }))}
+      >
+        {text.event.favourite}
+      </Key>
+      <Key
+        icon={Bell}
+        aria-pressed={subscription !== undefined}
+        onClick={change(() =>
+          subscription ? boxOffice.unsubscribe({ eventId }) : boxOffice.subscribe({ eventId }),
+        )}
+      >
+        {text.event.subscribe}
+      </Key>
+      {subscription && <LimitPicker {...subscription} />}
+    </div>
+  )
+}
+
+/** At how many places left a subscriber is told. */
+export function LimitPicker({ eventId, limit }: { eventId: string; limit?: number | undefined }) {
+  const limits = [...new Set([...usualLimits, ...(limit === undefined ? [] : [limit])])].sort((a, b) => a - b)
+  return (
+    <Picker
+      label={text.event.when}
+      value={String(limit ?? '')}
+      options={[
+        ['', text.event.newsOnly],
+        ...limits.map(own => [String(own), text.event.whenLeft(own)] as const),
+      ]}
+      onValue={own => changeLists(boxOffice.subscribe({ eventId, ...(own && { limit: Number(own) }) }))}
+    />
+  )
+}

@@ -1,0 +1,63 @@
+import { isForOne } from '#shared/domain/price-terms'
+import { priceFor } from '../../../till/rules/offers'
+import { withBest } from '../basket/wishes'
+import { Key } from '../parts/controls'
+import { choose } from '../state/basket'
+import { useWelcome } from '../state/visit'
+import { money, named, text } from '../words'
+import type { Sale } from './use-house'
+
+const counts = [1, 2, 3, 4, 5]
+
+/** One touch for the best places: of the first ticket type that has enough, at its usual price. */
+export function HowMany({ sale, onBest }: { sale: Sale; onBest(isSeated: boolean): void }) {
+  const { placesAtMost } = useWelcome().rules
+  const { event, stocks, lines } = sale
+  const stockFor = (count: number) =>
+    stocks.find(({ type, whyNot, left }) => {
+      const own = lines.filter(line => line.ticketType === type.type).length
+      const most = Math.min(left + own, type.limits.perOrder ?? count, placesAtMost)
+      return !whyNot && type.prices.some(isForOne) && count <= most
+    })
+  const first = stockFor(1)?.type
+  if (!first) {
+    const whyNot = stocks.every(stock => stock.whyNot) && (stocks[0]?.whyNot ?? 'closed')
+    const isSoldOut = stocks.every(stock => stock.whyNot || stock.left === 0)
+    return (
+      <h2 className="text-title">
+        {whyNot ? text.whyNot[whyNot] : isSoldOut ? text.soldOut : text.event.prices}
+      </h2>
+    )
+  }
+  const take = (count: number) => {
+    const type = stockFor(count)?.type ?? first
+    choose(now => withBest(now, type, priceFor(type), count))
+    onBest(type.sells.by === 'zones')
+  }
+  const price = priceFor(first)
+  return (
+    <div className="grid gap-2">
+      <h2 className="text-title">{text.event.howMany}</h2>
+      <div className="grid grid-cols-5 gap-1.5">
+        {counts.map(count => (
+          <Key
+            key={count}
+            isLarge
+            isOff={!stockFor(count)}
+            aria-label={text.tickets(count)}
+            aria-pressed={count === lines.length}
+            onClick={() => take(count)}
+          >
+            {count}
+          </Key>
+        ))}
+      </div>
+      {lines.length === 0 && (
+        <p className="text-ink-soft">
+          {first.sells.by === 'zones' && `${text.event.bestSeats} `}
+          {text.event.each(named(first.name), named(price.name), money(price.priceMinor, event.currency))}
+        </p>
+      )}
+    </div>
+  )
+}

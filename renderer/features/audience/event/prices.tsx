@@ -1,0 +1,101 @@
+import { Minus, Plus } from 'lucide-react'
+import type { Price } from '#shared/domain/event'
+import { classes } from '../../../ui/classes'
+import { linesAt, withMore, without } from '../basket/wishes'
+import { cardLook, Key } from '../parts/controls'
+import { choose } from '../state/basket'
+import { useWelcome } from '../state/visit'
+import { money, named, text } from '../words'
+import type { Sale, Stock } from './use-house'
+
+interface PricesProps {
+  sale: Sale
+  /** The visitor has picked seats, which then stay where they are. */
+  isPicked: boolean
+}
+
+/** Every ticket type with its full prices, and how many of each the visitor takes. */
+export function Prices({ sale, isPicked }: PricesProps) {
+  const { fee } = useWelcome().charges
+  const { currency } = sale.event
+  return (
+    <section className="grid gap-2">
+      <h2 className="text-title">{text.event.prices}</h2>
+      {fee?.currency === currency && fee.perTicketMinor > 0 && (
+        <p className="text-ink-soft">{text.event.withFee(money(fee.perTicketMinor, currency))}</p>
+      )}
+      <div className="grid grid-cols-[repeat(auto-fill,minmax(min(100%,--spacing(74)),1fr))] items-start gap-3">
+        {sale.stocks.map(stock => (
+          <section key={stock.type.type} className={classes(cardLook, 'grid gap-1.5 p-4')}>
+            <StockTitle stock={stock} />
+            {stock.type.prices.map(price => (
+              <PriceRow key={price.priceType} sale={sale} isPicked={isPicked} stock={stock} price={price} />
+            ))}
+          </section>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+const zoneFills = ['bg-zone-a', 'bg-zone-b', 'bg-zone-c', 'bg-zone-d']
+
+export const Swatch = ({ look }: { look: string | number }) => (
+  <span
+    className={classes(
+      'inline-block size-3.5 shrink-0 rounded-key border border-line-control',
+      typeof look === 'number' ? zoneFills[look] : look,
+    )}
+  />
+)
+
+function StockTitle({ stock: { type, colour, left, whyNot } }: { stock: Stock }) {
+  return (
+    <div>
+      <div className="flex items-center gap-2">
+        {colour !== undefined && <Swatch look={colour} />}
+        <h3 className="grow text-tender">
+          <bdi>{named(type.name)}</bdi>
+        </h3>
+        <p className="shrink-0 text-ink-soft">
+          {whyNot ? text.whyNot[whyNot] : left > 0 ? text.free(left) : text.soldOut}
+        </p>
+      </div>
+      <bdi className="text-ink-soft">{named(type.note ?? '')}</bdi>
+    </div>
+  )
+}
+
+function PriceRow({ sale, isPicked, stock, price }: PricesProps & { stock: Stock; price: Price }) {
+  const { type, whyNot, left } = stock
+  const count = linesAt(sale.lines, type, price).length
+  const name = `${named(type.name)}, ${named(price.name)}`
+  return (
+    <div className="flex items-center gap-1">
+      <p className="min-w-0 grow">
+        <bdi>{named(price.name)}</bdi>{' '}
+        <strong className="figures inline-block font-semibold">
+          {money(price.priceMinor, sale.event.currency)}
+        </strong>
+        <span className="block text-ink-soft">
+          {price.party
+            ? text.event.party(price.party)
+            : price.fromCount && text.event.fromCount(price.fromCount)}
+        </span>
+      </p>
+      <Key
+        icon={Minus}
+        aria-label={text.event.fewer(name)}
+        isOff={count === 0}
+        onClick={() => choose(lines => without(lines, linesAt(lines, type, price).at(-1)))}
+      />
+      <span className="figures w-7 shrink-0 text-center text-title">{count}</span>
+      <Key
+        icon={Plus}
+        aria-label={text.event.more(name)}
+        isOff={whyNot !== undefined || left === 0}
+        onClick={() => choose(lines => withMore(lines, type, price, isPicked))}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,77 @@
+import { useState } from 'react'
+import { standingOf } from '../../../seat-map/occupancy/board'
+import { look } from '../../../seat-map/occupancy/looks'
+import { useBoard } from '../../../seat-map/occupancy/use-board'
+import { labelOf, type PlanRow, seatAt } from '../../../seat-plan/plan'
+import { Empty, Key, Picker } from '../parts/controls'
+import { money, named, text } from '../words'
+import { isOpen, noteOn, type SeatsProps, ticketFor } from './seats'
+import type { Sale } from './use-house'
+
+const seatsOf = ({ first, count }: PlanRow) => Array.from({ length: count }, (_, place) => first + place)
+
+/** The row of the visitor's first seat, or else the first row with a free one. */
+function firstRow({ plan, board, lines }: Sale): number {
+  const own = lines[0] && seatAt(plan, lines[0])
+  return plan.row[own ?? board.looks.indexOf(look.free)] ?? 0
+}
+
+/** The seats without a picture: a part of the house, a row, and its free seats from left to right. */
+export function SeatList({ sale, onSeat }: SeatsProps) {
+  const { plan, board } = sale
+  const [chosen, setChosen] = useState(() => firstRow(sale))
+  /** Stays in the list, and keeps the focus, while it is neither free nor in the basket yet. */
+  const [touched, setTouched] = useState<number>()
+  const row = plan.rows[chosen] ?? plan.rows[0]
+  useBoard(board, () => row && standingOf(board, row.first, row.count))
+  if (!row) return null
+  const freeIn = (own: PlanRow) => seatsOf(own).filter(index => board.looks[index] === look.free).length
+  const seats = seatsOf(row).filter(index => index === touched || isOpen(sale, index))
+  return (
+    <>
+      <div className="grid gap-2 sm:grid-cols-2">
+        <Picker
+          label={text.seats.area}
+          value={String(row.area)}
+          options={plan.areas.map(({ name }, n) => [
+            String(n),
+            `${named(name)} · ${text.free(board.areas[n]?.left ?? 0)}`,
+          ])}
+          onValue={area => setChosen(plan.rows.findIndex(own => own.area === Number(area)))}
+        />
+        <Picker
+          label={text.seats.row}
+          value={String(chosen)}
+          options={plan.rows.flatMap((own, n) =>
+            own.area === row.area
+              ? [[String(n), `${text.seats.row} ${own.label} · ${text.free(freeIn(own))}`] as const]
+              : [],
+          )}
+          onValue={own => setChosen(Number(own))}
+        />
+      </div>
+      {seats.length === 0 && <Empty>{text.seats.noneInRow}</Empty>}
+      <div className="grid grid-cols-[repeat(auto-fill,minmax(--spacing(30),1fr))] gap-2">
+        {seats.map(index => (
+          <Key
+            key={index}
+            aria-pressed={board.looks[index] === look.ours}
+            isOff={!isOpen(sale, index)}
+            onClick={() => {
+              setTouched(index)
+              onSeat(index)
+            }}
+          >
+            <span>
+              {text.seats.seat(labelOf(plan, index))}{' '}
+              <span className="block font-normal text-base">
+                {money(ticketFor(sale, index)?.price.priceMinor ?? 0, sale.event.currency)}{' '}
+                {noteOn(sale, index)}
+              </span>
+            </span>
+          </Key>
+        ))}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,48 @@
+import { look } from '../../../seat-map/occupancy/looks'
+import { areaOf, marksOf, seatKinds } from '../../../seat-plan/plan'
+import { priceFor } from '../../../till/rules/offers'
+import { catalogue } from '../../../ui/text/language'
+import { toggled } from '../basket/wishes'
+import { choose } from '../state/basket'
+import { named } from '../words'
+import type { Sale } from './use-house'
+
+export interface SeatsProps {
+  sale: Sale
+  onSeat(index: number): void
+}
+
+/** Whether a seat is free, or in this visitor's basket. */
+export const isOpen = ({ board }: Sale, index: number): boolean =>
+  board.looks[index] === look.free || board.looks[index] === look.ours
+
+/** The ticket type that sells a seat, and its usual price. */
+export function ticketFor({ plan, soldAs }: Sale, index: number) {
+  const type = soldAs[plan.zone[index] ?? -1]?.type
+  return type && { type, price: priceFor(type) }
+}
+
+/** What is special about a seat, such as a restricted view; empty for most. */
+export function noteOn({ plan }: Sale, index: number): string {
+  const kind = catalogue.counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat']
+  return [kind, named(marksOf(plan, index).viewNote ?? '')].filter(Boolean).join(': ')
+}
+
+/** A second touch on a seat within this time is a slip, and does not give the seat back. */
+const doubleTouchMs = 500
+let last = { index: -1, at: 0 }
+
+export function toggleSeat(sale: Sale, index: number): void {
+  const ticket = ticketFor(sale, index)
+  if (!ticket || !isOpen(sale, index)) return
+  if (last.index === index && performance.now() - last.at < doubleTouchMs) return
+  last = { index, at: performance.now() }
+  const seat = {
+    eventId: sale.event.eventId,
+    areaId: areaOf(sale.plan, index).areaId,
+    slot: sale.plan.slot[index] ?? 0,
+    ticketType: ticket.type.type,
+    priceType: ticket.price.priceType,
+  }
+  choose(lines => toggled(lines, seat))
+}

@@ -1,0 +1,79 @@
+import { useEffect, useMemo, useState } from 'react'
+import type { House, HouseChange } from '#shared/contract/events'
+import { gridIndexOf } from '../../../seat-map/grid-index'
+import { type Board, createBoard } from '../../../seat-map/occupancy/board'
+import { useBoard } from '../../../seat-map/occupancy/use-board'
+import { zoneColour } from '../../../seat-map/palette'
+import { planOfHouse } from '../../../seat-plan/plan'
+import { followFeed } from '../../../stores/follow-feed'
+import type { PlannedHouse } from '../../../stores/house'
+import { withHouseChange } from '../../../stores/house-change'
+import { type Offer, offerForZone, offersOf, placesOf } from '../../../till/rules/offers'
+import { useNow } from '../../../ui/use-now'
+import { boxOffice, useVisit, useWelcome } from '../state/visit'
+
+/** One event's house, live; `gone` if the event is not published. */
+export function useHouse(eventId: string): PlannedHouse | 'gone' | undefined {
+  const [house, setHouse] = useState<PlannedHouse | 'gone'>()
+  useEffect(
+    () =>
+      followFeed<House, HouseChange>({
+        open: (resume, signal) => boxOffice.house({ eventId, resume }, { signal }),
+        onSnapshot: now => setHouse({ ...now, plan: planOfHouse(now) }),
+        onChange: change => setHouse(now => (typeof now === 'object' ? withHouseChange(now, change) : now)),
+        onRefused: () => setHouse('gone'),
+      }),
+    [eventId],
+  )
+  return house
+}
+
+/** A ticket type with its free places, and the colour of its seats if it has any. */
+export interface Stock extends Offer {
+  left: number
+  colour: number | undefined
+}
+
+export type Sale = ReturnType<typeof useSale>
+
+/** What a house has on sale now, and how each seat looks to this visitor. */
+export function useSale(house: PlannedHouse) {
+  const { event, ticketTypes, areas, plan } = house
+  const { timeZone } = useWelcome()
+  const now = useNow(60_000)
+  const basket = useVisit(state => state.basket)
+  const lines = useMemo(
+    () => basket?.lines.filter(line => line.eventId === event.eventId) ?? [],
+    [basket, event],
+  )
+  const { grid, board } = useMemo(() => ({ grid: gridIndexOf(plan), board: createBoard(plan) }), [plan])
+  const offers = useMemo(
+    () => offersOf({ event, ticketTypes }, now, timeZone).filter(({ type }) => type.prices.length > 0),
+    [event, ticketTypes, now, timeZone],
+  )
+  const { soldAs, seated, zoneColours } = useMemo(() => {
+    const soldAs = plan.zones.map(zone => offerForZone(offers, zone))
+    const seated = offers.filter(offer => soldAs.includes(offer))
+    return { soldAs, seated, zoneColours: soldAs.map(offer => zoneColour(offer ? seated.indexOf(offer) : 0)) }
+  }, [plan, offers])
+
+  useEffect(() => {
+    const zonesOnSale = new Set(plan.zones.filter((_, zone) => soldAs[zone] && !soldAs[zone].whyNot))
+    board.update({ areas, ours: lines, asked: [], unknown: [], zonesOnSale })
+  }, [board, plan, areas, lines, soldAs])
+  useBoard(board, () => board.zones.map(({ left }) => left).join())
+
+  const stocks = offers.map(
+    (offer): Stock => ({
+      ...offer,
+      left: placesOf(offer.type, areas)?.left ?? seatsLeft(board, offer),
+      colour: seated.includes(offer) ? zoneColour(seated.indexOf(offer)) : undefined,
+    }),
+  )
+  return { event, plan, grid, board, lines, stocks, soldAs, zoneColours }
+}
+
+function seatsLeft({ plan, zones }: Board, { type: { sells } }: Offer): number {
+  const isSold = (zone: number) => sells.by === 'zones' && sells.zones.includes(plan.zones[zone] ?? '')
+  return zones.reduce((sum, { left }, zone) => sum + (isSold(zone) ? left : 0), 0)
+}

@@ -1,0 +1,106 @@
+import { useEffect, useId, useRef, useState } from 'react'
+import { isRefusal } from '#shared/errors/refusals'
+import { formatCountdown, useCountdown } from '../../../ui/countdown'
+import { Key } from '../parts/controls'
+import { boxOffice, isInFoyer, leave, tellFailure, useVisit, useWelcome } from '../state/visit'
+import { text } from '../words'
+import { type Ending, nextEnding } from './patience'
+
+/** Ends a visit that nobody goes on with. Before anything is lost, it asks, and gives more time. */
+export function StillThere() {
+  const { at: place, rules } = useWelcome()
+  const { touchedAt, deadlineAt, basket, customer, view, service } = useVisit()
+  /** The basket whose time has been extended as often as the house allows. */
+  const [exhausted, setExhausted] = useState<string>()
+  const ending = nextEnding({
+    isShared: place === 'foyer',
+    idleMs: rules.idleMs,
+    touchedAt,
+    deadlineAt: basket && basket.orderId !== exhausted ? deadlineAt : undefined,
+    hasBegun: Boolean(basket ?? customer),
+    isReading: view.is !== 'programme' && view.is !== 'event',
+    service: service?.is,
+  })
+  const leavesAt = ending?.of === 'visit' ? ending.at : undefined
+  useEffect(() => {
+    if (leavesAt === undefined) return
+    const timer = setTimeout(leave, leavesAt - performance.now())
+    return () => clearTimeout(timer)
+  }, [leavesAt])
+
+  function stay() {
+    useVisit.setState({ touchedAt: performance.now() })
+    boxOffice.stay({}).catch((failure: unknown) => {
+      if (isRefusal(failure, 'HELD_LONG_ENOUGH')) setExhausted(basket?.orderId)
+      tellFailure(failure)
+    })
+  }
+  return (
+    ending?.askAt !== undefined && (
+      <From at={ending.askAt} ending={ending} hasBasket={Boolean(basket)} stay={stay} />
+    )
+  )
+}
+
+interface QuestionProps {
+  ending: Ending
+  hasBasket: boolean
+  stay(): void
+}
+
+const From = ({ at, ...question }: QuestionProps & { at: number }) =>
+  useCountdown(at) === 0 && <Question {...question} />
+
+function Question({ ending, hasBasket, stay }: QuestionProps) {
+  const ref = useRef<HTMLDialogElement>(null)
+  const id = useId()
+  const leftMs = useCountdown(ending.at)
+  useEffect(() => {
+    const dialog = ref.current
+    const focused = document.activeElement
+    dialog?.showModal()
+    if (isInFoyer()) chime()
+    return () => {
+      dialog?.close()
+      if (focused instanceof HTMLElement) focused.focus()
+    }
+  }, [])
+  const say = text.stillThere
+  return (
+    <dialog
+      ref={ref}
+      role="alertdialog"
+      aria-labelledby={id}
+      aria-describedby={`${id}-why`}
+      onCancel={event => {
+        event.preventDefault()
+        stay()
+      }}
+      className="m-auto w-110 justify-items-center gap-3 rounded-card bg-surface p-6 text-center text-ink shadow-dialog backdrop:bg-[#000a] open:grid"
+    >
+      <h2 id={id} className="text-figure">
+        {say.title}
+      </h2>
+      <p id={`${id}-why`}>{hasBasket ? say.basket : say.visit}</p>
+      <p role="timer" className="figures text-change">
+        {formatCountdown(leftMs)}
+      </p>
+      <Key kind="primary" isLarge className="w-full" onClick={stay}>
+        {say.more}
+      </Key>
+      <Key className="w-full" onClick={leave}>
+        {say.end}
+      </Key>
+    </dialog>
+  )
+}
+
+/** A short tone, for a visitor who is looking for their card and not at the screen. */
+function chime() {
+  const audio = new AudioContext()
+  const tone = new OscillatorNode(audio, { frequency: 660 })
+  tone.connect(new GainNode(audio, { gain: 0.15 })).connect(audio.destination)
+  tone.onended = () => void audio.close()
+  tone.start()
+  tone.stop(audio.currentTime + 0.25)
+}

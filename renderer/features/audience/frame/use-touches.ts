@@ -1,0 +1,39 @@
+import { useEffect } from 'react'
+import { useVisit } from '../state/visit'
+
+/** Two touches within this time and distance are one that came twice. */
+const double = { withinMs: 500, withinPx: 24 }
+
+/** Notes when the visitor was last seen, and drops the second half of a double touch if it would hit something new. */
+export function useTouches(): void {
+  useEffect(() => {
+    const ending = new AbortController()
+    const options = { capture: true, signal: ending.signal }
+    let last: { x: number; y: number; at: number; control: Element | null } | undefined
+    const controlAt = (x: number, y: number) =>
+      document.elementFromPoint(x, y)?.closest('button, input, select, [role=img]') ?? null
+
+    function onClick(event: MouseEvent) {
+      // A key or a screen reader has no place on the screen.
+      if (event.detail === 0) return
+      const { clientX: x, clientY: y, timeStamp: at } = event
+      const isDouble =
+        last && at - last.at < double.withinMs && Math.hypot(x - last.x, y - last.y) < double.withinPx
+      if (last && isDouble && controlAt(last.x, last.y) !== last.control) {
+        event.preventDefault()
+        event.stopPropagation()
+      } else last = { x, y, at, control: controlAt(x, y) }
+    }
+
+    function onSign({ type }: Event) {
+      if (type === 'keydown') last = undefined
+      // The question whether the visitor is still there waits for its answer.
+      if (!document.querySelector('dialog[open]')) useVisit.setState({ touchedAt: performance.now() })
+    }
+
+    window.addEventListener('click', onClick, options)
+    for (const sign of ['pointerdown', 'keydown', 'click', 'input'])
+      window.addEventListener(sign, onSign, options)
+    return () => ending.abort()
+  }, [])
+}

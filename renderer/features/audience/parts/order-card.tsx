@@ -1,0 +1,85 @@
+import { encodeQR } from 'qr'
+import type { ReactNode } from 'react'
+import type { VisitorOrder, VisitorTicket } from '#shared/contract/audience'
+import { seatOf } from '#shared/domain/place-label'
+import { classes } from '../../../ui/classes'
+import { useWelcome } from '../state/visit'
+import { momentOf, money, named, text } from '../words'
+import { cardLook } from './controls'
+
+export const placeKey = ({ eventId, areaId, slot }: VisitorTicket) => `${eventId} ${areaId} ${slot}`
+
+/** `Stalls · Row F, seat 9`, or the name of a standing ticket. */
+export const placeOf = ({ areaName, placeLabel, ticketName }: VisitorTicket): string =>
+  seatOf(placeLabel) ? `${named(areaName)} · ${named(placeLabel)}` : named(ticketName)
+
+/** Tickets under the names of their events. */
+export function ByEvent(props: { lines: VisitorTicket[]; children: (line: VisitorTicket) => ReactNode }) {
+  const { lines, children } = props
+  const firsts = lines.filter(line => lines.find(({ eventId }) => eventId === line.eventId) === line)
+  return firsts.map(({ eventId, eventName, eventStart }) => (
+    <div key={eventId} className="grid gap-1">
+      <p>
+        <bdi className="font-semibold">{named(eventName)}</bdi>{' '}
+        <span className="inline-block text-ink-soft">{momentOf(eventStart)}</span>
+      </p>
+      <ul className="grid gap-1">
+        {lines
+          .filter(line => line.eventId === eventId)
+          .map(line => (
+            <li key={placeKey(line)}>{children(line)}</li>
+          ))}
+      </ul>
+    </div>
+  ))
+}
+
+/** An order with its tickets, and the code that collects it. */
+export function OrderCard({ order, children }: { order: VisitorOrder; children?: ReactNode }) {
+  const { number, code, status, reservedUntil, lines, totalMinor, currency } = order
+  const isOpen = status === 'reserved' || status === 'sold'
+  const isOwnScreen = useWelcome().at === 'network'
+  return (
+    <article aria-label={text.order.title(number)} className={classes(cardLook, 'grid gap-3 p-4 text-left')}>
+      <p className="flex flex-wrap justify-between gap-x-3">
+        <strong className="text-accent text-tender">
+          {status === 'reserved' && reservedUntil
+            ? text.order.until(momentOf(reservedUntil))
+            : text.order.states[status]}
+        </strong>
+        <span className="text-ink-soft">{text.order.title(number)}</span>
+      </p>
+      {isOpen && (
+        <div className="grid justify-items-center gap-1 rounded-control bg-accent-soft p-3">
+          {isOwnScreen && <Square code={code} />}
+          <p className="text-center">
+            {text.order.code} <strong className="block select-text font-mono text-title">{code}</strong>
+          </p>
+        </div>
+      )}
+      <ByEvent lines={lines}>
+        {line => (
+          <span className="flex justify-between gap-3 text-ink-soft">
+            <bdi>{`${placeOf(line)} · ${named(line.priceName)}`}</bdi>
+            <span className="figures shrink-0">{money(line.priceMinor, currency)}</span>
+          </span>
+        )}
+      </ByEvent>
+      <p className="flex justify-between border-line border-t pt-2 text-tender">
+        {text.basket.total} <span className="figures">{money(totalMinor, currency)}</span>
+      </p>
+      {children}
+    </article>
+  )
+}
+
+/** The code for the foyer's scanner: black on white in both themes. */
+function Square({ code }: { code: string }) {
+  const rows = encodeQR(code, 'raw', { border: 3 })
+  const dots = rows.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')))
+  return (
+    <svg aria-hidden viewBox={`0 0 ${rows.length} ${rows.length}`} className="size-36 rounded-key bg-[#fff]">
+      <path d={dots.join('')} shapeRendering="crispEdges" />
+    </svg>
+  )
+}

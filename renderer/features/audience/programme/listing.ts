@@ -1,0 +1,49 @@
+import type { ListedEvent } from '#shared/contract/audience'
+import { salesEndMs } from '#shared/domain/event'
+import { dayKey } from '../../../ui/dates'
+
+/** What a visitor looks for. An empty text allows all; `day` is such as `2026-11-20`. */
+export type Filter = Record<'words' | 'type' | 'place' | 'day', string>
+
+export const noFilter: Filter = { words: '', type: '', place: '', day: '' }
+
+/** An event that has not stopped selling. `at` is its start, or now if it runs already. */
+export interface Listed {
+  event: ListedEvent
+  at: number
+  day: string
+  lastDay: string
+}
+
+/** The programme as it stands at `nowMs`, the earliest first. */
+export function listedAt(events: Iterable<ListedEvent>, nowMs: number, timeZone: string): Listed[] {
+  return [...events]
+    .filter(event => Math.max(salesEndMs(event), Date.parse(event.end ?? event.start)) > nowMs)
+    .sort((a, b) => Date.parse(a.start) - Date.parse(b.start) || a.name.localeCompare(b.name))
+    .map(event => {
+      const at = Math.max(nowMs, Date.parse(event.start))
+      const day = dayKey(at, timeZone)
+      return {
+        event,
+        at,
+        day,
+        lastDay: event.end ? dayKey(Math.max(at, Date.parse(event.end)), timeZone) : day,
+      }
+    })
+}
+
+/** Whether an event is of the filter's type, at its place and on its day. The till matches the words. */
+export const passes = ({ type, place, day }: Filter, listed: Listed): boolean =>
+  [listed.event.type, ''].includes(type) &&
+  [listed.event.location, ''].includes(place) &&
+  (day === '' || (listed.day <= day && day <= listed.lastDay))
+
+/** Groups a sorted list by day. */
+export function byDay(listed: readonly Listed[]): { day: string; at: number; events: ListedEvent[] }[] {
+  const days: ReturnType<typeof byDay> = []
+  for (const { day, at, event } of listed) {
+    if (days.at(-1)?.day !== day) days.push({ day, at, events: [] })
+    days.at(-1)?.events.push(event)
+  }
+  return days
+}

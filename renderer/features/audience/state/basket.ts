@@ -1,0 +1,34 @@
+import type { VisitorTicket } from '#shared/contract/audience'
+import type { Wanted } from '#shared/contract/selling'
+import { boxOffice, showBasket, tell, tellFailure, useVisit, useWindow } from './visit'
+
+let last = Promise.resolve()
+let waiting = 0
+
+export const isChoosing = (): boolean => waiting > 0
+
+/** Resolves when the basket has every wish so far. */
+export const chosen = (): Promise<void> => last
+
+/**
+ * Changes the basket. Wishes are sent one after another, and each is made from the basket that the one before has left,
+ * so quick touches add up.
+ */
+export function choose(wish: (lines: readonly VisitorTicket[]) => Wanted[]): void {
+  const { visitors } = useWindow.getState()
+  const isStillHere = () => useWindow.getState().visitors === visitors
+  waiting++
+  last = last.then(async () => {
+    try {
+      if (!isStillHere()) return
+      const { basket } = await boxOffice.choose({ wanted: wish(useVisit.getState().basket?.lines ?? []) })
+      if (!isStillHere()) return
+      showBasket(basket)
+      tell(undefined)
+    } catch (failure) {
+      if (isStillHere()) tellFailure(failure)
+    } finally {
+      waiting--
+    }
+  })
+}

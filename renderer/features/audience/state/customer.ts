@@ -1,0 +1,49 @@
+import { create } from 'zustand'
+import type { VisitorMessage } from '#shared/contract/audience'
+import { boxOffice, tellFailure, useVisit } from './visit'
+
+interface Lists {
+  favourites: string[]
+  subscriptions: { eventId: string; limit?: number | undefined }[]
+  messages: VisitorMessage[]
+}
+
+const empty: Lists = { favourites: [], subscriptions: [], messages: [] }
+
+/** The lists of the customer who is signed in; empty while nobody is. */
+export const useLists = create<Lists>(() => empty)
+
+/** Counts readings and sign-outs, so that a late answer is dropped. */
+let turn = 0
+let readAt = 0
+/** A touch reads the lists again after this time. That also tells the till that the customer is still there. */
+const readEveryMs = 10_000
+
+export function followCustomer(): void {
+  useVisit.subscribe(({ customer, touchedAt = 0 }, before) => {
+    if (customer) {
+      if (!before.customer || touchedAt - readAt > readEveryMs) void readLists()
+    } else if (before.customer) {
+      turn++
+      useLists.setState(empty)
+    }
+  })
+}
+
+export async function readLists(): Promise<void> {
+  const own = ++turn
+  readAt = performance.now()
+  try {
+    const [{ eventIds }, { subscriptions }, { messages }] = await Promise.all([
+      boxOffice.favourites({}),
+      boxOffice.subscriptions({}),
+      boxOffice.inbox({}),
+    ])
+    if (own === turn) useLists.setState({ favourites: eventIds, subscriptions, messages })
+  } catch (failure) {
+    if (own === turn) tellFailure(failure)
+  }
+}
+
+/** Waits for a change to the lists, and then shows them as they are. */
+export const changeLists = (change: Promise<unknown>): Promise<void> => change.then(readLists, tellFailure)

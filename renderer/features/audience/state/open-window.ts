@@ -1,0 +1,53 @@
+import { create } from 'zustand'
+import type { ListedEvent, Visit } from '#shared/contract/audience'
+import { followFeed } from '../../../stores/follow-feed'
+import { followStates } from '../../../stores/follow-states'
+import { startAudienceConnection, useConnection } from '../../../transport'
+import { text } from '../words'
+import { isChoosing } from './basket'
+import { followCustomer } from './customer'
+import { boxOffice, isInFoyer, isLeaving, showBasket, takeWelcome, tell, useVisit, type View } from './visit'
+
+/** The programme by id; undefined until it is known. */
+export const useEvents = create<{ events?: ReadonlyMap<string, ListedEvent> }>(() => ({}))
+
+/** The welcome has no feed, and a manager may change its rules or devices while the page stays open for days. */
+const welcomeEveryMs = 30_000
+
+/** Connects, and keeps the stores fed for the life of the page. */
+export function openWindow(): void {
+  followProgramme()
+  followStates(signal => boxOffice.visit(undefined, { signal }), takeVisit)
+  followCustomer()
+  // A visit ends with its connection.
+  useConnection.subscribe(({ status }) => status === 'connected' || takeVisit({}))
+  startAudienceConnection(async client => takeWelcome(await client.audience.welcome()))
+  setInterval(() => boxOffice.welcome().then(takeWelcome, () => {}), welcomeEveryMs)
+  window.addEventListener('popstate', ({ state }) => {
+    if (!isInFoyer()) useVisit.setState({ view: (state as View | null) ?? { is: 'programme' } })
+  })
+  if (history.state) useVisit.setState({ view: history.state as View })
+}
+
+function takeVisit({ basket, customer, paying, isPrinting }: Visit) {
+  if (isLeaving()) return
+  const before = useVisit.getState()
+  if (before.basket && !basket && !before.service && !isChoosing())
+    tell(() => text.refused.plain.HOLD_EXPIRED)
+  useVisit.setState({ customer, paying, isPrinting })
+  showBasket(basket)
+}
+
+function followProgramme() {
+  const withEvents = (known: Iterable<[string, ListedEvent]>, more: ListedEvent[]) =>
+    new Map([...known, ...more.map(event => [event.eventId, event] as const)])
+  followFeed({
+    open: (resume, signal) => boxOffice.events({ resume }, { signal }),
+    onSnapshot: ({ events }) => useEvents.setState({ events: withEvents([], events) }),
+    onChange({ changed, removed }) {
+      const events = withEvents(useEvents.getState().events ?? [], changed)
+      for (const eventId of removed) events.delete(eventId)
+      useEvents.setState({ events })
+    },
+  })
+}

@@ -1,0 +1,71 @@
+import type { Served } from '#shared/contract/audience'
+import { isRefusal } from '#shared/errors/refusals'
+import { isCertain } from '../../../transport/failures'
+import { notPaid } from '../troubles'
+import { text } from '../words'
+import { chosen } from './basket'
+import {
+  boxOffice,
+  go,
+  isInFoyer,
+  leave,
+  type Service,
+  tell,
+  tellFailure,
+  useVisit,
+  useWindow,
+} from './visit'
+
+type Ending = Served | Service | undefined
+
+/** Covers the window while money or paper may move, and then says how that ended. A second touch does nothing. */
+async function serve(work: () => Promise<Ending>): Promise<void> {
+  if (useVisit.getState().service) return
+  useVisit.setState({ service: { is: 'working' }, notice: undefined })
+  const service = await work().then(shown, failed)
+  useVisit.setState({ service, touchedAt: performance.now() })
+}
+
+function shown(ending: Ending): Service | undefined {
+  if (ending?.is !== 'not-paid') return ending
+  tell(() => notPaid(ending.why))
+  return undefined
+}
+
+function failed(failure: unknown): Service | undefined {
+  if (!isCertain(failure)) return { is: 'lost' }
+  if (isRefusal(failure, 'NOT_FOUND')) tell(() => text.refused.noSuchOrder)
+  else tellFailure(failure)
+  return undefined
+}
+
+/** Orders the basket, unless a wish that was still on its way has changed what the visitor saw. */
+function order(send: (input: Parameters<typeof boxOffice.buy>[0]) => Promise<Ending>) {
+  const seen = useVisit.getState().basket
+  return serve(async () => {
+    await chosen()
+    const { basket } = useVisit.getState()
+    if (!basket || basket.totalMinor !== seen?.totalMinor) return undefined
+    return send({ orderId: basket.orderId, language: useWindow.getState().language })
+  })
+}
+
+export const buy = () => order(input => boxOffice.buy(input))
+
+export const reserve = () => order(async input => ({ is: 'reserved', order: await boxOffice.reserve(input) }))
+
+/** @param codes the readings of one code */
+export const collect = (codes: string[]) => serve(() => boxOffice.collect({ codes }))
+
+export const collectByCard = (number: string, cardLastFour: string) =>
+  serve(() => boxOffice.collectByCard({ number, cardLastFour }))
+
+/** In the foyer the next visitor begins. On their own telephone, a customer stays signed in. */
+export function finish(): void {
+  if (isInFoyer()) {
+    leave()
+    return
+  }
+  useVisit.setState({ service: undefined })
+  go({ is: 'programme' })
+}

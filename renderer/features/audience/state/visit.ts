@@ -1,0 +1,105 @@
+import { create } from 'zustand'
+import type { AudienceWelcome, Visit, VisitorBasket, VisitorOrder } from '#shared/contract/audience'
+import type { TerminalClient } from '#shared/contract/index'
+import { languageFor } from '#shared/domain/house-languages'
+import type { Language } from '#shared/languages/index'
+import { isCallFailure, terminal } from '../../../transport'
+import { computerLanguage } from '../../../ui/text/language'
+import { setOwnNames } from '../../../ui/text/own-names'
+import { type Filter, noFilter } from '../programme/listing'
+import { type Trouble, troubleOf } from '../troubles'
+import { loadWords } from '../words'
+
+/** All that this page can ask of its till. */
+export const boxOffice: TerminalClient['audience'] = terminal.audience
+
+export type View =
+  | { is: 'programme' | 'collect' | 'account' }
+  | { is: 'event'; eventId: string }
+  /** Signing in, on the way back to an event. */
+  | { is: 'sign-in'; eventId: string }
+
+/** What covers the whole window, from the touch on "Pay" until the visitor is done. */
+export type Service =
+  | { is: 'working' | 'lost' }
+  | { is: 'printed' | 'at-counter' | 'unknown' | 'reserved'; order: VisitorOrder }
+
+/** Everything that the page knows of its visitor. The next visitor begins with `nobody`. */
+interface Visitor extends Visit {
+  view: View
+  filter: Filter
+  /** When the basket ends, by `performance.now()`. */
+  deadlineAt?: number
+  /** The visitor's last touch or key, by the same clock. */
+  touchedAt?: number
+  service?: Service | undefined
+  /** A function, so that it follows the language. */
+  notice?: (() => Trouble) | undefined
+}
+
+const nobody: Visitor = { view: { is: 'programme' }, filter: noFilter }
+
+export const useVisit = create<Visitor>(() => nobody)
+
+/** What outlasts a visitor. `visitors` counts them: each gets new screens, and no answer that was meant for another. */
+export const useWindow = create<{ welcome?: AudienceWelcome; language: Language; visitors: number }>(() => ({
+  language: 'en',
+  visitors: 0,
+}))
+
+/** The house's welcome, as a hook for screens: none is drawn before it has come. */
+export function useWelcome(): AudienceWelcome {
+  const welcome = useWindow(state => state.welcome)
+  if (!welcome) throw new Error('A screen was drawn before the welcome')
+  return welcome
+}
+
+export const isInFoyer = (): boolean => useWindow.getState().welcome?.at === 'foyer'
+
+export function go(view: View): void {
+  useVisit.setState({ view, notice: undefined })
+  // A telephone has a key that goes back.
+  if (!isInFoyer()) history.pushState(view, '')
+}
+
+export const tell = (notice: Visitor['notice']): void => useVisit.setState({ notice })
+
+export function tellFailure(failure: unknown): void {
+  if (!isCallFailure(failure)) reportError(failure)
+  tell(() => troubleOf(failure))
+}
+
+export function showBasket(basket: VisitorBasket | undefined): void {
+  useVisit.setState({ basket, deadlineAt: performance.now() + (basket?.deadlineInMs ?? 0) })
+}
+
+export async function showIn(language: Language, welcome = useWindow.getState().welcome): Promise<void> {
+  await loadWords(language, welcome?.timeZone ?? 'UTC')
+  setOwnNames(welcome?.languages?.names ?? [])
+  useWindow.setState({ language, ...(welcome && { welcome }) })
+}
+
+/** Takes in the house's name, rules and devices. Until a visitor has touched the page, it speaks the usual language. */
+export function takeWelcome(welcome: AudienceWelcome): Promise<void> {
+  // The till has been updated.
+  if (welcome.version !== (useWindow.getState().welcome ?? welcome).version) location.reload()
+  const usual = welcome.at === 'foyer' ? languageFor('tickets', welcome.languages) : computerLanguage()
+  return showIn(useVisit.getState().touchedAt === undefined ? usual : useWindow.getState().language, welcome)
+}
+
+let leaving = 0
+
+/** Until the till has ended a visit, its feed may still tell of the visitor who has gone. */
+export const isLeaving = (): boolean => leaving > 0
+
+/** Ends the visit: frees the basket, signs out, empties every form, and goes back to the usual language. */
+export function leave(): void {
+  useVisit.setState(nobody, true)
+  useWindow.setState(({ visitors }) => ({ visitors: visitors + 1 }))
+  const { welcome } = useWindow.getState()
+  if (welcome) void takeWelcome(welcome)
+  leaving++
+  // Without a connection the visit has ended already.
+  const left = () => leaving--
+  boxOffice.leave({}).then(left, left)
+}

@@ -1,0 +1,50 @@
+import type { CardProblem } from '#shared/domain/card-terminal'
+import { isRefusal } from '#shared/errors/refusals'
+import type { Sentence } from '#shared/languages/sentence'
+import { Disconnected } from '../../transport/failures'
+import { named, text } from './words'
+
+/** What a visitor is told. With a `code`, the staff has something to do: docs/WINDOW.md says what. */
+export interface Trouble extends Sentence {
+  code?: string
+}
+
+const codes = {
+  noPaper: 'P1',
+  notPrinted: 'P2',
+  noCardTerminal: 'C1',
+  paymentUnknown: 'C2',
+  notConnected: 'N1',
+  noCluster: 'N2',
+  answerLost: 'N3',
+  fault: 'X1',
+}
+
+export const outOfOrder = (what: keyof typeof codes): Trouble => ({
+  ...text.outOfOrder[what],
+  code: codes[what],
+})
+
+export const notPaid = (why: CardProblem): Trouble =>
+  why === 'declined' || why === 'aborted' ? text.refused[why] : outOfOrder('noCardTerminal')
+
+/** Whatever a call rejected with, in a visitor's words. The staff's sentences name keys, tills and other people. */
+export function troubleOf(failure: unknown): Trouble {
+  if (failure instanceof Disconnected) return outOfOrder('notConnected')
+  if (isRefusal(failure, 'WINDOW_CANNOT')) {
+    const { why } = failure.data
+    return why === 'busy' ? text.refused.busy : outOfOrder(why === 'no-paper' ? 'noPaper' : 'noCardTerminal')
+  }
+  const say = text.refused
+  if (isRefusal(failure, 'ASK_AT_COUNTER')) return say.atCounter[failure.data.why]
+  if (isRefusal(failure, 'TOO_MANY_PLACES')) return say.tooMany[failure.data.of](failure.data.limit)
+  if (isRefusal(failure, 'LIMIT_EXCEEDED')) return say.limit(named(failure.data.name), failure.data.limit)
+  if (isRefusal(failure, 'SOLD_OUT')) return say.soldOut(failure.data.left)
+  if (isRefusal(failure, 'SIGN_IN_PAUSED')) return say.paused(Math.ceil(failure.data.retryAfterMs / 1_000))
+  if (isRefusal(failure, 'PRICE_NOT_MET'))
+    return say.priceNotMet[failure.data.rule](named(failure.data.name), failure.data.needs)
+  if (!isRefusal(failure)) return outOfOrder('fault')
+  if (['STARTING', 'NO_QUORUM', 'OUTCOME_UNKNOWN'].includes(failure.code)) return outOfOrder('noCluster')
+  const plain: Partial<Record<string, Sentence>> = say.plain
+  return plain[failure.code] ?? outOfOrder('fault')
+}

@@ -1,0 +1,38 @@
+/* The window changes its language without a reload, which would end the visit. Read these while rendering. */
+import * as english from '#shared/languages/en/visitor'
+import type { Language } from '#shared/languages/index'
+import { daysBetween } from '../../ui/dates'
+import { catalogue, inPageLanguage, speak } from '../../ui/text/language'
+
+export { named } from '../../ui/text/own-names'
+
+export let text = inPageLanguage<'visitorText'>(english).visitorText
+let timeZone = 'UTC'
+
+export async function loadWords(language: Language, houseZone: string): Promise<void> {
+  await speak(language)
+  text = inPageLanguage<'visitorText'>(english).visitorText
+  timeZone = houseZone
+}
+
+type Instant = string | number
+
+const date = (instant: Instant, parts: Intl.DateTimeFormatOptions) =>
+  catalogue.format.date(instant, timeZone, parts)
+
+export const money = (minor: number, currency: string) => catalogue.format.formatMoney(minor, currency)
+
+/** `19:30` */
+export const timeOf = (instant: Instant) => date(instant, { hour: '2-digit', minute: '2-digit' })
+
+/** `Today`, `Tomorrow`, else `Fri 4 Dec` or `Friday 4 December`; with the year where that could be mistaken. */
+export function dayOf(instant: Instant, length: 'short' | 'long' = 'short'): string {
+  const days = daysBetween(Date.now(), instant, timeZone)
+  if (days === 0) return catalogue.commonText.today
+  if (days === 1) return catalogue.commonText.tomorrow
+  const isFar = Math.abs(days) > 180
+  return date(instant, { weekday: length, day: 'numeric', month: length, ...(isFar && { year: 'numeric' }) })
+}
+
+/** `Today, 19:30` */
+export const momentOf = (instant: Instant) => `${dayOf(instant)}, ${timeOf(instant)}`

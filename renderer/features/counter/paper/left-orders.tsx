@@ -1,0 +1,72 @@
+import { useEffect } from 'react'
+import { Link } from 'wouter'
+import type { LeftOrder } from '#shared/contract/foyer'
+import { followLeftOrders, useLeftOrders } from '../../../stores/left-orders'
+import { usePaper } from '../../../stores/paper'
+import { notify } from '../../../till/page-till'
+import { noticeOf } from '../../../till/rules/notices'
+import { terminal } from '../../../transport'
+import { isCallFailure } from '../../../transport/failures'
+import { Button } from '../../../ui/button'
+import { orderPath } from '../../../ui/paths'
+import { cutShortText } from '../../../ui/text'
+import { openDocument } from './documents'
+import { unprinted } from './print-again'
+
+const text = cutShortText.left
+
+/** The order from the foyer that the counter's key prints. */
+export const leftToPrint = (): LeftOrder | undefined =>
+  useLeftOrders.getState().orders.find(({ why }) => why === 'not-printed')
+
+/** Prints all tickets at a new issue, so that a piece which did come out in the foyer admits nobody. */
+export async function printLeft(order = leftToPrint()): Promise<void> {
+  if (!order) return
+  const { orderId, places } = order
+  try {
+    // Two cashiers who press at once make one step, and so do not void each other's tickets.
+    await terminal.paper.reprint({ orderId, operationId: `left.${orderId}`, places })
+    const paper = usePaper.getState()
+    if (paper.known && paper.printer.state === 'none') await openDocument(orderId, 'tickets')
+  } catch (failure) {
+    if (!isCallFailure(failure)) reportError(failure)
+    notify(noticeOf({ failure, lines: [] }))
+  }
+}
+
+/** The orders that a window in the foyer could not finish. Every till shows them until one cashier has. */
+export function LeftOrderStrips() {
+  useEffect(followLeftOrders, [])
+  const { orders } = useLeftOrders()
+  // The key prints this till's own papers first.
+  const hasKey = usePaper(() => unprinted() === undefined)
+  if (orders.length === 0) return null
+  return (
+    <ul aria-label={text.title} aria-live="polite" className="max-h-28 shrink-0 overflow-y-auto">
+      {orders.map(order => (
+        <li
+          key={order.orderId}
+          className="flex items-center gap-2 border-warn-line border-b bg-warn-soft py-1.5 pr-2 pl-4"
+        >
+          <div className="min-w-0 grow">
+            <p className="text-label text-warn">{text.why[order.why]}</p>
+            <Link
+              href={orderPath(order.orderId)}
+              className="block truncate text-ink-soft text-meta underline underline-offset-2 hover:text-ink"
+            >
+              {order.number} · {cutShortText.tickets(order.places.length)}
+            </Link>
+          </div>
+          {order.why === 'not-printed' && (
+            <Button
+              keys={hasKey && order === leftToPrint() ? 'Ctrl+P' : undefined}
+              onClick={() => void printLeft(order)}
+            >
+              {text.print}
+            </Button>
+          )}
+        </li>
+      ))}
+    </ul>
+  )
+}

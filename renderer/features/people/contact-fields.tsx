@@ -1,0 +1,48 @@
+import { personFields } from '#shared/contract/people'
+import { languageNames, languages } from '#shared/languages/index'
+import { TextField } from '../../ui/field'
+import { Select } from '../../ui/select'
+import { buyerText } from '../../ui/text'
+import { peopleText as text } from '../../ui/text/later'
+import type { Problems } from '../../ui/use-form'
+
+export type Contact = Record<'name' | 'email' | 'phone' | 'language', string>
+
+const languageOptions = [
+  { value: '', label: text.houseLanguage },
+  ...languages.map(value => ({ value, label: languageNames[value] })),
+]
+
+/** @param stored values that are accepted as they are, although an import or another release wrote them differently */
+export function contactProblems(draft: Contact, stored?: Contact): Problems {
+  const sentences = { name: buyerText.nameMissing, email: buyerText.badEmail, phone: buyerText.badPhone }
+  const isWrong = (field: keyof typeof sentences) =>
+    draft[field] !== stored?.[field] && !personFields.shape[field].safeParse(draft[field].trim()).success
+  return Object.fromEntries(
+    Object.entries(sentences).filter(([field]) => isWrong(field as keyof typeof sentences)),
+  )
+}
+
+/** Who a customer is, and how to reach them. */
+export function ContactFields(props: {
+  draft: Contact
+  problems: Problems
+  onChange(part: Partial<Contact>): void
+  autoFocus?: boolean
+}) {
+  const { draft, problems, onChange, autoFocus = false } = props
+  const field = (name: keyof Contact) => ({
+    name,
+    label: text.fields[name],
+    value: draft[name],
+    onValue: (value: string) => onChange({ [name]: value }),
+  })
+  return (
+    <div className="grid grid-cols-2 gap-2.5">
+      <TextField {...field('name')} error={problems.name} dir="auto" maxLength={120} autoFocus={autoFocus} />
+      <TextField {...field('email')} error={problems.email} type="email" maxLength={254} />
+      <TextField {...field('phone')} error={problems.phone} type="tel" maxLength={40} />
+      <Select {...field('language')} options={languageOptions} />
+    </div>
+  )
+}

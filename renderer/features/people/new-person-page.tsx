@@ -1,0 +1,64 @@
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { newId } from '#shared/domain/ids'
+import { knownLanguage } from '#shared/languages/index'
+import { useLikelyDoubles } from '../../stores/likely-doubles'
+import { terminal } from '../../transport'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { CustomerChoices, onChoiceKeys } from '../../ui/customer-choices'
+import { FailureCallout } from '../../ui/failure-callout'
+import { personPath } from '../../ui/paths'
+import { buyerText } from '../../ui/text'
+import { peopleText as text } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useChecked } from '../../ui/use-form'
+import { ContactFields, contactProblems } from './contact-fields'
+import { useSearched } from './searched'
+import { SubPage } from './sub-page'
+
+/** Makes a customer, after showing who else it might be. It begins with the name that was searched for. */
+export function NewPersonPage() {
+  const [, navigate] = useLocation()
+  // Generated once, so that a retry after a lost answer creates no second customer.
+  const [username] = useState(newId)
+  const searched = useSearched()
+  const [draft, setDraft] = useState({ name: searched, email: '', phone: '', language: '' })
+  const { doubles, areAllShown } = useLikelyDoubles(draft)
+  const open = (customer: { username: string }) => navigate(personPath(customer.username), { replace: true })
+  const { state, busy, run } = useAction(async () => {
+    if (!(await areAllShown())) return
+    const [email, phone] = [draft.email, draft.phone].map(typed => typed.trim() || undefined)
+    const language = knownLanguage(draft.language)
+    open(await terminal.customers.create({ username, name: draft.name, email, phone, language }))
+  })
+  const { problems, submit } = useChecked(
+    () => contactProblems(draft),
+    () => run(),
+  )
+  return (
+    <SubPage title={buyerText.newCustomer} backTo="/people">
+      <Card className="max-w-150">
+        <form
+          noValidate
+          autoComplete="off"
+          onSubmit={submit}
+          onKeyDown={onChoiceKeys}
+          className="grid grid-cols-1 gap-3 p-4"
+        >
+          <ContactFields
+            draft={draft}
+            problems={problems}
+            onChange={part => setDraft({ ...draft, ...part })}
+            autoFocus
+          />
+          <CustomerChoices title={buyerText.likelyDoubles} customers={doubles} onChoose={open} />
+          <FailureCallout state={state} />
+          <Button type="submit" kind="primary" keys="Enter" busy={busy} className="justify-self-start">
+            {doubles.length > 0 ? buyerText.saveAsNew : text.save}
+          </Button>
+        </form>
+      </Card>
+    </SubPage>
+  )
+}

@@ -1,0 +1,93 @@
+import { useEffect, useRef, useState } from 'react'
+import type { PersonFields } from '#shared/contract/people'
+import type { Profile } from '#shared/domain/profile'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { peopleText as text } from '../../../ui/text/later'
+import { TextArea } from '../../../ui/text-area'
+import { useAction } from '../../../ui/use-action'
+import { useChecked } from '../../../ui/use-form'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { ContactFields, contactProblems } from '../contact-fields'
+
+type Draft = Record<keyof PersonFields, string>
+
+const longest = { address: 300, accessNeeds: 300, notes: 2_000 }
+const longFields = Object.keys(longest) as (keyof typeof longest)[]
+
+function draftOf(person: Profile): Draft {
+  const { name, email = '', phone = '', language = '', address = '', accessNeeds = '', notes = '' } = person
+  return { name, email, phone, language, address, accessNeeds, notes }
+}
+
+/** What the house knows of a customer. Only the fields that were typed in are sent, and they survive a refusal. */
+export function DetailsCard(props: {
+  person: Profile
+  reload(): Promise<void>
+  onEdited(isEdited: boolean): void
+}) {
+  const { person, reload, onEdited } = props
+  const seen = draftOf(person)
+  const [typed, setTyped] = useState<Partial<Draft>>({})
+  const [isSaved, setSaved] = useState(false)
+  const draft = { ...seen, ...typed }
+  const changes = Object.entries(typed).filter(([field, value]) => value !== seen[field as keyof Draft])
+  const isEdited = changes.length > 0
+  useEffect(() => onEdited(isEdited), [onEdited, isEdited])
+
+  const { state, busy, run } = useAction(async () => {
+    const wanted = Object.fromEntries(changes.map(([field, value]) => [field, value.trim()]))
+    await terminal.people.change({ username: person.username, seen, wanted }).finally(reload)
+    // What was typed while the answer was on its way stays.
+    setTyped(now => (now === typed ? {} : now))
+    setSaved(true)
+  })
+  const tooLong = () =>
+    longFields
+      .filter(field => draft[field].trim().length > longest[field])
+      .map(field => [field, text.tooLong(longest[field])])
+  const { problems, submit } = useChecked(
+    () => ({ ...contactProblems(draft, seen), ...(Object.fromEntries(tooLong()) as Partial<Draft>) }),
+    () => run(),
+  )
+  const form = useRef<HTMLFormElement>(null)
+  usePageKeys({ 'Ctrl+Enter': () => form.current?.requestSubmit() }, { keepsFocus: true })
+  const change = (part: Partial<Draft>) => setTyped(before => ({ ...before, ...part }))
+  const area = (name: keyof typeof longest) => ({
+    name,
+    label: text.fields[name],
+    value: draft[name],
+    error: problems[name],
+    onValue: (value: string) => change({ [name]: value }),
+    className: '[unicode-bidi:plaintext]',
+  })
+  return (
+    <Card title={text.details}>
+      <form
+        ref={form}
+        noValidate
+        autoComplete="off"
+        onSubmit={submit}
+        className="grid grid-cols-1 gap-2.5 p-4 pt-3"
+      >
+        <ContactFields draft={draft} problems={problems} onChange={change} />
+        <div className="grid grid-cols-2 gap-2.5">
+          <TextArea {...area('address')} />
+          <TextArea {...area('accessNeeds')} />
+        </div>
+        <TextArea {...area('notes')} rows={2} hint={text.notesHint} />
+        <FailureCallout state={state} />
+        <div className="flex items-center gap-3">
+          <Button type="submit" kind={isEdited ? 'primary' : 'plain'} keys="Ctrl+Enter" busy={busy}>
+            {text.save}
+          </Button>
+          <p role="status" className="text-ink-soft text-meta">
+            {isEdited ? text.notSaved : isSaved && text.saved}
+          </p>
+        </div>
+      </form>
+    </Card>
+  )
+}

@@ -1,0 +1,136 @@
+import { X } from 'lucide-react'
+import { useCallback, useState } from 'react'
+import { Link } from 'wouter'
+import type { BuyerName } from '#shared/contract/find-orders'
+import type { PersonView } from '#shared/contract/people'
+import { terminal } from '../../../transport'
+import { Button, IconButton } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { KeyedButton } from '../../../ui/keyed-button'
+import { personPath } from '../../../ui/paths'
+import { peopleText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useAnswer } from '../use-answer'
+import { CustomerSearch } from './customer-search'
+
+interface LinkCardProps {
+  view: PersonView
+  reload(): Promise<void>
+}
+
+const body = 'grid grid-cols-1 gap-2 px-4 py-3'
+
+/** Runs a change of links, closes the search, and shows the customer anew. */
+function useLinking(reload: LinkCardProps['reload']) {
+  const [isSearching, setSearching] = useState(false)
+  const action = useAction(async (change: () => Promise<unknown>) => {
+    await change()
+    setSearching(false)
+    await reload()
+  })
+  return { ...action, isSearching, setSearching }
+}
+
+export function HouseholdCard({ view: { person, household }, reload }: LinkCardProps) {
+  const text = peopleText.household
+  const { username } = person
+  const { state, run, isSearching, setSearching } = useLinking(reload)
+  const add = (
+    <KeyedButton size="small" keys="Alt+W" onPress={() => setSearching(true)}>
+      {text.add}
+    </KeyedButton>
+  )
+  return (
+    <Card title={text.title} aside={add}>
+      <div className={body}>
+        {household.map(member => (
+          <div key={member.username} className="flex items-center justify-between gap-2">
+            <Link href={personPath(member.username)} className="truncate text-accent hover:underline">
+              <bdi>{member.name}</bdi>
+            </Link>
+            <IconButton
+              label={text.remove(member.name)}
+              size="small"
+              onClick={() => void run(() => terminal.people.leaveHousehold({ username: member.username }))}
+            >
+              <X size={16} aria-hidden />
+            </IconButton>
+          </div>
+        ))}
+        {household.length === 0 && !isSearching && <p className="text-ink-soft">{text.none}</p>}
+        {isSearching && (
+          <CustomerSearch
+            label={text.who}
+            without={[person, ...household]}
+            onChoose={other =>
+              void run(() => terminal.people.joinHousehold({ username, with: other.username }))
+            }
+            onClose={() => setSearching(false)}
+          />
+        )}
+        <FailureCallout state={state} />
+      </div>
+    </Card>
+  )
+}
+
+/** The records that were merged into this customer, and those that may be further doubles. */
+export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps) {
+  const text = peopleText.doubles
+  const { username, name, email = '', phone = '' } = person
+  const likely = useAnswer(
+    useCallback(() => terminal.customers.likelyDoubles({ name, email, phone }), [name, email, phone]),
+  )
+  const { state, run, isSearching, setSearching } = useLinking(reload)
+  const known = [person, ...doubles]
+  const offered = likely.answer?.customers.filter(one => !known.some(own => own.username === one.username))
+  const merge = (double: BuyerName) =>
+    void run(() => terminal.people.merge({ username: double.username, into: username }))
+  const add = (
+    <KeyedButton size="small" keys="Alt+M" onPress={() => setSearching(true)}>
+      {text.merge}
+    </KeyedButton>
+  )
+  return (
+    <Card title={text.title} aside={add}>
+      <div className={body}>
+        {doubles.map(double => {
+          const split = () => void run(() => terminal.people.split({ username: double.username }))
+          const said = [double.email, double.phone, double.address, double.accessNeeds, double.notes]
+          return (
+            <div key={double.username} className="flex items-center justify-between gap-2">
+              <p className="wrap-anywhere min-w-0 select-text">
+                <bdi>{double.name}</bdi>
+                <span className="block text-ink-faint text-meta">{said.filter(Boolean).join(' · ')}</span>
+              </p>
+              {double.username === person.doubles?.at(-1) ? (
+                <KeyedButton size="small" keys="Alt+Z" onPress={split}>
+                  {text.undo}
+                </KeyedButton>
+              ) : (
+                <Button size="small" onClick={split}>
+                  {text.undo}
+                </Button>
+              )}
+            </div>
+          )
+        })}
+        {isSearching ? (
+          <CustomerSearch
+            label={text.who}
+            without={known}
+            offered={offered}
+            onChoose={merge}
+            onClose={() => setSearching(false)}
+          />
+        ) : offered?.length ? (
+          <p className="wrap-anywhere text-warn">{text.likely(offered.map(one => one.name))}</p>
+        ) : (
+          doubles.length === 0 && <p className="text-ink-soft">{text.none}</p>
+        )}
+        <FailureCallout state={state} />
+      </div>
+    </Card>
+  )
+}

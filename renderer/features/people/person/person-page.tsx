@@ -1,0 +1,88 @@
+import { useCallback, useState } from 'react'
+import { useLocation } from 'wouter'
+import { useTimeZone } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
+import { Tag } from '../../../ui/chip'
+import { dayAndYear } from '../../../ui/dates'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { KeyedButton } from '../../../ui/keyed-button'
+import { KeysWait } from '../../../ui/next-screen'
+import { personPath } from '../../../ui/paths'
+import { peopleText as text } from '../../../ui/text/later'
+import { SubPage } from '../sub-page'
+import { useAnswer } from '../use-answer'
+import { useIsManager } from '../use-is-manager'
+import { ConsentCard } from './consent-card'
+import { DetailsCard } from './details-card'
+import { HistoryCard } from './history-card'
+import { DoublesCard, HouseholdCard } from './link-cards'
+import { SubscriptionsCard } from './subscriptions-card'
+
+const column = 'grid min-w-0 grid-cols-1 content-start gap-3'
+
+/** One customer. The address of a double shows the customer that it was merged into. */
+export function PersonPage({ username }: { username: string }) {
+  const [, navigate] = useLocation()
+  const timeZone = useTimeZone()
+  const isManager = useIsManager()
+  const [isEdited, setEdited] = useState(false)
+  const {
+    answer: view,
+    state,
+    reload,
+  } = useAnswer(useCallback(() => terminal.people.read({ username }), [username]))
+  if (!view || view.person.erasedAt) {
+    const erasedAt = view?.person.erasedAt
+    return (
+      <SubPage title={erasedAt ? text.erased : ''} backTo="/people">
+        {state.status === 'busy' && <KeysWait />}
+        <FailureCallout state={state} />
+        {erasedAt && (
+          <Callout tone="ok" title={text.erasedOn(dayAndYear(erasedAt, timeZone))}>
+            {text.ordersStay}
+          </Callout>
+        )}
+      </SubPage>
+    )
+  }
+  const { person, doubles } = view
+  const goTo = (part: string) => () => navigate(`${personPath(person.username)}/${part}`)
+  const actions = (
+    <>
+      {person.presenter && <Tag>{text.organiser}</Tag>}
+      {view.maySignIn && <Tag>{text.maySignIn}</Tag>}
+      {isManager && (
+        <>
+          <KeyedButton keys="Alt+X" onPress={goTo('export')}>
+            {text.export.act}
+          </KeyedButton>
+          <KeyedButton keys="Alt+L" onPress={goTo('erasure')}>
+            {text.erasure.act}
+          </KeyedButton>
+        </>
+      )}
+    </>
+  )
+  return (
+    <SubPage title={person.name} backTo="/people" isHeld={isEdited} actions={actions}>
+      <FailureCallout state={state} />
+      <div className="grid grid-cols-2 gap-3">
+        <div className={column}>
+          <DetailsCard key={person.username} person={person} reload={reload} onEdited={setEdited} />
+          <ConsentCard person={person} reload={reload} />
+        </div>
+        <div className={column}>
+          <HistoryCard key={doubles.map(one => one.username).join()} username={person.username} />
+          <HouseholdCard view={view} reload={reload} />
+          <DoublesCard view={view} reload={reload} />
+          <SubscriptionsCard
+            key={`of ${person.username}`}
+            username={person.username}
+            hasEmail={Boolean(person.email)}
+          />
+        </div>
+      </div>
+    </SubPage>
+  )
+}

@@ -1,0 +1,50 @@
+import { Printer } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { useTerminal, useTimeZone } from '../../../stores/terminal'
+import { dayAndYear } from '../../../ui/dates'
+import { KeyedButton } from '../../../ui/keyed-button'
+import { peopleText } from '../../../ui/text/later'
+
+/** A page for the customer, which looks the same on the screen and on paper. */
+export function Sheet({ title, at, children }: { title: string; at: string; children: ReactNode }) {
+  const house = useTerminal(state => state.welcome?.venueName)
+  const timeZone = useTimeZone()
+  return (
+    <article className="wrap-anywhere grid max-w-190 select-text grid-cols-1 gap-4 rounded-card border border-line bg-surface p-6 print:block print:space-y-4 print:border-0 print:p-0">
+      <header>
+        <p className="text-ink-soft">{[house, dayAndYear(at, timeZone)].filter(Boolean).join(' · ')}</p>
+        <h2 className="text-title">{title}</h2>
+      </header>
+      {children}
+    </article>
+  )
+}
+
+/** A heading with its lines; nothing if there are none. */
+export function Lines({ title, lines }: { title: string; lines: readonly (string | false | undefined)[] }) {
+  const shown = [...new Set(lines.filter(line => typeof line === 'string'))]
+  if (shown.length === 0) return null
+  return (
+    <section aria-label={title}>
+      <h3 className="break-after-avoid text-panel">{title}</h3>
+      <ul className="mt-1 list-disc space-y-0.5 pl-5">
+        {shown.map(line => (
+          <li key={line} className="whitespace-pre-line">
+            {line}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+/** Keeps a text that runs from right to left from turning the sentence around it. */
+export const isolated = (text: string) => `\u2068${text}\u2069`
+
+export function PrintButton() {
+  return (
+    <KeyedButton keys="Alt+P" icon={<Printer size={16} aria-hidden />} onPress={() => window.print()}>
+      {peopleText.print}
+    </KeyedButton>
+  )
+}

@@ -1,0 +1,44 @@
+import { ArrowLeft } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { useLocation } from 'wouter'
+import { Button } from '../../ui/button'
+import { peopleText } from '../../ui/text/later'
+import { usePageKeys } from '../../ui/use-page-keys'
+
+interface SubPageProps {
+  title: string
+  /** Where Esc leads. */
+  backTo: string
+  /** Esc does not leave, because something would be lost. The button still does. */
+  isHeld?: boolean
+  actions?: ReactNode
+  children: ReactNode
+}
+
+/** A page below the list. On paper it has only its children. */
+export function SubPage({ title, backTo, isHeld = false, actions, children }: SubPageProps) {
+  const [, navigate] = useLocation()
+  const back = () => navigate(backTo)
+  usePageKeys({ Escape: !isHeld && back })
+  return (
+    <div className="flex min-h-0 flex-col print:block">
+      <header className="flex h-14 shrink-0 items-center gap-2 px-4 print:hidden">
+        <Button
+          kind="quiet"
+          icon={<ArrowLeft size={16} aria-hidden />}
+          keys={isHeld ? undefined : 'Esc'}
+          onClick={back}
+        >
+          {peopleText.back}
+        </Button>
+        <h1 className="min-w-0 grow select-text truncate text-title">
+          <bdi>{title}</bdi>
+        </h1>
+        {actions}
+      </header>
+      <div className="grid min-h-0 grid-cols-1 content-start gap-3 overflow-y-auto px-4 pb-4 print:block print:overflow-visible print:p-0">
+        {children}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,5 @@
+import { mayCall } from '#shared/domain/roles'
+import { useSession } from '../../stores/session'
+
+export const useIsManager = (): boolean =>
+  useSession(session => session.status === 'signed-in' && mayCall('manager', session.user.role))

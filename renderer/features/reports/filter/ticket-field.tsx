@@ -1,0 +1,29 @@
+import { terminal } from '../../../transport'
+import { Select } from '../../../ui/select'
+import { named } from '../../../ui/text'
+import { reportsText } from '../../../ui/text/later'
+import { useRead } from '../../../ui/use-latest'
+import type { Asked } from '../rules/asked'
+
+const text = reportsText.filter
+const all = ''
+
+/** Chooses one of the ticket types that coming events sell, by its name. */
+export function TicketField({ asked, onAsk }: { asked: Asked; onAsk(asked: Asked): void }) {
+  const { ticket = all, ...anyTicket } = asked
+  const { answer } = useRead(() => terminal.events.lists())
+  const inUse = answer?.ticketTypes.filter(({ events }) => events > 0).map(({ name }) => name) ?? []
+  // A link may name a type that no event sells any more.
+  const names = [...new Set([all, ...inUse, ticket])]
+  return (
+    <div className="w-44">
+      <Select
+        label={text.ticket}
+        labelShown={false}
+        value={ticket}
+        options={names.map(name => ({ value: name, label: name === all ? text.allTickets : named(name) }))}
+        onValue={name => onAsk(name === all ? anyTicket : { ...asked, ticket: name })}
+      />
+    </div>
+  )
+}

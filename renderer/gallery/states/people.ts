@@ -1,0 +1,58 @@
+import type { Erasure, PersonView } from '#shared/contract/people'
+import { Refusal } from '#shared/errors/refusals'
+import type { State } from '../state'
+
+const at = '2026-02-03T10:00:00.000Z'
+const zoe = { username: 'zoe', name: 'Zoë Quist', email: 'zoe@example.org', phone: '087 550 4321' }
+const partner = { username: 'avi', name: 'אביגיל בן־דוד' }
+
+const view: PersonView = {
+  person: {
+    ...zoe,
+    language: 'de',
+    consents: { post: { isGiven: true, at, source: 'letter' } },
+    doubles: ['zq'],
+  },
+  maySignIn: true,
+  household: [partner],
+  doubles: [{ username: 'zq', name: 'Z. Quist', phone: '+353 87 5504321', mergedInto: 'zoe' }],
+}
+
+const erasure: Erasure = {
+  at,
+  fields: ['name', 'email', 'phone', 'consents'],
+  others: { favourite: 2 },
+  orders: ['T01-000012', 'T02-000340'],
+  invoices: [{ number: 'T01-I000003', keptUntil: '2036-12-31' }],
+  open: [],
+  futureTickets: 2,
+}
+
+export const peopleStates: Record<string, State> = {
+  'people/full': {
+    path: '/people',
+    answers: { 'people.list': { customers: [zoe, partner], total: 2 } },
+    shows: () => zoe.name,
+  },
+  'people/empty': {
+    path: '/people',
+    role: 'cashier',
+    answers: { 'people.list': { customers: [], total: 0 } },
+    shows: ({ peopleText }) => peopleText.nobodyYet,
+  },
+  'people/failing': {
+    path: '/people',
+    answers: { 'people.list': new Refusal('STARTING', {}) },
+    shows: ({ refusalText }) => refusalText.STARTING({}).what,
+  },
+  'person/full': {
+    path: '/people/of/zoe',
+    answers: { 'people.read': view, 'customers.likelyDoubles': { customers: [] } },
+    shows: ({ peopleText }) => peopleText.doubles.undo,
+  },
+  'person/erasure': {
+    path: '/people/of/zoe/erasure',
+    answers: { 'people.read': view, 'people.erasureOf': erasure },
+    shows: ({ peopleText }) => peopleText.erasure.kept,
+  },
+}

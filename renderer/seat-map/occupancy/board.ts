@@ -1,0 +1,185 @@
+import { marksOf, type Plan, rowOf, seatAt } from '../../seat-plan/plan'
+import { type AreaView, look, lookOfState, type MapView } from './looks'
+
+interface Places {
+  capacity: number
+  left: number
+}
+
+/**
+ * The current look of every seat in a house. An update's cost depends on the size of the change, not of the house.
+ * Listeners are called after every change; the painter fetches the seats that changed since it last asked.
+ */
+export interface Board {
+  readonly plan: Plan
+  /** By seat index; see `look`. */
+  readonly looks: Uint8Array
+  /** How many seats there are and how many of them can be taken, by zone index and by area index. */
+  readonly zones: readonly Readonly<Places>[]
+  readonly areas: readonly Readonly<Places>[]
+  /** Who has the slots of each area, by area index; undefined for an area without data. */
+  readonly views: readonly (AreaView | undefined)[]
+  /** Seats in the selection being made. They are drawn as if already requested. */
+  readonly picked: ReadonlySet<number>
+  pick(seats: ReadonlySet<number>): void
+  update(view: MapView): void
+  /** The seats that look different since this was last called. */
+  takeChanged(): number[]
+  /** Calls `listener` after every change. @returns a function that unsubscribes */
+  onChange(listener: () => void): () => void
+}
+
+/** A fingerprint of `count` seats from `first` on. It changes whenever their looks or descriptions may have. */
+export function standingOf(board: Board, first: number, count = 1): string {
+  const { plan, looks } = board
+  const view = board.views[rowOf(plan, first).area]
+  let text = ''
+  for (let index = first; index < first + count; index++) {
+    const slot = plan.slot[index] ?? -1
+    const why = view?.blocks?.[slot]
+    text += `${looks[index]}${view?.states[slot] ?? ''}${view?.holders[slot] ?? ''}${why ? why.kind + why.reason : ''} `
+  }
+  return text
+}
+
+/** Areas are compared in chunks of this many slots; equal chunks cost almost nothing. */
+const pieceLength = 512
+
+export function createBoard(plan: Plan): Board {
+  const looks = new Uint8Array(plan.count).fill(look.gone)
+  /** The looks from the house's feed alone, without the seats that this page holds, requests or awaits. */
+  const house = new Uint8Array(plan.count).fill(look.gone)
+  const views: (AreaView | undefined)[] = plan.areas.map(() => undefined)
+  const zones = plan.zones.map(() => ({ capacity: 0, left: 0 }))
+  const areas = plan.areas.map(() => ({ capacity: 0, left: 0 }))
+  const areaOfRow = plan.rows.map(row => row.area)
+  const indexOfArea = new Map(plan.areas.map(({ areaId }, index) => [areaId, index]))
+  let marks = new Map<number, number>()
+  let zonesOnSale: ReadonlySet<string> = new Set()
+  let changed = new Set<number>()
+  let picked: ReadonlySet<number> = new Set()
+  const listeners = new Set<() => void>()
+
+  for (let index = 0; index < plan.count; index++) {
+    for (const places of placesOf(index)) places.capacity++
+  }
+
+  function placesOf(index: number): Places[] {
+    const zone = zones[plan.zone[index] ?? -1]
+    const area = areas[areaOfRow[plan.row[index] ?? -1] ?? -1]
+    // A wheelchair place that stands instead of other seats adds nothing to them.
+    return zone && area && !marksOf(plan, index).insteadOf ? [zone, area] : []
+  }
+
+  function show(index: number, own: number) {
+    const before = looks[index]
+    if (before === own) return
+    looks[index] = own
+    changed.add(index)
+    const more = Number(own === look.free) - Number(before === look.free)
+    if (more !== 0) for (const places of placesOf(index)) places.left += more
+  }
+
+  function setHouse(index: number, code: number) {
+    const own = lookOfState(code)
+    const isClosed = own === look.free && !zonesOnSale.has(plan.zones[plan.zone[index] ?? -1] ?? '')
+    house[index] = isClosed ? look.notOnSale : own
+    if (!marks.has(index)) show(index, house[index] ?? look.gone)
+  }
+
+  function setArea(area: number, view: AreaView | undefined, isAnew: boolean) {
+    const [before, now] = [views[area]?.states ?? '', view?.states ?? '']
+    views[area] = view
+    if (before === now && !isAnew) return
+    const slots = plan.areas[area]?.indexOfSlot ?? new Int32Array()
+    for (let from = 0; from < slots.length; from += pieceLength) {
+      const until = Math.min(slots.length, from + pieceLength)
+      if (!isAnew && before.slice(from, until) === now.slice(from, until)) continue
+      for (let slot = from; slot < until; slot++) {
+        const index = slots[slot] ?? -1
+        const code = now.charCodeAt(slot)
+        if (index >= 0 && (isAnew || code !== before.charCodeAt(slot))) setHouse(index, code)
+      }
+    }
+  }
+
+  /** An area that is the same object is unchanged, so it is skipped in constant time. */
+  function setAreas(now: readonly AreaView[], isAnew: boolean) {
+    let told = 0
+    for (const view of now) {
+      const area = indexOfArea.get(view.area.areaId)
+      if (area === undefined) continue
+      told++
+      if (isAnew || views[area] !== view) setArea(area, view, isAnew)
+    }
+    if (told === plan.areas.length) return
+    const known = new Set(now.map(view => view.area.areaId))
+    for (const [area, { areaId }] of plan.areas.entries())
+      if (!known.has(areaId)) setArea(area, undefined, isAnew)
+  }
+
+  function setMarks(now: Map<number, number>) {
+    const before = marks
+    marks = now
+    for (const index of before.keys()) if (!now.has(index)) show(index, house[index] ?? look.gone)
+    for (const [index, own] of now) show(index, own)
+  }
+
+  function tell() {
+    for (const listener of listeners) listener()
+  }
+
+  return {
+    plan,
+    looks,
+    zones,
+    areas,
+    views,
+    get picked() {
+      return picked
+    },
+    pick(seats) {
+      for (const index of picked) if (!seats.has(index)) changed.add(index)
+      for (const index of seats) if (!picked.has(index)) changed.add(index)
+      picked = seats
+      tell()
+    },
+    update(view) {
+      const isAnew = !sameSet(zonesOnSale, view.zonesOnSale)
+      zonesOnSale = view.zonesOnSale
+      setAreas(view.areas, isAnew)
+      setMarks(overridesOf(plan, view))
+      tell()
+    },
+    takeChanged() {
+      const taken = [...changed]
+      changed = new Set()
+      return taken
+    },
+    onChange(listener) {
+      listeners.add(listener)
+      return () => void listeners.delete(listener)
+    },
+  }
+}
+
+/** The looks that override those from the house's feed. Later layers win. */
+function overridesOf(plan: Plan, { overdue = [], ours, asked, unknown }: MapView): Map<number, number> {
+  const marks = new Map<number, number>()
+  const layers = [
+    [overdue, look.overdue],
+    [ours, look.ours],
+    [asked, look.asked],
+    [unknown, look.unknown],
+  ] as const
+  for (const [places, own] of layers)
+    for (const place of places) {
+      const index = seatAt(plan, place)
+      if (index !== undefined) marks.set(index, own)
+    }
+  return marks
+}
+
+function sameSet(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {
+  return a === b || (a.size === b.size && [...a].every(own => b.has(own)))
+}

@@ -1,0 +1,124 @@
+import { seatKinds } from '../../seat-plan/plan'
+import { type Palette, zoneColourCount } from '../palette'
+import { type Context, isPlain, pitchOf, type Scene, type SeatDrawing } from '../scene'
+import { circle, clockHands, cross, disc, dot, type Ink, numbers, square, words } from '../shapes'
+import { litBy } from './filter'
+import { type Look, look } from './looks'
+import { paintSections, type SectionsShown } from './paint-sections'
+
+/** Half of a seat's width by its look, in pitches. */
+const halfOf: Record<Look, number> = {
+  [look.free]: 0.38,
+  [look.notOnSale]: 0.36,
+  [look.gone]: 0.31,
+  [look.overdue]: 0.36,
+  [look.blocked]: 0.37,
+  [look.other]: 0.39,
+  [look.asked]: 0.47,
+  [look.ours]: 0.47,
+  [look.unknown]: 0.47,
+}
+/** Looks that stand out are drawn last, over their neighbours. */
+const drawingOrder: readonly Look[] = [
+  ...[look.gone, look.overdue, look.notOnSale, look.blocked, look.free, look.other],
+  ...[look.asked, look.unknown, look.ours],
+]
+/** Each look's index in `drawingOrder`. */
+const placeInOrder = Uint8Array.from(drawingOrder, (_, own) => drawingOrder.indexOf(own as Look))
+/** From this pitch on (CSS pixels), free seats show their numbers too. */
+const numbersFromPitch = 24
+/** Below this pitch a number would cover the colour of a seat in the basket. */
+const ownNumbersFromPitch = 10
+/** A wheelchair place carries a circle. */
+const wheelchair = seatKinds.indexOf('wheelchair')
+/** The opacity of seats that the legend's filter does not highlight. */
+const dimmed = 0.22
+
+/** Draws a board's seats by state. When seats are too small, draws sections with their count of free seats. */
+export function drawingOf(shown: SectionsShown): SeatDrawing {
+  const { board, zoneColours, filter } = shown
+  const { plan, looks } = board
+  return {
+    groupCount: drawingOrder.length * zoneColourCount * 2,
+    changes: board,
+    grouping() {
+      const isLit = litBy(filter, plan, looks)
+      return index => {
+        const isPicked = board.picked.has(index)
+        const own = isPicked ? look.asked : (looks[index] ?? look.gone)
+        const colour = own === look.free ? (zoneColours[plan.zone[index] ?? 0] ?? 0) : 0
+        return ((placeInOrder[own] ?? 0) * zoneColourCount + colour) * 2 + Number(isPicked || isLit(index))
+      }
+    },
+    draw(ctx, scene, group, seats) {
+      const kind = group >> 1
+      const own = drawingOrder[Math.floor(kind / zoneColourCount)] ?? look.gone
+      ctx.globalAlpha = group % 2 === 1 ? 1 : dimmed
+      drawLook(ctx, scene, own, kind % zoneColourCount, seats)
+      ctx.globalAlpha = 1
+    },
+    drawSections: (ctx, scene, size) => paintSections(ctx, scene, size, shown),
+  }
+}
+
+function drawLook(ctx: Context, scene: Scene, own: Look, colour: number, seats: readonly number[]) {
+  const half = halfOf[own]
+  // Enlarged seats overlap their neighbours, so a border in the background colour separates them.
+  if (half > 0.4) square(ctx, scene, seats, half + 0.1, { fill: scene.palette.ground })
+  // Wheelchair places are round in every state: neither a colour nor a mark is enough at thirteen pixels.
+  const isWheelchair = (index: number) => scene.plan.kind[index] === wheelchair
+  const how = inkOf(own, scene.palette, colour)
+  square(
+    ctx,
+    scene,
+    seats.filter(index => !isWheelchair(index)),
+    half,
+    how,
+  )
+  disc(ctx, scene, seats.filter(isWheelchair), half + 0.04, how)
+  if (!isPlain(scene)) drawMarks(ctx, scene, own, colour, seats)
+}
+
+/** The fill and outline for a look. */
+function inkOf(own: Look, palette: Palette, colour: number): Ink {
+  const { surface, accent, danger, block, other, ours } = palette
+  switch (own) {
+    case look.free:
+      return { fill: palette.zones[colour]?.fill, line: palette.zones[colour]?.line }
+    case look.gone:
+      return { fill: palette.sold }
+    case look.overdue:
+      return { fill: palette.sold, line: palette.ink }
+    case look.notOnSale:
+      return { fill: surface, line: palette.line }
+    case look.blocked:
+      return { fill: block.fill, line: block.line }
+    case look.other:
+      return { fill: other.fill, line: other.ring, width: 2, farOut: other.ring }
+    case look.asked:
+      return { fill: surface, line: accent, width: 2, farOut: accent }
+    case look.unknown:
+      return { fill: surface, line: danger, width: 1.5, dash: [3, 2], farOut: danger }
+    case look.ours:
+      return { fill: ours.fill, line: ours.ring, width: 1.5 }
+  }
+}
+
+/** Draws a look's mark on its seats, so that no state is shown by colour alone. */
+function drawMarks(ctx: Context, scene: Scene, own: Look, colour: number, seats: readonly number[]) {
+  const { palette, plan } = scene
+  if (own === look.free) {
+    const on = palette.zones[colour]?.on
+    const isWheelchair = (index: number) => plan.kind[index] === wheelchair
+    circle(ctx, scene, seats.filter(isWheelchair), 0.17, on)
+    if (pitchOf(scene) >= numbersFromPitch) {
+      const others = seats.filter(index => !isWheelchair(index))
+      numbers(ctx, scene, others, on)
+    }
+  } else if (own === look.overdue) clockHands(ctx, scene, seats, 0.22, palette.ink)
+  else if (own === look.blocked) cross(ctx, scene, seats, 0.18, palette.block.line)
+  else if (own === look.other) dot(ctx, scene, seats, 0.11, palette.other.ring)
+  else if (own === look.unknown) words(ctx, scene, seats, () => '?', palette.danger)
+  else if (own === look.ours && pitchOf(scene) >= ownNumbersFromPitch)
+    numbers(ctx, scene, seats, palette.ours.on)
+}

@@ -1,0 +1,60 @@
+import { create } from 'zustand'
+import { type Plan, seatKinds } from '../../seat-plan/plan'
+import { look } from './looks'
+
+/** What the legend can highlight besides the price zones. */
+export type LegendEntry =
+  | 'unknown'
+  | 'ours'
+  | 'asked'
+  | 'other'
+  | 'blocked'
+  | 'overdue'
+  | 'gone'
+  | 'wheelchair'
+export type MapFilter = { by: 'zones'; zones: readonly string[] } | { by: 'entry'; entry: LegendEntry }
+
+/** The map's current highlight. Other seats are dimmed but can still be sold. */
+export const useMapFilter = create<{ filter: MapFilter | undefined }>(() => ({ filter: undefined }))
+
+/** Sets the highlight, or clears it if the same one is already set. */
+export function toggleFilter(filter: MapFilter): void {
+  useMapFilter.setState(state => ({ filter: isSame(state.filter, filter) ? undefined : filter }))
+}
+
+export function clearFilter(): void {
+  useMapFilter.setState({ filter: undefined })
+}
+
+/** Whether two filters highlight the same thing. */
+export function isSame(a: MapFilter | undefined, b: MapFilter): boolean {
+  if (a?.by === 'entry') return b.by === 'entry' && a.entry === b.entry
+  return a?.by === 'zones' && b.by === 'zones' && a.zones.join('\n') === b.zones.join('\n')
+}
+
+const looksOfEntry: Record<Exclude<LegendEntry, 'wheelchair'>, readonly number[]> = {
+  unknown: [look.unknown],
+  ours: [look.ours],
+  asked: [look.asked],
+  other: [look.other],
+  blocked: [look.blocked],
+  overdue: [look.overdue],
+  gone: [look.gone],
+}
+const wheelchair = seatKinds.indexOf('wheelchair')
+
+/** Returns a test for the seats that are not dimmed. */
+export function litBy(
+  filter: MapFilter | undefined,
+  plan: Plan,
+  looks: Uint8Array,
+): (index: number) => boolean {
+  if (!filter) return () => true
+  if (filter.by === 'zones') {
+    const zones = plan.zones.map(zone => filter.zones.includes(zone))
+    return index => zones[plan.zone[index] ?? -1] ?? false
+  }
+  if (filter.entry === 'wheelchair') return index => plan.kind[index] === wheelchair
+  const own = looksOfEntry[filter.entry]
+  return index => own.includes(looks[index] ?? -1)
+}

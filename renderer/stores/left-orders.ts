@@ -1,0 +1,15 @@
+import { create } from 'zustand'
+import type { LeftOrder } from '#shared/contract/foyer'
+import { terminal } from '../transport'
+import { allOf } from './follow-feed'
+import { followStates } from './follow-states'
+
+/** The orders that the audience's windows have left to the counter. */
+export const useLeftOrders = create<{ orders: LeftOrder[] }>(() => ({ orders: [] }))
+
+/** @returns a function that stops following */
+export const followLeftOrders = (): (() => void) =>
+  allOf([
+    followStates(signal => terminal.foyer.left(undefined, { signal }), useLeftOrders.setState),
+    () => useLeftOrders.setState({ orders: [] }),
+  ])

@@ -1,0 +1,39 @@
+import { useCallback, useEffect, useRef, useState } from 'react'
+import type { BuyerName } from '#shared/contract/find-orders'
+import { terminal } from '../transport'
+import { pause } from '../transport/waiting'
+
+const pauseMs = 200
+
+/**
+ * Looks for customers who may be the one that is being typed.
+ * @returns those found last, and `areAllShown`, which looks once more: a form saves only if that finds nobody new
+ */
+export function useLikelyDoubles({ name, email, phone }: Record<'name' | 'email' | 'phone', string>) {
+  const [doubles, setDoubles] = useState<readonly BuyerName[]>([])
+  const shown = useRef(new Set<string>())
+  const areAllShown = useCallback(
+    async (signal?: AbortSignal) => {
+      const { customers } = await terminal.customers.likelyDoubles(
+        { name, email, phone },
+        signal && { signal },
+      )
+      const areKnown = customers.every(({ username }) => shown.current.has(username))
+      for (const { username } of customers) shown.current.add(username)
+      setDoubles(customers)
+      // Saving will be refused for an address that is taken, and the refusal says more than the list.
+      return areKnown || customers.some(one => one.email?.toLowerCase() === email.trim().toLowerCase())
+    },
+    [name, email, phone],
+  )
+  useEffect(() => {
+    const asking = new AbortController()
+    const { signal } = asking
+    void pause(pauseMs, signal)
+      .then(() => signal.aborted || areAllShown(signal))
+      // Saving asks again, and then says what is wrong.
+      .catch(() => {})
+    return () => asking.abort()
+  }, [areAllShown])
+  return { doubles, areAllShown }
+}

@@ -1,0 +1,15 @@
+import { useEffect, useState } from 'react'
+import type { MailList } from '#shared/contract/mail'
+import { terminal } from '../transport'
+import { trainingId } from '../transport/training-memory'
+import { followStates } from './follow-states'
+
+/** An order's e-mails, live. Undefined until they are known, and in a training, which sends none. */
+export function useOrderMail(orderId: string): MailList | undefined {
+  const [list, setList] = useState<MailList>()
+  useEffect(() => {
+    if (trainingId) return undefined
+    return followStates(signal => terminal.mail.ofOrder({ orderId }, { signal }), setList)
+  }, [orderId])
+  return list
+}

@@ -1,0 +1,31 @@
+import { create } from 'zustand'
+import type { Inbox, Notification } from '#shared/contract/notifications'
+import type { Language } from '#shared/languages/index'
+import { isCallFailure, terminal } from '../transport'
+import { allOf } from './follow-feed'
+import { followStates } from './follow-states'
+
+/** The notifications of whoever is signed in. */
+export const useInbox = create<Inbox>(() => ({ notifications: [] }))
+
+/** @returns a function that stops following, and empties the store. */
+export function followInbox(language: Language): () => void {
+  const stop = followStates(
+    signal => terminal.notifications.inbox({ language }, { signal }),
+    inbox => useInbox.setState(inbox),
+  )
+  return allOf([stop, () => useInbox.setState(useInbox.getInitialState())])
+}
+
+export async function markRead(notifications: readonly Notification[]): Promise<void> {
+  const notificationIds = notifications.flatMap(({ notificationId, isRead }) =>
+    isRead ? [] : notificationId,
+  )
+  if (notificationIds.length === 0) return
+  try {
+    await terminal.notifications.markRead({ notificationIds })
+  } catch (failure) {
+    // They stay unread, which the line shows.
+    if (!isCallFailure(failure)) throw failure
+  }
+}

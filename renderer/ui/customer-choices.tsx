@@ -1,0 +1,50 @@
+import type { KeyboardEvent } from 'react'
+import type { BuyerName } from '#shared/contract/find-orders'
+import { Kbd } from './kbd'
+
+/** Moves the focus to the next or the previous choice inside `root`; from the first, up to its first field. */
+export function focusChoice(root: HTMLElement | null, by: 1 | -1): void {
+  const all = [...(root?.querySelectorAll<HTMLElement>('[data-choice]') ?? [])]
+  const at = all.indexOf(document.activeElement as HTMLElement)
+  const next = at === 0 && by < 0 ? root?.querySelector('input') : all[at + by]
+  next?.focus()
+}
+
+/** Gives the arrow keys to the choices inside the element that hears them. */
+export function onChoiceKeys(event: KeyboardEvent<HTMLElement>): void {
+  const { key, target, currentTarget } = event
+  if (!['ArrowDown', 'ArrowUp'].includes(key) || (target as Element).matches('select, textarea')) return
+  event.preventDefault()
+  focusChoice(currentTarget, key === 'ArrowDown' ? 1 : -1)
+}
+
+/** A few customers, one of whom can be chosen. An element around it handles the arrow keys with `onChoiceKeys`. */
+export function CustomerChoices(props: {
+  title: string
+  customers: readonly BuyerName[]
+  onChoose(customer: BuyerName): void
+}) {
+  const { title, customers, onChoose } = props
+  if (customers.length === 0) return null
+  return (
+    <section aria-label={title} className="grid min-w-0 grid-cols-1 gap-0.5">
+      <p role="status" className="flex items-center gap-1.5 text-label text-warn">
+        {title} <Kbd>↓</Kbd>
+      </p>
+      {customers.map(customer => (
+        <button
+          key={customer.username}
+          type="button"
+          data-choice
+          onClick={() => onChoose(customer)}
+          className="flex h-8 low:h-7 items-center justify-between gap-3 rounded-control border border-line bg-surface px-2 text-left hover:bg-hover focus:bg-accent-soft"
+        >
+          <bdi className="truncate text-label">{customer.name}</bdi>
+          <span className="max-w-1/2 shrink-0 truncate text-ink-faint text-meta">
+            {customer.email ?? customer.phone}
+          </span>
+        </button>
+      ))}
+    </section>
+  )
+}

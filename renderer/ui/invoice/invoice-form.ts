@@ -1,0 +1,63 @@
+import { invoiceTo as taken } from '#shared/contract/invoices'
+import { needsPostalCode, noPostalCode } from '#shared/domain/invoice'
+import { textProblem } from '../text-problem'
+
+/** The invoice fields that the cashier types. */
+export type InvoiceForm = Record<keyof typeof taken.shape, string>
+
+export const emptyInvoice: InvoiceForm = {
+  name: '',
+  street: '',
+  postalCode: '',
+  city: '',
+  country: '',
+  taxId: '',
+  reference: '',
+}
+
+/** A field's problem: it is empty, or longer than `atMost` characters. */
+type InvoiceProblem = 'missing' | { atMost: number }
+
+const found = { missing: 'missing', tooLong: (atMost: number) => ({ atMost }) } as const
+
+/** What is wrong with each field; none when the invoice can be issued. */
+export function invoiceProblems(form: InvoiceForm): Partial<Record<keyof InvoiceForm, InvoiceProblem>> {
+  const { country, ...texts } = taken.shape
+  const problems: ReturnType<typeof invoiceProblems> = {}
+  for (const field of Object.keys(texts) as (keyof typeof texts)[]) {
+    const problem = textProblem(texts[field], form[field], found)
+    const mayLack = problem === 'missing' && field === 'postalCode' && !needsPostalCode(form.country)
+    if (problem && !mayLack) problems[field] = problem
+  }
+  if (!country.safeParse(form.country).success) problems.country = 'missing'
+  return problems
+}
+
+/** Converts the form to the terminal's format. */
+export function invoiceTo(form: InvoiceForm) {
+  const { name, street, postalCode, city, country, taxId, reference } = form
+  return {
+    name: name.trim(),
+    street: street.trim(),
+    postalCode: postalCode.trim() || noPostalCode,
+    city: city.trim(),
+    country,
+    ...(taxId.trim() && { taxId: taxId.trim() }),
+    ...(reference.trim() && { reference: reference.trim() }),
+  }
+}
+
+const dayMs = 86_400_000
+
+/**
+ * The choices for an invoice's due date, the default first: in 14 days or, if the first show is sooner, the day before
+ * it (today at the earliest). The choice before the show has no `days`.
+ */
+export function dueChoices(starts: readonly string[], nowMs: number): { at: number; days?: number }[] {
+  const showMs = Math.min(...starts.map(Date.parse))
+  const after = (days: number) => ({ days, at: nowMs + days * dayMs })
+  // An hour is left for filling in the form: the terminal refuses a date in the past.
+  const soonestMs = nowMs + 3_600_000
+  const beforeShow = { at: Math.max(soonestMs, showMs - dayMs) }
+  return beforeShow.at < after(14).at ? [beforeShow, after(14), after(30)] : [14, 7, 30].map(after)
+}

@@ -1,0 +1,73 @@
+import type { ReactNode } from 'react'
+import type { MailRow } from '#shared/contract/mail'
+import type { MailState } from '#shared/domain/mail'
+import { terminal } from '../transport'
+import { Button } from './button'
+import { Tag, type Tone } from './chip'
+import { dayAndTime } from './dates'
+import { FailureCallout } from './failure-callout'
+import { mailText as text } from './text/later'
+import { useAction } from './use-action'
+
+const tones: Partial<Record<MailState, Tone>> = { sent: 'ok', uncertain: 'warn', bounced: 'danger' }
+
+export const MailTag = ({ state }: { state: MailState }) => (
+  <Tag tone={tones[state] ?? 'neutral'}>{text.states[state]}</Tag>
+)
+
+interface MailMessageProps {
+  message: MailRow
+  timeZone: string
+  /** What the message is about, where the screen does not say it. */
+  about?: ReactNode
+  /** Further buttons. */
+  children?: ReactNode
+}
+
+/** An e-mail in a list: where it goes, what has become of it, and what can be done about that. */
+export function MailMessage({ message, timeZone, about: subject, children }: MailMessageProps) {
+  const { about, mailId, state, address, name, problem, changedAt, nextTryAt, isSettled } = message
+  const act = useAction(async (how: 'again' | 'settle') => void (await terminal.mail[how]({ about, mailId })))
+  const when = (instant: string) => dayAndTime(instant, Date.now(), timeZone)
+  // A forgotten message has no address any more.
+  const isOpen = address !== undefined && !isSettled
+  const again = nextTryAt ? text.tryNow : isOpen && state === 'uncertain' && text.sendAgain
+  const isTrouble = isOpen && (state === 'uncertain' || state === 'bounced')
+  const settle = state === 'waiting' ? text.withdraw : isTrouble && text.settle
+  return (
+    <li className="grid grid-cols-1 gap-1 border-line border-b px-4 py-2 last:border-b-0">
+      <div className="flex min-h-7 flex-wrap items-center gap-x-2.5 gap-y-1">
+        <MailTag state={state} />
+        {subject}
+        <bdi className="min-w-0 select-text font-[550] [overflow-wrap:anywhere]">{address ?? name}</bdi>
+        <time dateTime={changedAt} className="text-ink-faint text-meta">
+          {when(changedAt)}
+        </time>
+        <span className="ml-auto flex gap-1.5">
+          {again && (
+            <Button size="small" disabled={act.busy} onClick={() => void act.run('again')}>
+              {again}
+            </Button>
+          )}
+          {settle && (
+            <Button size="small" disabled={act.busy} onClick={() => void act.run('settle')}>
+              {settle}
+            </Button>
+          )}
+          {children}
+        </span>
+      </div>
+      {problem && (
+        <p className="text-ink-soft">
+          {text.causes[problem.cause]} {nextTryAt && text.nextTry(when(nextTryAt))}
+        </p>
+      )}
+      {problem?.answer && (
+        <p className="select-text text-ink-faint text-meta [overflow-wrap:anywhere]">
+          {text.answer(problem.answer)}
+        </p>
+      )}
+      <FailureCallout state={act.state} />
+    </li>
+  )
+}

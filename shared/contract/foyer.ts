@@ -1,0 +1,31 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { audienceRules, leftWhy } from '../domain/audience'
+import { id } from '../domain/ids'
+import { refusing } from '../errors/refusals'
+import { reads, writes } from './procedure'
+import { place } from './selling'
+
+const leftOrder = z.looseObject({
+  orderId: z.string(),
+  number: z.string(),
+  why: leftWhy,
+  places: z.array(place),
+})
+export type LeftOrder = z.infer<typeof leftOrder>
+
+/** What the staff have to do with the audience's window. */
+export const foyerContract = {
+  /** The orders that a window could not finish, live. One goes when a cashier prints it, settles it or takes it back. */
+  left: reads('cashier').output(eventIterator(z.looseObject({ orders: z.array(leftOrder) }))),
+  rules: reads('manager').output(audienceRules),
+  setRules: writes('manager')
+    .input(z.strictObject({ seen: audienceRules.strict(), wanted: audienceRules.strict() }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** Whether visitors may cancel their reservations for an event themselves. */
+  setCancelling: writes('manager')
+    .input(z.strictObject({ eventId: id, isAllowed: z.boolean() }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+}

@@ -1,0 +1,73 @@
+import type { Catalogue } from '..'
+import { count, counted } from './format'
+
+export const organisersText: Catalogue['organisersText'] = {
+  title: 'Veranstalter',
+  intro: 'Sie erhalten ihre Verkäufe per E-Mail und sehen nach der Anmeldung ihre Veranstaltungen.',
+  none: 'Noch ist niemand Veranstalter.',
+  person: 'Person',
+  noAddress: 'keine E-Mail-Adresse',
+  noPassword: 'ohne Anmeldung',
+  noEvents: 'keine Veranstaltung',
+  dismiss: 'Entfernen',
+  dismissOne: name => `${name} entfernen`,
+  newOne: 'Neuer Veranstalter',
+  personHint: 'Suchen Sie Kunden nach Name oder E-Mail-Adresse.',
+  nobody: 'Niemand passt. Legen Sie die Person zuerst unter Kunden an.',
+  personMissing: 'Suchen Sie die Person und wählen Sie sie unten aus.',
+  presenterMissing: 'Wählen Sie einen Namen. Er steht im Formular der Veranstaltung.',
+  password: 'Neues Passwort',
+  passwordHint:
+    'Gilt zusammen mit der E-Mail-Adresse. Ein Passwort aus dem Kundenkonto gilt dann nicht mehr.',
+  appoint: 'Zum Veranstalter machen',
+  made: presenter => `Gespeichert. Diese Person sieht jetzt die Veranstaltungen von ${presenter}.`,
+  quotas: {
+    title: presenter => `Kontingent von ${presenter}`,
+    about: 'Diese Plätze verkauft nur der Veranstalter. Es sind die letzten freien jeder Ticketart.',
+    none: 'Es steht keine Veranstaltung bevor.',
+    places: 'Kontingent',
+    placesOf: (event, ticket) => `Kontingent für ${event}, ${ticket}`,
+    wrong: most => `Geben Sie eine Zahl von 0 bis ${count(most)} ein.`,
+    save: 'Speichern',
+  },
+}
+
+export const organiserText: Catalogue['organiserText'] = {
+  title: 'Meine Veranstaltungen',
+  meaning:
+    'Verkauft enthält Freikarten. Der Betrag ist das Gezahlte mit Gebühren und Steuer, ohne Erstattetes.',
+  noEvents: 'Noch ist keine Ihrer Veranstaltungen im Verkauf.',
+  sales: 'Verkäufe',
+  byDay: 'Verkäufe nach Tag',
+  soFar: 'Bisher',
+  today: 'Heute',
+  yesterday: 'Gestern',
+  nothingSold: 'Noch ist nichts verkauft.',
+  left: (left, capacity) => `${count(left)} von ${counted(capacity, 'Platz', 'Plätzen')} frei`,
+  settled: of =>
+    `Abrechnung ${of.mark} vom ${of.day}, für alle ihre Veranstaltungen: Ihr Anteil an ${of.net} ist ${of.share}. Nach Kosten von ${of.costs} ergibt das ${of.due}.`,
+  quota: {
+    title: 'Kontingent',
+    left: places => counted(places, 'Platz', 'Plätze'),
+    none: 'Das Haus hält für Sie keine Plätze dieser Veranstaltung zum Verkauf bereit.',
+    count: 'Anzahl',
+    countWrong: most => `Geben Sie eine Zahl von 1 bis ${count(most)} ein.`,
+    terms:
+      'Eine Gebühr des Hauses kann hinzukommen. Die Kasse gibt die Tickets aus, sobald die Rechnung bezahlt ist.',
+    sell: 'Auf meine Rechnung verkaufen',
+    made: (invoice, total) => `Rechnung ${invoice} über ${total} ist ausgestellt.`,
+  },
+  invoices: {
+    title: 'Meine Rechnungen',
+    caption: 'Rechnungen für diese Veranstaltung',
+    number: 'Rechnung',
+    state: 'Status',
+    paid: 'bezahlt',
+    due: day => `fällig am ${day}`,
+    cancelled: 'storniert',
+  },
+  mail: {
+    morning: (presenter, day) => `${presenter}: Verkäufe vom ${day}`,
+    afterPerformance: performance => `Endstand: ${performance}`,
+  },
+}

@@ -1,0 +1,123 @@
+import type { MailCause, MailState } from '../../domain/mail'
+import { count, counted, listOf, tickets } from './format'
+
+type Paper = 'tickets' | 'receipt' | 'invoice' | 'reservation'
+
+const states: Record<MailState, string> = {
+  waiting: 'Waiting',
+  sending: 'Sending',
+  sent: 'Sent',
+  uncertain: 'Uncertain',
+  bounced: 'Not delivered',
+  dropped: 'Not sent',
+  other: 'Other',
+}
+
+const causes: Record<MailCause, string> = {
+  'unknown-host': 'No server has this name. Check its spelling, and this till’s network.',
+  unreachable: 'The server cannot be reached. Check its name and port, and this till’s network.',
+  'no-answer': 'The server does not answer. Check that port and encryption belong together.',
+  'no-encryption': 'The server does not offer this encryption on this port.',
+  certificate: 'The server’s certificate is not trusted, has run out, or is for another name.',
+  'sign-in': 'The server does not accept the user and password.',
+  sender: 'The server does not send for this sender. Check the sender’s address and the user.',
+  recipient: 'The server refuses this address. Check its spelling.',
+  content: 'The server refuses the message. It may be too large.',
+  later: 'The server asks to try later.',
+  returned: 'The message came back. Check the address with the customer.',
+  'cut-off': 'The server may have taken the message, but its answer was lost.',
+  restored: 'The message may have gone out before the backup was restored.',
+  'no-address': 'Its reader has no e-mail address.',
+  unwritable: 'The till could not prepare the message.',
+  outdated: 'It was out of date before it could be sent.',
+  withdrawn: 'It was withdrawn.',
+  other: 'A newer version knows why.',
+}
+
+const subjects: Record<Paper, string> = {
+  tickets: 'Your tickets',
+  receipt: 'Your receipt',
+  invoice: 'Your invoice',
+  reservation: 'Your reservation',
+}
+
+export const mailText = {
+  title: 'E-mail',
+  states,
+  causes,
+  noServer: 'It waits until the house has a mail server.',
+  nextTry: (when: string) => `Next try: ${when}.`,
+  answer: (words: string) => `Answer: ${words}`,
+  address: 'E-mail address',
+  wrongAddress: 'Type one address, such as name@example.org.',
+  send: 'Send',
+  cancel: 'Cancel',
+  sendOrder: 'Send by e-mail',
+  sendAgain: 'Send again',
+  otherAddress: 'To another address',
+  tryNow: 'Try now',
+  withdraw: 'Withdraw',
+  settle: 'Dealt with',
+  bounced: 'The e-mail was not delivered.',
+  uncertain: 'It is uncertain whether the e-mail went out.',
+  outbox: {
+    title: 'Outbox',
+    intro: 'E-mails that wait or need a look.',
+    noServer: 'The house has no mail server.',
+    noServerNext:
+      'Messages wait for 30 days, and can be printed. An admin sets the server up under Settings.',
+    empty: 'No e-mail is waiting.',
+    more: (n: number) => `${counted(n, 'more message')} not listed`,
+    order: (number: string) => `Order ${number}`,
+    kinds: { news: 'Notification', 'organiser-page': 'Organiser’s page' },
+    read: 'Read',
+    print: 'Print',
+    back: 'Back',
+    papers: 'Tickets, receipt and invoice are at the order.',
+  },
+  server: {
+    title: 'Mail server',
+    none: 'None',
+    host: 'Server for sending (SMTP)',
+    hostHint: 'Without a server, e-mails wait in the outbox.',
+    port: 'Port',
+    encryption: 'Encryption',
+    encryptions: { starttls: 'STARTTLS', tls: 'TLS', none: 'None' },
+    unencrypted: 'Without encryption, others in the network can read password and tickets.',
+    sender: 'Sender’s address',
+    user: 'User',
+    userHint: 'Empty if the server asks for none.',
+    password: 'Password',
+    passwordKept: 'The saved password stays, and is not shown.',
+    passwordNeeded: 'Type the password for these settings.',
+    mailbox: 'Sender’s mailbox (IMAP)',
+    mailboxHint: 'Optional. Shows messages that come back later.',
+    mailboxPort: 'Mailbox’s port',
+    mailboxEncryption: 'Mailbox’s encryption',
+    mailboxNeedsUser: 'A mailbox needs a user.',
+    ownCertificate: 'The server has signed its own certificate',
+    certificate: 'Certificate to trust (PEM)',
+    wrongCertificate: 'Paste the text from BEGIN CERTIFICATE to END CERTIFICATE, with all its dashes.',
+    wrongHost: 'Type only the server’s name, such as mail.example.org.',
+    wrongPort: `Type a port from 1 to ${count(65_535)}.`,
+    test: 'Send a test message',
+    tested: (address: string) => `The server has taken a test message for ${address}.`,
+    notSent: 'The test message was not sent.',
+    mailboxRead: 'The mailbox can be read.',
+    mailboxFailed: 'The mailbox cannot be read.',
+  },
+  /** What customers read. */
+  letter: {
+    greeting: (name: string | undefined) => (name ? `Dear ${name},` : 'Hello,'),
+    regards: 'Kind regards',
+    subject: (paper: Paper, number: string, event: string | undefined) =>
+      `${subjects[paper]}${event ? ` for ${event}` : ''} (${number})`,
+    attached: (papers: readonly Paper[], number: string) =>
+      `Thank you for your order ${number}. Please find your ${listOf(papers)} attached.`,
+    tickets,
+    atDoor: 'Show the tickets at the door, on your phone or on paper. Each ticket admits once.',
+    moved: 'Some of your seats have changed. Your earlier tickets for them are still valid.',
+    collect: (when: string) => `Please pay for and collect your tickets by ${when}.`,
+    test: { subject: 'Test message from the box office', body: 'The box office can send e-mail.' },
+  },
+}

@@ -1,0 +1,72 @@
+import { count, counted } from './format'
+
+/** The managers' page. */
+export const organisersText = {
+  title: 'Organisers',
+  intro: 'They get their sales by e-mail, and can sign in to see their own events.',
+  none: 'Nobody is an organiser yet.',
+  person: 'Person',
+  noAddress: 'no e-mail address',
+  noPassword: 'cannot sign in',
+  noEvents: 'no such event',
+  dismiss: 'Remove',
+  dismissOne: (name: string) => `Remove ${name}`,
+  newOne: 'New organiser',
+  personHint: 'Search the customers by name or e-mail address.',
+  nobody: 'Nobody matches. Add the person under People first.',
+  personMissing: 'Search for the person, and choose them below.',
+  presenterMissing: 'Choose a presenter. An event names one under “Presented by”.',
+  password: 'New password',
+  passwordHint:
+    'They sign in with it and their e-mail address. A password that they chose as a customer stops working.',
+  appoint: 'Make organiser',
+  made: (presenter: string) => `Saved. This person now sees the events of ${presenter}.`,
+  quotas: {
+    title: (presenter: string) => `Quota of ${presenter}`,
+    about: 'Only the organiser sells these places. They are the last free ones of each ticket type.',
+    none: 'This presenter has no coming event.',
+    places: 'Quota',
+    placesOf: (event: string, ticket: string) => `Quota for ${event}, ${ticket}`,
+    wrong: (most: number) => `Type a number from 0 to ${count(most)}.`,
+    save: 'Save',
+  },
+}
+
+/** What an organiser reads, on the screen and by e-mail. */
+export const organiserText = {
+  title: 'My events',
+  meaning: 'Sold includes comps. Kept is what people paid, with fees and tax, less refunds.',
+  noEvents: 'None of your events is on sale yet.',
+  sales: 'Sales',
+  byDay: 'Sales by day',
+  soFar: 'So far',
+  today: 'Today',
+  yesterday: 'Yesterday',
+  nothingSold: 'Nothing is sold yet.',
+  left: (left: number, capacity: number) => `${count(left)} of ${counted(capacity, 'place')} left`,
+  settled: (of: Record<'mark' | 'day' | 'net' | 'share' | 'costs' | 'due', string>) =>
+    `Settlement ${of.mark} of ${of.day}, for all its events: your share of ${of.net} is ${of.share}. After costs of ${of.costs}, that makes ${of.due}.`,
+  quota: {
+    title: 'Quota',
+    left: (places: number) => counted(places, 'place'),
+    none: 'The house keeps no places of this event for you to sell.',
+    count: 'How many',
+    countWrong: (most: number) => `Type a number from 1 to ${count(most)}.`,
+    terms: 'The house may add its fee. The box office hands out the tickets when the invoice is paid.',
+    sell: 'Sell on my invoice',
+    made: (invoice: string, total: string) => `Invoice ${invoice} for ${total} is issued.`,
+  },
+  invoices: {
+    title: 'My invoices',
+    caption: 'Invoices for this event',
+    number: 'Invoice',
+    state: 'State',
+    paid: 'paid',
+    due: (day: string) => `due ${day}`,
+    cancelled: 'cancelled',
+  },
+  mail: {
+    morning: (presenter: string, day: string) => `${presenter}: sales of ${day}`,
+    afterPerformance: (performance: string) => `Final sales: ${performance}`,
+  },
+}

@@ -3,6 +3,7 @@ import { Etcd3 } from 'etcd3'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { TerminalStatus } from '#shared/contract/system'
 import { newId } from '#shared/domain/ids'
+import { isRefusal } from '#shared/errors/refusals'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { watchHealth } from '../../cluster/health'
 import { startCluster, type TestCluster } from '../../testing/cluster'
@@ -46,7 +47,7 @@ async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
   const sold: string[] = []
   return {
     shown,
-    /** Sells one ticket, retrying under the same id until the outcome is known. */
+    /** Sells one ticket, retrying under the same id until the outcome is known, and anew if the sale was not made. */
     async sell() {
       const { adultMinor } = smallHouse.floor
       const sale = {
@@ -55,7 +56,12 @@ async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
         expectedMinor: adultMinor,
         payments: cash(adultMinor),
       }
-      await vi.waitFor(() => till.selling.sellAtOnce(till.seller, sale), { timeout: 15_000, interval: 50 })
+      const once = () =>
+        till.selling.sellAtOnce(till.seller, sale).catch((error: unknown) => {
+          if (isRefusal(error) && error.code === 'ORDER_ABANDONED') sale.orderId = newId()
+          throw error
+        })
+      await vi.waitFor(once, { timeout: 15_000, interval: 50 })
       sold.push(sale.orderId)
     },
     /** Resolves with how long it took until one of these is shown. */

@@ -13,8 +13,8 @@ export default defineConfig({
   testDir: './e2e',
   testMatch: '**/*.spec.ts',
   outputDir: './test-results',
-  // Each worker keeps about one processor busy with its till, its etcd and its Chromium.
-  workers: 2,
+  // A worker keeps one processor busy, except while it waits for a lease or a deadline. The third uses that time.
+  workers: 3,
   timeout: 60_000,
   expect: {
     timeout: 10_000,

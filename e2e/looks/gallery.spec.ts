@@ -39,8 +39,6 @@ const pictured = [
   'tills/update',
 ]
 
-test.describe.configure({ mode: 'parallel' })
-
 for (const [name, { shows }] of Object.entries(states).filter(([name]) => pictured.includes(name))) {
   test(`${name} looks as it was approved`, async ({ gallery: { page, open, errors } }) => {
     await open(name, 'en', shows(catalogues.en))

@@ -14,7 +14,7 @@ interface Gallery {
   errors(): string[]
 }
 
-/** Builds the gallery once for each worker, and opens one window on it. */
+/** Builds the gallery once, and opens one window on it. */
 export const test = base.extend<object, { gallery: Gallery }>({
   gallery: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a function's fixtures from this pattern.

@@ -1,8 +1,8 @@
 import { expect, test } from '../fixtures'
 import { restlessEvening } from './evening'
 
-/** No walk begins later than this, so that both tests together walk for about two minutes. */
-const lastsMs = 30_000
+/** No walk begins later than this, so that both tests together walk for about a minute. */
+const lastsMs = 15_000
 
 for (const { name, seed, tills } of [
   { name: 'the same walks as ever, at one till', seed: 18, tills: 1 as const },

@@ -9,7 +9,7 @@ import { houseForEachTest } from '../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../testing/terminal'
 import { answerOf, documentedKeys } from './testing'
 
-const house = houseForEachTest()
+const house = houseForEachTest({ ownNode: true })
 
 let folder: string
 let file: string

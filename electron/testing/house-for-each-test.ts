@@ -2,7 +2,7 @@ import { afterEach, beforeAll, beforeEach, expect } from 'vitest'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import type { Connection, KeyValue } from '../cluster/model'
 import { type Claim, claimKey, keyspace } from '../keyspace'
-import type { TestCluster } from './cluster'
+import { startCluster, type TestCluster } from './cluster'
 import { type FaultProxy, startFaultProxy } from './fault-proxy'
 import { openSmallHouse, smallHouse } from './house'
 import { startTerminal, type TestTerminal, type TestTerminalOptions } from './terminal'
@@ -30,18 +30,24 @@ export interface HouseOfTest {
   proxy(): Promise<FaultProxy>
 }
 
-/**
- * Puts the small house on sale in a fresh namespace for each test of the calling file, and audits the books after each
- * test. Pass `audited: false` if the tests write values that no terminal would.
- */
-export function houseForEachTest({ floor, audited = true }: { floor?: number; audited?: boolean } = {}) {
+interface Options {
+  floor?: number
+  /** False if the tests write values that no terminal would. */
+  audited?: boolean
+  /** For tests that back up: a backup of the worker's node would hold everything that its earlier tests wrote. */
+  ownNode?: boolean
+}
+
+/** Puts the small house on sale in a fresh namespace for each test of the calling file, and audits the books after each test. */
+export function houseForEachTest({ floor, audited = true, ownNode = false }: Options = {}) {
   let cluster: TestCluster
   let keys: Connection
   const terminals = new Set<TestTerminal>()
   const proxies = new Set<FaultProxy>()
 
   beforeAll(async () => {
-    cluster = await workerCluster()
+    cluster = await (ownNode ? startCluster() : workerCluster())
+    return () => ownNode && cluster[Symbol.asyncDispose]()
   })
 
   beforeEach(async () => {

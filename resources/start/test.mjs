@@ -16,30 +16,39 @@ await runScript(async () => {
     outcomes.push(outcome)
     console.log(describe(outcome))
   }
-  note(await attempt('packages', ensurePackages))
-  if (total(outcomes).failed === 0) await runEverything(note)
+  const env = {}
+  // npm and apt each use one processor and the network, so they install side by side.
+  const programs = attempt('browser and other programs', () => ensurePrograms(env))
+  const packages = await attempt('packages', ensurePackages)
+  note(packages)
+  if (packages.failed === 0) {
+    note(await attempt('etcd', async () => (env.ETCD_BIN = await obtainEtcd())))
+    note(await attempt('build', ensureBuilt))
+  }
+  note(await programs)
+  if (packages.failed === 0) await runEverything(env, note)
   const { passed, failed, skipped } = total(outcomes)
   console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`)
   if (failed > 0) process.exitCode = 1
 })
 
-/** Runs the stages in order. A failed stage does not stop the later ones. */
-async function runEverything(note) {
-  const env = {}
-  const launcher = []
-  note(await attempt('etcd', async () => (env.ETCD_BIN = await obtainEtcd())))
-  note(
-    await attempt('browser', async () => (env.TICKETCD_BROWSER = await need(ensureChromium, 'no Chromium'))),
-  )
+/** Finds or installs the programs that the tests start, and names the browser in `env`. */
+async function ensurePrograms(env) {
   await ensurePdfReader()
   await ensureMailServers()
+  env.TICKETCD_BROWSER = await need(ensureChromium, 'no Chromium')
+  await ensureHeadlessShell()
+}
+
+/** Runs the stages in order. A failed stage does not stop the later ones. */
+async function runEverything(env, note) {
+  const launcher = []
   if (!installedElectron()) {
     say("Electron's runtime is not on this machine: its end-to-end tests are skipped.")
   } else if (lacksDisplay()) {
     const display = async () => launcher.push(await need(ensureVirtualDisplay, 'no Xvfb'), '--auto-servernum')
     note(await attempt('display for Electron', display))
   }
-  note(await attempt('build', ensureBuilt))
   note(await runStep({ ...unitTests, args: [...unitTests.args, `--maxWorkers=${availableParallelism()}`] }))
   const withScripts = { ...env, TICKETCD_TEST_SCRIPTS: inProject('out', 'main') }
   // The tests with etcd often wait, and the checks of the sources use that time.

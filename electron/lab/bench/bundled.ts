@@ -1,15 +1,15 @@
-import { basename, join } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { build } from 'vite'
 
 const root = join(import.meta.dirname, '..', '..', '..')
 
 /**
- * Bundles a bench's process like the application. When run from source, the loader names every closure that a sale
+ * Bundles a process of a bench or a campaign like the application. When run from source, the loader names every closure that a sale
  * creates, a cost that the application never pays.
  * @returns the bundle's path
  */
 export async function bundled(path: string): Promise<string> {
-  const outDir = join(root, 'node_modules', '.cache', 'bench')
+  const outDir = join(root, 'node_modules', '.cache', 'bundled', relative(root, dirname(path)))
   const name = `${basename(path, '.ts')}.mjs`
   const rollupOptions = { output: { entryFileNames: name } }
   await build({

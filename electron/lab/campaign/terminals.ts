@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type FaultProxy, startFaultProxy } from '../../testing/fault-proxy'
+import { bundled } from '../bench/bundled'
 import { startProcess, type TaskProcess } from '../bench/processes'
 import type { Attempt, Picture } from './history'
 import type { LateMessage, Weather } from './till/network'
@@ -36,8 +37,17 @@ export interface TerminalSettings
   onLate(message: LateMessage): void
 }
 
+let bundle: Promise<string> | undefined
+
+/** A campaign starts its terminals again and again, and a bundle starts in a quarter of the time. */
+function ownScript(): Promise<string> {
+  bundle ??= bundled(join(import.meta.dirname, 'till', 'terminal-process.ts'))
+  return bundle
+}
+
 export async function createTerminal(id: string, settings: TerminalSettings): Promise<CampaignTerminal> {
   const { nodes, onLate, tillScript, ...rest } = settings
+  const script = tillScript ?? (await ownScript())
   const dataDir = await mkdtemp(join(tmpdir(), `box-office-campaign-${id}-`))
   const recordPath = join(dataDir, 'attempts.ndjson')
   const proxies = await Promise.all(nodes.map(startFaultProxy))
@@ -52,10 +62,7 @@ export async function createTerminal(id: string, settings: TerminalSettings): Pr
     id,
     proxies,
     async start() {
-      const started = startProcess<TerminalTasks>(
-        tillScript ?? join(import.meta.dirname, 'till', 'terminal-process.ts'),
-        note => onLate(note as LateMessage),
-      )
+      const started = startProcess<TerminalTasks>(script, note => onLate(note as LateMessage))
       running = started
       await started.ask('start', { ...rest, id, endpoints, dataDir, recordPath, life: life++ })
     },

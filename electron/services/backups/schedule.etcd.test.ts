@@ -27,7 +27,7 @@ import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../te
 import { type Backups, createBackups } from '.'
 import type { OwnCluster } from './acts'
 
-const house = houseForEachTest()
+const house = houseForEachTest({ ownNode: true })
 const minute = 60_000
 const binary = () => obtainEtcd({ cacheDir: defaultCacheDir(), log })
 

@@ -20,7 +20,7 @@ import { mailKind } from '../outbox'
 import { createPasswordKeeper } from '../users/password-keeper'
 import { createCustomers } from '.'
 
-const house = houseForEachTest()
+const house = houseForEachTest({ ownNode: true })
 const by = { username: 'mira' }
 let till: TestTerminal
 let buying: ReturnType<typeof buyingAt>

@@ -6,11 +6,11 @@ import { reloadInto } from '../../transport/training-memory'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
-import { floatingLook } from '../../ui/floating-look'
 import { closeOverlay, useOverlay } from '../../ui/overlay'
 import { commonText, translated } from '../../ui/text'
 import { trainingText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
+import { OverlayDialog } from '../overlay-dialog'
 
 const text = trainingText.entry
 
@@ -34,33 +34,22 @@ export function TrainingDialog() {
     if (useOverlay.getState().open === 'training' && !hasCustomer()) reloadInto(prepared.trainingId)
   })
   return (
-    <Dialog.Root open onOpenChange={open => open || closeOverlay()}>
-      <Dialog.Portal>
-        <Dialog.Backdrop className="fixed inset-0 z-20 bg-veil" />
-        <Dialog.Popup
-          data-own-keys
-          initialFocus={startRef}
-          finalFocus={false}
-          className={`${floatingLook} -translate-x-1/2 fixed top-20 left-1/2 z-30 grid w-112 gap-4 p-5`}
-        >
-          <Dialog.Title className="text-title">{trainingText.name}</Dialog.Title>
-          <Dialog.Description className="text-ink-soft">{text.about}</Dialog.Description>
-          {obstacle && (
-            <Callout tone="warn" title={obstacle.what}>
-              {obstacle.next}
-            </Callout>
-          )}
-          <FailureCallout state={state} />
-          <div className="flex justify-end gap-2">
-            <Button keys="Esc" onClick={closeOverlay}>
-              {commonText.close}
-            </Button>
-            <Button ref={startRef} kind="primary" keys="Enter" busy={busy} onClick={() => void run()}>
-              {text.start}
-            </Button>
-          </div>
-        </Dialog.Popup>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <OverlayDialog title={trainingText.name} width="w-112" initialFocus={startRef}>
+      <Dialog.Description className="text-ink-soft">{text.about}</Dialog.Description>
+      {obstacle && (
+        <Callout tone="warn" title={obstacle.what}>
+          {obstacle.next}
+        </Callout>
+      )}
+      <FailureCallout state={state} />
+      <div className="flex justify-end gap-2">
+        <Button keys="Esc" onClick={closeOverlay}>
+          {commonText.close}
+        </Button>
+        <Button ref={startRef} kind="primary" keys="Enter" busy={busy} onClick={() => void run()}>
+          {text.start}
+        </Button>
+      </div>
+    </OverlayDialog>
   )
 }

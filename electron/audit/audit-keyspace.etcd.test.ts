@@ -7,10 +7,14 @@ import { loadDemo } from '../demo'
 import { keyspace } from '../keyspace'
 import { heldBack, seatedArea } from '../services/seated-area'
 import { type Business, copyOf, openBusiness, type Stored } from '../testing/corruptions/business'
-import { corruptBooks, corruptValues } from '../testing/corruptions/corrupt-books'
+import { corruptChain } from '../testing/corruptions/corrupt-chain'
 import { corruptDrawers, harmlessToDrawers } from '../testing/corruptions/corrupt-drawers'
+import { corruptGoods } from '../testing/corruptions/corrupt-goods'
+import { corruptNumbers } from '../testing/corruptions/corrupt-numbers'
+import { corruptOrders } from '../testing/corruptions/corrupt-orders'
 import { corruptPlaces } from '../testing/corruptions/corrupt-places'
 import { corruptTrail } from '../testing/corruptions/corrupt-trail'
+import { corruptValues } from '../testing/corruptions/corrupt-values'
 import { type Corruption, seatKey } from '../testing/corruptions/corruption'
 import { type DrawerBusiness, openDrawerBusiness } from '../testing/corruptions/drawer-business'
 import { harmless } from '../testing/corruptions/harmless'
@@ -22,7 +26,15 @@ import { workerCluster } from '../testing/worker-cluster'
 import { auditKeyspace } from './audit-keyspace'
 import { sentences } from './rules'
 
-const corruptions = [...corruptPlaces, ...corruptBooks, ...corruptTrail, ...corruptValues]
+const corruptions = [
+  ...corruptPlaces,
+  ...corruptOrders,
+  ...corruptNumbers,
+  ...corruptChain,
+  ...corruptGoods,
+  ...corruptTrail,
+  ...corruptValues,
+]
 
 let business: Business
 let withDrawers: DrawerBusiness

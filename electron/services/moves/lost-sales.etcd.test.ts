@@ -1,0 +1,70 @@
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import { auditKeyspace } from '../../audit/audit-keyspace'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { forgetfulFromNow } from '../../testing/forgetting'
+import { keptInMemory } from '../../testing/kept'
+import { quietLog as log } from '../../testing/log'
+import { grid, movingHouse, only, sell, withoutRows } from '../../testing/moving-house'
+import { refusedWith } from '../../testing/refused'
+import { createLostSales } from '../backups/lost-sales'
+import { systemClock as clock } from '../clock'
+import { journalName } from '../selling/journal'
+import { keepLostSales } from '../selling/journal/lost-sales'
+
+const { house, open, slotsOf } = movingHouse()
+
+describe('a sale that the cluster has lost', () => {
+  async function lose(after = grid(withoutRows(1))) {
+    const opened = await open(after)
+    const { cashier } = opened
+    const own = { terminalId: 'T02', name: 'T02', enrolledAt: new Date().toISOString(), folder: '' }
+    await house.keys.txn({
+      compare: [],
+      success: [put(keyspace.terminal.key('T02'), keyspace.terminal.encode(own))],
+    })
+    const forget = await forgetfulFromNow(house.keys)
+    const lostId = await sell(cashier, 0)
+    await forget()
+    await cashier.caughtUp()
+    const parts = { ...cashier, terminalId: 'T02', clock, log }
+    const report = async () => {
+      const keeping = keepLostSales({
+        ...parts,
+        journalPath: join(cashier.dataDir, journalName),
+        seen: keptInMemory(),
+      })
+      await expect.poll(() => cashier.replica.state.lostSales.size, { timeout: 10_000 }).toBe(1)
+      await keeping.close()
+    }
+    const bringBack = () =>
+      createLostSales(parts).bringBack(cashier.seller, { operationId: newId(), terminalId: 'T02', lostId })
+    return { ...opened, lostId, report, bringBack }
+  }
+
+  it('keeps its seat from vanishing until it is brought back', async () => {
+    const { move, report, bringBack, lostId } = await lose()
+    await report()
+    expect(await refusedWith('NOT_MOVED', move())).toMatchObject({ kind: 'missing-sale' })
+    await bringBack()
+    await move()
+    expect(await slotsOf(lostId)).toEqual([10])
+  })
+
+  it('is not brought back onto a seat that has vanished since', async () => {
+    const { move, report, bringBack } = await lose()
+    await move()
+    await report()
+    expect(await refusedWith('NOT_BROUGHT_BACK', bringBack())).toMatchObject({ why: 'event' })
+  })
+
+  it('is brought back at its price onto a seat that has another zone since', async () => {
+    const { move, report, bringBack } = await lose(grid(only({ 's1-1-1': { zone: 'b' } })))
+    await move()
+    await report()
+    await bringBack()
+    expect((await auditKeyspace(house.keys)).violations).toEqual([])
+  })
+})

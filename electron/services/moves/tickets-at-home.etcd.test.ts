@@ -1,0 +1,53 @@
+import { describe, expect, it } from 'vitest'
+import { newId } from '#shared/domain/ids'
+import { scannedPaper } from '#shared/domain/moved-tickets'
+import { publishPlan } from '../../testing/halls'
+import { at, eventId, grid, hold, movingHouse, refund, sell, withoutRows } from '../../testing/moving-house'
+
+const { open, orderOf } = movingHouse()
+
+describe('a ticket that a guest has at home', () => {
+  it('stays valid through two moves, until a new one is printed', async () => {
+    const { till, cashier, move } = await open(grid(withoutRows(1)))
+    const orderId = await sell(cashier, 0)
+    const scanned = async (slot: number, issue: number) =>
+      scannedPaper(await orderOf(orderId), { place: at(slot), issue })
+    const tickets = async () => (await till.moves.guests({ eventId })).guests.flatMap(one => one.tickets)
+    await move()
+    await move(await publishPlan(till.halls, grid(withoutRows(2)), { layoutId: 'pit' }))
+    expect(await scanned(0, 1)).toMatchObject({ is: 'valid', was: { slot: 0 }, line: { slot: 20 } })
+    expect(await tickets()).toMatchObject([{ from: { slot: 0 }, to: { slot: 20 }, isOwed: true }])
+    await cashier.selling.reissue(cashier.seller, { orderId, operationId: newId(), places: [at(20)] })
+    expect(await scanned(0, 1)).toMatchObject({ is: 'replaced', line: { slot: 20 } })
+    expect(await scanned(20, 2)).toMatchObject({ is: 'valid', was: undefined })
+    expect(await tickets()).toMatchObject([{ isOwed: false }])
+    await refund(cashier, orderId, 20)
+    expect(await scanned(0, 1)).toEqual({ is: 'given-up' })
+  })
+
+  /** An order for seats 0 and 31. The first guest is moved to seat 10, and refunded. */
+  async function refundedAfterMove() {
+    const opened = await open(grid(withoutRows(1)))
+    const orderId = await sell(opened.cashier, 0, 31)
+    await opened.move()
+    await refund(opened.cashier, orderId, 10)
+    const scanned = async () => scannedPaper(await orderOf(orderId), { place: at(0), issue: 1 }).is
+    return { ...opened, orderId, scanned }
+  }
+
+  it('does not come back after its refund when an exchange brings its order the seat that it shows', async () => {
+    const { cashier, move, usual, orderId, scanned } = await refundedAfterMove()
+    await move(usual)
+    const { basketId } = await hold(cashier, 0)
+    const step = { orderId, operationId: newId(), basketId, payments: [], to: { method: 'cash' as const } }
+    await cashier.selling.exchange(cashier.seller, { ...step, from: [at(31)] })
+    expect(await scanned()).toBe('replaced')
+  })
+
+  it('does not come back after its refund when another guest of its order is moved', async () => {
+    const { till, move, scanned } = await refundedAfterMove()
+    const ends = grid(({ seatId }) => (['s1-1-1', 's1-1-10'].includes(seatId) ? undefined : null))
+    await move(await publishPlan(till.halls, ends, { layoutId: 'ends' }))
+    expect(await scanned()).toBe('given-up')
+  })
+})

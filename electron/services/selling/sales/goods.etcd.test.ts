@@ -152,6 +152,18 @@ it('raises a new house with its first goods, at a cashier’s till, and not befo
   expect(await readLevel(house.keys)).toBe(4)
 })
 
+it('raises a new house with the first goods that are put aside, and not with a basket of tickets alone', async () => {
+  await using house = await startGoodsHouse({ isRaised: false })
+  const putAside = async (slot: number, more = {}) => {
+    const { basketId } = await holdSeats(house.cashier, slot)
+    await house.cashier.baskets.putAside({ basketId, newBasketId: newId(), customerName: 'Ada', ...more })
+  }
+  await putAside(0)
+  expect(await readLevel(house.keys)).toBe(1)
+  await putAside(1, { goods: [aGift('G1', 5_00)] })
+  expect(await readLevel(house.keys)).toBe(4)
+})
+
 it('keeps the goods of a basket that is put aside, for whichever till recalls it', async () => {
   await using house = await startGoodsHouse()
   const { basketId } = await holdSeats(house.cashier, 0)

@@ -2,9 +2,8 @@ import { apiError } from '#shared/contract/api/errors'
 import type { Hold, WantedTickets } from '#shared/contract/api/sales'
 import type { Wanted } from '#shared/contract/selling'
 import { type ApiKey, actorOf } from '#shared/domain/api-keys'
-import { charged } from '#shared/domain/charges'
+import { basketSums } from '#shared/domain/charges'
 import { newId } from '#shared/domain/ids'
-import { owedMinor } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
 import type { StoredBasket } from '../../keyspace'
 import { houseCharges, type ReplicaState } from '../../replica'
@@ -24,9 +23,9 @@ function requireBasket(state: ReplicaState, key: ApiKey, holdId: string): Stored
   return basket
 }
 
-function shown(state: ReplicaState, { orderId, openUntil, currency, lines }: StoredBasket): Hold {
-  const { fees } = charged({ currency, lines, discounts: [] }, houseCharges(state))
-  const totalMinor = owedMinor({ lines, discounts: [], fees })
+function shown(state: ReplicaState, basket: StoredBasket): Hold {
+  const { orderId, openUntil, currency, lines } = basket
+  const { totalMinor } = basketSums(basket, houseCharges(state))
   return { holdId: orderId, until: openUntil, currency, totalMinor, tickets: lines }
 }
 
@@ -63,7 +62,6 @@ function wantedOf(state: ReplicaState, tickets: WantedTickets): Wanted[] {
     else {
       const name = `${eventId}:${ticketType}`
       const priceTypes = [...(together.get(name)?.priceTypes ?? []), ...Array(ticket.count).fill(priceType)]
-      if (priceTypes.length > 100) throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: 100 })
       together.set(name, { pick: 'best', eventId, ticketType, priceTypes, count: priceTypes.length })
     }
   }

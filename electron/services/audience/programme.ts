@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
+import { feeIn } from '#shared/domain/charges'
 import type { Event } from '#shared/domain/event'
 import { type Feed, type FeedItem, houseCharges, type Replica, summarise } from '../../replica'
 import { found } from '../edit-record'
 import type { Uses } from '../uses'
-import { feeIn, shownChange, shownHouse, shownRow } from './shown'
+import { shownChange, shownHouse, shownRow } from './shown'
 
 /** An event that visitors may know of. @throws Refusal `NOT_FOUND` for a draft, as for one that is over */
 export function published({ replica, clock }: Uses<'replica' | 'clock'>, eventId: string): Event {

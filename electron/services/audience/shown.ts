@@ -1,16 +1,13 @@
 import type { ListedEvent, VisitorBasket, VisitorTicket } from '#shared/contract/audience'
 import type { EventSummary, House, HouseChange } from '#shared/contract/events'
 import type { Basket } from '#shared/contract/selling'
-import type { Charges } from '#shared/domain/charges'
+import { type Charges, feeIn, withFeeMinor } from '#shared/domain/charges'
 import type { Event, Price, TicketType } from '#shared/domain/event'
 import { canBeTaken, type SlotState, slotState } from '#shared/domain/occupancy'
 import type { Order, TicketLine } from '#shared/domain/order'
 import { feesBorneMinor, paidPricesMinor } from '#shared/domain/order-rules'
 
 /* What visitors get to see of what the counter sees. The contract drops the other fields of rows and tickets. */
-
-export const feeIn = (currency: string, { fee }: Charges): number =>
-  fee?.currency === currency ? fee.perTicketMinor : 0
 
 /** A free ticket beside paid ones is a comp, or needs a proof that only a cashier can look at. */
 export function pricesForVisitors({ prices }: Pick<TicketType, 'prices'>): Price[] {
@@ -20,9 +17,7 @@ export function pricesForVisitors({ prices }: Pick<TicketType, 'prices'>): Price
 
 const shownType = (type: TicketType, feeMinor: number): TicketType => ({
   ...type,
-  prices: pricesForVisitors(type).map(price =>
-    price.priceMinor > 0 ? { ...price, priceMinor: price.priceMinor + feeMinor * (price.party ?? 1) } : price,
-  ),
+  prices: pricesForVisitors(type).map(price => ({ ...price, priceMinor: withFeeMinor(price, feeMinor) })),
 })
 
 export const shownRow = (row: EventSummary, charges: Charges): ListedEvent => ({

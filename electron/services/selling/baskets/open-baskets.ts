@@ -1,7 +1,6 @@
 import { type BulkheadPolicy, bulkhead } from 'cockatiel'
 import type { Basket } from '#shared/contract/selling'
-import { charged } from '#shared/domain/charges'
-import { owedMinor } from '#shared/domain/order-rules'
+import { basketSums } from '#shared/domain/charges'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import type { KeyValue, Txn, TxnResult } from '../../../cluster/model'
 import { keyspace, type StoredBasket } from '../../../keyspace'
@@ -194,16 +193,13 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
     list: () => [...open.values()].filter(basket => !basket.stored.aside).map(baskets.view),
     view({ stored, deadline, growingTo }) {
       const { basketId, orderId, currency, lines } = withEventsNow(replica.state, stored)
-      const { fees, taxes } = charged({ currency, lines, discounts: [] }, houseCharges(replica.state))
       return {
         ...(growingTo !== undefined && { growingTo }),
         basketId,
         orderId,
         currency,
         lines,
-        fees,
-        taxes,
-        totalMinor: owedMinor({ lines, discounts: [], fees }),
+        ...basketSums(stored, houseCharges(replica.state)),
         deadlineInMs: Math.max(0, deadline - clock.monotonic()),
       }
     },

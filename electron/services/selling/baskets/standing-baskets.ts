@@ -1,6 +1,6 @@
 import type { StandingBasket, StandingBaskets } from '#shared/contract/baskets'
-import { charged } from '#shared/domain/charges'
-import { goodsMinor, owedMinor } from '#shared/domain/order-rules'
+import { basketSums } from '#shared/domain/charges'
+import { goodsMinor } from '#shared/domain/order-rules'
 import type { StoredBasket } from '../../../keyspace'
 import { Feed, houseCharges, type Replica, type ReplicaState } from '../../../replica'
 import { hostOf } from '../../unattended'
@@ -56,7 +56,6 @@ function standingBaskets(state: ReplicaState, shown: (basket: StoredBasket) => b
 function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
   const { terminalId, basketId, sellerName, openedAt, openUntil, aside, lines, currency } = basket
   const goods = aside && basket.goods
-  const { fees } = charged({ currency, lines, discounts: [] }, houseCharges(state))
   const places = new Map<string, StandingBasket['places'][number]>()
   for (const { eventName, areaName, ticketName } of lines) {
     const kind = `${eventName}\n${areaName}\n${ticketName}`
@@ -76,6 +75,6 @@ function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
     places: [...places.values()],
     ...(goods && { goodsCount: goods.length }),
     currency,
-    totalMinor: owedMinor({ lines, discounts: [], fees }) + goodsMinor(goods),
+    totalMinor: basketSums(basket, houseCharges(state)).totalMinor + goodsMinor(goods),
   }
 }

@@ -49,7 +49,7 @@ export function figuresOf(
   const book: Books['book'] = ({ orderId }, { seller, till, ...at }, amounts) => {
     add('overview', '', amounts, at)
     add('by-event-type', '', amounts, at)
-    add('by-day', dayName(when(at)), amounts, at)
+    for (const report of ['by-day', 'by-order'] as const) add(report, dayName(when(at)), amounts, at)
     add('by-seller', seller, amounts, at)
     add('by-terminal', till, amounts, at)
     add('orders', orderId, amounts, at)
@@ -73,6 +73,7 @@ export function figuresOf(
     for (const { what, pieces, net, ...booked } of goods) {
       add('by-goods', what, { pieces, net }, booked)
       add('overview', '', { beside: net }, booked)
+      add('by-order', dayName(when(booked)), { beside: net }, booked)
       add('by-seller', booked.seller, { beside: net }, booked)
       add('by-terminal', booked.till, { beside: net }, booked)
     }
@@ -84,13 +85,14 @@ export function figuresOf(
 function bookTicket(
   order: Order,
   { line, tickets, kept, fee, ...booked }: TicketEntry,
-  { add, book }: Books,
+  { add, book, when }: Books,
 ): void {
   const { eventId, ticketType, priceType } = line
   book(order, booked, { tickets, net: kept })
   for (const report of ['by-event', 'with-comps'] as const)
     add(report, eventId, { tickets, net: kept }, booked)
   add('by-ticket-type', [eventId, ticketType, priceType].join(':'), { tickets, net: kept }, booked)
+  add('by-order', dayName(when(booked)), { fees: fee }, booked)
   add('corrections', 'Fees, in what was kept', { amount: fee }, booked)
   for (const report of ['statement', 'settlement'] as const)
     add(report, eventId, { tickets, gross: kept, fees: fee, net: kept - fee })

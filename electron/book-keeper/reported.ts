@@ -26,6 +26,7 @@ interface Checked {
 export const checks: Record<ReportName, Checked | null> = {
   overview: {},
   'by-day': { by: ['day'] },
+  'by-order': { by: ['day'] },
   'by-hour': { by: ['weekday', 'hour'] },
   'by-seller': { by: ['seller'] },
   'by-terminal': { by: ['terminal'] },

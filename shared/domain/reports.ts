@@ -98,6 +98,16 @@ export const reports = {
     net: sum('balance', 'money'),
   },
   'by-day': { day: { heading: 'day', kind: 'day' }, ...taken },
+  /** Every order on each business day on which its money moved. It names nobody. */
+  'by-order': {
+    day: { heading: 'day', kind: 'day' },
+    orderId: id('orderId'),
+    number: text('order'),
+    ...taken,
+    fees: sum('feesInKept', 'money'),
+    tax: sum('taxInKept', 'money'),
+    beside,
+  },
   'by-hour': {
     weekday: { heading: 'weekday', kind: 'weekday' },
     hour: { heading: 'hour', kind: 'hour' },

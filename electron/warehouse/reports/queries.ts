@@ -82,10 +82,10 @@ const by = (columns: string, names: string, joins: string, more = '') => `
     SELECT ${names}, tickets, gross, refunds, due, net${more} FROM (SELECT ${columns}, ${summed} FROM chosen GROUP BY ALL) ${joins}
     ORDER BY net DESC, 1, 2`
 
-/** The money for articles, gift cards and deposits, by seller and till. */
+/** The money for articles, gift cards and deposits, with its day, order, seller and till. */
 const besideTickets = `(
-      SELECT seller, terminal_id, paid_minor AS beside FROM chosen_goods
-      UNION ALL SELECT seller, terminal_id, held_minor - due_minor FROM chosen_deposits)`
+      SELECT day, order_id, seller, terminal_id, paid_minor AS beside FROM chosen_goods
+      UNION ALL SELECT day, order_id, seller, terminal_id, held_minor - due_minor FROM chosen_deposits)`
 
 /** Like `by`, with what was sold beside the tickets. Who sold only that has a row too. */
 const byWho = (column: string, joins: string) => `
@@ -160,6 +160,13 @@ export const queries: Record<ReportName, string | ((filter: ReportFilter) => str
       FROM chosen_deposits HAVING count(*) > 0)
     ORDER BY 5 DESC, 1`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,
+  'by-order': `
+    SELECT day, order_id, number, coalesce(tickets, 0), coalesce(gross, 0), coalesce(refunds, 0), coalesce(due, 0),
+      coalesce(net, 0), coalesce(fees, 0), coalesce(tax, 0), coalesce(beside, 0)
+    FROM (SELECT day, order_id, ${summed}, sum(fee_minor) AS fees, sum(tax_minor) AS tax FROM chosen GROUP BY ALL)
+      FULL JOIN (SELECT day, order_id, sum(beside) AS beside FROM ${besideTickets} GROUP BY ALL) USING (day, order_id)
+      LEFT JOIN (SELECT order_id, number FROM orders) USING (order_id)
+    ORDER BY day, number`,
   'by-hour': `
     SELECT weekday, hour, sum(quantity), sum(paid_minor)
     FROM chosen WHERE movement <> 'refund' GROUP BY weekday, hour ORDER BY weekday, hour`,

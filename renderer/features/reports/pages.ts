@@ -33,7 +33,15 @@ export interface ReportPage {
 }
 
 /** The reports that are drawn as parts of a page with a layout of its own. */
-type PartOfPage = 'overview' | 'seats-packed' | 'by-shift' | 'safe' | 'bookings' | 'owed' | 'with-comps'
+type PartOfPage =
+  | 'overview'
+  | 'seats-packed'
+  | 'by-shift'
+  | 'safe'
+  | 'bookings'
+  | 'owed'
+  | 'with-comps'
+  | 'by-order'
 
 /** Every report with a page of its own, in the order of the navigation. */
 export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = {

@@ -22,6 +22,11 @@ export const booksText: Catalogue['booksText'] = {
       question: 'Welche Veranstaltungen bringen am meisten?',
       about: takenAbout,
     },
+    'by-order': {
+      sheet: 'Nach Auftrag',
+      question: 'Was hat jeder Auftrag an welchem Tag gebracht?',
+      about: takenAbout,
+    },
     'with-comps': {
       sheet: 'Mit Freikarten',
       question: 'Wie viele Tickets jeder Veranstaltung waren Freikarten?',
@@ -198,6 +203,8 @@ export const booksText: Catalogue['booksText'] = {
     comps: 'Freikarten',
     discounts: 'Rabatte',
     fees: 'Gebühren',
+    feesInKept: 'Gebühren im Erlös',
+    taxInKept: 'Steuer im Erlös',
     taxInTickets: 'Steuer darin',
     net: 'Netto',
     presentedBy: 'Veranstalter',

@@ -23,6 +23,11 @@ export const booksText = {
       question: 'Which events earn most?',
       about: takenAbout,
     },
+    'by-order': {
+      sheet: 'By order',
+      question: 'What did each order bring, day by day?',
+      about: takenAbout,
+    },
     'with-comps': {
       sheet: 'With comps',
       question: 'How many tickets of each event were comps?',
@@ -200,6 +205,8 @@ export const booksText = {
     comps: 'Comps',
     discounts: 'Discounts',
     fees: 'Fees',
+    feesInKept: 'Fees in what was kept',
+    taxInKept: 'Tax in what was kept',
     taxInTickets: 'Tax in tickets',
     net: 'Net',
     presentedBy: 'Presented by',

@@ -33,7 +33,7 @@ export async function repeatSales(file: string, count: number): Promise<number> 
   return tickets
 }
 
-const ofOneEvent: readonly ReportName[] = ['settlement', 'pace', 'seats', 'seats-packed']
+const ofOneEvent: readonly ReportName[] = ['settlement', 'pace', 'seats', 'seats-packed', 'by-order']
 
 /** Reads every report over all days, `times` times one after the other. */
 export async function measureEachReport(

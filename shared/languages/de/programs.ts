@@ -1,5 +1,5 @@
 import type { Catalogue } from '..'
-import { count } from './format'
+import { count, isOne } from './format'
 
 export const programsText: Catalogue['programsText'] = {
   title: 'Andere Programme',
@@ -15,6 +15,7 @@ export const programsText: Catalogue['programsText'] = {
     servesWindow: 'Publikumsfenster anbieten',
     certificateFile: 'Zertifikatsdatei (PEM)',
     keyFile: 'Privater Schlüssel (PEM)',
+    fileOptional: 'Nur zum Verschlüsseln',
     fileWrong: 'Geben Sie den ganzen Pfad beider Dateien ein, oder keinen.',
     encryption: {
       off: 'Kein Programm und kein Browser eines Gastes erreicht diese Kasse.',
@@ -60,7 +61,7 @@ export const programsText: Catalogue['programsText'] = {
       'make-events': 'Legt Vorstellungen mit Preisen an und gibt sie in den Verkauf.',
     },
     perMinute: 'Aufrufe pro Minute',
-    limit: 'Pro Minute',
+    limit: calls => `${count(calls)} ${isOne(calls) ? 'Aufruf' : 'Aufrufe'} pro Minute`,
     perMinuteWrong: most => `Geben Sie eine Zahl von 1 bis ${count(most)} ein.`,
     none: 'Noch kein Programm hat einen Schlüssel.',
     newKey: 'Neuer Schlüssel',

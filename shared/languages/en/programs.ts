@@ -1,6 +1,6 @@
 import type { ServerProblem } from '../../contract/api/house-server'
 import type { ApiKey, ApiTask } from '../../domain/api-keys'
-import { count } from './format'
+import { count, isOne } from './format'
 
 export const programsText = {
   title: 'Other programs',
@@ -16,6 +16,7 @@ export const programsText = {
     servesWindow: 'Serve the audience’s window',
     certificateFile: 'Certificate file (PEM)',
     keyFile: 'Private key file (PEM)',
+    fileOptional: 'Only to encrypt',
     fileWrong: 'Type the whole path of both files, or of neither.',
     encryption: {
       off: 'No program, and no visitor’s browser, can reach this till.',
@@ -61,7 +62,7 @@ export const programsText = {
       'make-events': 'Makes events with their prices, and puts them on sale.',
     } satisfies Record<ApiTask, string>,
     perMinute: 'Calls a minute',
-    limit: 'A minute',
+    limit: (calls: number) => `${count(calls)} ${isOne(calls) ? 'call' : 'calls'} a minute`,
     perMinuteWrong: (most: number) => `Type a number from 1 to ${count(most)}.`,
     none: 'No program has a key yet.',
     newKey: 'New key',

@@ -6,7 +6,6 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Table } from '../../../ui/table'
-import { count } from '../../../ui/text'
 import { programsText } from '../../../ui/text/later'
 import { type ActionState, useAction } from '../../../ui/use-action'
 
@@ -49,8 +48,7 @@ export function KeysCard({ keys, reading, onRevoked }: KeysCardProps) {
           empty={text.none}
           columns={[
             { id: 'name', title: text.name, cell: key => <bdi>{key.name}</bdi>, className: 'wrap-anywhere' },
-            { id: 'task', title: text.task, cell: key => text.tasks[key.task] },
-            { id: 'limit', title: text.limit, cell: key => count(key.perMinute), align: 'end' },
+            { id: 'task', title: text.task, cell: key => <Task {...key} /> },
             { id: 'revoke', title: '', cell: revokeButton, align: 'end' },
           ]}
         />
@@ -61,5 +59,14 @@ export function KeysCard({ keys, reading, onRevoked }: KeysCardProps) {
         {revoked && <Callout tone="ok" title={text.revoked(revoked)} />}
       </div>
     </Card>
+  )
+}
+
+function Task({ task, perMinute }: ApiKey) {
+  return (
+    <span className="grid py-1">
+      {text.tasks[task]}
+      <span className="text-ink-faint text-meta">{text.limit(perMinute)}</span>
+    </span>
   )
 }

@@ -56,8 +56,8 @@ export function ServerCard({ server }: { server: ServerState }) {
           {draft.reach !== 'off' && (
             <>
               <TextField {...field('port')} inputMode="numeric" />
-              <TextField {...field('certificateFile')} />
-              <TextField {...field('keyFile')} />
+              <TextField {...field('certificateFile')} placeholder={text.fileOptional} />
+              <TextField {...field('keyFile')} placeholder={text.fileOptional} />
             </>
           )}
         </div>

@@ -4,11 +4,14 @@ const formula = /^[=+\-@\t\r]/
 /** A text that people wrote, as a cell that stays text. */
 export const csvText = (text: string): string => (formula.test(text) ? `'${text}` : text)
 
-/** Lines of cells as CSV. It begins with a byte order mark, without which some spreadsheets guess the wrong encoding. */
-export function csvFile(lines: readonly string[][], { decimalMark }: { decimalMark: string }): string {
+/** A CSV file. It begins with a byte order mark, without which some spreadsheets guess the wrong encoding. */
+export const csvFile: typeof csvLines = (lines, format) => `\uFEFF${csvLines(lines, format)}`
+
+/** Lines of cells as CSV. */
+export function csvLines(lines: readonly string[][], { decimalMark }: { decimalMark: string }): string {
   // Spreadsheets expect semicolons where the comma is the decimal mark.
   const separator = decimalMark === ',' ? ';' : ','
   const quoted = (cell: string) =>
     /["\r\n]/.test(cell) || cell.includes(separator) ? `"${cell.replaceAll('"', '""')}"` : cell
-  return `\uFEFF${lines.map(line => `${line.map(quoted).join(separator)}\r\n`).join('')}`
+  return lines.map(line => `${line.map(quoted).join(separator)}\r\n`).join('')
 }

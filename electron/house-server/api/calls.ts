@@ -19,7 +19,12 @@ export function serveCalls(router: AnyRouter, api: Api) {
       async ({ next, ...options }) => {
         const { noted, arrival, secret } = options.context
         try {
-          const { response } = await next({ ...options, request: { ...options.request, url: arrival.url } })
+          // Calendars and spreadsheets try HEAD before they fetch a feed. Node leaves out the answer's body.
+          const method = options.request.method === 'HEAD' ? 'GET' : options.request.method
+          const { response } = await next({
+            ...options,
+            request: { ...options.request, method, url: arrival.url },
+          })
           if (!response)
             return { matched: true, response: ended(arrival, noted, refused(apiError('NO_SUCH_CALL'))) }
           // A read may have waited while its key was revoked.

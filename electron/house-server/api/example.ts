@@ -21,11 +21,12 @@ const { events } = await call('GET', '/events')
 const eventId = events.find(event => event.isOnSale && event.left > 0)?.eventId
 if (!eventId) throw new Error('Nothing is on sale.')
 const event = await call('GET', '/events/' + eventId)
-const { ticketType, prices } = event.ticketTypes.find(type => type.isOnSale)
+const { ticketType, prices } = event.ticketTypes.find(type => type.isOnSale && !type.isSoldOut)
+const { priceType } = prices.find(price => !price.party && !price.fromCount) // One for a single person.
 
 // 2. Hold one place. Nobody else can buy it now.
 const hold = await call('POST', '/holds', {
-  tickets: [{ eventId, ticketType, priceType: prices[0].priceType, count: 1 }],
+  tickets: [{ eventId, ticketType, priceType, count: 1 }],
 })
 
 // 3. Here your program takes hold.totalMinor from its customer. Then it makes the order.

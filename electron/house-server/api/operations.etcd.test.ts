@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { OpenAPIClientAxios } from 'openapi-client-axios'
-import { beforeAll, expect, it } from 'vitest'
+import { assert, beforeAll, expect, it } from 'vitest'
 import { apiOperations } from '#shared/contract/api/index'
 import { type ApiTask, apiTasks } from '#shared/domain/api-keys'
 import { newId } from '#shared/domain/ids'
@@ -175,6 +175,16 @@ it('row 21: a client made from the OpenAPI document calls every operation for us
     name: 'A Recital',
   })
   expect(await books('getSales')).toMatch(/^\W?eventId,event,.*\r\nrecital,A Recital,.*,45\.00,.*EUR\r\n/)
+  const [headings, ...lines] = (await books('getSales', { by: 'order', decimals: 'comma' }))
+    .trim()
+    .split('\r\n')
+  expect(headings).toBe('day;orderId;number;tickets;gross;refunds;due;net;fees;tax;beside;currency')
+  const keptOf = ({ number }: { number: string }) =>
+    lines.flatMap((line: string) =>
+      line.includes(number) ? Number(line.split(';')[7]?.replace(',', '.')) : [],
+    )
+  expect(paid.flatMap(keptOf)).toEqual([15, 15, 15])
+  expect(keptOf(sold).reduce((sum: number, kept: number) => sum + kept)).toBe(0)
 
   expect([...called].sort()).toEqual(
     generated
@@ -222,6 +232,7 @@ it.each([...apiTasks, 'none'] as const)(
 
 it('sells a ticket with the script that its page prints', async () => {
   const page = await (await fetch(house.till.api)).text()
+  expect(page).toContain('<code>after</code> <code>waitSeconds?</code>')
   const [, printed = ''] = /<pre id="example"><code>(.*?)<\/code>/s.exec(page) ?? []
   const file = join(house.till.running.dataDir, 'sell.mjs')
   await writeFile(file, printed.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&'))
@@ -271,6 +282,45 @@ it.each([
     expect(await response.json()).toMatchObject({ code })
   },
 )
+
+it('names the fields that a ticket needs, and takes at most 100 places in one call', async () => {
+  const messageOf = async (tickets: object[]) =>
+    (await programAt(house.till.api, keys.sell)('POST /holds', { tickets })).body.message
+  expect(await messageOf([{ eventId, count: 1 }])).toContain(
+    'tickets.0: needs eventId, ticketType and priceType',
+  )
+  expect(await messageOf([...standing(60), ...standing(41)])).toContain('at most 100 places')
+})
+
+it('says which ticket type is sold out while another has places', async () => {
+  const call = programAt(house.till.api, keys.sell)
+  const soldOut = async () =>
+    (await call(`GET /events/${eventId}`)).body.ticketTypes.map(({ isSoldOut }: never) => isSoldOut)
+  const tickets = [{ eventId, ticketType: 'hall', priceType: 'adult', count: 20 }]
+  const { holdId } = (await call('POST /holds', { tickets })).body
+  expect(await soldOut()).toEqual([true, false])
+  await call(`DELETE /holds/${holdId}`)
+  expect(await soldOut()).toEqual([false, false])
+})
+
+it('shows an order’s tickets with the start that their event has now', async () => {
+  const call = programAt(house.till.api, keys.sell)
+  const { orderId } = (await call('POST /orders', { tickets: standing(1) })).body
+  const [kv] = await house.all(keyspace.event.key(eventId))
+  assert(kv)
+  const start = new Date(Date.now() + 9 * 86_400_000).toISOString()
+  const later = keyspace.event.encode({ ...keyspace.event.read(kv), start })
+  await house.keys.txn({ compare: [], success: [{ op: 'put', key: kv.key, value: later }] })
+  await expect
+    .poll(async () => (await call(`GET /orders/${orderId}`)).body.tickets)
+    .toMatchObject([{ eventStart: start }])
+})
+
+it('answers HEAD for a feed, as calendars ask before they subscribe', async () => {
+  const address = `${house.till.api}/feeds/events.ics?key=${keys['read-events'].secret}`
+  const { status, headers } = await fetch(address, { method: 'HEAD' })
+  expect([status, headers.get('content-type')]).toEqual([200, 'text/calendar; charset=utf-8'])
+})
 
 it('takes a key in an address only if it is one for reading', async () => {
   const feed = (task: ApiTask) => fetch(`${house.till.api}/feeds/events.ics?key=${keys[task].secret}`)

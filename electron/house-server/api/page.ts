@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto'
+import type { z } from 'zod'
 import { apiErrors } from '#shared/contract/api/errors'
 import { type ApiOperation, apiOperations } from '#shared/contract/api/index'
 import { apiTasks } from '#shared/domain/api-keys'
@@ -6,12 +7,13 @@ import { exampleScript } from './example'
 
 const style = `
   :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif }
-  body { max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
+  body { max-width: 70rem; margin: 2rem auto; padding: 0 1rem }
   h2 { margin-top: 2.5rem }
   pre { padding: 1rem; overflow-x: auto; border-radius: 0.5rem; background: #8882 }
   code { font: 0.875rem/1.5 ui-monospace, monospace }
   table { width: 100%; border-collapse: collapse }
   th, td { padding: 0.3rem 1rem 0.3rem 0; border-top: 1px solid #8885; text-align: left; vertical-align: top }
+  td + td code { white-space: nowrap }
   li { margin-block: 0.4rem }`
 
 /** The page has no script, and only its own style. */
@@ -26,14 +28,26 @@ const table = (headings: string[], rows: string[][]) => `<table>
 ${rows.map(row => `<tr>${row.map(cell => `<td>${cell}</td>`).join('')}</tr>`).join('\n')}
 </table>`
 
+/** The fields of a call's query or body. Those that may be left out end in `?`. */
+function fieldsOf({ procedure, path }: ApiOperation): string[] {
+  const { shape } = procedure['~orpc'].inputSchema as z.ZodObject
+  return Object.entries(shape)
+    .filter(([name]) => !path.includes(`{${name}}`))
+    .map(([name, field]) => (field.safeParse(undefined).success ? `${name}?` : name))
+}
+
 const calls = (operations: ApiOperation[]) =>
   table(
-    ['Call', 'What it does', 'Key'],
-    operations.map(({ method, path, summary, tasks }) => [
-      code(`${method} ${path}`),
-      escaped(summary),
-      tasks.length === apiTasks.length ? 'any' : tasks.map(code).join(' '),
-    ]),
+    ['Call', 'What it does', 'Fields', 'Key'],
+    operations.map(operation => {
+      const { method, path, summary, tasks } = operation
+      return [
+        code(`${method} ${path}`),
+        escaped(summary),
+        fieldsOf(operation).map(code).join(' '),
+        tasks.length === apiTasks.length ? 'any' : tasks.map(code).join(' '),
+      ]
+    }),
   )
 
 /** The page that explains the API. @param address where its reader has reached the API, such as `http://…/api/v1` */
@@ -66,12 +80,16 @@ export const apiPage = (address: string): string => `<!doctype html>
 <li><strong>Key.</strong> Send ${code('Authorization: Bearer KEY')}. A key for reading events or sales also works as
 ${code('?key=KEY')}, for calendars, spreadsheets and web pages.</li>
 <li><strong>Exactly once.</strong> Every call but GET needs an ${code('Idempotency-Key')}. Without an answer, or after a
-status of 500 or more, repeat the call with the same one, at any till. For a day you get the first answer again, even a refusal.</li>
+status of 500 or more, repeat the call with the same one, at any till. For a day you get the first answer again, even a refusal,
+with the header ${code('Idempotent-Replayed')}. So a corrected call needs a new one.</li>
 <li><strong>Money</strong> is a whole number of the currency’s smallest unit. Your program takes the money and reports it;
-there is no cash. If the order is refused, or you void it, your program gives the money back.</li>
+there is no cash. If the order is refused, or you void it, your program gives the money back. For free tickets, report a card
+payment of 0.</li>
 <li><strong>Holds</strong> take all places or none. For a certain seat, give ${code('areaId')} and ${code('slot')} from the plan
-instead of ${code('count')}. ${code('SEAT_TAKEN')} lists those that clash in ${code('details.taken')}.</li>
-<li><strong>Reservations.</strong> An order without ${code('payments')} is reserved. Pay it later, or let the customer pay at the counter.</li>
+instead of ${code('count')}. ${code('SEAT_TAKEN')} lists those that clash in ${code('details.taken')}. A hold ends at its
+${code('until')}, and cannot be extended. If your customer needs longer, make it a reservation.</li>
+<li><strong>Reservations.</strong> An order without ${code('payments')} is reserved for ${code('reserveMinutes')}. Pay its
+${code('dueMinor')} later, or let the customer pay at the counter. This is also how you learn the sum with ${code('vouchers')}.</li>
 <li><strong>No supervisor.</strong> Comps, refunds and late voids stay with the box office.</li>
 <li><strong>Limit.</strong> ${code('RateLimit-Remaining')} says how many calls are left for ${code('RateLimit-Reset')} seconds.</li>
 <li>Answers may get more fields. Ignore those that you do not know.</li>
@@ -81,6 +99,8 @@ instead of ${code('count')}. ${code('SEAT_TAKEN')} lists those that clash in ${c
 <p>A WebSocket first gets the availability, then each change. Keep the last ${code('position')}. After a break, connect with
 ${code('&after=POSITION')}: you get what you missed, or the availability again. A client that does not read is dropped,
 and the close code 4401 says that the key is revoked.</p>
+<p>Here the key stands in the address, so it must be one for <em>Read events</em>. Any other goes into the header. Without a
+WebSocket, call ${code('GET /events/EVENT/changes?after=POSITION')} again and again: it waits for the next change.</p>
 <pre>${code(`const socket = new WebSocket('${address.replace('http', 'ws')}/events/EVENT/changes?key=KEY')
 socket.onmessage = ({ data }) => console.log(JSON.parse(data))
 // { type: 'availability', position, left, areas: [{ areaId, notFree: 'BQ==' }] }
@@ -90,7 +110,12 @@ socket.onmessage = ({ data }) => console.log(JSON.parse(data))
 const bits = atob(area.notFree)
 const isFree = slot => !((bits.charCodeAt(slot >> 3) >> (slot & 7)) & 1)`)}</pre>
 
+<h2>Feeds</h2>
+<p>Give these addresses to a calendar, a web site or a spreadsheet. The last one needs a key for <em>Read sales</em>.</p>
+<pre>${code(['events.ics?key=KEY', 'events.jsonld?key=KEY', 'sales.csv?key=KEY&by=order'].map(feed => `${address}/feeds/${feed}`).join('\n'))}</pre>
+
 <h2>Calls</h2>
+<p>The fields of a GET go into the query, all others into a JSON body. Those with ${code('?')} may be left out.</p>
 ${calls(apiOperations.filter(({ name, servedBy }) => name === servedBy))}
 
 <h2>Errors</h2>

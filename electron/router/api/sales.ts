@@ -1,6 +1,8 @@
 import type { NewOrder, salesOperations } from '#shared/contract/api/sales'
 import type { FindOrders } from '#shared/contract/find-orders'
 import type { ApiKey } from '#shared/domain/api-keys'
+import type { Order } from '#shared/domain/order'
+import { withEventsNow } from '../../replica'
 import { hold, readHold, release } from '../../services/api/holds'
 import { cancelOrder, makeOrder, payOrder, requireOrder, shownOrder } from '../../services/api/orders'
 import { readOrder } from '../../services/orders'
@@ -11,11 +13,12 @@ export const sales: Serving<typeof salesOperations> = (
   { sessions },
 ) => {
   const own = (key: ApiKey, orderId: string) => requireOrder(connection, key, orderId)
+  const shown = (order: Order) => shownOrder(withEventsNow(replica.state, order))
 
   async function listed(query: FindOrders) {
     const { rows, next } = await orders.find(query)
     const found = await Promise.all(rows.map(({ orderId }) => readOrder(connection, orderId)))
-    return { orders: found.map(shownOrder), next }
+    return { orders: found.map(shown), next }
   }
 
   /** @throws Refusal `NOT_FOUND` for somebody who is no customer, or was erased */
@@ -35,18 +38,18 @@ export const sales: Serving<typeof salesOperations> = (
 
     async createOrder(wish, call) {
       const buyer = () => buyerOf(call.key, wish)
-      return shownOrder(await makeOrder(await unattended(), call.key, call, { ...wish, buyer }))
+      return shown(await makeOrder(await unattended(), call.key, call, { ...wish, buyer }))
     },
     listOrders: ({ eventId, after }) =>
       listed({ of: eventId ? { by: 'event', eventId } : { by: 'recent', at: 'all' }, after }),
     listMyOrders: async ({ session, after }, { key }) =>
       listed({ of: { by: 'buyer', username: await sessions.whose(key, session) }, after }),
-    getOrder: async ({ orderId }, { key }) => shownOrder(await own(key, orderId)),
+    getOrder: async ({ orderId }, { key }) => shown(await own(key, orderId)),
     cancelOrder: async ({ orderId }, call) =>
-      shownOrder(await cancelOrder(await unattended(), call.key, call, orderId)),
+      shown(await cancelOrder(await unattended(), call.key, call, orderId)),
 
-    createPayment: async (wish, call) => shownOrder(await payOrder(await unattended(), call.key, call, wish)),
-    listPayments: async ({ orderId }, { key }) => shownOrder(await own(key, orderId)),
+    createPayment: async (wish, call) => shown(await payOrder(await unattended(), call.key, call, wish)),
+    listPayments: async ({ orderId }, { key }) => shown(await own(key, orderId)),
 
     listTickets: async ({ orderId }, { key }) => ({ tickets: paper.codedTickets(await own(key, orderId)) }),
     async getTicketsPdf({ orderId }, { key }) {

@@ -31,8 +31,12 @@ const forPrograms: { [Code in RefusalCode]?: (data: RefusalData<Code>) => Partia
   HOLD_EXPIRED: () => holdAgain,
   BASKET_TAKEN: () => holdAgain,
   BASKET_CHANGED: () => ({ what: 'The box office has changed the hold.', next: 'Read it again.' }),
-  NOT_FOUND: () => ({ next: 'Check the id. A key for selling sees only its own orders.' }),
-  PAYMENT_WRONG: () => ({ next: 'Nothing was sold. Send payments that add up to “dueMinor” in “details”.' }),
+  NOT_FOUND: ({ what }) => ({
+    next: what === 'order' ? 'Check the id. A key for selling sees only its own orders.' : 'Check the id.',
+  }),
+  PAYMENT_WRONG: () => ({
+    next: 'Nothing was sold. Send payments that add up to “dueMinor” in “details”, with a new Idempotency-Key.',
+  }),
   ORDER_EXISTS: () => ({
     what: 'This hold is an order already.',
     next: 'Read that order. Take no money twice.',
@@ -47,6 +51,7 @@ const forPrograms: { [Code in RefusalCode]?: (data: RefusalData<Code>) => Partia
   NOT_SIGNED_IN: () => ({ what: 'This session has ended.', next: 'Sign the customer in again.' }),
   OUTCOME_UNKNOWN: () => ({ next: again }),
   NO_QUORUM: () => ({ next: again }),
+  REPORTS_NOT_READY: () => ({ next: 'Repeat the call in a minute.' }),
   STARTING: () => ({ next: again }),
 }
 

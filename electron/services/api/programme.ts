@@ -1,9 +1,19 @@
 import type { Answer, Asked } from '#shared/contract/api/index'
 import type { ListedEvent, OfferedEvent } from '#shared/contract/api/programme'
-import { type Event, isListed, placeCount, type TicketType, whyNotOnSale } from '#shared/domain/event'
+import { feeIn } from '#shared/domain/charges'
+import { type Event, placeCount, type TicketType, whyNotOnSale } from '#shared/domain/event'
+import { canBeTaken } from '#shared/domain/occupancy'
 import { isComp } from '#shared/domain/yes'
 import { Refusal } from '#shared/errors/refusals'
-import { eventRow, type HouseState, houseCharges, type ReplicaState, venueOf } from '../../replica'
+import {
+  eventRow,
+  type HouseState,
+  houseCharges,
+  type ReplicaState,
+  shownState,
+  summarise,
+  venueOf,
+} from '../../replica'
 import { houseClockMs } from '../house-clock'
 import type { Uses } from '../uses'
 
@@ -13,7 +23,7 @@ interface Published {
 }
 
 /** An event with its house, unless it is a draft. */
-export function published(house: HouseState | undefined): Published | undefined {
+function published(house: HouseState | undefined): Published | undefined {
   const event = house?.event?.value
   return house && event && event.status !== 'draft' ? { house, event } : undefined
 }
@@ -23,6 +33,20 @@ export function publishedHouse({ houses }: ReplicaState, eventId: string): Publi
   const found = published(houses.get(eventId))
   if (!found) throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
   return found
+}
+
+/** It stops at the first free place, so a feed of the whole programme stays cheap. */
+function hasFreePlace({ areas }: HouseState, { sells }: TicketType): boolean {
+  return [...areas].some(([areaId, kept]) => {
+    const isFree = (slot: number) => canBeTaken(shownState(kept, slot))
+    if (sells.by === 'zones')
+      return kept.section?.rows.some(({ seats }) =>
+        seats.some(({ zone, slot }) => sells.zones.includes(zone) && isFree(slot)),
+      )
+    const capacity = areaId === sells.areaId ? (kept.area?.value.capacity ?? 0) : 0
+    for (let slot = 0; slot < capacity; slot++) if (isFree(slot)) return true
+    return false
+  })
 }
 
 /** What is on, as programs see it. */
@@ -40,32 +64,32 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
   })
 
   /** Comps need a supervisor, so they are not offered. */
-  const offer = (event: Event, type: TicketType): OfferedEvent['ticketTypes'][number] => ({
+  const offer = ({ house, event }: Published, type: TicketType): OfferedEvent['ticketTypes'][number] => ({
     ...type,
     ...type.sells,
     ticketType: type.type,
     isOnSale: sells(event, type),
+    isSoldOut: !hasFreePlace(house, type),
     perOrder: type.limits.perOrder,
     prices: type.prices.filter(({ priceType }) => !isComp({ ...type, priceType }, options.freeToAll())),
   })
 
   const offered = ({ house, event }: Published): OfferedEvent => {
-    const { fee } = houseCharges(replica.state)
     const types = typesOf(house).sort((a, b) => a.rank - b.rank)
     return {
       ...event,
       ...row({ house, event }),
       timeZone: timeZone(),
-      feeMinor: fee?.currency === event.currency ? fee.perTicketMinor : 0,
-      ticketTypes: types.map(type => offer(event, type)),
+      feeMinor: feeIn(event.currency, houseCharges(replica.state)),
+      ticketTypes: types.map(type => offer({ house, event }, type)),
     }
   }
 
   /** The next one first. */
   const listed = (): Published[] =>
     [...replica.state.houses.values()]
+      .filter(house => summarise(house, nowMs()))
       .flatMap(house => published(house) ?? [])
-      .filter(({ event }) => event.status !== 'archived' && isListed(event, nowMs()))
       .sort((a, b) => Date.parse(a.event.start) - Date.parse(b.event.start))
 
   return {

@@ -26,11 +26,16 @@ const ticketType = z.object({
   ticketType: id,
   name: z.string(),
   note: z.string().optional(),
-  isOnSale: z.boolean(),
+  isOnSale: z.boolean().describe('Whether its sale is open now.'),
+  isSoldOut: z.boolean().describe('None of its places is free.'),
   areaId: id.optional().describe('The standing area that it sells.'),
   zones: z.array(id).optional().describe('The zones whose seats it sells.'),
-  perOrder: z.number().optional(),
-  prices: z.array(z.object(newPrice.shape)),
+  perOrder: z.number().optional().describe('How many one order may have.'),
+  prices: z
+    .array(z.object(newPrice.shape))
+    .describe(
+      'Without the fee. With `party`, one sum for so many tickets. With `fromCount`, only from so many on.',
+    ),
 })
 
 const event = listedEvent.extend({
@@ -137,10 +142,14 @@ export const programmeOperations = {
   getSales: operation('GET /feeds/sales.csv', ['read-sales'], 'The sales of all tills, for a spreadsheet.')
     .input(
       z.strictObject({
-        by: z.enum(['event', 'ticket-type', 'day']).default('event'),
+        by: z.enum(['event', 'ticket-type', 'day', 'order']).default('event'),
         from: day.describe('The first business day.'),
-        until: day,
+        until: day.describe('The last one.'),
         eventId: id.optional(),
+        decimals: z
+          .enum(['point', 'comma'])
+          .default('point')
+          .describe('With `comma`, semicolons separate the cells.'),
       }),
     )
     .output(file('text/csv')),

@@ -13,38 +13,47 @@ const priced = { eventId: id, ticketType: id, priceType: id }
 
 const wantedTickets = z
   .array(
-    z.union([
-      z
-        .strictObject({ ...priced, count: z.number().int().min(1).max(100) })
-        .describe('Standing places, or the best seats together.'),
-      place.extend(priced).describe('One place of the plan.'),
-    ]),
+    z.union(
+      [
+        z
+          .strictObject({ ...priced, count: z.number().int().min(1).max(100) })
+          .describe('Standing places, or the best seats together.'),
+        place.extend(priced).describe('One place of the plan.'),
+      ],
+      'needs eventId, ticketType and priceType, with either count (a number), or areaId and slot',
+    ),
   )
   .min(1)
   .max(100)
+  .refine(
+    tickets => tickets.reduce((sum, one) => sum + ('count' in one ? one.count : 1), 0) <= 100,
+    'at most 100 places in one call',
+  )
 export type WantedTickets = z.infer<typeof wantedTickets>
 
-const ticket = z.object(
-  ticketLine.pick({
-    eventId: true,
-    eventName: true,
-    eventStart: true,
-    areaId: true,
-    areaName: true,
-    slot: true,
-    placeLabel: true,
-    viewNote: true,
-    ticketType: true,
-    ticketName: true,
-    priceType: true,
-    priceName: true,
-    priceMinor: true,
-  }).shape,
-)
+const ticket = z
+  .object(
+    ticketLine.pick({
+      eventId: true,
+      eventName: true,
+      eventStart: true,
+      areaId: true,
+      areaName: true,
+      slot: true,
+      placeLabel: true,
+      viewNote: true,
+      ticketType: true,
+      ticketName: true,
+      priceType: true,
+      priceName: true,
+      priceMinor: true,
+    }).shape,
+  )
+  .describe('`priceMinor` is before vouchers and without the fee.')
 
 const hold = z.object({
   holdId: id.describe('Its order will have the same id.'),
-  until: instant,
+  until: instant.describe('Then its places are free again.'),
   currency,
   totalMinor: z.number().describe('With the fees.'),
   tickets: z.array(ticket),
@@ -87,8 +96,18 @@ const newOrder = z
       .max(10)
       .optional()
       .describe(`${paidAlready} Without them, the order is a reservation.`),
-    reserveMinutes: z.number().int().min(1).max(43_200).default(60),
-    vouchers: z.array(nameId).max(5).optional(),
+    reserveMinutes: z
+      .number()
+      .int()
+      .min(1)
+      .max(43_200)
+      .default(60)
+      .describe('How long a reservation keeps its places.'),
+    vouchers: z
+      .array(nameId)
+      .max(5)
+      .optional()
+      .describe('To learn the sum with them, reserve first and read `dueMinor`.'),
     customerId: nameId.optional(),
     session: session.optional(),
     language: language.optional().describe('Of the tickets.'),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { OfferedEvent } from '#shared/contract/api/programme'
 import { calendarOf } from './calendar'
-import { salesCsv } from './sales'
+import { periodsOf, salesLines } from './sales'
 import { structuredDataOf } from './structured-data'
 
 const name = '=1+1; "Ночь", 夜 ليلة \\ </script>\r\nEND:VEVENT 🎭'.repeat(3)
@@ -21,7 +21,7 @@ const event: OfferedEvent = {
   currency: 'EUR',
   left: 3,
   feeMinor: 1_00,
-  ticketTypes: [{ ticketType: 'hall', name: 'Hall', isOnSale: true, prices }],
+  ticketTypes: [{ ticketType: 'hall', name: 'Hall', isOnSale: true, isSoldOut: false, prices }],
 }
 
 it('keeps a name one value of the calendar, in lines of at most 75 bytes', () => {
@@ -42,22 +42,36 @@ it('gives structured data that can stand in a script element, with the fee in ea
   ])
 })
 
-it('keeps a formula text in the sales, and gives each currency its decimals', () => {
-  const rows = [['=SUM(A1), "x"', 2, 1_250, 0, 0, -1_250]]
-  const page = (currency: string) => ({
-    revision: 1,
-    at: start,
-    currency,
-    currencies: [],
-    reports: [{ name: 'by-event-type' as const, rows }],
-  })
-  expect(
-    salesCsv('by-event-type', [page('EUR'), page('JPY')])
-      .split('\r\n')
-      .slice(1),
-  ).toEqual([
-    `"'=SUM(A1), ""x""",2,12.50,0.00,0.00,-12.50,EUR`,
-    `"'=SUM(A1), ""x""",2,1250,0,0,-1250,JPY`,
-    '',
+it('calls an offer sold out when its ticket type is, although the event has places left', () => {
+  const ticketTypes = event.ticketTypes.flatMap(type => [type, { ...type, isSoldOut: true }])
+  expect(JSON.parse(structuredDataOf([{ ...event, ticketTypes }], house))['@graph'][0].offers).toMatchObject([
+    { availability: 'https://schema.org/InStock' },
+    { availability: 'https://schema.org/SoldOut' },
+  ])
+})
+
+it.each([
+  ['EUR', '.', `"'=SUM(A1.A2), ""x""",2,12.50,0.00,0.00,-12.50,EUR`],
+  ['JPY', '.', `"'=SUM(A1.A2), ""x""",2,1250,0,0,-1250,JPY`],
+  ['EUR', ',', `"'=SUM(A1.A2), ""x""";2;12,50;0,00;0,00;-12,50;EUR`],
+])(
+  'keeps a formula text in the sales, and gives %s its decimals after “%s”',
+  (currency, decimalMark, line) => {
+    const rows = [['=SUM(A1.A2), "x"', 2, 1_250, 0, 0, -1_250]]
+    expect(salesLines('by-event-type', { currency, rows }, { decimalMark })).toBe(`${line}\r\n`)
+  },
+)
+
+it('reads many orders in periods that leave out no day, and have none twice', () => {
+  const days = [
+    ['2030-02-26', 6_000],
+    ['2030-03-01', 10],
+    ['2030-03-02', -5_000],
+    ['2030-03-03', 9_000],
+  ]
+  expect(periodsOf({ from: '2030-01-01', until: '2030-12-31' }, days)).toEqual([
+    { from: '2030-01-01', until: '2030-02-28' },
+    { from: '2030-03-01', until: '2030-03-02' },
+    { from: '2030-03-03', until: '2030-12-31' },
   ])
 })

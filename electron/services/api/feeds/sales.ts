@@ -1,20 +1,44 @@
 import type { Asked } from '#shared/contract/api/index'
-import type { ReportPage, ReportValue } from '#shared/contract/reports'
-import { csvFile, csvText } from '#shared/domain/csv'
-import { currencyDigits } from '#shared/domain/currencies'
-import { type ReportColumnKind, reports } from '#shared/domain/reports'
+import type { ReportFilter, ReportPage, ReportValue } from '#shared/contract/reports'
+import { dayNumber, dayText } from '#shared/domain/business-day'
+import { csvFile, csvLines, csvText } from '#shared/domain/csv'
+import { amountText } from '#shared/domain/money'
+import { columnsOf, type ReportColumn, type ReportName } from '#shared/domain/reports'
 import { Refusal } from '#shared/errors/refusals'
 import type { Warehouse } from '../../../warehouse'
 
+type Copy = Pick<Warehouse, 'read' | 'state' | 'changed'>
+
 /** How long a call waits for the reporting copy, which is opened at its first use. */
 const patienceMs = 30_000
+/** Orders are read in periods of about so many tickets, so that the cashier's calls get their turn between them. */
+const ticketsAtOnce = 5_000
 
 /** A report of the sales up to `revision` as CSV, with the rows of every currency. */
 export async function salesFeed(
-  warehouse: Pick<Warehouse, 'read' | 'state' | 'changed'>,
+  warehouse: Copy,
   revision: number,
-  { by, from = '1970-01-01', until = '2999-12-31', eventId }: Asked<'getSales'>,
+  { by, decimals, from = '1970-01-01', until = '2999-12-31', eventId }: Asked<'getSales'>,
 ): Promise<string> {
+  await reached(warehouse, revision)
+  const name = `by-${by}` as const
+  const format = { decimalMark: decimals === 'comma' ? ',' : '.' }
+  const read = async (report: ReportName, filter: ReportFilter) =>
+    (await warehouse.read([{ names: [report], filter: { ...filter, eventId } }]))[0]
+
+  let text = csvFile([[...columnsOf(name).map(({ key }) => key), 'currency']], format)
+  for (const currency of (await read('overview', { from, until }))?.currencies ?? []) {
+    const days = by === 'order' ? rowsOf(await read('by-day', { from, until, currency })) : []
+    for (const period of periodsOf({ from, until }, days))
+      text += salesLines(name, { currency, rows: rowsOf(await read(name, { ...period, currency })) }, format)
+  }
+  return text
+}
+
+const rowsOf = (page: ReportPage | undefined) => page?.reports[0]?.rows ?? []
+
+/** @throws Refusal `REPORTS_NOT_READY` */
+async function reached(warehouse: Copy, revision: number): Promise<void> {
   const signal = AbortSignal.timeout(patienceMs)
   for (
     let copy = warehouse.state();
@@ -24,25 +48,38 @@ export async function salesFeed(
     if (copy.phase === 'failed' || signal.aborted) throw new Refusal('REPORTS_NOT_READY', {})
     await warehouse.changed(copy, signal)
   }
-  const name = `by-${by}` as const
-  const question = (currency?: string) => ({ names: [name], filter: { from, until, eventId, currency } })
-  const [{ currencies = [] } = {}] = await warehouse.read([question()])
-  return salesCsv(name, currencies.length > 0 ? await warehouse.read(currencies.map(question)) : [])
 }
 
-export function salesCsv(name: keyof typeof reports, pages: readonly ReportPage[]): string {
-  const columns: [string, { kind: ReportColumnKind }][] = Object.entries(reports[name])
-  const lines = pages.flatMap(({ currency, reports: [report] }) =>
-    (report?.rows ?? []).map(row => [
-      ...columns.map(([, { kind }], at) => cell(row[at], kind, currency)),
-      currency,
-    ]),
+type Period = Pick<ReportFilter, 'from' | 'until'>
+
+/** Cuts a period into shorter ones that leave out no day. @param days its rows of the report `by-day` */
+export function periodsOf({ from, until }: Period, days: readonly ReportValue[][]): Period[] {
+  const starts = [from]
+  let tickets = 0
+  for (const [day, ofDay] of days) {
+    if (tickets >= ticketsAtOnce) {
+      starts.push(String(day))
+      tickets = 0
+    }
+    tickets += Math.abs(Number(ofDay))
+  }
+  const ends = [...starts.slice(1).map(next => dayText(dayNumber(next) - 1)), until]
+  return starts.map((start, n) => ({ from: start, until: ends[n] ?? until }))
+}
+
+/** The rows of a report in one currency, as lines of CSV. */
+export function salesLines(
+  name: ReportName,
+  { currency, rows }: { currency: string; rows: readonly ReportValue[][] },
+  format: { decimalMark: string },
+): string {
+  const cell = (value: ReportValue | undefined, { kind }: ReportColumn) =>
+    typeof value === 'number'
+      ? (kind === 'money' ? amountText(value, currency) : String(value)).replace('.', format.decimalMark)
+      : csvText(value ?? '')
+  const columns = columnsOf(name)
+  return csvLines(
+    rows.map(row => [...columns.map(column => cell(row[column.at], column)), currency]),
+    format,
   )
-  return csvFile([[...columns.map(([column]) => column), 'currency'], ...lines], { decimalMark: '.' })
-}
-
-function cell(value: ReportValue | undefined, kind: ReportColumnKind, currency: string): string {
-  if (typeof value !== 'number') return csvText(value ?? '')
-  const digits = currencyDigits(currency)
-  return kind === 'money' ? (value / 10 ** digits).toFixed(digits) : String(value)
 }

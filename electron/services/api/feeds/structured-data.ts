@@ -1,5 +1,6 @@
 import type { OfferedEvent } from '#shared/contract/api/programme'
-import { currencyDigits } from '#shared/domain/currencies'
+import { withFeeMinor } from '#shared/domain/charges'
+import { amountText } from '#shared/domain/money'
 import { isForOne } from '#shared/domain/price-terms'
 
 const schema = 'https://schema.org'
@@ -26,17 +27,16 @@ export function structuredDataOf(
 }
 
 /** The prices that one person can pay now, with the fee. */
-function offersOf({ ticketTypes, currency, feeMinor, left }: OfferedEvent) {
-  const digits = currencyDigits(currency)
+function offersOf({ ticketTypes, currency, feeMinor }: OfferedEvent) {
   return ticketTypes
     .filter(({ isOnSale }) => isOnSale)
-    .flatMap(({ name, prices }) =>
-      prices.filter(isForOne).map(({ name: priceName, priceMinor }) => ({
+    .flatMap(({ name, prices, isSoldOut }) =>
+      prices.filter(isForOne).map(price => ({
         '@type': 'Offer',
-        name: `${name}, ${priceName}`,
-        price: ((priceMinor > 0 ? priceMinor + feeMinor : 0) / 10 ** digits).toFixed(digits),
+        name: `${name}, ${price.name}`,
+        price: amountText(withFeeMinor(price, feeMinor), currency),
         priceCurrency: currency,
-        availability: `${schema}/${left > 0 ? 'InStock' : 'SoldOut'}`,
+        availability: `${schema}/${isSoldOut ? 'SoldOut' : 'InStock'}`,
       })),
     )
 }

@@ -101,6 +101,8 @@ export const config = {
   mail: setting('mail', mailServer.extend({ mailPassword: z.string().optional() }).loose(), {
     since: '0.10.0',
   }),
+  /** The cluster in which the outbox's messages wait. Another id shows that they come from a backup. */
+  outbox: setting('outbox', z.looseObject({ clusterId: z.string() }), { since: '0.10.0' }),
   /**
    * Present only in demonstration data, which is made from `seed` and `asOf`. The sign-in screen may show the passwords
    * of `users`. They are written last, so an empty list means that loading is unfinished.

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { z } from 'zod'
 import { createApp } from '../../app'
 import { connect } from '../../cluster/connection'
 import { obtainEtcd, type RestartableCluster, startLocalCluster, startRestartable } from '../../cluster/local'
@@ -14,6 +15,8 @@ import { openSmallHouse } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
 import { cash, newSale, seats, startTerminal } from '../../testing/terminal'
 import { systemClock } from '../clock'
+import { doubtRestored } from '../mail/after-restore'
+import { mailKind } from '../outbox'
 import { createActs } from './acts'
 import { listBackups } from './folder'
 
@@ -48,6 +51,9 @@ it('tells the cluster that it was restored at the next start, where the applicat
   const acts = createActs({ ...till, terminalId: till.id, clock: systemClock, log, binary })
   const folder = join(dataDir, 'backups')
   const way = { by: 'chief', folder, signal: new AbortController().signal, onStep: () => {} }
+  const note = { mailId: 'note', to: { username: 'ada' }, data: '', at: new Date().toISOString() }
+  await keys.txn({ compare: [], success: [mailKind('note', z.string()).queue(note)] })
+  await doubtRestored({ connection: keys, clock: systemClock })
   // Back up before anything is on sale, so that nothing else in the backup identifies the house.
   await acts.backUp(way, () => 0)
   const [backup] = await listBackups(folder)
@@ -84,6 +90,7 @@ it('tells the cluster that it was restored at the next start, where the applicat
     keys = connect({ endpoints: [...(await app.endpoints)], namespace, seed: 'test', log })
     await expect.poll(() => valuesUnder('lost:')).toMatchObject([{ lostId: orderId }])
     await expect.poll(() => existsSync(join(dataDir, 'restore-untold.json'))).toBe(false)
+    await expect.poll(() => valuesUnder('mail:')).toMatchObject([{ state: 'uncertain' }])
     expect(await valuesUnder('terminal:T02')).toMatchObject([{ ticketKeys }])
     const trail = await valuesUnder('audit:')
     expect(trail.filter(record => (record as { action: string }).action === 'cluster-restored')).toHaveLength(

@@ -164,22 +164,33 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     await poll(message.stored).toMatchObject({ state: 'sent' })
   })
 
-  it('sends neither what is withdrawn, nor what is out of date, nor what a restored backup holds', async () => {
+  it('sends neither what is withdrawn, nor what is out of date', async () => {
     await using house = await openMailHouse()
     const till = await house.startTill()
-    const inBackup = await house.queue()
-    house.clock.pass(1_000)
     const at = instantOf(house.clock)
-    const { restored } = keyspace.config
-    const text = restored.encode({ at, takenAt: at, by: 'ines', terminalId: 'T01' })
-    await house.keys.txn({ compare: [], success: [put(restored.key(), text)] })
     const [withdrawn, stale] = [await house.queue(), await house.queue('guest', { notAfter: at })]
     await till.mail.settle(admin, withdrawn.name)
     house.clock.pass(1_000)
     await till.use(server.settings)
-    await poll(inBackup.stored).toMatchObject({ state: 'uncertain', problem: { cause: 'restored' } })
     await poll(stale.stored).toMatchObject({ state: 'dropped', problem: { cause: 'outdated' } })
     expect(await withdrawn.stored()).toMatchObject({ state: 'dropped', tries: 0 })
+  })
+
+  it('sends what waited in a backup only when a person asks, though nothing has recorded the restore', async () => {
+    await using house = await openMailHouse()
+    const before = await house.startTill()
+    const inBackup = await house.queue()
+    const { outbox } = keyspace.config
+    await poll(() => house.keys.get(outbox.key())).toBeDefined()
+    await before.mail.close()
+    await before.use(server.settings)
+    await house.keys.txn({ compare: [], success: [put(outbox.key(), outbox.encode({ clusterId: 'before' }))] })
+
+    const [till] = await Promise.all([house.startTill(), house.startTill()])
+    await poll(inBackup.stored).toMatchObject({ state: 'uncertain', problem: { cause: 'restored' }, tries: 0 })
+    await poll(async () => (await house.keys.get(outbox.key()))?.value).not.toContain('before')
+    await poll((await house.queue()).stored).toMatchObject({ state: 'sent' })
+    expect(await server.taken(inBackup.address)).toBe(0)
     await till.mail.again(admin, inBackup.name)
     await poll(inBackup.stored).toMatchObject({ state: 'sent' })
   })

@@ -3,6 +3,7 @@ import type { MailProblem } from '#shared/domain/mail'
 import type { Shelf, StoredMail } from '../../keyspace'
 import { settingOf } from '../../replica'
 import { slowestClockMs } from '../house-clock'
+import { doubtRestored } from './after-restore'
 import { type Courier, deliver } from './deliver'
 import { ended, type Found, forgotten, keptMs, onShelf, readMail, replaceMail } from './store'
 
@@ -61,22 +62,21 @@ export function keepSending(options: Omit<Courier, 'signal'>, onSent: () => void
   const becomes = (next: (message: StoredMail) => StoredMail | undefined) => async (found: Found) =>
     void (await replaceMail(connection, found, next(found.value)))
   const drop = becomes(message => ended(message, 'dropped', clock.now(), { cause: 'outdated' }))
-  const doubt = (cause: 'cut-off' | 'restored') =>
-    becomes(message => ended(message, 'uncertain', clock.now(), { cause }))
+  const doubt = becomes(message => ended(message, 'uncertain', clock.now(), { cause: 'cut-off' }))
 
   async function send(found: Found): Promise<number | undefined> {
-    const { kind, tries, queuedAt, changedAt, notAfter, terminalId: first = terminalId } = found.value
+    const { kind, tries, queuedAt, notAfter, terminalId: first = terminalId } = found.value
     const lastMs = notAfter ? Date.parse(notAfter) : Date.parse(queuedAt) + keptMs
     if (lastMs + aheadMs() < clock.now()) return drop(found)
-    // A backup does not know what went out after it was made.
-    const restored = settingOf(replica.state, 'restored')
-    if (restored && changedAt < restored.at) return doubt('restored')(found)
     // A kind of a later release is left to the tills of that release.
     if (!server || !writers.some(writer => writer.kind === kind)) return undefined
     const turnAtMs = Date.parse(queuedAt) + firstTurnMs
     const isLeftToFirst = tries === 0 && first !== terminalId && replica.state.presences.has(first)
     if (isLeftToFirst && clock.now() < turnAtMs) return turnAtMs
 
+    // The cluster may have been restored since this round began. `deliver` leaves a message that has changed.
+    await doubtRestored(options)
+    if (isClosing || !server) return undefined
     const delivery = deliver(courier, server, found).finally(() => {
       onItsWay = undefined
     })
@@ -90,8 +90,9 @@ export function keepSending(options: Omit<Courier, 'signal'>, onSent: () => void
   }
 
   async function round(): Promise<number> {
+    await doubtRestored(options)
     return Math.min(
-      await each('sending', 0, doubt('cut-off')),
+      await each('sending', 0, doubt),
       server ? await each('waiting', 0, send) : await each('waiting', keptMs + aheadMs(), drop),
       await each('trouble', aheadMs(), becomes(forgotten)),
       await each('done', aheadMs(), becomes(forgotten)),
@@ -119,8 +120,6 @@ export function keepSending(options: Omit<Courier, 'signal'>, onSent: () => void
   const stopListening = replica.onChange(({ anew, mail, welcome }) => {
     const isOtherServer = welcome && settingOf(replica.state, 'mail') !== server
     if (isOtherServer) [server, restUntilMs] = [settingOf(replica.state, 'mail'), 0]
-    // A new picture may be that of a restored cluster, which says so only a moment later.
-    if (anew) restUntilMs = clock.now() + restMs
     if (anew || isOtherServer || mail.size > 0) void wake()
   })
   void wake()

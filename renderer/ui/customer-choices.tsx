@@ -1,6 +1,7 @@
 import type { KeyboardEvent } from 'react'
 import type { BuyerName } from '#shared/contract/find-orders'
 import { Kbd } from './kbd'
+import { PasswordMark } from './password-mark'
 
 /** Moves the focus to the next or the previous choice inside `root`; from the first, up to its first field. */
 export function focusChoice(root: HTMLElement | null, by: 1 | -1): void {
@@ -40,6 +41,7 @@ export function CustomerChoices(props: {
           className="flex h-8 low:h-7 items-center justify-between gap-3 rounded-control border border-line bg-surface px-2 text-left hover:bg-hover focus:bg-accent-soft"
         >
           <bdi className="truncate text-label">{customer.name}</bdi>
+          <PasswordMark customer={customer} />
           <span className="max-w-1/2 shrink-0 truncate text-ink-faint text-meta">
             {customer.email ?? customer.phone}
           </span>

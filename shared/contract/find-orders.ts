@@ -11,6 +11,8 @@ export const buyerName = z.looseObject({
   phone: z.string().optional(),
   language: z.string().optional(),
   accessNeeds: z.string().optional(),
+  /** Only in what a search finds. Whoever knows the password sees what is sold to this customer. */
+  hasPassword: z.boolean().optional(),
 })
 export type BuyerName = z.infer<typeof buyerName>
 

@@ -92,11 +92,14 @@ export const peopleContract = {
     .output(done)
     .errors({ ...editing, ...refusing('TOO_MANY_LINKED') }),
   leaveHousehold: writes('cashier').input(who).output(done).errors(editing),
-  /** Links a double to the customer `into`. Nothing is copied or deleted. */
+  /**
+   * Links a double to the customer `into`. Nothing is copied or deleted. If one of them has a password, it needs
+   * `isConfirmed`: the customer has said that this account is theirs.
+   */
   merge: writes('cashier')
-    .input(who.extend({ into: nameId }))
+    .input(who.extend({ into: nameId, isConfirmed: z.boolean().optional() }))
     .output(done)
-    .errors({ ...editing, ...refusing('TOO_MANY_LINKED') }),
+    .errors({ ...editing, ...refusing('TOO_MANY_LINKED', 'MERGE_UNCONFIRMED') }),
   /** Undoes the merge of the double `username`. */
   split: writes('cashier').input(who).output(done).errors(editing),
   /** The audit trail records who asked for it. */

@@ -105,7 +105,7 @@ it('signs a double out when it is merged, at the window and in a program, and sa
   const shop = programAt(await serveApi(foyer.staff), await makeKey(foyer.staff, 'sell'))
   const { customerId, session } = (await shop('POST /auth/sign-in', login)).body
   const into = (await foyer.staff.customers.create({ username: newId(), name: 'Mira Okafor' })).username
-  await foyer.staff.people.merge({ username: customerId, into })
+  await foyer.staff.people.merge({ username: customerId, into, isConfirmed: true })
   await visitWhen(visitor, now => !now.customer)
   expect(await refusalOf(visitor.window.signIn(login))).toEqual({ code: 'ACCOUNT_MERGED' })
   expect((await shop('POST /auth/sign-in', login)).body.code).toBe('ACCOUNT_MERGED')

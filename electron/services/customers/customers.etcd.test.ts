@@ -29,7 +29,7 @@ it('lets history, search and favourites, but no password, follow a merge, and pu
   const numbers = async (username: string) =>
     (await customers.purchases(username)).map(({ number }) => number).sort()
 
-  await customers.merge(by, { username: double, into: zoe })
+  await customers.merge(by, { username: double, into: zoe, isConfirmed: true })
   await customers.merge(by, { username: zoe, into: double })
   expect(await numbers(zoe)).toEqual([first.number, second.number])
   expect(await customers.favourites(zoe)).toEqual([smallHouse.eventId])
@@ -46,6 +46,30 @@ it('lets history, search and favourites, but no password, follow a merge, and pu
   expect((await signIn()).username).toBe(double)
   expect(await customers.profile(double)).toEqual({ ...account, createdAt: expect.any(String) })
   await expect.poll(() => namesFor('quist')).toEqual(['Zoë Quist', 'Z. Quist'])
+})
+
+it('opens a customer’s orders to a registered password only while a confirmed merge lasts', async () => {
+  const zoe = await newCustomerAt(till, { name: 'Zoë Quist' })
+  await buyingAt(till).sell(1, zoe)
+  const login = 'anybody@example.org'
+  const account = newId()
+  await customers.register(by, { username: account, name: 'Zoë Quist', email: login, password: 'a long secret' })
+  const { customers: offered } = await customers.likelyDoubles({ name: 'Zoe Quist', email: login, phone: '' })
+  expect(offered.map(({ hasPassword }) => hasPassword)).toEqual([true, undefined])
+
+  for (const [username, into] of [
+    [zoe, account],
+    [account, zoe],
+  ] as const)
+    await expect(customers.merge(by, { username, into })).rejects.toMatchObject({
+      code: 'MERGE_UNCONFIRMED',
+      data: { login, isKept: into === account },
+    })
+  expect(await customers.orders(account)).toHaveLength(0)
+  await customers.merge(by, { username: zoe, into: account, isConfirmed: true })
+  expect(await customers.orders(account)).toHaveLength(1)
+  await customers.split(by, { username: zoe })
+  expect(await customers.orders(account)).toHaveLength(0)
 })
 
 it('offers those with the same address or number as doubles, and then those with nearly the same name', async () => {

@@ -52,11 +52,11 @@ export function openDirectory({ connection, log }: { connection: Connection; log
       into.delete(kv.key)
       return
     }
-    const { username, name, email, phone, mergedInto } = decoded.value
+    const { username, name, email, phone, mergedInto, passwordHash } = decoded.value
     // A generated username would fit whoever types a few letters or digits.
     const handles = [email ?? '', isGenerated(username) ? '' : username]
     into.set(kv.key, {
-      person: buyerOf(decoded.value),
+      person: { ...buyerOf(decoded.value), ...(passwordHash && { hasPassword: true }) },
       text: searchText(name, { handles, phone }),
       mergedInto,
     })

@@ -22,6 +22,14 @@ function requireFew(records: readonly PersonRecord[]): void {
   if (records.length > linkedAtMost) throw new Refusal('TOO_MANY_LINKED', { most: linkedAtMost })
 }
 
+/** Whoever registered a record gets the other's orders by its password, or news of them at its address. */
+function requireNoAccount(kept: PersonRecord, double: PersonRecord): void {
+  const account = [kept, double].find(({ user }) => user.passwordHash !== undefined)
+  if (!account) return
+  const { email, username } = account.user
+  throw new Refusal('MERGE_UNCONFIRMED', { login: email ?? username, isKept: account === kept })
+}
+
 export function createLinks(parts: Parts): Links {
   const { connection } = parts
   const both = (one: string, other: string) =>
@@ -67,6 +75,7 @@ export function createLinks(parts: Parts): Links {
         if (double.kv.key === person.kv.key) return undefined
         const read = [...(await withDoubles(connection, double)), ...(await withDoubles(connection, person))]
         requireFew(read)
+        if (!wish.isConfirmed) requireNoAccount(person, double)
         const { username } = double.user
         return {
           read,

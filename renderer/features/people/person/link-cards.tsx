@@ -3,6 +3,7 @@ import { useCallback, useState } from 'react'
 import { Link } from 'wouter'
 import type { BuyerName } from '#shared/contract/find-orders'
 import type { PersonView } from '#shared/contract/people'
+import { isRefusal } from '#shared/errors/refusals'
 import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -13,6 +14,7 @@ import { peopleText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useAnswer } from '../use-answer'
 import { CustomerSearch } from './customer-search'
+import { MergeQuestion } from './merge-question'
 
 interface LinkCardProps {
   view: PersonView
@@ -85,8 +87,13 @@ export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps
   const { state, run, isSearching, setSearching } = useLinking(reload)
   const known = [person, ...doubles]
   const offered = likely.answer?.customers.filter(one => !known.some(own => own.username === one.username))
-  const merge = (double: BuyerName) =>
-    void run(() => terminal.people.merge({ username: double.username, into: username }))
+  const [chosen, setChosen] = useState<BuyerName>()
+  const merge = (double: BuyerName, isConfirmed = false) =>
+    void run(() => {
+      setChosen(double)
+      return terminal.people.merge({ username: double.username, into: username, isConfirmed })
+    })
+  const question = state.status === 'failed' && isRefusal(state.failure, 'MERGE_UNCONFIRMED') && state.failure
   const add = (
     <KeyedButton size="small" keys="Alt+M" onPress={() => setSearching(true)}>
       {text.merge}
@@ -116,7 +123,14 @@ export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps
             </div>
           )
         })}
-        {isSearching ? (
+        {question && chosen ? (
+          <MergeQuestion
+            double={chosen}
+            question={question}
+            onConfirm={() => merge(chosen, true)}
+            onClose={() => setChosen(undefined)}
+          />
+        ) : isSearching ? (
           <CustomerSearch
             label={text.who}
             without={known}
@@ -129,7 +143,7 @@ export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps
         ) : (
           doubles.length === 0 && <p className="text-ink-soft">{text.none}</p>
         )}
-        <FailureCallout state={state} />
+        {!question && <FailureCallout state={state} />}
       </div>
     </Card>
   )

@@ -9,6 +9,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { KeysWait } from '../../../ui/next-screen'
 import { personPath } from '../../../ui/paths'
+import { buyerText } from '../../../ui/text'
 import { peopleText as text } from '../../../ui/text/later'
 import { SubPage } from '../sub-page'
 import { useAnswer } from '../use-answer'
@@ -51,7 +52,7 @@ export function PersonPage({ username }: { username: string }) {
   const actions = (
     <>
       {person.presenter && <Tag>{text.organiser}</Tag>}
-      {view.maySignIn && <Tag>{text.maySignIn}</Tag>}
+      {view.maySignIn && <Tag>{buyerText.hasPassword}</Tag>}
       {isManager && (
         <>
           <KeyedButton keys="Alt+X" onPress={goTo('export')}>

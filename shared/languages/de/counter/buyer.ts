@@ -6,6 +6,7 @@ export const buyerText: Catalogue['buyerText'] = {
   buyer: 'Kunde',
   remove: name => `Ohne ${name} verkaufen`,
   search: 'Name, E-Mail oder Telefon',
+  hasPassword: 'Hat ein Passwort',
   found: 'Kunden',
   make: name => `Neuer Kunde „${name.length > 40 ? `${name.slice(0, 40)}…` : name}“`,
   newCustomer: 'Neuer Kunde',

@@ -5,6 +5,7 @@ export const buyerText = {
   buyer: 'Buyer',
   remove: (name: string) => `Sell without ${name}`,
   search: 'Name, e-mail or telephone',
+  hasPassword: 'Has a password',
   found: 'Customers',
   make: (name: string) => `New customer “${name.length > 40 ? `${name.slice(0, 40)}…` : name}”`,
   newCustomer: 'New customer',

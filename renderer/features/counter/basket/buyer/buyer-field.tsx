@@ -7,6 +7,7 @@ import { Button, IconButton } from '../../../../ui/button'
 import { classes } from '../../../../ui/classes'
 import { controlLook } from '../../../../ui/field'
 import { loadedBeside } from '../../../../ui/loaded-later'
+import { PasswordMark } from '../../../../ui/password-mark'
 import { buyerText } from '../../../../ui/text'
 import { failureSentence } from '../../../../ui/text/failures'
 import { useFormAction } from '../../keys/use-form-action'
@@ -178,6 +179,7 @@ function BuyerSearch({ onClose }: { onClose(): void }) {
               ) : (
                 <span className="truncate text-accent text-label">{buyerText.make(typed)}</span>
               )}
+              {customer && <PasswordMark customer={customer} />}
             </div>
           ))}
         </div>

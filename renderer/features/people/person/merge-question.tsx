@@ -1,0 +1,45 @@
+import type { BuyerName } from '#shared/contract/find-orders'
+import type { Refusal } from '#shared/errors/refusals'
+import { Callout } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { KeyedButton } from '../../../ui/keyed-button'
+import { buyerText } from '../../../ui/text'
+import { failureSentence } from '../../../ui/text/failures'
+import { peopleText } from '../../../ui/text/later'
+
+interface MergeQuestionProps {
+  double: BuyerName
+  question: Refusal<'MERGE_UNCONFIRMED'>
+  onConfirm(): void
+  onClose(): void
+}
+
+/** Asks before a merge with a registered account. The focus is on *Cancel*, so that a second Enter confirms nothing. */
+export function MergeQuestion({ double, question, onConfirm, onClose }: MergeQuestionProps) {
+  const { what, next } = failureSentence(question)
+  return (
+    <fieldset
+      className="wrap-anywhere grid min-w-0 grid-cols-1 gap-2"
+      onKeyDown={event => {
+        if (event.key !== 'Escape') return
+        event.preventDefault()
+        onClose()
+      }}
+    >
+      <legend className="mb-2 text-label">
+        <bdi>{double.name}</bdi>
+      </legend>
+      <Callout tone="warn" title={what}>
+        {next}
+      </Callout>
+      <div className="flex flex-wrap gap-2">
+        <KeyedButton size="small" keys="Alt+Shift+M" onPress={onConfirm}>
+          {peopleText.doubles.confirm}
+        </KeyedButton>
+        <Button size="small" keys="Esc" autoFocus onClick={onClose}>
+          {buyerText.cancel}
+        </Button>
+      </div>
+    </fieldset>
+  )
+}

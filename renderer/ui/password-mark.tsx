@@ -1,0 +1,13 @@
+import { KeyRound } from 'lucide-react'
+import type { BuyerName } from '#shared/contract/find-orders'
+import { buyerText } from './text'
+
+/** Marks a customer who has registered, beside their name in a list. */
+export function PasswordMark({ customer }: { customer: BuyerName }) {
+  if (!customer.hasPassword) return null
+  return (
+    <span role="img" title={buyerText.hasPassword} aria-label={buyerText.hasPassword} className="mr-auto shrink-0 text-ink-soft">
+      <KeyRound size={14} aria-hidden />
+    </span>
+  )
+}

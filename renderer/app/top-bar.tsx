@@ -62,22 +62,25 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
   )
 }
 
-/** A button that opens the command palette and shows its shortcut. */
+/** Opens the command palette. Where the navigation leaves little room, its words go first, and then its keys. */
 function FindOrDo() {
   return (
-    <button
-      type="button"
-      aria-keyshortcuts="Control+K"
-      onClick={() => toggleOverlay('palette')}
-      className="@container flex h-8 w-60 min-w-8 items-center gap-2 rounded-control border border-line-strong px-2.5 narrow:px-1.75 text-ink-faint transition-colors hover:bg-hover"
-    >
-      <Search size={15} aria-hidden className="shrink-0" />
-      <span className="@max-[4.5rem]:sr-only grow truncate text-left text-label">{appText.findOrDo}</span>
-      <span className="flex @max-[9rem]:hidden gap-1 narrow:hidden">
-        <Kbd>Ctrl</Kbd>
-        <Kbd>K</Kbd>
-      </span>
-    </button>
+    <div className="@container flex min-w-8 grow justify-end">
+      <button
+        type="button"
+        aria-keyshortcuts="Control+K"
+        title={appText.findOrDo}
+        onClick={() => toggleOverlay('palette')}
+        className="flex h-8 @min-[12rem]:w-60 min-w-8 max-w-full items-center justify-center gap-1.5 rounded-control border border-line-strong @min-[12rem]:px-2.5 px-1.75 text-ink-faint transition-colors hover:bg-hover"
+      >
+        <Search size={15} aria-hidden className="shrink-0" />
+        <span className="@max-[12rem]:sr-only grow truncate text-left text-label">{appText.findOrDo}</span>
+        <span className="flex @max-[5.75rem]:hidden gap-1">
+          <Kbd>Ctrl</Kbd>
+          <Kbd>K</Kbd>
+        </span>
+      </button>
+    </div>
   )
 }
 
@@ -90,7 +93,7 @@ function ScreenLink({ screen }: { screen: Screen }) {
       // After a mouse click, drop the focus so that the next key goes to the screen.
       onClick={event => event.detail > 0 && event.currentTarget.blur()}
       className={classes(
-        'flex h-8 items-center rounded-control px-2.5 narrow:px-1.5 text-label transition-colors',
+        'flex h-8 items-center rounded-control px-2 narrow:px-1.5 text-label transition-colors',
         isHere ? 'bg-hover text-ink' : 'text-ink-soft hover:bg-hover/60 hover:text-ink',
       )}
     >

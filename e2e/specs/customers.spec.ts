@@ -77,4 +77,17 @@ test('a double is shown at the counter, merged and split by key; then the custom
   })
   await order.click()
   await expect(page.getByText('Erased customer')).toBeVisible()
+
+  await test.step('a reservation for a customer needs no typed name', async () => {
+    await page.getByRole('link', { name: 'Counter' }).click()
+    await counter.openEvent(event)
+    await keyboard.press('F1')
+    await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
+    await keyboard.insertText('Ottilie')
+    await counter.basket.getByRole('option', { name: 'Ottilie Brückner' }).click()
+    await counter.tender.getByRole('button', { name: 'Reserve' }).click()
+    await expect(page.getByLabel('Who will collect it')).toHaveAttribute('placeholder', 'Ottilie Brückner')
+    await counter.tender.getByRole('button', { name: 'Reserve until' }).click()
+    await expect(counter.lastSale).toContainText('Reserved until')
+  })
 })

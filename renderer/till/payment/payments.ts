@@ -28,7 +28,7 @@ type InvoiceTo = Parameters<TerminalClient['selling']['invoice']>[0]['to']
  */
 export type Ask =
   | { way: 'cash' | 'card' | 'split' | 'gift'; tenders: readonly Tender[] }
-  | { way: 'reserve'; until: string; customerName?: string; customerPhone?: string | undefined }
+  | { way: 'reserve'; until: string; customerName?: string | undefined; customerPhone?: string | undefined }
   | { way: 'invoice'; to: InvoiceTo; dueAt: string }
 
 export interface PaymentsOptions {

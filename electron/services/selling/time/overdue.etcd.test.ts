@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from 'vitest'
 import type { Released, Wanted } from '#shared/contract/selling'
 import { newId } from '#shared/domain/ids'
 import { isRefusal } from '#shared/errors/refusals'
+import { buyingAt, newCustomerAt } from '../../../testing/buying'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, standing, type TestTerminal } from '../../../testing/terminal'
@@ -54,6 +55,13 @@ it('keeps a seat for who reserved it until its time is over, and then until some
   const released: Released[] = []
   await south.selling.hold(south.seller, { ...newSale(), wanted: seats(3) }, own => released.push(own))
   expect(released).toMatchObject([{ name: 'Brennan', until }])
+})
+
+it('does not take a customer’s id for the name of a reservation that it releases', async () => {
+  const north = await start('T01')
+  await buyingAt(north).reserve(3, { buyer: await newCustomerAt(north, { name: 'Zoë Quist' }) })
+  passedMs = 25 * hourMs
+  expect(await hold(north, seats(3))).toEqual({ held: 1, released: [undefined] })
 })
 
 it('can still be picked up as long as nobody needed its places', async () => {

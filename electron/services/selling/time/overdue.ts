@@ -126,8 +126,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
           if (needed.length === 0) throw error
           for (const order of needed)
             if (await release(by, order)) {
-              const { number, customerName, buyer, reservedUntil: until } = order
-              const name = customerName ?? buyer
+              const { number, customerName: name, reservedUntil: until } = order
               onReleased({ number, until, ...(name && { name }) })
             }
         }

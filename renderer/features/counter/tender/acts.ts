@@ -59,7 +59,11 @@ export function payParts(parts: readonly Part[]): void {
   void payments.take({ way: only ?? 'split', tenders: tendersOf(parts) })
 }
 
-export function reserve(until: string, customerName: string, customerPhone: string | undefined): void {
+export function reserve(
+  until: string,
+  customerName: string | undefined,
+  customerPhone: string | undefined,
+): void {
   if (canTender()) void payments.take({ way: 'reserve', until, customerName, customerPhone })
 }
 

@@ -24,6 +24,7 @@ const nameOf = (choice: UntilChoice) =>
 export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }) {
   const timeZone = useTimeZone()
   const isOpen = useTill(state => state.sale.step === 'open')
+  const buyer = useTill(state => state.buyer)
   // Freeze the choices while the form is open, so that no button moves under a finger.
   const [openedAt] = useState(() => Date.now())
   const starts = bill.groups.map(group => group.eventStart)
@@ -38,19 +39,20 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
   const at = instantAt(until, timeZone)
   const isPast = at === undefined || at <= Date.now()
   const isLate = at !== undefined && starts.some(start => Date.parse(start) < at)
-  const nameProblem =
-    name.trim() === ''
-      ? isTried
-        ? text.whoMissing
-        : undefined
-      : name.trim().length > mostName
-        ? text.nameTooLong(mostName)
-        : undefined
+  // A buyer's name is not copied onto the order: an erasure could not take it out of the journal.
+  const isNameMissing = name.trim() === '' && !buyer
+  const nameProblem = isNameMissing
+    ? isTried
+      ? text.whoMissing
+      : undefined
+    : name.trim().length > mostName
+      ? text.nameTooLong(mostName)
+      : undefined
   const submit = (event: FormEvent) => {
     event.preventDefault()
     setTried(true)
-    if (isPast || name.trim() === '' || nameProblem || !isPhoneOrEmpty(phone)) return
-    reserve(new Date(at).toISOString(), name.trim(), phone.trim() || undefined)
+    if (isPast || isNameMissing || nameProblem || !isPhoneOrEmpty(phone)) return
+    reserve(new Date(at).toISOString(), name.trim() || undefined, phone.trim() || undefined)
   }
   const chosen = choices.find(choice => localAt(choice.at, timeZone) === until)?.at
   return (
@@ -60,6 +62,7 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
           <TextField
             ref={first}
             label={text.who}
+            placeholder={buyer?.name}
             value={name}
             onValue={setName}
             error={nameProblem}

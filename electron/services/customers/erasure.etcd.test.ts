@@ -59,13 +59,13 @@ function onDay(day: string, { connection, book } = till) {
   return createCustomers({ connection, book, clock, log: quietLog, passwords: createPasswordKeeper(clock) })
 }
 
-it('row 30: a person’s data is exported, and after one erasure neither a later backup nor the reports’ file has a byte of it', async () => {
+it('row 30: a person’s data is exported, and after one erasure no later backup, export or reports’ file has a byte of it', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'erasure-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   const secrets = ['Xylander', 'xylander', '7719346', 'Rollator', 'typed-by-hand']
-  const foundIn = (name: string) => {
-    const files = readdirSync(folder).filter(one => one.startsWith(name))
-    const bytes = Buffer.concat(files.map(one => readFileSync(join(folder, one))))
+  const foundIn = (name: string, at = folder) => {
+    const files = readdirSync(at).filter(one => one.startsWith(name))
+    const bytes = Buffer.concat(files.map(one => readFileSync(join(at, one))))
     return [...secrets, 'Bystander'].filter(secret => bytes.includes(secret))
   }
 
@@ -121,6 +121,10 @@ it('row 30: a person’s data is exported, and after one erasure neither a later
   const cluster = ['--endpoints', house.cluster.endpoints.join(','), '--namespace', house.namespace]
   expect(await answerOf(['backup', join(folder, 'backup'), ...cluster])).toMatchObject({ status: 0 })
   expect(foundIn('backup')).toEqual(['Bystander'])
+  await answerOf(['export', 'ticketcd', join(folder, 'export.json'), ...cluster])
+  expect(foundIn('export')).toEqual(['Bystander'])
+  // The till's journal keeps what was typed on orders, and nothing of her records.
+  expect(foundIn('', till.dataDir)).toEqual(['xylander', '7719346'])
 })
 
 it('leaves the name on an order with a ticket to come, and on one with another telephone number', async () => {

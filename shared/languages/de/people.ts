@@ -123,7 +123,7 @@ export const peopleText: Catalogue['peopleText'] = {
     backups:
       'Berichte und neue Sicherungen enthalten die Daten nicht mehr. Frühere Sicherungen werden durch neue ersetzt; die letzten acht Wochen bleiben erhalten.',
     journals:
-      'Ein Name, der auf einer Reservierung oder Rechnung eingegeben wurde, bleibt außerdem im Verkaufsjournal dieser Kasse.',
+      'Name, Nummer und Anschrift, die auf einer Reservierung oder Rechnung eingegeben wurden, bleiben außerdem im Verkaufsjournal dieser Kasse.',
   },
   retention: {
     title: 'Aufbewahrung',

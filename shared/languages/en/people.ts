@@ -120,7 +120,7 @@ export const peopleText = {
     backups:
       'Reports and new backups no longer have the data. Earlier backups are replaced as new ones are made; the last eight weeks are kept.',
     journals:
-      'A name that was typed on a reservation or an invoice also stays in the sales journal of that till.',
+      'A name, number or address that was typed on a reservation or an invoice also stays in the sales journal of that till.',
   },
   retention: {
     title: 'How long names stay',

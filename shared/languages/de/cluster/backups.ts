@@ -116,7 +116,7 @@ export const backupsText: Catalogue['backupsText'] = {
       `${counted(n, 'Erstattung oder andere Änderung wird', 'Erstattungen, Umtausche und andere Änderungen werden')} zurückgenommen`,
     listed:
       'Danach listet jede Kasse hier ihre Verkäufe auf. Die Plätze bleiben belegt, bis Sie die Verkäufe zurückholen.',
-    rest: 'Auch Veranstaltungen, Preise, Personen und Einstellungen gehen auf diesen Stand zurück.',
+    rest: 'Auch Veranstaltungen, Preise, Personen und Einstellungen gehen auf diesen Stand zurück. Löschen Sie seitdem gelöschte Kunden erneut.',
     stands: 'Etwa eine halbe Minute lang kann keine Kasse verkaufen.',
     wayBack: 'Der jetzige Stand wird vorher gesichert. Scheitert das Einspielen, kommt er von selbst zurück.',
     word: 'einspielen',

@@ -122,7 +122,7 @@ export const backupsText = {
       `${counted(n, 'refund, exchange or other change', 'refunds, exchanges and other changes')} will be undone`,
     listed:
       'Afterwards, each till lists here what it had sold. Its places are kept until you recover those sales.',
-    rest: 'Events, prices, people and settings also go back to that time.',
+    rest: 'Events, prices, people and settings also go back to that time. Erase again whoever was erased since.',
     stands: 'No till can sell for about half a minute.',
     wayBack:
       'The current data is backed up first, so you can go back. If the restore fails, it comes back by itself.',

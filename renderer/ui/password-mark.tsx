@@ -6,7 +6,12 @@ import { buyerText } from './text'
 export function PasswordMark({ customer }: { customer: BuyerName }) {
   if (!customer.hasPassword) return null
   return (
-    <span role="img" title={buyerText.hasPassword} aria-label={buyerText.hasPassword} className="mr-auto shrink-0 text-ink-soft">
+    <span
+      role="img"
+      title={buyerText.hasPassword}
+      aria-label={buyerText.hasPassword}
+      className="mr-auto shrink-0 text-ink-soft"
+    >
       <KeyRound size={14} aria-hidden />
     </span>
   )

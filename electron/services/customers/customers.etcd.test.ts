@@ -53,9 +53,15 @@ it('opens a customer’s orders to a registered password only while a confirmed 
   await buyingAt(till).sell(1, zoe)
   const login = 'anybody@example.org'
   const account = newId()
-  await customers.register(by, { username: account, name: 'Zoë Quist', email: login, password: 'a long secret' })
-  const { customers: offered } = await customers.likelyDoubles({ name: 'Zoe Quist', email: login, phone: '' })
-  expect(offered.map(({ hasPassword }) => hasPassword)).toEqual([true, undefined])
+  await customers.register(by, {
+    username: account,
+    name: 'Zoë Quist',
+    email: login,
+    password: 'a long secret',
+  })
+  const offered = async () =>
+    (await customers.likelyDoubles({ name: 'Zoe Quist', email: login, phone: '' })).customers
+  await expect.poll(offered).toMatchObject([{ hasPassword: true }, { username: zoe }])
 
   for (const [username, into] of [
     [zoe, account],

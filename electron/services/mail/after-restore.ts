@@ -33,6 +33,10 @@ async function doubtWaiting({ connection, clock }: Options, revision: number): P
   for await (const { key } of onShelf(connection, 'waiting')) {
     const found = await readMail(connection, key)
     if (found && found.modRevision <= revision)
-      await replaceMail(connection, found, ended(found.value, 'uncertain', clock.now(), { cause: 'restored' }))
+      await replaceMail(
+        connection,
+        found,
+        ended(found.value, 'uncertain', clock.now(), { cause: 'restored' }),
+      )
   }
 }

@@ -184,10 +184,17 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     await poll(() => house.keys.get(outbox.key())).toBeDefined()
     await before.mail.close()
     await before.use(server.settings)
-    await house.keys.txn({ compare: [], success: [put(outbox.key(), outbox.encode({ clusterId: 'before' }))] })
+    await house.keys.txn({
+      compare: [],
+      success: [put(outbox.key(), outbox.encode({ clusterId: 'before' }))],
+    })
 
     const [till] = await Promise.all([house.startTill(), house.startTill()])
-    await poll(inBackup.stored).toMatchObject({ state: 'uncertain', problem: { cause: 'restored' }, tries: 0 })
+    await poll(inBackup.stored).toMatchObject({
+      state: 'uncertain',
+      problem: { cause: 'restored' },
+      tries: 0,
+    })
     await poll(async () => (await house.keys.get(outbox.key()))?.value).not.toContain('before')
     await poll((await house.queue()).stored).toMatchObject({ state: 'sent' })
     expect(await server.taken(inBackup.address)).toBe(0)

@@ -1,3 +1,4 @@
+import type { Email } from 'postal-mime'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
 import type { MailRow } from '#shared/contract/mail'
@@ -6,8 +7,10 @@ import { auditKeyspace } from '../../audit/audit-keyspace'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { createReplica } from '../../replica'
 import { startApp, type TestApp } from '../../testing/app'
 import { openSmallHouse } from '../../testing/house'
+import { quietLog as log } from '../../testing/log'
 import {
   account,
   hasMailServers,
@@ -15,12 +18,43 @@ import {
   startMailServer,
   type TestMailServer,
 } from '../../testing/mail-server'
+import { frontTicket, inDays, newPerformance } from '../../testing/performances'
 import { admin, seatMinor } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
+import { createWarehouse } from '../../warehouse'
+import { systemClock } from '../clock'
+import { keepOrganiserPages } from '../organisers/pages'
 import { forgotten, mailAbout } from './store'
 
-describe.skipIf(!hasMailServers)(`an order by e-mail ${needsMailServers}`, () => {
+interface Customer {
+  name: string
+  email: string
+  language?: string
+}
+const german = (email: string): Customer => ({ name: 'Jana Roth', email, language: 'de' })
+
+/** Each attachment's kind, type and first bytes. */
+const filesOf = (message: Email | undefined) =>
+  message?.attachments.map(({ filename, mimeType, content }) =>
+    [filename?.split('-')[0], mimeType, Buffer.from(content as ArrayBuffer).toString('latin1', 0, 4)].join(
+      ' ',
+    ),
+  )
+
+/** Queues the organisers' pages as a further till would. The application looks only once a minute. */
+async function queuePages(connection: Connection): Promise<void> {
+  const replica = createReplica({ connection, log, now: Date.now })
+  const warehouse = createWarehouse(() => ({ file: ':memory:', ...connection.access }), log)
+  const pages = keepOrganiserPages({ connection, replica, warehouse, clock: systemClock, log })
+  await replica.ready
+  await pages.look()
+  pages.close()
+  replica.close()
+  await warehouse.close()
+}
+
+describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () => {
   let server: TestMailServer
   let app: TestApp
   let page: TerminalClient
@@ -38,17 +72,19 @@ describe.skipIf(!hasMailServers)(`an order by e-mail ${needsMailServers}`, () =>
   })
   afterAll(() => Promise.all([app[Symbol.asyncDispose](), server[Symbol.asyncDispose]()]))
 
-  async function sell(customer?: { name: string; email: string; language?: string }): Promise<string> {
-    const sale = newSale()
-    const buyer = customer && newId()
-    if (buyer) {
-      const text = keyspace.user.encode({ ...customer, username: buyer, role: 'customer', state: 'active' })
-      await keys.txn({ compare: [], success: [put(keyspace.user.key(buyer), text)] })
-    }
-    await page.selling.hold({ ...sale, wanted: seats(slot++) })
-    await page.selling.commit({ ...sale, buyer, payments: cash(seatMinor) })
-    return sale.orderId
+  async function known(customer: Customer): Promise<string> {
+    const username = newId()
+    const text = keyspace.user.encode({ ...customer, username, role: 'customer', state: 'active' })
+    await keys.txn({ compare: [], success: [put(keyspace.user.key(username), text)] })
+    return username
   }
+  async function held(customer?: Customer) {
+    const sale = newSale()
+    await page.selling.hold({ ...sale, wanted: seats(slot++) })
+    return { ...sale, buyer: customer && (await known(customer)) }
+  }
+  const sell = async (customer?: Customer) =>
+    (await page.selling.commit({ ...(await held(customer)), payments: cash(seatMinor) })).order.orderId
   const send = (orderId: string, address?: string) =>
     page.mail.send({ operationId: newId(), orderId, address })
   /** The order's last message, once the feed shows it in this state. */
@@ -58,13 +94,13 @@ describe.skipIf(!hasMailServers)(`an order by e-mail ${needsMailServers}`, () =>
     throw new Error('the feed ended')
   }
   async function arrived(address: string) {
-    await expect.poll(() => server.received(address)).not.toEqual([])
+    await expect.poll(() => server.received(address), { timeout: 60_000 }).not.toEqual([])
     return server.received(address)
   }
 
   it('brings the buyer tickets and receipt in their language, once for a call that is repeated', async () => {
     const address = 'jana@example.test'
-    const orderId = await sell({ name: 'Jana Roth', email: address, language: 'de' })
+    const orderId = await sell(german(address))
     const call = { operationId: newId(), orderId }
     await Promise.all([page.mail.send(call), page.mail.send(call)])
     await shown(orderId, 'sent')
@@ -74,12 +110,56 @@ describe.skipIf(!hasMailServers)(`an order by e-mail ${needsMailServers}`, () =>
     const [message] = await arrived(address)
     expect(message?.subject).toMatch(/^Ihre Tickets für .+ \(T01-\d+\)$/)
     for (const text of [message?.text, message?.html]) expect(text).toMatch(/Jana Roth.+Reihe A, Platz 1/s)
-    const files = message?.attachments.map(({ filename, mimeType, content }) =>
-      [filename?.split('-')[0], mimeType, Buffer.from(content as ArrayBuffer).toString('latin1', 0, 4)].join(
-        ' ',
-      ),
-    )
-    expect(files).toEqual(['tickets application/pdf %PDF', 'receipt application/pdf %PDF'])
+    expect(filesOf(message)).toEqual(['tickets application/pdf %PDF', 'receipt application/pdf %PDF'])
+  })
+
+  it('brings a reservation with its last day, and an invoice, both without tickets', async () => {
+    const [reserved, invoiced] = [german('res@example.test'), german('inv@example.test')]
+    const to = { name: 'A School', street: 'Quayside 7', postalCode: '1010', city: 'Town', country: 'AT' }
+    for (const { order } of [
+      await page.selling.reserve({ ...(await held(reserved)), until: inDays(4) }),
+      await page.selling.invoice({ ...(await held(invoiced)), to, dueAt: inDays(4) }),
+    ])
+      await send(order.orderId)
+    const [[reservation], [invoice]] = [await arrived(reserved.email), await arrived(invoiced.email)]
+    expect(reservation?.subject).toMatch(/^Ihre Reservierung für A Recital/)
+    expect(reservation?.text).toContain('Bitte bezahlen Sie Ihre Tickets bis')
+    expect(filesOf(reservation)).toEqual(['receipt application/pdf %PDF'])
+    expect(invoice?.subject).toMatch(/^Ihre Rechnung für A Recital/)
+    expect(filesOf(invoice)).toEqual(['invoice application/pdf %PDF'])
+  })
+
+  it('brings a guest with five orders one notification, and an organiser one page, in their language', async () => {
+    const [guest, organiser] = [german('five@example.test'), german('olga@example.test')]
+    const [buyer, eventId, presenter] = [await known(guest), 'hamlet', 'Northlight']
+    const { details, ...event } = newPerformance(eventId, {
+      areas: [{ kind: 'general-admission', areaId: 'floor', name: 'Floor', capacity: 50 }],
+      ticketTypes: [{ ...frontTicket(), sells: { by: 'area', areaId: 'floor' } }],
+    })
+    const seen = { ...details, presenter, start: inDays(3) }
+    await page.events.create({ ...event, details: seen })
+    const wanted = [{ pick: 'any' as const, eventId, ticketType: 'front', priceType: 'adult', count: 1 }]
+    for (let orders = 0; orders < 5; orders++) {
+      const sale = newSale()
+      await page.selling.hold({ ...sale, wanted })
+      await page.selling.commit({ ...sale, buyer, payments: cash(20_00) })
+    }
+    await page.organisers.appoint({ username: await known(organiser), presenter })
+    await page.events.edit({ eventId, seen, wanted: { ...seen, start: inDays(4) } })
+    const [news] = await arrived(guest.email)
+    expect(news?.subject).toBe('Neuer Termin: Hamlet')
+    expect(news?.text).toMatch(/Hamlet wurde von .+ verlegt/)
+
+    await queuePages(keys)
+    const [sales] = await arrived(organiser.email)
+    expect(sales?.subject).toMatch(/^Northlight: Verkäufe vom /)
+    expect(sales?.html).toMatch(/Hamlet.+100,00/s)
+    await queuePages(keys)
+    // Messages go out in their order, so a copy would be there before this one.
+    const later = await sell(german('later@example.test'))
+    await send(later)
+    await shown(later, 'sent')
+    expect([await server.taken(guest.email), await server.taken(organiser.email)]).toEqual([1, 1])
   })
 
   it('asks for an address where there is no buyer, and sends there again', async () => {

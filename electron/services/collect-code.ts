@@ -32,11 +32,3 @@ export function collectCode({ replica }: Uses<'replica'>, { number, orderId }: O
   const digest = createHmac('sha256', collectSecret).update(orderId).digest()
   return `${number}-${textOf(digest.subarray(0, endBytes))}`
 }
-
-/** Reads a code as people type it: in any case, with spaces for dashes, with 0 for O and 1 for I. */
-export function readCollectCode(text: string): { number: string; code: string } | undefined {
-  const [, till, count, secret] = /^(\w+)[\s-]+(\d{6,9})[\s-]+(\w{8})$/.exec(text.trim().toUpperCase()) ?? []
-  if (!secret) return undefined
-  const number = `${till}-${count}`
-  return { number, code: `${number}-${secret.replaceAll('0', 'O').replaceAll('1', 'I')}` }
-}

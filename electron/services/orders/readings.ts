@@ -1,5 +1,5 @@
+import { readCollectCode } from '#shared/domain/collect-code'
 import { inEnglish } from '#shared/languages/all'
-import { readCollectCode } from '../collect-code'
 import type { NumberKind } from './trail'
 
 /** One way of understanding what somebody typed or scanned. `terminal` as it was typed; this one when absent. */

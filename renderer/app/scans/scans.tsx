@@ -5,9 +5,10 @@ import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
 import { keepKeysForNextScreen, keysWaitFor } from '../../ui/next-screen'
+import { useScans } from '../../ui/scanner/use-scans'
 import { appText } from '../../ui/text'
+import { isScanIn } from './fields'
 import { openScan } from './open-scan'
-import { useScans } from './use-scans'
 
 const shownForMs = 10_000
 
@@ -19,7 +20,7 @@ export function Scans() {
   const [, navigate] = useLocation()
   const [said, setSaid] = useState<string>()
   const scans = useRef(0)
-  useScans(heard => {
+  useScans(isScanIn, heard => {
     setSaid(undefined)
     const scan = ++scans.current
     const { hash } = window.location

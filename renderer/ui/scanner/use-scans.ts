@@ -1,20 +1,21 @@
 import { useEffect, useRef } from 'react'
-import { hearKeys, pressAgain, withdraw } from '../../ui/heard-keys'
-import { createBursts, longestStallMs, type Scan, type Verdict } from '../../ui/scanner/bursts'
-import { roleOf } from '../../ui/scanner/strokes'
-import { type Field, focusedField, remember, takesScans } from './fields'
-import { guess } from './recognise'
+import { hearKeys, pressAgain, withdraw } from '../heard-keys'
+import { createBursts, longestStallMs, type Scan, type Verdict } from './bursts'
+import { type Field, focusedField, remember } from './field'
+import { roleOf } from './strokes'
 
 type OnScan = (scan: Scan) => void
+type IsScanIn = (field: Field, scan: Scan) => boolean
 
 /**
  * Listens for a barcode scanner on every screen, ahead of all other key listeners. Keys that turn out to be a person's
  * are passed on a moment later, in order. In a field, characters appear at once and are removed if they were a scan.
+ * @param isScanIn judges fast keys in a field that no Enter or Tab follows: password managers type as fast as scanners
  */
-export function useScans(onScan: OnScan): void {
+export function useScans(isScanIn: IsScanIn, onScan: OnScan): void {
   const latest = useRef(onScan)
   latest.current = onScan
-  useEffect(() => listen(scan => latest.current(scan)), [])
+  useEffect(() => listen(isScanIn, scan => latest.current(scan)), [isScanIn])
 }
 
 /** Keys that wait for their verdict. In a field they have gone on already, and `restore` takes them out again. */
@@ -24,7 +25,7 @@ interface Waiting {
   restore: (() => void) | undefined
 }
 
-function listen(onScan: OnScan): () => void {
+function listen(isScanIn: IsScanIn, onScan: OnScan): () => void {
   const bursts = createBursts()
   let waiting: Waiting | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -35,7 +36,7 @@ function listen(onScan: OnScan): () => void {
     waiting = undefined
     if (verdict === 'typed') {
       if (!field) for (const key of keys) pressAgain(key, 'scanner')
-    } else if (!field || !isMeantFor(field, verdict)) {
+    } else if (!field || verdict.isEnded || isScanIn(field, verdict)) {
       withdraw(keys)
       restore?.()
       onScan(verdict)
@@ -62,7 +63,3 @@ function listen(onScan: OnScan): () => void {
 }
 
 const begin = (field: Field | undefined): Waiting => ({ keys: [], field, restore: field && remember(field) })
-
-/** Password managers type as fast as scanners. Without Enter or Tab, text stays unless it looks like a barcode. */
-const isMeantFor = (field: Field, scan: Scan) =>
-  !scan.isEnded && !takesScans(field) && ['code', 'text', 'other'].includes(guess(scan).is)

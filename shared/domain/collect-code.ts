@@ -1,0 +1,7 @@
+/** Reads the code that collects an order as people type it: in any case, with spaces for dashes, with 0 for O and 1 for I. */
+export function readCollectCode(text: string): { number: string; code: string } | undefined {
+  const [, till, count, secret] = /^(\w+)[\s-]+(\d{6,9})[\s-]+(\w{8})$/.exec(text.trim().toUpperCase()) ?? []
+  if (!secret) return undefined
+  const number = `${till}-${count}`
+  return { number, code: `${number}-${secret.replaceAll('0', 'O').replaceAll('1', 'I')}` }
+}

@@ -1,7 +1,6 @@
 import { mkdir } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
-import { newId } from '#shared/domain/ids'
 import { Refusal } from '#shared/errors/refusals'
 import { untilAnswered } from '../cluster/until-answered'
 import { keptIn } from '../data-folder'
@@ -17,7 +16,7 @@ import type { Enrolled } from './join-cluster'
 import { Running } from './running'
 
 /** The till that hosts the unattended terminal. */
-type Host = Enrolled & { signing: Pick<Signing, 'device'> }
+type Host = Enrolled & { signing: Pick<Signing, 'shareWith'> }
 
 /**
  * Opens the unattended terminal at its first use. One that was ever used opens at each start, to settle what it left
@@ -69,9 +68,7 @@ async function open(host: Host, dataDir: string, running: Running): Promise<Unat
   const signing = running.add(await createSigning(terminal))
   selling.onDone(signing.wake)
   await selling.recover()
-  const [hosts, signs] = await Promise.all([host.signing.device({}), signing.device({})])
-  if (hosts.device !== signs.device)
-    await signing.setDevice({ username: terminalId }, { operationId: newId(), device: hosts.device })
+  await host.signing.shareWith({ terminalId, signing })
   signing.wake()
   running.add(keepLostSales({ ...terminal, journalPath: join(dataDir, journalName), seen: clusterSeen }))
   return { ...terminal, selling }

@@ -1,5 +1,6 @@
 import { bulkhead } from 'cockatiel'
 import type { Service } from '#shared/contract/service'
+import { newId } from '#shared/domain/ids'
 import type { Signature } from '#shared/domain/signing'
 import { keyspace } from '../../keyspace'
 import { editRecord } from '../edit-record'
@@ -16,7 +17,17 @@ export interface Signing extends Service<'signing'> {
    * @throws ClusterFailure
    */
   signatureOf(terminalId: string, name: string): Promise<Signature | undefined>
+  /**
+   * Shares this till's device with the unattended terminal in its process, now and at each change. That terminal's
+   * receipts then wait for their signatures too. @throws ClusterFailure
+   */
+  shareWith(guest: Guest): Promise<void>
   close(): Promise<void>
+}
+
+interface Guest {
+  terminalId: string
+  signing: Signing
 }
 
 /** @throws ClusterFailure */
@@ -39,15 +50,30 @@ export async function createSigning(options: TerminalParts): Promise<Signing> {
     )
   }
 
+  const device = async () => ({ device: deviceOf(await read()) ?? null })
+  let guest: Guest | undefined
+
+  async function share() {
+    if (!guest) return
+    const [own, guests] = await Promise.all([device(), guest.signing.device({})])
+    if (own.device !== guests.device)
+      await guest.signing.setDevice({ username: guest.terminalId }, { operationId: newId(), ...own })
+  }
+
   return {
     wake,
+    device,
+    shareWith(unattended) {
+      guest = unattended
+      return queue.execute(share)
+    },
     async signatureOf(till, name) {
+      if (till === guest?.terminalId) return guest.signing.signatureOf(till, name)
       if (till === terminalId && !hasSigned) return undefined
       if (till === terminalId) await signNew()
       const kv = await connection.get(signature.key(till, name))
       return kv && signature.read(kv)
     },
-    device: async () => ({ device: deviceOf(await read()) ?? null }),
     setDevice: (by, { operationId, device }) =>
       queue.execute(async () => {
         hasSigned = true
@@ -57,6 +83,7 @@ export async function createSigning(options: TerminalParts): Promise<Signing> {
           const value = { lastCounter: 0, ...now, lastRecord, device: device ?? undefined }
           return { value, action: 'signing-device-set', detail: { device } }
         })
+        await share()
       }),
     close: () => queue.execute(async () => {}),
   }

@@ -130,14 +130,24 @@ test('row 10: a visitor buys several ticket types at once, and is told what to d
   await window.button('Pay').press('Enter')
   await expect(window.heading).toHaveText('Take your 3 tickets')
   expect(device.books.made().at(-1)).toBe('payment 4500')
+
+  await window.button('Done').press('Enter')
+  await window.open(standing)
+  await window.touch('1 ticket')
+  device.plan('reverses-itself')
+  await window.touch('Pay')
+  await expect(window.heading).toHaveText('Please do not pay again')
+  await expect(window.page.getByRole('main')).toContainText(/C2 at T01.*Order number T02-\d{6}(?!-)/)
 })
 
-test('collecting by code takes no touch, and works once', async () => {
+test('collecting by code takes no touch, works once, and leaves no code on the screen', async () => {
   const window = await visit()
   await window.open(standing)
   await window.touch('2 tickets')
   await window.touch('Reserve')
-  const code = await window.page.getByText('Your code').locator('strong').innerText()
+  await expect(window.heading).toHaveText('Take your slip')
+  const code = foyer.printer.sheets.at(-1)?.code ?? ''
+  await expect(window.page.getByRole('main')).not.toContainText(code)
   await window.touch('Done')
   await scan(window.page, code)
   await expect(window.heading).toHaveText('Take your 2 tickets')
@@ -148,6 +158,12 @@ test('collecting by code takes no touch, and works once', async () => {
   await window.send('With your code', { Code: code.toLowerCase() })
   await window.touch('Print tickets')
   await expect(window.page.getByRole('alert')).toContainText('collected already')
+
+  const field = window.page.getByRole('textbox', { name: 'Code' })
+  await field.fill('T02')
+  await scan(window.page, 'T02-000999-K7QXM2AB', { end: '' })
+  await expect(window.page.getByRole('alert')).toContainText('We found no such order.')
+  await expect(field).toHaveValue('T02')
 })
 
 test('row 11: a customer has a profile, favourites and purchases, and can erase them', async () => {

@@ -1,5 +1,7 @@
 /** The real page in one state: `screen.html?state=counter/full&theme=dark&language=de`. */
 import './fonts.css'
+import { knownLanguage } from '#shared/languages/index'
+import type { Visitor } from '../features/audience/state/visit'
 import { connectBy } from '../transport'
 import { answersIn, recordingFor } from './answers'
 import { lineOf } from './line'
@@ -8,7 +10,8 @@ import { states } from './states'
 const asked = new URLSearchParams(location.search)
 const state = states[asked.get('state') ?? '']
 if (!state) throw new Error(`The gallery has no state ${asked.get('state')}`)
-const { seated, standing, basket, answers } = recordingFor(state)
+const recording = recordingFor(state)
+const { seated, standing, basket, answers } = recording
 
 const nowMs = Date.parse(answers['readiness.look'].at)
 Date.now = () => nowMs
@@ -49,4 +52,13 @@ async function press(keys: string[]) {
   document.documentElement.dataset.keys = 'pressed'
 }
 
-void import('../main').then(() => press(state.keys ?? []))
+/** A visitor who has touched the page keeps its language. */
+async function openAudience(visitor: Partial<Visitor>) {
+  const { useVisit, useWindow } = await import('../features/audience/state/visit')
+  useWindow.setState({ language: knownLanguage(asked.get('language')) ?? 'en' })
+  useVisit.setState({ touchedAt: performance.now(), ...visitor })
+  await import('../audience')
+}
+
+const opened = state.visitor ? openAudience(state.visitor(recording)) : import('../main')
+void opened.then(() => press(state.keys ?? []))

@@ -1,12 +1,15 @@
 import type { Role } from '#shared/domain/roles'
 import type { Refusal } from '#shared/errors/refusals'
 import type { Catalogue } from '#shared/languages/index'
+import type { Visitor } from '../features/audience/state/visit'
 import type { Recording } from './recording'
 
 /** One state of one screen: the recording, with what is different. */
 export interface State {
   /** The screen's address. `:seated` and `:standing` are the recorded events, `:order` the recorded order. */
   path: string
+  /** Shows the audience's page in place of the staff's, with this visitor at it. */
+  visitor?(recording: Recording): Partial<Visitor>
   /** Who is signed in; an admin unless told. */
   role?: Role | 'nobody'
   /** The till has the recorded basket of three seats. */

@@ -188,10 +188,10 @@ export const audienceContract = {
     .errors({ ...cannotOrder, ...refusing('WINDOW_CANNOT') }),
   /** Asks the card terminal to stop. It may be too late, which the answer of `buy` or `collect` then shows. */
   stopPaying: acts.input(nothing).output(done),
-  /** Keeps the basket's places for `rules.reserveForMs`. In the foyer, a slip with the code is printed. */
+  /** Keeps the basket's places for `rules.reserveForMs`. `hasSlip`: the foyer's printer has printed the code. */
   reserve: acts
     .input(z.strictObject({ orderId: id, language: language.optional() }))
-    .output(order)
+    .output(order.extend({ hasSlip: z.boolean() }))
     .errors({ ...cannotOrder, ...refusing('TOO_MANY_PLACES', 'WINDOW_CANNOT') }),
 
   /** The order that a code belongs to. A device in the network that guesses is slowed. */

@@ -10,6 +10,8 @@ const leftOrder = z.looseObject({
   orderId: z.string(),
   number: z.string(),
   why: leftWhy,
+  /** The till whose printer and card terminal served the visitor. */
+  servedAt: z.string(),
   places: z.array(place),
 })
 export type LeftOrder = z.infer<typeof leftOrder>

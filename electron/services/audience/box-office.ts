@@ -2,7 +2,6 @@ import type { Input } from '#shared/contract/service'
 import { newId } from '#shared/domain/ids'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import type { AudienceParts } from '../audience-parts'
-import { collectCode } from '../collect-code'
 import type { Baskets } from './baskets'
 import { cancel, orderByCard, orderByCode, shownOrder } from './orders'
 import type { Serving } from './serving'
@@ -18,8 +17,18 @@ export interface Shop {
 
 /** What one visitor does with places and orders. */
 export function createBoxOffice(parts: AudienceParts, visit: Visit, shop: () => Promise<Shop>) {
-  const guess = { of: 'code', counts: 'refused' } as const
-  const byCode = (codes: string[]) => slowed(parts, visit, guess, () => orderByCode(parts, codes))
+  const byCode = (codes: string[]) =>
+    slowed(parts, visit, { of: 'code', counts: 'refused' }, () => orderByCode(parts, codes))
+
+  /** Numbers run on, so a guesser can try many digits for one order, or the same digits for many. Both are slowed. */
+  function byCard(number: string, lastFour: string) {
+    const guess = { of: 'card', counts: 'refused' } as const
+    return slowed(parts, visit, { ...guess, about: 'of any order' }, () =>
+      slowed(parts, visit, { ...guess, about: number.toUpperCase() }, () =>
+        orderByCard(parts, number, lastFour),
+      ),
+    )
+  }
 
   /** A basket whose order was given up can never be sold, so it goes, and the visitor chooses again. */
   async function unlessAbandoned(error: unknown): Promise<never> {
@@ -56,8 +65,9 @@ export function createBoxOffice(parts: AudienceParts, visit: Visit, shop: () => 
     reserve: ({ orderId, language }: Input<'audience', 'reserve'>) =>
       visit.once(`reserve ${orderId}`, async () => {
         const order = await (await shop()).baskets.reserve(visit, orderId, language).catch(unlessAbandoned)
-        if (visit.origin.at === 'foyer') await parts.paper.printReservation(order, collectCode(parts, order))
-        return shownOrder(parts, order)
+        const shown = shownOrder(parts, order)
+        const hasSlip = visit.origin.at === 'foyer' && (await parts.paper.printReservation(order, shown.code))
+        return { ...shown, hasSlip }
       }),
 
     find: ({ codes }: Input<'audience', 'find'>) =>
@@ -73,9 +83,7 @@ export function createBoxOffice(parts: AudienceParts, visit: Visit, shop: () => 
       visit.inTurn(`collect ${number} ${cardLastFour}`, async () => {
         // Four digits are safe only where a person has to type them.
         if (visit.origin.at !== 'foyer') throw new Refusal('WINDOW_CANNOT', { why: 'no-paper' })
-        const order = await slowed(parts, visit, { ...guess, about: number.toUpperCase() }, () =>
-          orderByCard(parts, number, cardLastFour),
-        )
+        const order = await byCard(number, cardLastFour)
         return (await shop()).serving.collect(visit, order)
       }),
 

@@ -9,6 +9,7 @@ import { keyspace, printable } from '../../keyspace'
 import { makeKey, programAt, serveApi } from '../../testing/api-house'
 import { chosen, type Foyer, firstOf, refusalOf, startFoyer, visitWhen } from '../../testing/foyer'
 import { smallHouse } from '../../testing/house'
+import { settingsFor } from '../../testing/printing-till'
 import { held, seats, standing } from '../../testing/terminal'
 import { startUnluckyTerminal, type UnluckyTerminal } from '../../testing/unlucky-terminal'
 import type { AudienceParts } from '../audience-parts'
@@ -79,6 +80,8 @@ it('takes no money without paper, and keeps the places after a declined card', a
   const basket = await chosen(visitor, seats(3))
   await foyer.printer.become('out-of-paper')
   expect(await refusalOf(visitor.window.buy(basket))).toEqual({ code: 'WINDOW_CANNOT', why: 'no-paper' })
+  const other = foyer.visitor()
+  expect(await other.window.reserve(await chosen(other, seats(4)))).toMatchObject({ hasSlip: false })
   await foyer.printer.become('well')
   foyer.device.plan('declines')
   expect(await visitor.window.buy(basket)).toEqual({ is: 'not-paid', why: 'declined' })
@@ -105,6 +108,36 @@ it('leaves a paid order to the counter when the paper ends, until a cashier prin
   await expect.poll(left).toEqual([])
   await foyer.printer.printed(3)
   await expect.poll(collect).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'collected' })
+})
+
+it('sends a visitor whose card got no answer to the counter, until a supervisor has settled the payment', async () => {
+  const visitor = foyer.visitor()
+  foyer.device.plan('reverses-itself')
+  const served = await visitor.window.buy(await chosen(visitor, seats(0, 1)))
+  if (served.is !== 'unknown') throw new Error(served.is)
+  const [open] = await left()
+  expect(open).toMatchObject({ number: served.order.number, why: 'card-unknown', servedAt: 'T01' })
+  expect([await placesLeft(), foyer.printer.sheets.length]).toEqual([38, 0])
+  const again = visitor.window.collect({ codes: [served.order.code] })
+  expect(await refusalOf(again)).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'staff-only' })
+
+  const { orderId = '' } = open ?? {}
+  const { paymentId = '' } = (await foyer.staff.orders.get({ orderId })).payments[0] ?? {}
+  const seen = { outcome: 'not-charged', by: 'supervisor', reason: 'Reversed' } as const
+  await foyer.staff.orders.settlePayment({ orderId, paymentId, operationId: newId(), ...seen })
+  await expect.poll(left).toEqual([])
+  await expect.poll(placesLeft).toBe(40)
+})
+
+it('lets a receipt wait for the signing device, also for one that is switched on later', async () => {
+  const { staff, printer } = foyer
+  const visitor = foyer.visitor()
+  const basket = await chosen(visitor, seats(0))
+  const printing = settingsFor(printer.port, { printsReceipt: true })
+  await staff.paper.setPrinter({ operationId: newId(), printer: printing })
+  await staff.signing.setDevice({ operationId: newId(), device: 'silent-stand-in' })
+  await visitor.window.buy(basket)
+  expect(printer.sheets.at(-1)?.lines.join(' ')).toContain('Not signed')
 })
 
 it('finds out at the next start that the card was charged, and leaves the order to the counter', async () => {
@@ -154,8 +187,7 @@ it('row 32: a visitor reserves in the network, collects by code only once, and c
   expect([foyer.device.books.made(), foyer.printer.sheets.length]).toEqual([['payment 4000'], 1])
 
   const other = await screen.window.reserve(await chosen(screen, seats(5)))
-  await foyer.printer.printed(2)
-  expect(foyer.printer.sheets[1]?.code).toBe(other.code)
+  expect([other.hasSlip, foyer.printer.sheets[1]?.code]).toEqual([true, other.code])
   const cancel = () => screen.window.cancel({ codes: [other.code] })
   expect(await refusalOf(cancel())).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'staff-only' })
   await foyer.staff.foyer.setCancelling({ eventId, isAllowed: true })
@@ -163,7 +195,7 @@ it('row 32: a visitor reserves in the network, collects by code only once, and c
   await expect.poll(placesLeft).toBe(39)
 })
 
-it('knows an order by its number and its card, and slows down a guesser', async () => {
+it('knows an order by its number and its card, and slows down a guesser of digits or of numbers', async () => {
   const screen = foyer.visitor()
   const { code, number } = await screen.window.reserve(await chosen(screen, seats(4)))
   await screen.window.collect({ codes: [code] })
@@ -175,6 +207,9 @@ it('knows an order by its number and its card, and slows down a guesser', async 
   for (let guess = 0; guess < 5; guess++)
     expect(await byCard(`000${guess}`)).toMatchObject({ code: 'NOT_FOUND' })
   expect(await byCard(cardLastFour)).toMatchObject({ code: 'SIGN_IN_PAUSED' })
+  const ofAnother = screen.window.collectByCard({ number: 'T02-000002', cardLastFour })
+  expect(await refusalOf(ofAnother)).toMatchObject({ code: 'SIGN_IN_PAUSED' })
+  expect(await screen.window.find({ codes: [code] })).toMatchObject({ number })
 })
 
 it('lets nobody hold the house, and frees what a visitor has left behind', async () => {

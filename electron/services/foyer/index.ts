@@ -41,12 +41,13 @@ export function createFoyer(options: TerminalParts & { readOrder(orderId: string
     if (now !== told.state()) told.set(now)
   })
 
-  async function leftOrder({ orderId }: Pickup): Promise<LeftOrder[]> {
+  async function leftOrder({ orderId, terminalId }: Pickup): Promise<LeftOrder[]> {
     const order = await readOrder(orderId).catch(() => undefined)
     if (order?.status !== 'sold' && order?.status !== 'paying') return []
     const places = keptLines(order).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
     const why = order.status === 'sold' ? 'not-printed' : 'card-unknown'
-    return places.length > 0 ? [{ orderId, number: order.number, why, places }] : []
+    const servedAt = hostOf(replica.state, terminalId)
+    return places.length > 0 ? [{ orderId, number: order.number, why, servedAt, places }] : []
   }
 
   async function dealtWith(by: Actor, order: Order) {

@@ -1,10 +1,12 @@
 import type { PaperDesk } from '#shared/contract/paper'
 import type { Feed } from '../../replica'
+import type { Piece } from './attached'
 import type { StoredJob } from './journal'
 import type { Spool } from './spool'
 
 /** Forty tickets come out well within this time. */
 const patienceMs = 90_000
+const slipPatienceMs = 10_000
 
 /**
  * Prints a job for which no cashier is there to mend the printer. A job that meets a problem is dropped, so that it
@@ -25,4 +27,10 @@ export async function printNow(
   }
   await spool.dismiss(job.jobId)
   return false
+}
+
+/** The same for a slip, which is in no journal. @returns whether it came out */
+export async function printSlipNow(spool: Spool, piece: Piece): Promise<boolean> {
+  await spool.look()
+  return spool.printer().state === 'ready' && spool.slip(piece, AbortSignal.timeout(slipPatienceMs))
 }

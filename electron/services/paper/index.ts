@@ -23,7 +23,7 @@ import type { Signatures } from './documents/signatures'
 import { wasOut } from './drawer-job'
 import { createDrawerPapers, type DrawerPapers, type DrawerSources } from './drawer-papers'
 import { loadCanvas } from './drawing/canvas'
-import { printNow } from './for-visitors'
+import { printNow, printSlipNow } from './for-visitors'
 import { openPrintJournal, piecesOf } from './journal'
 import { jobOf } from './order-job'
 import { isReceiptCopy } from './receipt-copies'
@@ -51,8 +51,8 @@ export interface Paper
   reprinted(order: Order, places: Place[]): Promise<{ jobId?: string }>
   /** Prints the tickets of a visitor, who waits at the printer. @returns whether all of them came out */
   handOver(order: Order): Promise<boolean>
-  /** Prints a visitor's reservation with the code that collects it, if the printer is ready. */
-  printReservation(order: Order, code: string): Promise<void>
+  /** Prints a visitor's reservation with the code that collects it, if the printer is ready. @returns whether it came out */
+  printReservation(order: Order, code: string): Promise<boolean>
   /** Prints a receipt that another device has laid out. @returns whether it came out */
   printLines(lines: readonly string[]): Promise<boolean>
   /** Queries the printer's status. */
@@ -232,10 +232,11 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
         printing !== undefined && printNow(spool, desk, saleOf(order, { ...printing, printsTickets: true }))
       )
     },
-    async printReservation(order, code) {
-      await spool.look()
-      if (spool.printer().state === 'ready') printSlip(width => documents.reservation(order, code, width))
-    },
+    printReservation: (order, code) =>
+      printSlipNow(spool, width => documents.reservation(order, code, width)).catch((error: unknown) => {
+        notPrinted(order, error)
+        return false
+      }),
     retry: ({ jobId }) => spool.retry(jobId),
     dismiss: ({ jobId }) => spool.dismiss(jobId),
     async look() {

@@ -32,9 +32,10 @@ export interface Spool {
   look(): Promise<void>
   /**
    * Prints a piece that belongs to no order, in its turn. The journal does not record it, so it is never offered again.
+   * @param dropAt gives it up if it has not come out by then
    * @returns whether it came out
    */
-  slip(piece: Piece): Promise<boolean>
+  slip(piece: Piece, dropAt?: AbortSignal): Promise<boolean>
   /** Prints the job's unconfirmed pieces. @throws Refusal `NOT_FOUND` */
   retry(jobId: string): Promise<void>
   /** Drops the rest of the job. @throws Refusal `NOT_FOUND` */
@@ -203,11 +204,12 @@ export function createSpool(options: {
     async look() {
       if (queued === 0) await inTurn(printer.look)
     },
-    slip: piece =>
+    slip: (piece, dropAt) =>
       inTurn(async () => {
+        const signal = dropAt ? AbortSignal.any([closing.signal, dropAt]) : closing.signal
         try {
           await printer.print([piece], {
-            signal: closing.signal,
+            signal,
             delayed(delay) {
               if (slipDelay === delay) return
               slipDelay = delay
@@ -216,7 +218,7 @@ export function createSpool(options: {
           })
           return true
         } catch (error) {
-          if (error instanceof PrinterFailure || closing.signal.aborted) return false
+          if (error instanceof PrinterFailure || signal.aborted) return false
           throw error
         } finally {
           slipDelay = undefined

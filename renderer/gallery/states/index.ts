@@ -1,3 +1,4 @@
+import { audienceStates } from './audience'
 import { cardTerminalStates } from './card-terminal'
 import { clusterStates } from './cluster'
 import { counterStates } from './counter'
@@ -17,6 +18,7 @@ export const states = {
   ...goodsStates,
   ...notificationStates,
   ...cardTerminalStates,
+  ...audienceStates,
   ...drawerStates,
   ...dayStates,
   ...mailStates,

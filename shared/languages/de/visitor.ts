@@ -50,6 +50,7 @@ export const visitorText: Catalogue['visitorText'] = {
     parts: { tickets: 'Infos', map: 'Saalplan', list: 'Platzliste' },
     howMany: 'Wie viele Tickets?',
     bestSeats: 'Sie bekommen die besten freien Plätze.',
+    split: 'Diese Plätze liegen nicht alle nebeneinander.',
     each: (type, price, amount) => `${type}, ${price}: je ${amount}.`,
     prices: 'Tickets und Preise',
     withFee: amount => `Die Preise enthalten ${amount} Gebühr je Ticket.`,
@@ -107,6 +108,11 @@ export const visitorText: Catalogue['visitorText'] = {
       say(
         `${tickets(n)} reserviert`,
         'Bewahren Sie den Code auf: Sie brauchen ihn zum Bezahlen und Abholen.',
+      ),
+    slip: (n, until) =>
+      say(
+        'Nehmen Sie Ihren Beleg',
+        `Mit seinem Code bezahlen Sie ${tickets(n)} beim Abholen.\nReserviert bis: ${until}`,
       ),
     done: 'Fertig',
   },
@@ -194,6 +200,7 @@ export const visitorText: Catalogue['visitorText'] = {
     title: 'Brauchen Sie mehr Zeit?',
     basket: 'Nach Ablauf dieser Zeit gehen Ihre Plätze zurück in den Verkauf.',
     visit: 'Nach Ablauf dieser Zeit wird der Bildschirm geleert, und Sie werden abgemeldet.',
+    screen: 'Nach Ablauf dieser Zeit wird der Bildschirm für den nächsten Gast geleert.',
     more: 'Ja, mehr Zeit',
     end: 'Nein, ich bin fertig',
   },

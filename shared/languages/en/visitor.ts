@@ -74,6 +74,7 @@ export const visitorText = {
     parts: { tickets: 'Details', map: 'Seat map', list: 'Seat list' },
     howMany: 'How many tickets?',
     bestSeats: 'You get the best free seats.',
+    split: 'These seats are not all side by side.',
     each: (type: string, price: string, amount: string) => `${type}, ${price}: ${amount} each.`,
     prices: 'Tickets and prices',
     withFee: (amount: string) => `Prices include a fee of ${amount} a ticket.`,
@@ -119,6 +120,11 @@ export const visitorText = {
       say(isOne(n) ? 'Take your ticket' : `Take your ${tickets(n)}`, 'Enjoy your visit.'),
     reserved: (n: number) =>
       say(`${tickets(n)} reserved`, 'Keep the code: you need it to pay for your tickets and collect them.'),
+    slip: (n: number, until: string) =>
+      say(
+        'Take your slip',
+        `You need its code to pay for and collect ${tickets(n)}.\nReserved until: ${until}`,
+      ),
     done: 'Done',
   },
   order: {
@@ -142,7 +148,7 @@ export const visitorText = {
     scan: 'Hold your code to the scanner, at any time. Or type it here.',
     byCode: 'With your code',
     code: 'Code',
-    codeHint: 'It stands on your reservation.',
+    codeHint: 'You find it on your reservation.',
     find: 'Find order',
     byCard: 'With the card that paid',
     number: 'Order number',
@@ -198,6 +204,7 @@ export const visitorText = {
     title: 'Do you need more time?',
     basket: 'When this time is up, your places go back on sale.',
     visit: 'When this time is up, the screen is cleared and you are signed out.',
+    screen: 'When this time is up, the screen is cleared for the next visitor.',
     more: 'Yes, more time',
     end: 'No, I am done',
   },

@@ -1,8 +1,9 @@
-import { Clock, CreditCard, X } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { ChevronDown, ChevronUp, Clock, CreditCard, X } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
 import type { VisitorBasket, VisitorTicket } from '#shared/contract/audience'
 import type { TicketType } from '#shared/domain/event'
 import { isForOne } from '#shared/domain/price-terms'
+import { classes } from '../../../ui/classes'
 import { catalogue } from '../../../ui/text/language'
 import { Key, Picker } from '../parts/controls'
 import { ByEvent, placeOf } from '../parts/order-card'
@@ -17,12 +18,16 @@ interface WithBasketProps {
   top?: ReactNode
   /** The ticket types of the event on the screen. Its tickets can change their price in the basket. */
   types?: readonly TicketType[]
+  /** What the visitor should know before they pay. */
+  warning?: string | false
   children: ReactNode
 }
 
 /** A screen with the basket beside it, or below it where the screen is upright. */
-export function WithBasket({ top, types = [], children }: WithBasketProps) {
+export function WithBasket({ top, types = [], warning, children }: WithBasketProps) {
   const basket = useVisit(state => state.basket)
+  // On a telephone, the tickets would cover half of the programme.
+  const [isFolded, setFolded] = useState(!top)
   return (
     <div className="flex min-h-0 grow flex-col md:landscape:flex-row">
       {children}
@@ -34,12 +39,29 @@ export function WithBasket({ top, types = [], children }: WithBasketProps) {
           <div className={basket ? 'empty:hidden max-sm:hidden' : ''}>{top}</div>
           {basket && (
             <>
-              <div className="-m-1.5 grid min-h-20 grow content-start gap-3 overflow-y-auto p-1.5">
+              <div
+                className={classes(
+                  '-m-1.5 grid min-h-20 grow content-start gap-3 overflow-y-auto p-1.5',
+                  isFolded && 'max-sm:hidden',
+                )}
+              >
                 <ByEvent lines={basket.lines}>
                   {line => <Ticket line={line} types={types} currency={basket.currency} />}
                 </ByEvent>
               </div>
-              <Checkout basket={basket} />
+              <p role="status" className="font-semibold text-warn empty:sr-only">
+                {warning}
+              </p>
+              <Checkout basket={basket}>
+                <Key
+                  kind="quiet"
+                  icon={isFolded ? ChevronUp : ChevronDown}
+                  aria-label={text.basket.title}
+                  aria-expanded={!isFolded}
+                  className="sm:hidden"
+                  onClick={() => setFolded(!isFolded)}
+                />
+              </Checkout>
             </>
           )}
         </section>
@@ -83,13 +105,15 @@ function Ticket(props: { line: VisitorTicket; types: readonly TicketType[]; curr
   )
 }
 
-function Checkout({ basket: { lines, totalMinor, feeMinor, currency } }: { basket: VisitorBasket }) {
+function Checkout({ basket, children }: { basket: VisitorBasket; children: ReactNode }) {
+  const { lines, totalMinor, feeMinor, currency } = basket
   const { pays, rules } = useWelcome()
   const reserves = rules.reservedAtMost > 0
   return (
-    <div className="grid gap-2 border-line border-t pt-2">
-      <p className="flex items-center justify-between gap-2">
-        <span>
+    <div className="grid gap-2 border-line sm:border-t sm:pt-2">
+      <p className="flex items-center gap-2">
+        {children}
+        <span className="grow">
           <strong className="text-tender">{text.tickets(lines.length)}</strong>{' '}
           {feeMinor > 0 && (
             <span className="block text-ink-soft text-meta">

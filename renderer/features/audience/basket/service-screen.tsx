@@ -5,9 +5,11 @@ import {
   Hourglass,
   type LucideIcon,
   Printer,
+  ReceiptText,
   Ticket,
 } from 'lucide-react'
 import type { ReactNode } from 'react'
+import type { VisitorOrder } from '#shared/contract/audience'
 import { classes } from '../../../ui/classes'
 import { Heading, Key } from '../parts/controls'
 import { OrderCard } from '../parts/order-card'
@@ -15,19 +17,20 @@ import { StaffCode } from '../parts/trouble-words'
 import { finish } from '../state/service'
 import { boxOffice, type Service, tellFailure, useVisit } from '../state/visit'
 import { outOfOrder, type Trouble } from '../troubles'
-import { money, text } from '../words'
+import { momentOf, money, text } from '../words'
 
 /** Paying, printing, and how it ended. */
 export function ServiceScreen({ service }: { service: Service }) {
   if (service.is === 'working') return <Working />
   const order = 'order' in service ? service.order : undefined
-  const { icon, words } = endingOf(service.is, order?.lines.length ?? 0)
+  const { icon, words } = endingOf(service.is, order)
+  const isOnPaper = service.is === 'printed' || service.is === 'slip'
   return (
     <Stage
       key={service.is}
       icon={icon}
       words={words}
-      beside={order && service.is !== 'printed' && <OrderCard order={order} />}
+      beside={order && !isOnPaper && <OrderCard order={order} isForCounter={service.is !== 'reserved'} />}
     >
       <Key kind="primary" isLarge className="w-56" onClick={finish}>
         {text.service.done}
@@ -36,7 +39,10 @@ export function ServiceScreen({ service }: { service: Service }) {
   )
 }
 
-function endingOf(is: Service['is'], tickets: number): { icon: LucideIcon; words: Trouble } {
+function endingOf(is: Service['is'], order?: VisitorOrder): { icon: LucideIcon; words: Trouble } {
+  const tickets = order?.lines.length ?? 0
+  if (is === 'slip' && order?.reservedUntil)
+    return { icon: ReceiptText, words: text.service.slip(tickets, momentOf(order.reservedUntil)) }
   if (is === 'printed') return { icon: Ticket, words: text.service.printed(tickets) }
   if (is === 'reserved') return { icon: CircleCheck, words: text.service.reserved(tickets) }
   const what = is === 'at-counter' ? 'notPrinted' : is === 'unknown' ? 'paymentUnknown' : 'answerLost'
@@ -62,10 +68,10 @@ function Stage(props: { icon: LucideIcon; words: Trouble; beside?: ReactNode; ch
   const { icon: Icon, words, beside, children } = props
   return (
     <div className="grid min-h-0 grow grid-cols-1 overflow-y-auto p-4">
-      <div className="my-auto flex items-center justify-center gap-x-10 gap-y-3 max-sm:flex-col sm:flex-wrap">
+      <div className="my-auto flex items-center justify-center text-center gap-x-8 gap-y-3 portrait:flex-col">
         <div
           className={classes(
-            'grid justify-items-center gap-3 text-center max-sm:contents',
+            'sticky inset-y-0 grid justify-items-center gap-3 portrait:contents',
             beside ? 'max-w-110' : 'max-w-160',
           )}
         >
@@ -78,13 +84,16 @@ function Stage(props: { icon: LucideIcon; words: Trouble; beside?: ReactNode; ch
             )}
           />
           <Heading>{words.what}</Heading>
-          <p role="status" className="font-normal text-ink-soft text-tender sm:text-title sm:font-normal">
+          <p
+            role="status"
+            className="whitespace-pre-line text-balance font-normal text-ink-soft text-tender sm:text-title sm:font-normal"
+          >
             {words.next}
           </p>
           {words.code && <StaffCode code={words.code} />}
           {children && <div className="order-last mt-3">{children}</div>}
         </div>
-        {beside && <div className="w-92 max-w-full">{beside}</div>}
+        {beside && <div className="w-84 max-w-full shrink-0">{beside}</div>}
       </div>
     </div>
   )

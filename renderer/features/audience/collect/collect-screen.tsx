@@ -1,9 +1,11 @@
 import { useState } from 'react'
 import { isRefusal } from '#shared/errors/refusals'
 import { useChecked, useForm } from '../../../ui/use-form'
+import { useRead } from '../../../ui/use-latest'
 import { Heading, Sheet } from '../parts/controls'
 import { Columns, Field, Form, problemsIn } from '../parts/form'
 import { OwnOrder } from '../parts/own-order'
+import { keptCodes } from '../state/kept-codes'
 import { collectByCard } from '../state/service'
 import { boxOffice, useWelcome } from '../state/visit'
 import { troubleOf } from '../troubles'
@@ -17,6 +19,7 @@ export function CollectScreen() {
     problemsOf: ({ code }) => problemsIn({ code: !code.trim() && text.problems.code }),
     send: ({ code }) => boxOffice.find({ codes: [code] }),
   })
+  const { answer: kept = [] } = useRead(keptOrders)
   const say = text.collect
   return (
     <Sheet>
@@ -26,7 +29,9 @@ export function CollectScreen() {
         {form.made && text.order.title(form.made.number)}
       </p>
       <Columns>
-        {form.made && <OwnOrder order={form.made} />}
+        {(form.made ? [form.made] : kept).map(order => (
+          <OwnOrder key={order.number} order={order} />
+        ))}
         <Form
           title={say.byCode}
           does={say.find}
@@ -47,6 +52,12 @@ export function CollectScreen() {
       </Columns>
     </Sheet>
   )
+}
+
+/** An order that is not found any more is left out. */
+async function keptOrders() {
+  const found = await Promise.allSettled(keptCodes().map(code => boxOffice.find({ codes: [code] })))
+  return found.flatMap(one => (one.status === 'fulfilled' ? one.value : []))
 }
 
 function ByCard() {

@@ -1,5 +1,6 @@
 import { ArrowLeft } from 'lucide-react'
 import { useState } from 'react'
+import { seatAt } from '../../../seat-plan/plan'
 import type { PlannedHouse } from '../../../stores/house'
 import { WithBasket } from '../basket/basket-panel'
 import { Choices, Empty, Heading, Key, Sheet } from '../parts/controls'
@@ -11,6 +12,7 @@ import { Prices } from './prices'
 import { SeatList } from './seat-list'
 import { SeatMap } from './seat-map'
 import { toggleSeat } from './seats'
+import { areSideBySide } from './side-by-side'
 import { useHouse, useSale } from './use-house'
 
 export function EventScreen({ eventId }: { eventId: string }) {
@@ -52,6 +54,8 @@ function Event({ house }: { house: PlannedHouse }) {
     doors && text.event.doors(timeOf(doors)),
     named(location),
   ]
+  const seats = sale.lines.flatMap(line => seatAt(house.plan, line) ?? [])
+  const isSplit = !isPicked && !areSideBySide(house.plan, seats)
   const onSeat = (index: number) => {
     setPicked(true)
     toggleSeat(sale, index)
@@ -61,7 +65,11 @@ function Event({ house }: { house: PlannedHouse }) {
     if (isSeated && part === 'tickets') setPart('map')
   }
   return (
-    <WithBasket top={<HowMany sale={sale} onBest={onBest} />} types={house.ticketTypes}>
+    <WithBasket
+      top={<HowMany sale={sale} onBest={onBest} />}
+      types={house.ticketTypes}
+      warning={isSplit && text.event.split}
+    >
       <Sheet>
         <Title name={named(name)} facts={facts.filter(Boolean).join(' · ')} />
         {status === 'cancelled' && <p className="text-danger text-title">{text.whyNot.cancelled}</p>}

@@ -23,15 +23,15 @@ export function Marquee() {
       <p dir="auto" className="w-0 grow truncate text-left text-title tracking-tight sm:text-figure">
         {venueName ?? text.boxOffice}
       </p>
+      {at === 'foyer' && hasBegun && !isServed && (
+        <Tab icon={RotateCcw} words={text.startAgain} onClick={leave} />
+      )}
       {!isServed && (
         <nav className="flex gap-1 portrait:order-last portrait:w-full portrait:*:grow">
           {parts.map(([is, icon, words]) => (
             <Tab key={is} icon={icon} words={words} isCurrent={is === shown} onClick={() => go({ is })} />
           ))}
         </nav>
-      )}
-      {at === 'foyer' && hasBegun && !isServed && (
-        <Tab icon={RotateCcw} words={text.startAgain} onClick={leave} />
       )}
       <Tab
         icon={Languages}

@@ -8,29 +8,36 @@ const after = (change: Partial<Standing>) =>
     touchedAt: 0,
     deadlineAt: undefined,
     hasBegun: false,
-    isReading: false,
+    view: 'programme',
     service: undefined,
     ...change,
   })
 
 it('asks before a basket, a sign-in or a form is lost, and clears the programme without a question', () => {
   expect(after({ hasBegun: true, deadlineAt: 100_000 })).toEqual({ of: 'basket', at: 100_000, askAt: 70_000 })
-  for (const change of [
-    { hasBegun: true, deadlineAt: 600_000 },
-    { isReading: true },
-    { service: 'reserved' as const },
-  ])
+  for (const change of [{ hasBegun: true, deadlineAt: 600_000 }, { view: 'sign-in' as const }])
     expect(after(change)).toEqual({ of: 'visit', at: 180_000, askAt: 150_000 })
   expect(after({})).toEqual({ of: 'visit', at: 180_000 })
 })
 
-it('is ready for the next visitor soon after the tickets, but never ends a payment', () => {
-  expect(after({ service: 'printed' })).toEqual({ of: 'visit', at: 15_000 })
+it('hides an order on the foyer’s screen after 20 seconds, and leaves 20 more to ask for time', () => {
+  const showsOrder: Partial<Standing>[] = [
+    { service: 'reserved' },
+    { service: 'at-counter' },
+    { view: 'collect' },
+  ]
+  for (const change of showsOrder) expect(after(change)).toEqual({ of: 'visit', at: 40_000, askAt: 20_000 })
+  expect(after({ service: 'reserved', idleMs: 30_000 })).toEqual({ of: 'visit', at: 30_000, askAt: 15_000 })
+})
+
+it('is ready for the next visitor soon after tickets or a slip, but never ends a payment', () => {
+  for (const service of ['printed', 'slip'] as const)
+    expect(after({ service })).toEqual({ of: 'visit', at: 15_000 })
   expect(after({ service: 'working', hasBegun: true })).toBeUndefined()
 })
 
 it('leaves a visitor’s own telephone alone, unless it holds places or is signed in', () => {
-  expect(after({ isShared: false, isReading: true })).toBeUndefined()
+  expect(after({ isShared: false, view: 'collect' })).toBeUndefined()
   expect(after({ isShared: false, hasBegun: true, service: 'reserved' })).toBeUndefined()
   expect(after({ isShared: false, hasBegun: true })).toMatchObject({ askAt: 150_000 })
 })

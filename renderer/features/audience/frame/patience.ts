@@ -1,9 +1,11 @@
-import type { Service } from '../state/visit'
+import type { Service, View } from '../state/visit'
 
 /** How long before the end the visitor is asked whether they need more time. */
 const askBeforeMs = 30_000
-/** Who has their tickets walks away, and the next visitor is waiting. */
-const afterTicketsMs = 15_000
+/** Who has their paper walks away, and the next visitor is waiting. */
+const afterPaperMs = 15_000
+/** Whoever reads an order's code or number can ask for its tickets, so a shared screen shows them only briefly. */
+const besideOrderMs = 40_000
 
 export interface Standing {
   isShared: boolean
@@ -13,8 +15,7 @@ export interface Standing {
   deadlineAt: number | undefined
   /** A basket or a sign-in. */
   hasBegun: boolean
-  /** A form or an order is on the screen. */
-  isReading: boolean
+  view: View['is']
   service: Service['is'] | undefined
 }
 
@@ -22,14 +23,16 @@ export interface Standing {
 export type Ending = { of: 'visit' | 'basket'; at: number; askAt?: number }
 
 export function nextEnding(standing: Standing): Ending | undefined {
-  const { isShared, idleMs, touchedAt, deadlineAt, hasBegun, isReading, service } = standing
+  const { isShared, idleMs, touchedAt, deadlineAt, hasBegun, view, service } = standing
   if (service === 'working' || touchedAt === undefined) return undefined
   // On a visitor's own telephone, an order's code stays for as long as they like.
   if (!isShared && (service || !hasBegun)) return undefined
-  if (service === 'printed') return { of: 'visit', at: touchedAt + afterTicketsMs }
-  const at = touchedAt + idleMs
+  if (service === 'printed' || service === 'slip') return { of: 'visit', at: touchedAt + afterPaperMs }
+  const showsOrder = isShared && (service !== undefined || view === 'collect')
+  const waitMs = showsOrder ? Math.min(idleMs, besideOrderMs) : idleMs
+  const at = touchedAt + waitMs
   if (deadlineAt !== undefined && deadlineAt < at && !service)
     return { of: 'basket', at: deadlineAt, askAt: deadlineAt - askBeforeMs }
-  const asks = hasBegun || isReading || service
-  return { of: 'visit', at, ...(asks && { askAt: at - Math.min(askBeforeMs, idleMs / 2) }) }
+  const asks = hasBegun || showsOrder || view === 'account' || view === 'sign-in'
+  return { of: 'visit', at, ...(asks && { askAt: at - Math.min(askBeforeMs, waitMs / 2) }) }
 }

@@ -18,7 +18,7 @@ export function StillThere() {
     touchedAt,
     deadlineAt: basket && basket.orderId !== exhausted ? deadlineAt : undefined,
     hasBegun: Boolean(basket ?? customer),
-    isReading: view.is !== 'programme' && view.is !== 'event',
+    view: view.is,
     service: service?.is,
   })
   const leavesAt = ending?.of === 'visit' ? ending.at : undefined
@@ -37,21 +37,26 @@ export function StillThere() {
   }
   return (
     ending?.askAt !== undefined && (
-      <From at={ending.askAt} ending={ending} hasBasket={Boolean(basket)} stay={stay} />
+      <From
+        at={ending.askAt}
+        ending={ending}
+        loses={basket ? 'basket' : customer ? 'visit' : 'screen'}
+        stay={stay}
+      />
     )
   )
 }
 
 interface QuestionProps {
   ending: Ending
-  hasBasket: boolean
+  loses: 'basket' | 'visit' | 'screen'
   stay(): void
 }
 
 const From = ({ at, ...question }: QuestionProps & { at: number }) =>
   useCountdown(at) === 0 && <Question {...question} />
 
-function Question({ ending, hasBasket, stay }: QuestionProps) {
+function Question({ ending, loses, stay }: QuestionProps) {
   const ref = useRef<HTMLDialogElement>(null)
   const id = useId()
   const leftMs = useCountdown(ending.at)
@@ -76,12 +81,12 @@ function Question({ ending, hasBasket, stay }: QuestionProps) {
         event.preventDefault()
         stay()
       }}
-      className="m-auto w-110 justify-items-center gap-3 rounded-card bg-surface p-6 text-center text-ink shadow-dialog backdrop:bg-[#000a] open:grid"
+      className="m-auto w-110 justify-items-center gap-3 rounded-card bg-surface p-6 text-center text-ink shadow-dialog backdrop:bg-[#000a] backdrop:backdrop-blur-md open:grid"
     >
       <h2 id={id} className="text-figure">
         {say.title}
       </h2>
-      <p id={`${id}-why`}>{hasBasket ? say.basket : say.visit}</p>
+      <p id={`${id}-why`}>{say[loses]}</p>
       <p role="timer" className="figures text-change">
         {formatCountdown(leftMs)}
       </p>

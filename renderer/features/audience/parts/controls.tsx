@@ -25,7 +25,7 @@ export function Key({ kind = 'plain', icon: Icon, isLarge, isOff, className, chi
       {...rest}
       {...(isOff && { 'aria-disabled': true, onClick: event => event.preventDefault() })}
       className={classes(
-        'inline-flex min-w-10 items-center justify-center gap-2 rounded-control border transition-colors aria-disabled:opacity-40',
+        'inline-flex min-w-10 items-center justify-center gap-2 rounded-control border transition-colors aria-busy:animate-pulse aria-disabled:opacity-40',
         'aria-pressed:border-accent-fill aria-pressed:bg-accent-fill aria-pressed:text-on-accent',
         isLarge ? 'min-h-13 text-title' : 'min-h-10 text-tender',
         Icon && !children ? 'shrink-0' : 'px-3 py-1',

@@ -34,8 +34,15 @@ export function ByEvent(props: { lines: VisitorTicket[]; children: (line: Visito
   ))
 }
 
+interface OrderCardProps {
+  order: VisitorOrder
+  /** The visitor goes on at the counter, which needs the order's number and not its code. */
+  isForCounter?: boolean
+  children?: ReactNode
+}
+
 /** An order with its tickets, and the code that collects it. */
-export function OrderCard({ order, children }: { order: VisitorOrder; children?: ReactNode }) {
+export function OrderCard({ order, isForCounter = false, children }: OrderCardProps) {
   const { number, code, status, reservedUntil, lines, totalMinor, currency } = order
   const isOpen = status === 'reserved' || status === 'sold'
   const isOwnScreen = useWelcome().at === 'network'
@@ -47,21 +54,23 @@ export function OrderCard({ order, children }: { order: VisitorOrder; children?:
             ? text.order.until(momentOf(reservedUntil))
             : text.order.states[status]}
         </strong>
-        <span className="text-ink-soft">{text.order.title(number)}</span>
+        {!isForCounter && <span className="text-ink-soft">{text.order.title(number)}</span>}
       </p>
-      {isOpen && (
+      {(isOpen || isForCounter) && (
         <div className="grid justify-items-center gap-1 rounded-control bg-accent-soft p-3">
           {isOwnScreen && <Square code={code} />}
           <p className="text-center">
-            {text.order.code} <strong className="block select-text font-mono text-title">{code}</strong>
+            {isForCounter ? text.collect.number : text.order.code}{' '}
+            <strong className="block select-text font-mono text-title">{isForCounter ? number : code}</strong>
           </p>
         </div>
       )}
       <ByEvent lines={lines}>
         {line => (
-          <span className="flex justify-between gap-3 text-ink-soft">
-            <bdi>{`${placeOf(line)} · ${named(line.priceName)}`}</bdi>
-            <span className="figures shrink-0">{money(line.priceMinor, currency)}</span>
+          <span className="grid grid-cols-[1fr_auto] gap-x-3 text-ink-soft">
+            <bdi className="col-span-2 text-left text-ink">{placeOf(line)}</bdi>{' '}
+            <bdi className="text-left">{named(line.priceName)}</bdi>
+            <span className="figures">{money(line.priceMinor, currency)}</span>
           </span>
         )}
       </ByEvent>

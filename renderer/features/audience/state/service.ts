@@ -4,6 +4,7 @@ import { isCertain } from '../../../transport/failures'
 import { notPaid } from '../troubles'
 import { text } from '../words'
 import { chosen } from './basket'
+import { keepCode } from './kept-codes'
 import {
   boxOffice,
   go,
@@ -52,7 +53,12 @@ function order(send: (input: Parameters<typeof boxOffice.buy>[0]) => Promise<End
 
 export const buy = () => order(input => boxOffice.buy(input))
 
-export const reserve = () => order(async input => ({ is: 'reserved', order: await boxOffice.reserve(input) }))
+export const reserve = () =>
+  order(async input => {
+    const { hasSlip, ...reserved } = await boxOffice.reserve(input)
+    keepCode(reserved.code)
+    return { is: hasSlip ? 'slip' : 'reserved', order: reserved }
+  })
 
 /** @param codes the readings of one code */
 export const collect = (codes: string[]) => serve(() => boxOffice.collect({ codes }))

@@ -22,10 +22,11 @@ export type View =
 /** What covers the whole window, from the touch on "Pay" until the visitor is done. */
 export type Service =
   | { is: 'working' | 'lost' }
-  | { is: 'printed' | 'at-counter' | 'unknown' | 'reserved'; order: VisitorOrder }
+  /** `slip`: reserved, and the code is on paper. `reserved`: only the screen has it. */
+  | { is: 'printed' | 'at-counter' | 'unknown' | 'slip' | 'reserved'; order: VisitorOrder }
 
 /** Everything that the page knows of its visitor. The next visitor begins with `nobody`. */
-interface Visitor extends Visit {
+export interface Visitor extends Visit {
   view: View
   filter: Filter
   /** When the basket ends, by `performance.now()`. */

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { Link } from 'wouter'
+import { Link, useLocation } from 'wouter'
 import type { LeftOrder } from '#shared/contract/foyer'
 import { followLeftOrders, useLeftOrders } from '../../../stores/left-orders'
 import { usePaper } from '../../../stores/paper'
@@ -38,6 +38,7 @@ export async function printLeft(order = leftToPrint()): Promise<void> {
 export function LeftOrderStrips() {
   useEffect(followLeftOrders, [])
   const { orders } = useLeftOrders()
+  const [, navigate] = useLocation()
   // The key prints this till's own papers first.
   const hasKey = usePaper(() => unprinted() === undefined)
   if (orders.length === 0) return null
@@ -54,10 +55,15 @@ export function LeftOrderStrips() {
               href={orderPath(order.orderId)}
               className="block truncate text-ink-soft text-meta underline underline-offset-2 hover:text-ink"
             >
-              {order.number} · {cutShortText.tickets(order.places.length)}
+              {order.number} ·{' '}
+              {order.why === 'card-unknown'
+                ? text.at(order.servedAt)
+                : cutShortText.tickets(order.places.length)}
             </Link>
           </div>
-          {order.why === 'not-printed' && (
+          {order.why === 'card-unknown' ? (
+            <Button onClick={() => navigate(orderPath(order.orderId))}>{text.settle}</Button>
+          ) : (
             <Button
               keys={hasKey && order === leftToPrint() ? 'Ctrl+P' : undefined}
               onClick={() => void printLeft(order)}

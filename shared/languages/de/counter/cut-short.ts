@@ -29,6 +29,8 @@ export const cutShortText: Catalogue['cutShortText'] = {
     title: 'Von der Selbstbedienung an die Kasse verwiesen',
     why: { 'not-printed': 'Foyer: bezahlt, nicht gedruckt', 'card-unknown': 'Foyer: Kartenzahlung klären' },
     print: 'Drucken',
+    settle: 'Klären',
+    at: till => `an ${till}`,
   },
   given: 'Zurückgegeben',
   read: 'OK',

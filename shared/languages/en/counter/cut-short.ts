@@ -28,6 +28,8 @@ export const cutShortText = {
     title: 'Left to the counter by the self-service window',
     why: { 'not-printed': 'Foyer: paid, not printed', 'card-unknown': 'Foyer: check the card payment' },
     print: 'Print',
+    settle: 'Settle',
+    at: (till: string) => `at ${till}`,
   },
   given: 'Given back',
   read: 'OK',

@@ -28,12 +28,17 @@ export function EventScreen({ eventId }: { eventId: string }) {
   )
 }
 
+/** In large letters, a longer name would push the seats off a small screen. */
+const longName = 40
+
 function Title({ name, facts }: { name: string; facts?: string }) {
   return (
     <div className="flex items-start gap-3">
       <Key icon={ArrowLeft} aria-label={text.event.back} onClick={() => go({ is: 'programme' })} />
       <div className="min-w-0">
-        <Heading className="text-left">{name}</Heading>
+        <Heading className="text-left">
+          {name.length > longName ? <span className="block text-title">{name}</span> : name}
+        </Heading>
         <p className="font-medium text-ink-soft">{facts}</p>
       </div>
     </div>

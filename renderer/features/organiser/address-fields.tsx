@@ -1,5 +1,5 @@
 import { TextField } from '../../ui/field'
-import { countries } from '../../ui/invoice/countries'
+import { countryOptions } from '../../ui/invoice/countries'
 import { type InvoiceForm, invoiceProblems } from '../../ui/invoice/invoice-form'
 import { Select } from '../../ui/select'
 import { commonText, tenderText } from '../../ui/text'
@@ -42,13 +42,7 @@ export function AddressFields(props: {
       <TextField {...field('street')} />
       <TextField {...field('postalCode')} />
       <TextField {...field('city')} />
-      <Select
-        {...field('country')}
-        options={[
-          { value: '', label: '' },
-          ...countries().map(({ code, name }) => ({ value: code, label: name })),
-        ]}
-      />
+      <Select {...field('country')} options={countryOptions()} />
       <TextField {...field('taxId')} placeholder={tenderText.card.optional} />
     </fieldset>
   )

@@ -14,7 +14,7 @@ interface Country {
 let known: readonly Country[] | undefined
 
 /** The countries that the runtime knows, by name. */
-export function countries(): readonly Country[] {
+function countries(): readonly Country[] {
   const names = new Intl.DisplayNames(format.locale, { type: 'region', fallback: 'none' })
   known ??= letters
     .flatMap(first => letters.map(second => first + second))
@@ -34,3 +34,9 @@ export function countries(): readonly Country[] {
 export function countryOfTimeZone(timeZone: string): string {
   return countries().find(({ timeZones }) => timeZones.includes(timeZone))?.code ?? ''
 }
+
+/** The countries as the options of a field, after an empty one. */
+export const countryOptions = () => [
+  { value: '', label: '' },
+  ...countries().map(({ code, name }) => ({ value: code, label: name })),
+]

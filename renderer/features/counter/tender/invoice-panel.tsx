@@ -7,7 +7,7 @@ import { classes } from '../../../ui/classes'
 import { shortDay } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
-import { countries, countryOfTimeZone } from '../../../ui/invoice/countries'
+import { countryOfTimeZone, countryOptions } from '../../../ui/invoice/countries'
 import {
   dueChoices,
   emptyInvoice,
@@ -81,13 +81,7 @@ export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boo
           <div className="grid grid-cols-[--spacing(28)_1fr_1fr] items-start gap-1.5">
             <TextField {...field('postalCode')} />
             <TextField {...field('city')} />
-            <Select
-              {...field('country')}
-              options={[
-                { value: '', label: '' },
-                ...countries().map(({ code, name }) => ({ value: code, label: name })),
-              ]}
-            />
+            <Select {...field('country')} options={countryOptions()} />
           </div>
           <div className="grid grid-cols-2 items-start gap-1.5">
             <TextField {...field('taxId')} placeholder={tenderText.card.optional} />

@@ -47,3 +47,34 @@ export async function subscribe(api: string, { secret }: { secret: string }, pat
     next: async (): Promise<News> => JSON.parse(String((await messages.next()).value[0])),
   }
 }
+
+/** The body that puts an event on sale: 30 standing places, at most two an order, with a price for comps. */
+export const newEvent = (name: string) => ({
+  status: 'on-sale',
+  details: {
+    name,
+    presenter: '',
+    type: 'Talk',
+    location: 'Loft',
+    description: '',
+    currency: 'EUR',
+    start: new Date(Date.now() + 30 * 86_400_000).toISOString(),
+    doors: null,
+    salesFrom: null,
+    salesUntil: null,
+  },
+  areas: [{ kind: 'general-admission', areaId: 'loft', name: 'Loft', capacity: 30 }],
+  ticketTypes: [
+    {
+      type: 'entry',
+      name: 'Entry',
+      note: '',
+      sells: { by: 'area', areaId: 'loft' },
+      perOrder: 2,
+      prices: [
+        { priceType: 'adult', name: 'Adult', priceMinor: 9_00 },
+        { priceType: 'comp', name: 'Comp', priceMinor: 0 },
+      ],
+    },
+  ],
+})

@@ -9,7 +9,7 @@ import { type ApiTask, apiTasks } from '#shared/domain/api-keys'
 import { newId } from '#shared/domain/ids'
 import { keyspace } from '../../keyspace'
 import { isSignedIn } from '../../services/paper/code/ticket-keys'
-import { makeKey, programAt } from '../../testing/api-house'
+import { makeKey, newEvent, programAt } from '../../testing/api-house'
 import { apiHouse } from '../../testing/api-tills'
 
 const house = apiHouse()
@@ -21,35 +21,6 @@ beforeAll(async () => {
 const eventId = 'recital'
 const standing = (count: number) => [{ eventId, ticketType: 'floor', priceType: 'adult', count }]
 const card = (amountMinor: number) => [{ method: 'card', amountMinor, reference: 'pi_1' }]
-const newEvent = (name: string) => ({
-  status: 'on-sale',
-  details: {
-    name,
-    presenter: '',
-    type: 'Talk',
-    location: 'Loft',
-    description: '',
-    currency: 'EUR',
-    start: new Date(Date.now() + 30 * 86_400_000).toISOString(),
-    doors: null,
-    salesFrom: null,
-    salesUntil: null,
-  },
-  areas: [{ kind: 'general-admission', areaId: 'loft', name: 'Loft', capacity: 30 }],
-  ticketTypes: [
-    {
-      type: 'entry',
-      name: 'Entry',
-      note: '',
-      sells: { by: 'area', areaId: 'loft' },
-      perOrder: 2,
-      prices: [
-        { priceType: 'adult', name: 'Adult', priceMinor: 9_00 },
-        { priceType: 'comp', name: 'Comp', priceMinor: 0 },
-      ],
-    },
-  ],
-})
 
 it('row 21: a client made from the OpenAPI document calls every operation for users, events, orders and payments', async () => {
   const { api } = house.till

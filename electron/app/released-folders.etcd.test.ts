@@ -16,6 +16,7 @@ import { systemClock } from '../services/clock'
 import { launchApp } from '../testing/launched-app'
 import { quietLog as log } from '../testing/log'
 import { admin, sellSeats } from '../testing/printing-till'
+import { expectServed } from '../testing/released/expect-served'
 import type { Expected } from '../testing/released/make-folder'
 import { createApp } from '.'
 
@@ -32,7 +33,7 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
   'opens the data folder %s whole, backs it up first, and sells on',
   async name => {
     const dataDir = await unpacked(name)
-    const { atMs, values, orders, kept }: Expected = JSON.parse(
+    const { atMs, values, orders, kept, served }: Expected = JSON.parse(
       await readFile(join(dataDir, 'expected.json'), 'utf8'),
     )
     // The clock goes on from when the folder was made, so that its event is never over.
@@ -53,7 +54,9 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
     for await (const { phase } of await page.reports.state()) if (phase === 'live') break
     const sql = 'SELECT sum(amount_minor)::INTEGER FROM payments'
     await expect.poll(async () => (await page.reports.query({ sql })).rows).toEqual([[kept.EUR]])
-    expect((await sellSeats(page, 19)).order.number).toBe(`T01-${String(orders + 1).padStart(6, '0')}`)
+    const { lastOrder } = JSON.parse(values['ledger:T01'] ?? '')
+    expect((await sellSeats(page, 19)).order.number).toBe(`T01-${String(lastOrder + 1).padStart(6, '0')}`)
+    if (served) await expectServed(app, page, served)
 
     const path = join(dataDir, 'updates', 'before-99.0.0.db')
     const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })

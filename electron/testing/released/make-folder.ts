@@ -18,6 +18,7 @@ import { openSmallHouse, smallHouse } from '../house'
 import { quietLog as log } from '../log'
 import { admin, sellSeats } from '../printing-till'
 import { cash, newSale, seats } from '../terminal'
+import { type Served, serveAudience } from './serve-audience'
 
 /** What the release itself read in its folder. */
 export interface Expected {
@@ -25,6 +26,8 @@ export interface Expected {
   values: Record<string, string>
   orders: number
   kept: Record<string, number>
+  /** From release 0.10.0 on. */
+  served?: Served
 }
 
 async function sellInEveryWay(page: TerminalClient): Promise<void> {
@@ -152,10 +155,11 @@ await page.session.setUp({ ...admin, operationId: newId() })
 await sellInEveryWay(page)
 await sellInOwnHall(page)
 await sellInShifts(page)
+const served = await serveAudience(app, page)
 for await (const { phase } of await page.reports.state()) if (phase === 'live') break
 
 const { orders, kept } = await auditKeyspace(keys)
-const expected: Expected = { atMs: Date.now(), values: {}, orders, kept }
+const expected: Expected = { atMs: Date.now(), values: {}, orders, kept, served }
 for await (const { kvs } of keys.pages(''))
   for (const { key, value, leaseId } of kvs) if (leaseId === undefined) expected.values[key] = value
 keys.close()

@@ -1,0 +1,61 @@
+import { createRouterClient } from '@orpc/server'
+import { expect } from 'vitest'
+import type { TerminalClient } from '#shared/contract/index'
+import { apiPrefix } from '#shared/domain/house-server'
+import type { App } from '../../app'
+import { programAt } from '../api-house'
+import { firstOf } from '../foyer'
+import { smallHouse } from '../house'
+import { type Served, visitorOf } from './serve-audience'
+
+/** Checks that everybody whom `serveAudience` served finds their things again. @param page an admin's */
+export async function expectServed(app: App, page: TerminalClient, served: Served): Promise<void> {
+  await expectCustomers(page, served)
+  await expectVisitors(app, served)
+  await expectProgram(page, served)
+  await expectOrganiser(app, served)
+}
+
+async function expectCustomers(page: TerminalClient, { customer, erased }: Served) {
+  expect(await page.people.read({ username: customer.username })).toMatchObject({
+    person: { name: 'Ada', accessNeeds: 'No stairs', consents: { newsletter: { isGiven: true } } },
+    household: [{ name: 'Ben' }],
+    doubles: [{ name: 'Adah' }],
+  })
+  expect((await page.people.erasureOf({ username: customer.username })).orders).toHaveLength(2)
+  expect((await firstOf(page.mail.ofOrder({ orderId: customer.mailedOrderId }))).messages).toMatchObject([
+    { address: 'ada@example.org', state: 'waiting' },
+  ])
+  expect((await page.people.read({ username: erased })).person).toHaveProperty('erasedAt')
+}
+
+async function expectVisitors(app: App, { visitor, imported }: Served) {
+  const window = visitorOf(app)
+  expect(await window.find({ codes: [visitor.code] })).toMatchObject({ status: 'reserved' })
+  await window.signIn(visitor.account)
+  expect(await window.favourites({})).toEqual({ eventIds: [smallHouse.eventId] })
+  expect((await window.inbox({})).messages).toContainEqual(
+    expect.objectContaining({ eventId: smallHouse.eventId }),
+  )
+  await window.signIn(imported)
+  expect((await window.purchases({})).orders).toHaveLength(2)
+}
+
+/** The server listens again, the key works, and a repeated call sells nothing new. */
+async function expectProgram(page: TerminalClient, { program }: Served) {
+  const addresses = async () => (await firstOf(page.houseServer.state())).addresses
+  await expect.poll(addresses, { timeout: 10_000 }).toHaveLength(1)
+  const call = programAt((await addresses()).join() + apiPrefix, program)
+  expect((await call('POST /orders', program.order, program.callId)).body).toMatchObject({
+    number: program.number,
+  })
+}
+
+async function expectOrganiser(app: App, { organiser: { account, eventId } }: Served) {
+  const own: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
+  await own.session.signIn(account)
+  expect(await own.ownEvents.read({ eventId })).toMatchObject({
+    quota: [{ places: [{ slot: 8 }] }],
+    orders: [{ status: 'reserved' }],
+  })
+}

@@ -11,6 +11,8 @@ export interface FaultProxy extends AsyncDisposable {
   cut(): void
   /** Passes nothing on, keeps everything: bytes wait until `resume`. */
   stall(...directions: Direction[]): void
+  /** Stalls requests at the first bytes that match, which it keeps back too. Resolves then. */
+  stallAt(text: RegExp): Promise<void>
   /** Refuses new connections; open ones go on. */
   refuse(): void
   /** Passes requests on, but drops every answer until `resume`. */
@@ -37,6 +39,7 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
   const stalled = new Set<Direction>()
   let dropping = false
   let delayMs = 0
+  let awaited: { text: RegExp; resolve(): void } | undefined
 
   const accept = (client: Socket) => {
     const pair: Pair = {
@@ -57,7 +60,12 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
       socket.on('error', end)
       socket.on('close', end)
     }
-    client.on('data', bytes => pass(client, pair.target, bytes))
+    client.on('data', bytes => {
+      if (!awaited?.text.test(bytes.toString('latin1'))) return pass(client, pair.target, bytes)
+      proxy.stall('requests')
+      client.unshift(bytes)
+      awaited.resolve()
+    })
     pair.target.on('data', bytes => {
       if (dropping) pair.lostBytes = true
       else if (delayMs > 0 || pair.delayed.length > 0) passLater(pair, bytes)
@@ -107,6 +115,10 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
         stalled.add(direction)
       for (const pair of pairs) hold(pair)
     },
+    stallAt: text =>
+      new Promise(resolve => {
+        awaited = { text, resolve }
+      }),
     refuse: () => void server.close(),
     dropNextAnswer() {
       dropping = true
@@ -117,6 +129,7 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
     async resume() {
       dropping = false
       delayMs = 0
+      awaited = undefined
       stalled.clear()
       cut(pair => pair.lostBytes)
       for (const pair of pairs) hold(pair)

@@ -1,3 +1,5 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,10 +9,12 @@ import { auditKeyspace } from '../../../audit/audit-keyspace'
 import type { Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
+import { childCommand } from '../../../own-process/child-command'
 import { systemClock } from '../../../services/clock'
 import { createUsers } from '../../../services/users'
 import { isQuickHash } from '../../../services/users/passwords'
 import type { TestCluster } from '../../../testing/cluster'
+import { startFaultProxy } from '../../../testing/fault-proxy'
 import { cash, newSale, startTerminal, type TestTerminal } from '../../../testing/terminal'
 import { oldEventId, ticketcdData } from '../../../testing/ticketcd-data'
 import { workerCluster } from '../../../testing/worker-cluster'
@@ -227,13 +231,19 @@ it('a purchase that no transaction can carry becomes several orders', async () =
   )
 })
 
-/** Ends a command after this many of its transactions. A power cut leaves the same, since each is whole or absent. */
+/** Ends a command after this many of its transactions. */
 function after(transactions: number): AbortController {
   const stop = new AbortController()
   let left = transactions
   Object.defineProperty(stop.signal, 'aborted', { get: () => left-- <= 0 })
   return stop
 }
+
+/** The keys that taking back should have removed. */
+const leftOver = async () =>
+  (await allUnder(keys, '')).filter(
+    ({ key }) => !/^(config|venue|import|step):|^(audit|ledger):CLI/.test(key),
+  )
 
 /** Stops and repeats a command until it is done. @returns how often it was stopped */
 async function inPieces(flags: string[], transactions: number): Promise<number> {
@@ -261,9 +271,38 @@ it('an import and its taking back can stop anywhere, and the same command goes o
     success: [put(keyspace.inbox.key(username, id), told), put(keyspace.told.key(id), toldAll)],
   })
   expect(await inPieces(['--take-back'], 3)).toBeGreaterThan(1)
-  const kept = /^(config|venue|import|step):|^(audit|ledger):CLI/
-  expect((await allUnder(keys, '')).filter(({ key }) => !kept.test(key))).toEqual([])
+  expect(await leftOver()).toEqual([])
   expect((await imported(small)).said).toContain('as import TCD2')
+})
+
+/** Kills the import's process while it sends the transaction with its 190th order of 202. */
+async function killedImport(): Promise<void> {
+  await using proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
+  const path = join(folder, 'in.json')
+  await writeFile(path, JSON.stringify(large))
+  const command = childCommand('command', join(import.meta.dirname, '..', '..', '..'))
+  const flags = ['--as', 'ticketcd', '--endpoints', proxy.address, '--namespace', keys.namespace]
+  const child = spawn(process.execPath, [...command, 'import', path, ...flags], { stdio: 'ignore' })
+  void proxy.stallAt(/TCD1-00019\d/).then(() => child.kill('SIGKILL'))
+  expect(await once(child, 'exit')).toEqual([null, 'SIGKILL'])
+  const { length } = await allUnder(keys, 'order:')
+  expect(length).toBeGreaterThan(0)
+  expect(length).toBeLessThan(190)
+  await expectCleanAudit()
+}
+
+it('an import that is killed in a transaction has nothing on sale, and the same command completes it', async () => {
+  await killedImport()
+  const events = (await allUnder(keys, 'event:')).map(keyspace.event.read)
+  expect(new Set(events.map(({ status }) => status))).toEqual(new Set(['draft']))
+  expect((await imported(large)).said).toContain('Done, as import TCD1')
+  expect(await exported()).toEqual(withoutPasswords(large))
+})
+
+it('an import that is killed in a transaction can be taken back', async () => {
+  await killedImport()
+  expect((await run(['import', 'TCD1', '--as', 'ticketcd', '--take-back'])).status).toBe(0)
+  expect(await leftOver()).toEqual([])
 })
 
 it('an import stays once a ticket of it was sold, and the sentence names the order', async () => {

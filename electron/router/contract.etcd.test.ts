@@ -84,7 +84,7 @@ describe.each(everyTransport)('the contract over %s', (_name, connect) => {
 
   it('ends a waiting feed when its call is aborted', async () => {
     const abort = new AbortController()
-    const feed = await page.client.events.feed({}, { signal: abort.signal })
+    const feed = await page.client.events.programme({}, { signal: abort.signal })
     expect((await feed.next()).value).toMatchObject({ kind: 'snapshot', value: { events: [] } })
     const next = feed.next()
     abort.abort()

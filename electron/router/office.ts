@@ -13,6 +13,7 @@ import { statesOf } from './states'
 export const events: Passed<'events'> = ({ events, replica, clock }) => ({
   ...events,
   feed: ({ resume }, signal) => replica.events.follow(resume, signal),
+  programme: ({ resume }, signal) => replica.events.follow(resume, signal),
   house: ({ eventId, resume }, signal) =>
     found(replica.house(eventId), 'event', eventId).follow(resume, signal),
   search: replica.search,

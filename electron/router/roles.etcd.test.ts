@@ -62,6 +62,30 @@ it('says for every procedure that changes something who may call it', () => {
   expect(forbidden.length).toBeGreaterThan(30)
 })
 
+it('needs no sign-in only for the programme, the till’s state, signing in, and a house that has no users or no cluster', () => {
+  const guarded = new Set(forbidden.map(({ path }) => path))
+  const open = Object.entries(contract).flatMap(([domain, routes]) => {
+    const names = Object.keys(routes).filter(name => !guarded.has(`${domain}.${name}`))
+    return names.length > 0 ? [[domain, names.join(' ')]] : []
+  })
+  expect(Object.fromEntries(open)).toEqual({
+    events: 'programme',
+    system: 'welcome status stayOpen end',
+    session: 'signIn resume standing setUp setUpDemo',
+    training: 'join leave',
+    access: 'state test save join forget findInviter startAgain',
+    rescue: 'nodes backups startAgain beginAnew rebuild restore',
+  })
+})
+
+it.each([
+  ['nobody', 'NOT_SIGNED_IN'],
+  ['customer', 'FORBIDDEN'],
+])('tells %s nothing of the access to a cluster that runs, or of its backups', async (who, code) => {
+  await expect(call(pages.get(who), 'access', 'state')).rejects.toMatchObject({ code })
+  await expect(pages.get(who)?.rescue.backups({})).rejects.toMatchObject({ code: 'STARTING' })
+})
+
 it('takes a supervisor’s word on a payment from a manager only', async () => {
   const step = { orderId: 'none', operationId: 'none', paymentId: 'none', outcome: 'charged' as const }
   const word = { ...step, by: 'supervisor' as const, reason: 'On the bank’s statement' }

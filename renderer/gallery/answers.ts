@@ -31,6 +31,7 @@ export function answersIn(state: State): Record<string, unknown> {
       })),
     'foyer.left': { orders: [] },
     ...answers,
+    'events.programme': answers['events.feed'],
     'reports.settlements': { settlements: [] },
     'mail.server': { server: null },
     'mail.ofOrder': { hasServer: true, messages: [], count: 0 },

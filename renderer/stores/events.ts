@@ -1,17 +1,19 @@
+import { useEffect, useState } from 'react'
 import { create } from 'zustand'
-import type { EventSummary } from '#shared/contract/events'
+import type { AnnouncedEvent, EventSummary } from '#shared/contract/events'
 import { terminal } from '../transport'
-import { followFeed } from './follow-feed'
+import { type FeedOptions, followFeed } from './follow-feed'
+import { feedRefused } from './session'
 
 /** Every event that has not ended. `ids` are sorted by start, then by name. */
-export interface EventsState {
+export interface EventsState<Row = EventSummary> {
   /** False until the first snapshot. Only after that does an empty list mean that nothing is on sale. */
   known: boolean
-  byId: ReadonlyMap<string, EventSummary>
+  byId: ReadonlyMap<string, Row>
   ids: readonly string[]
 }
 
-export const noEvents: EventsState = { known: false, byId: new Map(), ids: [] }
+export const noEvents: EventsState<never> = { known: false, byId: new Map<string, never>(), ids: [] }
 
 export const useEvents = create<EventsState>(() => noEvents)
 
@@ -19,14 +21,44 @@ export const useEvents = create<EventsState>(() => noEvents)
 export const useEvent = (eventId: string | undefined): EventSummary | undefined =>
   useEvents(state => (eventId === undefined ? undefined : state.byId.get(eventId)))
 
+/** Follows the staff's list of events. */
+export function followEvents(): () => void {
+  const stop = followList<EventSummary>(
+    (resume, signal) => terminal.events.feed({ resume }, { signal }),
+    useEvents.setState,
+  )
+  return () => {
+    stop()
+    // The rows stay for the basket that the next user takes over, but the counter waits for new ones.
+    useEvents.setState({ known: false })
+  }
+}
+
+/** The list as anybody may see it, as a hook that follows it. */
+export function useProgramme(): EventsState<AnnouncedEvent> {
+  const [state, setState] = useState<EventsState<AnnouncedEvent>>(noEvents)
+  useEffect(
+    () =>
+      followList<AnnouncedEvent>(
+        (resume, signal) => terminal.events.programme({ resume }, { signal }),
+        setState,
+      ),
+    [],
+  )
+  return state
+}
+
 /** The shortest time between two updates of the list: nobody reads faster. */
 const pictureMs = 200
 
-type Change = { changed: readonly EventSummary[]; removed: readonly string[] }
+type Change<Row> = { changed: readonly Row[]; removed: readonly string[] }
 
-/** Follows the list of events. The feed resends an event at each of its sales, so updates are batched. */
-export function followEvents(): () => void {
-  let waiting: Change[] = []
+/** The feed resends an event at each of its sales, so updates are batched. */
+function followList<Row extends AnnouncedEvent>(
+  open: FeedOptions<{ events: readonly Row[] }, Change<Row>>['open'],
+  update: (next: (state: EventsState<Row>) => EventsState<Row>) => void,
+): () => void {
+  let waiting: Change<Row>[] = []
   let shownAt = 0
   let timer: ReturnType<typeof setTimeout> | undefined
   const show = () => {
@@ -34,20 +66,19 @@ export function followEvents(): () => void {
     shownAt = performance.now()
     const taken = waiting
     waiting = []
-    useEvents.setState(state =>
-      taken.reduce((now, { changed, removed }) => withEvents(now, changed, removed), state),
-    )
+    update(state => taken.reduce((now, { changed, removed }) => withEvents(now, changed, removed), state))
   }
   const stop = followFeed({
-    open: (resume, signal) => terminal.events.feed({ resume }, { signal }),
+    open,
     onSnapshot: ({ events }) => {
       waiting = []
-      useEvents.setState(eventsOf(events))
+      update(() => eventsOf(events))
     },
-    onChange: (change: Change) => {
+    onChange: change => {
       waiting.push(change)
       timer ??= setTimeout(show, Math.max(0, shownAt + pictureMs - performance.now()))
     },
+    onRefused: feedRefused,
   })
   return () => {
     clearTimeout(timer)
@@ -56,16 +87,16 @@ export function followEvents(): () => void {
 }
 
 /** The state after a snapshot. */
-export function eventsOf(events: readonly EventSummary[]): EventsState {
-  return withEvents({ ...noEvents, known: true }, events, [])
+export function eventsOf<Row extends AnnouncedEvent>(events: readonly Row[]): EventsState<Row> {
+  return withEvents<Row>({ ...noEvents, known: true }, events, [])
 }
 
 /** Applies `changed` and `removed` to `state`. Sorts again only if the order may have changed. */
-export function withEvents(
-  state: EventsState,
-  changed: readonly EventSummary[],
+export function withEvents<Row extends AnnouncedEvent>(
+  state: EventsState<Row>,
+  changed: readonly Row[],
   removed: readonly string[],
-): EventsState {
+): EventsState<Row> {
   const byId = new Map(state.byId)
   let reordered = removed.length > 0
   for (const event of changed) {
@@ -77,7 +108,7 @@ export function withEvents(
   return { known: state.known, byId, ids: reordered ? sortedIds(byId) : state.ids }
 }
 
-function sortedIds(byId: ReadonlyMap<string, EventSummary>): string[] {
+function sortedIds(byId: ReadonlyMap<string, AnnouncedEvent>): string[] {
   return [...byId.values()]
     .sort((a, b) => Date.parse(a.start) - Date.parse(b.start) || a.name.localeCompare(b.name))
     .map(event => event.eventId)

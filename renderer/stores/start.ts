@@ -16,7 +16,6 @@ import { followUnreadable } from './unreadable'
 /** Opens the connection and keeps every store fed, for the life of the page. */
 export function startStores(): void {
   followStatus()
-  followEvents()
   followForUser()
   followWelcome()
   startConnection(async client => {
@@ -42,7 +41,9 @@ function feedsFor(role: Role | undefined): (() => void)[] {
   const stops: (() => void)[] = []
   if (role) stops.push(followStanding())
   if (mayCall('cashier', role))
-    stops.push(followBaskets(), followAside(), followPaper(), followDrawers(), () => showHouse(undefined))
+    stops.push(followEvents(), followBaskets(), followAside(), followPaper(), followDrawers(), () =>
+      showHouse(undefined),
+    )
   // A training has no backups, and so no sales that a restore has lost.
   if (mayCall('cashier', role) && !trainingId) stops.push(followMissing())
   if (mayCall('admin', role)) stops.push(followUnreadable())

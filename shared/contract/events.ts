@@ -34,6 +34,26 @@ export const eventSummary = z.looseObject({
 })
 export type EventSummary = z.infer<typeof eventSummary>
 
+/** What a poster says of an event. The schema drops every other field of a summary, such as how many places are sold. */
+const announcedEvent = z.object(
+  eventSummary.pick({
+    eventId: true,
+    name: true,
+    type: true,
+    location: true,
+    start: true,
+    status: true,
+    left: true,
+  }).shape,
+)
+export type AnnouncedEvent = z.infer<typeof announcedEvent>
+
+const listFeedOf = <Row extends z.ZodType>(row: Row) =>
+  feedOf(
+    z.looseObject({ events: z.array(row) }),
+    z.looseObject({ changed: z.array(row), removed: z.array(z.string()) }),
+  )
+
 /**
  * One area of a house: what it is, where its seats stand, and who has its slots (`states`: shared/domain/occupancy).
  */
@@ -110,14 +130,9 @@ export const eventsContract = {
   ...makeEventsContract,
 
   /** Every event that has not ended, live. */
-  feed: reads('anyone')
-    .input(z.strictObject({ resume }))
-    .output(
-      feedOf(
-        z.looseObject({ events: z.array(eventSummary) }),
-        z.looseObject({ changed: z.array(eventSummary), removed: z.array(z.string()) }),
-      ),
-    ),
+  feed: reads('cashier').input(z.strictObject({ resume })).output(listFeedOf(eventSummary)),
+  /** The same events without their sales, for the screens that need no sign-in. */
+  programme: reads('anyone').input(z.strictObject({ resume })).output(listFeedOf(announcedEvent)),
   /** One event's house, live. */
   house: reads('cashier')
     .input(z.strictObject({ eventId: id, resume }))

@@ -155,7 +155,7 @@ it('refuses an organiser every procedure but those of their session, and every e
   const open: string[] = []
   for (const [domain, routes] of Object.entries(contract))
     for (const [name, procedure] of Object.entries(routes)) {
-      // What needs no sign-in gives an organiser nothing that the sign-in screen does not show.
+      // roles.etcd.test.ts lists what needs no sign-in.
       if ((procedure['~orpc'].meta as ProcedureMeta).needs === 'anyone' || name === 'signOut') continue
       const client = organiser[domain as keyof TerminalClient] as unknown as Record<string, Call>
       if ((await codeOf(client[name]?.({ eventId: 'other' }) ?? Promise.reject())) !== 'FORBIDDEN')
@@ -173,6 +173,28 @@ it('refuses an organiser every procedure but those of their session, and every e
     expect(await codeOf(organiser.ownEvents.sell(sale(eventId, 10)))).toBe('NOT_FOUND')
   }
   expect(await codeOf(admin.ownEvents.list())).toBe('FORBIDDEN')
+})
+
+it('tells an organiser of somebody else’s event only what a poster says, also when it sells', async () => {
+  const poster = {
+    eventId: 'other',
+    name: 'other',
+    type: expect.any(String),
+    location: expect.any(String),
+    start: expect.any(String),
+    status: 'on-sale',
+  }
+  const feed = await organiser.events.programme({})
+  const events = expect.arrayContaining([{ ...poster, left: 42 }])
+  expect((await feed.next()).value).toHaveProperty('value', { events })
+
+  const wanted = [
+    { pick: 'any' as const, eventId: 'other', ticketType: 'front', priceType: 'adult', count: 1 },
+  ]
+  await admin.selling.sellAtOnce({ orderId: newId(), wanted, expectedMinor: 20_00, payments: cash(20_00) })
+  const changed = [{ ...poster, left: 41 }]
+  expect((await feed.next()).value).toHaveProperty('value', { changed, removed: [] })
+  await feed.return?.()
 })
 
 it('makes no member of the staff an organiser, and leaves their password alone', async () => {

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { useEvents } from '../../stores/events'
+import { useProgramme } from '../../stores/events'
 import { setUpDemo } from '../../stores/session'
 import { refreshWelcome, useTerminal } from '../../stores/terminal'
 import { Button } from '../../ui/button'
@@ -37,7 +37,7 @@ export function DemoHouse() {
 }
 
 function Progress() {
-  const events = useEvents(state => state.ids.length)
+  const events = useProgramme().ids.length
   const doing = useTerminal(state => state.status?.starting)
   const [lastDoing, setLastDoing] = useState<string>()
   // The terminal reports nothing between two steps, so keep showing the last step.

@@ -1,6 +1,6 @@
-import type { EventSummary } from '#shared/contract/events'
+import type { AnnouncedEvent } from '#shared/contract/events'
 import type { Welcome } from '#shared/contract/system'
-import { useEvents } from '../../stores/events'
+import { useProgramme } from '../../stores/events'
 import { useTerminal } from '../../stores/terminal'
 import { Brand } from '../../ui/brand'
 import { Dot } from '../../ui/chip'
@@ -31,7 +31,7 @@ export function Tonight({ welcome }: { welcome: Welcome }) {
 }
 
 function Programme({ now, timeZone }: { now: number; timeZone: string }) {
-  const { known, byId, ids } = useEvents()
+  const { known, byId, ids } = useProgramme()
   if (!known) return <div className="grow" />
   const events = ids.map(id => byId.get(id)).filter(event => event !== undefined)
   const today = events.filter(event => dayKey(event.start, timeZone) === dayKey(now, timeZone))
@@ -60,7 +60,7 @@ function Programme({ now, timeZone }: { now: number; timeZone: string }) {
   )
 }
 
-function EventRow({ event, when }: { event: EventSummary; when: string }) {
+function EventRow({ event, when }: { event: AnnouncedEvent; when: string }) {
   const gone = event.status !== 'on-sale' || event.left === 0
   return (
     <li className="flex h-14 items-center gap-4 border-line border-b">
@@ -78,7 +78,7 @@ function EventRow({ event, when }: { event: EventSummary; when: string }) {
   )
 }
 
-function placesText({ status, left }: EventSummary): string {
+function placesText({ status, left }: AnnouncedEvent): string {
   if (status === 'cancelled') return text.cancelled
   return status === 'on-sale' ? commonText.placesLeft(left) : text.notOnSale
 }

@@ -130,7 +130,7 @@ const isNothing = ({ users, events, favourites, notifications }: Missing) =>
   [users, events, favourites, notifications].every(things => things.length === 0)
 
 function notesOn({ shop }: Checked, { importId, terms }: StoredImport, hashesFully: boolean): string[] {
-  const admins = shop.users.filter(({ role }) => role.toLowerCase() === 'admin').map(({ oldName }) => oldName)
+  const admins = shop.users.filter(({ role }) => /^\s*admin/i.test(role)).map(({ oldName }) => oldName)
   return [
     admins.length > 0 &&
       `${counted(admins.length, 'admin')} came in without power: ${admins.join(', ')}. Give those who need one an account under Admin → Users.`,

@@ -54,7 +54,9 @@ export function oldEventsOf(stored: Stored): Map<string, OldEvent> {
 
 /** A date keeps its spelling until the event is moved. */
 function dateOf({ start, imported }: Event, { timeZone, importZones }: Stored): string {
-  const isKept = imported && importZones.some(zone => dateIn(imported.date, zone)?.atMs === Date.parse(start))
+  const readings = (date: string) =>
+    importZones.flatMap(zone => [dateIn(date, zone), dateIn(date, zone, 'month')])
+  const isKept = imported && readings(imported.date).some(read => read?.atMs === Date.parse(start))
   return isKept ? imported.date : oldDate(start, timeZone)
 }
 

@@ -11,12 +11,23 @@ export interface Dated {
   hasTime: boolean
 }
 
+/** What stands first in a date with slashes, and without AM or PM. */
+export type SlashOrder = 'day' | 'month' | 'either'
+
+/** The order that the dates in this JSON show by their days from the 13th on. Without such a date it is the day. */
+export function slashOrderIn(json: string): SlashOrder {
+  const dates = [...json.matchAll(/"(\d\d?)\/(\d\d?)\/\d{4}[\d\s,:]*"/g)]
+  const hasDayAt = (place: 1 | 2) => dates.some(date => Number(date[place]) > 12)
+  if (!hasDayAt(2)) return 'day'
+  return hasDayAt(1) ? 'either' : 'month'
+}
+
 /**
  * Reads a date as TickETCD's generator, its forms and `toLocaleString` write it. The day stands before the month,
- * except with slashes and AM or PM.
+ * except with slashes and AM or PM, or where the file's `order` says otherwise.
  * @returns undefined for a date that does not exist, or that can mean two days, such as `04/05/2024`
  */
-export function dateIn(text: string, timeZone: string): Dated | undefined {
+export function dateIn(text: string, timeZone: string, order: SlashOrder = 'day'): Dated | undefined {
   const trimmed = text.trim()
   const date = yearFirst.exec(trimmed) ?? yearLast.exec(trimmed)
   const rest = trimmed.slice(date?.[0].length)
@@ -25,8 +36,9 @@ export function dateIn(text: string, timeZone: string): Dated | undefined {
   const { year, mark } = date.groups
   let [day, month] = [Number(date.groups.day), Number(date.groups.month)]
   if (mark === '/') {
-    if (!rest && day !== month && Math.max(day, month) <= 12) return undefined
-    if (month > 12 || (time.half && day <= 12)) [day, month] = [month, day]
+    const first = time.half ? 'month' : rest ? order : 'either'
+    if (first === 'either' && day !== month && Math.max(day, month) <= 12) return undefined
+    if (month > 12 || (first === 'month' && day <= 12)) [day, month] = [month, day]
   }
   const { minute, second = 0, half, zone } = time
   if (Number(year) < 1971 || (half && Number(time.hour) > 12)) return undefined

@@ -32,6 +32,7 @@ describe('the forms of a file', () => {
     ['UTF-16', Buffer.from(`\uFEFF${pretty}`, 'utf16le'), 8],
     ['commas before closing brackets', pretty.replace('"user"', '"user",').replace('[]', '[],'), 8],
     ['comments', `// A shop\n${pretty.replace('{', '{ // Users')}`, 9],
+    ['a code fence', `\`\`\`json\n${pretty}\n\`\`\`\n`, 9],
     ['escaped letters', pretty.replaceAll('ë', '\\u00eb'), 8],
   ])('reads %s, and knows the line of a key', (_, content, line) => {
     const lines = read(content)
@@ -118,6 +119,24 @@ describe('what does not add up', () => {
     expect(changed({ 'ticket:e:pink': { ...ticket, price } }).events[0]?.offers.get('pink')?.price).toBe(
       minor,
     )
+  })
+
+  it.each([
+    ['13/3/2024 20:30', ['2024-01-03T14:05:00.000Z']],
+    ['3/13/2024 20:30', ['2024-03-01T14:05:00.000Z']],
+    ['3/13/2024, 8:30:00 PM', ['2024-01-03T14:05:00.000Z']],
+    ['3/13/2024 20:30 and 13/3/2024 20:30', []],
+  ])('beside %s, the date 3/1/2024 14:05 is %j', (others, instants) => {
+    const [date, second = date] = others.split(' and ')
+    const { sales, questions } = changed({
+      'event:e': { ...event, date },
+      'event:f': { ...event, date: second, current_quantity: 0 },
+      'purchase:A:b:e': [{ ...buys('pink', 3)[0], date: '3/1/2024 14:05' }],
+    })
+    expect(
+      sales.flatMap(({ purchase }) => (purchase ? new Date(purchase.date.atMs).toISOString() : [])),
+    ).toEqual(instants)
+    expect(questions.some(({ id }) => id === 'unreadable')).toBe(instants.length === 0)
   })
 
   it('of a key that comes twice, the last value counts', () => {

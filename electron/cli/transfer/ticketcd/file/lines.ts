@@ -17,6 +17,9 @@ type Pair = { key: string; value: unknown; spelled?: string }
 
 const jsonString = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"/.source
 
+/** What stands around text that was copied from a Markdown page. */
+const codeFence = /^```\w*$/gm
+
 export const noAggregates = () =>
   new CommandFailure('The file has no keys of TickETCD, such as "user:johndoe" or "event:…".')
 
@@ -25,7 +28,7 @@ export const noAggregates = () =>
  * @throws CommandFailure, whose sentence never quotes the file: it holds passwords
  */
 export function linesOf(bytes: Uint8Array): Line[] {
-  const plain = decoded(bytes).replace(/\r\n?/g, '\n').trimEnd()
+  const plain = decoded(bytes).replace(/\r\n?/g, '\n').replace(codeFence, '').trimEnd()
   const text = /^\s*[[{/]/.test(plain) ? asStrictJson(plain) : listingAsJson(plain)
   const pairs = new Map(
     documentsIn(text)

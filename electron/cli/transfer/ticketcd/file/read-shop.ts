@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { ticketTypesAtMost } from '#shared/domain/event'
+import { slashOrderIn } from './dates'
 import { eventIdOf, typeIdOf, usernameOf } from './ids'
 import type { Line } from './lines'
 import { type Known, salesOf } from './sales'
@@ -54,7 +55,7 @@ export function readShop(lines: readonly Line[], locale: Locale): Shop {
 }
 
 function byKind(lines: readonly Line[], locale: Locale, ask: Ask): All {
-  const shapes = shapesIn(locale)
+  const shapes = shapesIn(locale, slashOrderIn(JSON.stringify(lines)))
   const read = new Map(Object.keys(shapes).map(kind => [kind, [] as Read<Kind>[]]))
   for (const { value, isReplaced, ...where } of lines) {
     const { kind, parts = [] } = kindOfKey(where.key) ?? {}

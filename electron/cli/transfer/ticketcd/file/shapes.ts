@@ -3,7 +3,7 @@ import { currencyDigits } from '#shared/domain/currencies'
 import { event } from '#shared/domain/event'
 import { listedNames } from '#shared/domain/house-lists'
 import { typedPrice } from '#shared/domain/money'
-import { dateIn } from './dates'
+import { dateIn, type SlashOrder } from './dates'
 
 /** TickETCD stores neither. */
 export interface Locale {
@@ -53,9 +53,9 @@ const record = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape, 'i
 const list = <Item extends z.ZodType>(item: Item) => z.array(item, 'is not a JSON list')
 
 /** TickETCD's aggregates. No message about a user quotes a value. */
-export function shapesIn({ currency, timeZone }: Locale) {
+export function shapesIn({ currency, timeZone }: Locale, order: SlashOrder) {
   const date = field('a clear date such as 2024-03-14 13:45', text => {
-    const dated = dateIn(text, timeZone)
+    const dated = dateIn(text, timeZone, order)
     return dated && { ...dated, text }
   })
   return {

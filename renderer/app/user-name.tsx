@@ -11,7 +11,9 @@ export function UserName({ user }: { user: SessionUser }) {
     <>
       <span className="grid max-w-36 text-meta">
         <span className="truncate font-semibold">{user.name}</span>
-        <span className="text-ink-faint">{commonText.roles[user.role]}</span>
+        <span className="text-ink-faint">
+          {user.presenter ? commonText.organiser : commonText.roles[user.role]}
+        </span>
       </span>
       <ChevronDown size={14} aria-hidden className="text-ink-faint" />
     </>

@@ -5,6 +5,7 @@ export const commonText: Catalogue['commonText'] = {
   product: 'TickETCD',
   productTail: 'Box Office',
   roles: { customer: 'Kunde', cashier: 'Kasse', manager: 'Leitung', admin: 'Admin' },
+  organiser: 'Veranstalter',
   placesLeft: left => (left === 0 ? 'Ausverkauft' : `${count(left)} frei`),
   loading: 'Lädt',
   close: 'Schließen',

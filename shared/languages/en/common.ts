@@ -11,6 +11,7 @@ export const commonText = {
     Role,
     string
   >,
+  organiser: 'Organiser',
   placesLeft: (left: number) => (left === 0 ? 'Sold out' : `${count(left)} left`),
   loading: 'Loading',
   close: 'Close',

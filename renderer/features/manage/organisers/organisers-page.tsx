@@ -26,7 +26,7 @@ export function OrganisersPage() {
     <Page title={text.title} intro={text.intro}>
       <FailureCallout state={state} />
       <FailureCallout state={dismissal.state} />
-      <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-3">
+      <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] narrow:grid-cols-[minmax(0,1fr)_--spacing(72)] items-start gap-3">
         <div className="flex max-h-full min-h-0 flex-col gap-3">
           <Card className="max-h-64 shrink-0 overflow-hidden">
             <Table<Organiser>

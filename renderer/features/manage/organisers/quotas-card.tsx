@@ -53,7 +53,7 @@ export function QuotasCard({ presenter }: { presenter: string }) {
           {
             id: 'places',
             title: text.places,
-            className: 'w-52',
+            className: 'w-52 narrow:w-24',
             cell: row => <QuotaField row={row} onSave={places => saving.run(row, places)} />,
           },
         ]}
@@ -71,7 +71,11 @@ function QuotaField({ row, onSave }: { row: QuotaRow; onSave(places: number): Pr
     async () => (await onSave(places)) && setTyped(undefined),
   )
   return (
-    <form onSubmit={submit} noValidate className="grid grid-cols-[4rem_auto] items-start gap-1.5">
+    <form
+      onSubmit={submit}
+      noValidate
+      className="grid grid-cols-[4rem_auto] narrow:grid-cols-1 items-start gap-1.5"
+    >
       <NumberField
         name="places"
         label={text.placesOf(row.eventName, row.ticketName)}
@@ -85,7 +89,7 @@ function QuotaField({ row, onSave }: { row: QuotaRow; onSave(places: number): Pr
           {text.save}
         </Button>
       )}
-      {problems.places && <p className="col-span-2 text-danger text-meta">{problems.places}</p>}
+      {problems.places && <p className="col-span-full text-danger text-meta">{problems.places}</p>}
     </form>
   )
 }

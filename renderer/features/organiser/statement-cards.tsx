@@ -25,11 +25,7 @@ export function StatementCard({ event: { currency }, prices, settlements }: Even
   })
   const netMinor = prices.reduce((sum, { net }) => sum + Number(net), 0)
   return (
-    <Card
-      title={reports.statement.sheet}
-      aside={`${headings.net} ${money(netMinor)}`}
-      className="overflow-hidden"
-    >
+    <Card title={text.statement} aside={`${headings.net} ${money(netMinor)}`} className="overflow-hidden">
       <Table<Row>
         caption={reports.settlement.question}
         rows={prices}

@@ -34,10 +34,10 @@ export const organisersText: Catalogue['organisersText'] = {
 
 export const organiserText: Catalogue['organiserText'] = {
   title: 'Meine Veranstaltungen',
-  meaning:
-    'Verkauft enthält Freikarten. Der Betrag ist das Gezahlte mit Gebühren und Steuer, ohne Erstattetes.',
+  meaning: 'Verkauft enthält Freikarten. Erlös ist das Gezahlte mit Gebühren und Steuer, ohne Erstattetes.',
   noEvents: 'Noch ist keine Ihrer Veranstaltungen im Verkauf.',
   sales: 'Verkäufe',
+  statement: 'Abrechnung',
   byDay: 'Verkäufe nach Tag',
   soFar: 'Bisher',
   today: 'Heute',

@@ -38,6 +38,7 @@ export const organiserText = {
   meaning: 'Sold includes comps. Kept is what people paid, with fees and tax, less refunds.',
   noEvents: 'None of your events is on sale yet.',
   sales: 'Sales',
+  statement: 'Statement',
   byDay: 'Sales by day',
   soFar: 'So far',
   today: 'Today',

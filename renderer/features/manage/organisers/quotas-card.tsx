@@ -53,7 +53,7 @@ export function QuotasCard({ presenter }: { presenter: string }) {
           {
             id: 'places',
             title: text.places,
-            className: 'w-52 narrow:w-24',
+            className: 'w-52 narrow:w-32',
             cell: row => <QuotaField row={row} onSave={places => saving.run(row, places)} />,
           },
         ]}

@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest'
+import { eventsOf, noEvents, useEvents } from '../../../stores/events'
 import { type PlannedHouse, useHouse } from '../../../stores/house'
 import { memoryStorage } from '../../../testing/memory'
 import { settled } from '../../../testing/scripted-selling'
@@ -108,4 +109,26 @@ it('keeps the keys for an event that was just chosen until its places are there'
   expect(done).toHaveLength(3)
   expect(onForgotten).toHaveBeenCalledOnce()
   useHouse.setState({ status: 'none' }, true)
+})
+
+it('keeps the keys after a sign-in until the list has come, and the places of the event that opens', async () => {
+  const { done, press } = hand(awaitedHouse)
+  useEvents.setState(noEvents)
+  press('F1')
+  useEvents.setState(eventsOf([]))
+  useHouse.setState({ status: 'loading', eventId: 'salt-road' }, true)
+  await settled()
+  expect(done).toEqual([])
+  useHouse.setState({ status: 'shown', eventId: 'salt-road', house: {} as PlannedHouse, revision: 1 }, true)
+  await vi.waitFor(() => expect(done).toEqual(['F1']))
+  useHouse.setState({ status: 'none' }, true)
+})
+
+it('lets the keys after a sign-in go on when nothing is on sale', async () => {
+  const { done, press } = hand(awaitedHouse)
+  useEvents.setState(noEvents)
+  press('/')
+  expect(done).toEqual([])
+  useEvents.setState(eventsOf([]))
+  await vi.waitFor(() => expect(done).toEqual(['/']))
 })

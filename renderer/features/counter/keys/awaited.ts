@@ -1,3 +1,4 @@
+import { useEvents } from '../../../stores/events'
 import { useHouse } from '../../../stores/house'
 import type { TillStore } from '../../../till/till-store'
 
@@ -19,11 +20,22 @@ export function awaitedSale(till: Pick<TillStore, 'getState' | 'subscribe'>): Pr
 export function awaitedHouse(): Promise<boolean> | undefined {
   const { getState } = useHouse
   const chosen = getState()
+  if (chosen.status === 'none') return awaitedList()
   if (chosen.status !== 'loading') return undefined
   return until(() => getState() !== chosen, useHouse).then(() => {
     const state = getState()
     return state.status === 'shown' && state.eventId === chosen.eventId
   })
+}
+
+/** Just after a sign-in: waits for the list of events, and then for the event that the counter opens by itself. */
+function awaitedList(): Promise<boolean> | undefined {
+  const isKnown = () => useEvents.getState().known
+  if (isKnown()) return undefined
+  const rendered = () => new Promise(resolve => setTimeout(resolve))
+  return until(isKnown, useEvents)
+    .then(rendered)
+    .then(() => awaitedHouse() ?? true)
 }
 
 interface Changing {

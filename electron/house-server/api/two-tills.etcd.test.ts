@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
 import { get } from 'node:https'
 import { text } from 'node:stream/consumers'
+import { setTimeout as pause } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
 import { makeAuthority, makeNodeCertificate } from '../../cluster/certificates'
@@ -131,6 +132,17 @@ describe('a hold', () => {
     const order = { holdId, payments: [{ method: 'card', amountMinor: totalMinor }] }
     expect((await there('POST /orders', order)).body).toMatchObject({ orderId: holdId, status: 'sold' })
     expect((await here('POST /orders', order)).body.code).toBe('ORDER_EXISTS')
+  })
+
+  it('lasts no longer because another till has refused its order', async () => {
+    const { here, there } = await shop('Stays')
+    const { holdId, until } = (await here('POST /holds', seats(14))).body
+    // Time is the subject: a hold that began anew would end this much later.
+    await pause(1_000)
+    const tooLittle = { holdId, payments: [{ method: 'card', amountMinor: 1 }] }
+    expect((await there('POST /orders', tooLittle)).status).toBeGreaterThanOrEqual(400)
+    const baskets = (await house.all('basket:')).map(keyspace.basket.read)
+    expect(baskets.filter(({ orderId }) => orderId === holdId)).toMatchObject([{ openUntil: until }])
   })
 })
 

@@ -83,6 +83,6 @@ export async function fetchHold(
 ): Promise<string> {
   const { terminalId, basketId } = requireBasket(replica.state, key, holdId)
   if (terminalId === here) return basketId
-  const move = { terminalId, basketId, newBasketId: newId(), orderId: holdId }
+  const move = { terminalId, basketId, newBasketId: newId(), orderId: holdId, keepsEnd: true }
   return (await selling.baskets.takeOver(actorOf(key), move)).stored.basketId
 }

@@ -16,7 +16,8 @@ export interface Destination {
   how: Exclude<BasketEnd, 'freed'>
   by: Seller
   terminalId: string
-  forMs: number
+  /** How long the basket lasts there. Undefined: until it would have ended anyway. */
+  forMs: number | undefined
   change: Partial<Pick<StoredBasket, 'seller' | 'sellerName' | 'orderId' | 'aside' | 'goods' | 'extensions'>>
 }
 
@@ -66,6 +67,8 @@ export function createMoves(options: MovesOptions): Moves {
   ) => {
     const { how, by, terminalId } = to
     const { basketId: oldId, terminalId: oldTerminal } = found.stored
+    const nowMs = clock.now()
+    const forMs = to.forMs ?? Math.max(0, Date.parse(found.stored.openUntil) - nowMs)
     const stored: StoredBasket = {
       ...found.stored,
       aside: undefined,
@@ -74,12 +77,12 @@ export function createMoves(options: MovesOptions): Moves {
       basketId: newBasketId,
       stepId: newId(),
       movedFrom: { terminalId: oldTerminal, basketId: oldId, how, byName: by.name },
-      openUntil: new Date(clock.now() + to.forMs).toISOString(),
+      openUntil: new Date(nowMs + forMs).toISOString(),
     }
     const detail = { how, byName: by.name, terminalId }
     const places = stored.lines.length
     const startedAt = clock.monotonic()
-    const leaseId = await leases.forMovedBasket(to.forMs)
+    const leaseId = await leases.forMovedBasket(forMs)
     const step = moveStep(found, stored, leaseId)
     const presence = keyspace.presence.key(terminalId)
     const elsewhere = terminalId !== here
@@ -106,7 +109,7 @@ export function createMoves(options: MovesOptions): Moves {
         stored,
         modRevision: revision,
         leaseId,
-        deadline: startedAt + to.forMs,
+        deadline: startedAt + forMs,
         inDoubt: false,
       }
       baskets.add(basket)

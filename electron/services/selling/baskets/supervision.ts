@@ -20,10 +20,10 @@ interface BasketName {
 export interface Supervision {
   /** Frees the given places of the basket, or all of them. */
   free(supervisor: Seller, input: BasketName & { places?: readonly Place[] | undefined }): Promise<void>
-  /** Takes the basket to this terminal. */
+  /** Takes the basket to this terminal. Its time begins anew, unless it `keepsEnd`. */
   takeOver(
     supervisor: Seller,
-    input: BasketName & { newBasketId: string; orderId: string },
+    input: BasketName & { newBasketId: string; orderId: string; keepsEnd?: boolean },
   ): Promise<OpenBasket>
   /** Gives the basket to another terminal that is running. */
   reassign(
@@ -82,13 +82,13 @@ export function createSupervision(options: SupervisionOptions): Supervision {
         }),
       ),
 
-    async takeOver(supervisor, { newBasketId, orderId, ...name }) {
+    async takeOver(supervisor, { newBasketId, orderId, keepsEnd, ...name }) {
       const { username: seller, name: sellerName } = supervisor
       const basket = await moves.move(name, newBasketId, () => ({
         how: 'taken-over' as const,
         by: supervisor,
         terminalId: here,
-        forMs: holdTtlMs(),
+        forMs: keepsEnd ? undefined : holdTtlMs(),
         change: { seller, sellerName, orderId },
       }))
       return orChanged(basket)

@@ -186,9 +186,9 @@ export const visitorText: Catalogue['visitorText'] = {
   data: {
     exportTitle: 'Was wir gespeichert haben',
     exportFile: 'Alles, was wir über Sie gespeichert haben, in einer Datei.',
-    exportShown: 'Lesen Sie hier alles, was wir über Sie gespeichert haben. Eine Kopie gibt es an der Kasse.',
+    exportAtCounter:
+      'Profil, Tickets und Merkliste finden Sie hier auf den anderen Seiten. Die Kasse druckt Ihnen alles, was wir über Sie gespeichert haben.',
     download: 'Meine Daten herunterladen',
-    show: 'Meine Daten zeigen',
     fileName: 'meine-daten.json',
     eraseTitle: 'Ihr Konto löschen',
     eraseWhat:

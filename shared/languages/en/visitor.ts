@@ -190,9 +190,9 @@ export const visitorText = {
   data: {
     exportTitle: 'What we have stored',
     exportFile: 'Everything that we have stored about you, in one file.',
-    exportShown: 'Read here everything that we have stored about you. The counter can give you a copy.',
+    exportAtCounter:
+      'Your profile, tickets and favourites are on the other pages here. The counter prints everything that we have stored about you.',
     download: 'Download my data',
-    show: 'Show my data',
     fileName: 'my-data.json',
     eraseTitle: 'Erase your account',
     eraseWhat:

@@ -74,24 +74,20 @@ export const OwnData = () => (
   </Columns>
 )
 
-/** A file is of no use in the foyer, and would stay behind. There the data is only shown. */
+/** A file is of no use in the foyer, and would stay behind. There the visitor is sent to the counter for a copy. */
 function Export() {
   const isOwnScreen = useWelcome().at === 'network'
-  const [shown, setShown] = useState<string>()
-  const deliver = ({ json }: { json: string }) =>
-    isOwnScreen
-      ? saveFile(new Blob([json], { type: 'application/json' }), text.data.fileName)
-      : setShown(json)
   const say = text.data
+  const save = ({ json }: { json: string }) =>
+    saveFile(new Blob([json], { type: 'application/json' }), say.fileName)
   return (
     <section className={classes(cardLook, 'grid gap-3 p-4')}>
       <h2 className="text-title">{say.exportTitle}</h2>
-      <p>{isOwnScreen ? say.exportFile : say.exportShown}</p>
-      <Key icon={Download} onClick={() => boxOffice.exportData({}).then(deliver, tellFailure)}>
-        {isOwnScreen ? say.download : say.show}
-      </Key>
-      {shown && (
-        <pre className="whitespace-pre-wrap rounded-control bg-sunken p-3 font-mono text-meta">{shown}</pre>
+      <p>{isOwnScreen ? say.exportFile : say.exportAtCounter}</p>
+      {isOwnScreen && (
+        <Key icon={Download} onClick={() => boxOffice.exportData({}).then(save, tellFailure)}>
+          {say.download}
+        </Key>
       )}
     </section>
   )

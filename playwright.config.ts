@@ -8,6 +8,8 @@ if (!electronRuntime()) {
   )
 }
 
+const gallery = '**/looks/*.spec.ts'
+
 /** The same specs on both hosts. Each worker has its own terminal and its own embedded cluster. */
 export default defineConfig({
   testDir: './e2e',
@@ -31,7 +33,9 @@ export default defineConfig({
   // Tracing takes a third of a test's time, so only retries are traced. `npm test` retries a failed test once.
   use: { trace: 'on-first-retry' },
   projects: [
-    { name: 'browser-host', metadata: { host: 'browser' } },
-    ...(electronRuntime() ? [{ name: 'desktop', metadata: { host: 'desktop' } }] : []),
+    // The gallery needs no host. It is the longest file, so it begins first.
+    { name: 'gallery', testMatch: gallery },
+    { name: 'browser-host', testIgnore: gallery, metadata: { host: 'browser' } },
+    ...(electronRuntime() ? [{ name: 'desktop', testIgnore: gallery, metadata: { host: 'desktop' } }] : []),
   ],
 })

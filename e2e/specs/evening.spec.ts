@@ -115,8 +115,9 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
   await task('a wheelchair user and a carer', 4, async () => {
     await press('w')
     await expect(counter.notice).toContainText('has no wheelchair place left')
-    await press('j', 'F7')
+    await press('j')
     await expect(basket).toContainText('Wheelchair place')
+    await press('F7')
     await expect(basket).toContainText('Companion seat')
     await press('Enter')
     await expect(basket).toContainText('Nothing chosen yet')

@@ -100,7 +100,8 @@ function fail(error: unknown): void {
   app.quit()
 }
 
-app.enableSandbox()
+// This call would take `--no-sandbox` back, without which Chromium does not run as root.
+if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox()
 protocol.registerSchemesAsPrivileged([PAGE_SCHEME])
 app.on('window-all-closed', () => lastWindowClosed())
 // Close the terminal first, or Electron could exit in the middle of a sale.

@@ -1,6 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { capture } from './child.mjs'
+import { canAskCondaForge, condaElectron, fetchCondaElectron } from './conda-electron.mjs'
+import { alone } from './lock.mjs'
 import { inProject, say } from './project.mjs'
 
 const electronFolder = inProject('node_modules', 'electron')
@@ -9,28 +11,51 @@ const refusalHoldsMs = 24 * 60 * 60 * 1000
 const publishedAt = 'https://github.com/electron/electron/releases/download/'
 
 /**
- * Finds Electron, and downloads its runtime if necessary. Never imports the `electron` package, which would try to
+ * An Electron runtime on this computer.
+ *
+ * @typedef {object} Runtime
+ * @property {string} command its executable
+ * @property {string[]} args the switches that it needs here
+ * @property {boolean} isFromCondaForge it is older than the one that we ship
+ */
+
+export const hasDisplay = () =>
+  process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY)
+
+/**
+ * Finds Electron, and fetches its runtime if necessary. Never imports the `electron` package, which would try to
  * download when it is loaded.
  *
- * @returns {Promise<{ command: string, args: string[] } | undefined>} undefined if the browser host must be used
- *   instead; the reason is printed unless it is obvious
+ * @returns {Promise<Runtime | string>} a sentence's first half with the reason, if there is no runtime that can start
  */
-export async function findElectron() {
-  if (process.platform === 'linux' && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY) return undefined
-  const command = installedElectron() ?? (await installElectron())
-  if (command === undefined) return undefined
-  const args = sandboxArguments(command)
-  if (args === undefined) {
+export async function obtainElectron() {
+  const problem = ownCommand() ? undefined : await alone('download', fetchRuntime)
+  const command = ownCommand() ?? condaCommand()
+  if (command === undefined) return `Electron cannot be had here (${problem})`
+  const runtime = runtimeAt(command)
+  if (runtime?.isFromCondaForge)
     say(
-      "This system does not let Electron's sandbox work, so the application opens in a browser window instead.",
+      `Electron's own download cannot be had (${problem}), so this is Electron ${condaElectron.version} from conda-forge.`,
     )
-    return undefined
-  }
-  return { command, args }
+  return runtime ?? "This system does not let Electron's sandbox work"
 }
 
-/** @returns the path of Electron's executable, if the runtime is fully unpacked */
+/** @returns {Runtime | undefined} the runtime, if one is there already and can start */
 export function installedElectron() {
+  const command = ownCommand() ?? condaCommand()
+  return command && runtimeAt(command)
+}
+
+function runtimeAt(command) {
+  const sandbox = sandboxArguments(command)
+  const isFromCondaForge = command === condaCommand()
+  // That package has no working graphics libraries.
+  const graphics = isFromCondaForge ? ['--disable-gpu'] : []
+  return sandbox && { command, args: [...sandbox, ...graphics], isFromCondaForge }
+}
+
+/** The executable of the runtime that package.json names, or of the one that the user has named. */
+function ownCommand() {
   const name = readIfThere(join(electronFolder, 'path.txt'))
   const overriding = process.env.ELECTRON_OVERRIDE_DIST_PATH
   const command = overriding
@@ -39,40 +64,54 @@ export function installedElectron() {
   return command && existsSync(command) ? command : undefined
 }
 
+function condaCommand() {
+  const command = join(condaElectron.folder, 'electron')
+  return !process.env.ELECTRON_OVERRIDE_DIST_PATH && existsSync(command) ? command : undefined
+}
+
 /** The name that Electron's own install.js writes to `path.txt`. */
 function programName() {
   if (process.platform === 'darwin') return 'Electron.app/Contents/MacOS/Electron'
   return process.platform === 'win32' ? 'electron.exe' : 'electron'
 }
 
-async function installElectron() {
-  if (!existsSync(electronFolder) || process.env.ELECTRON_OVERRIDE_DIST_PATH) return undefined
-  const source = process.env.ELECTRON_MIRROR || publishedAt
+/** Tries Electron's own download, then conda-forge. @returns what went wrong, if anything did */
+async function fetchRuntime() {
+  if (process.env.ELECTRON_OVERRIDE_DIST_PATH) return 'ELECTRON_OVERRIDE_DIST_PATH names a folder without it'
+  if (ownCommand()) return undefined
   const attempt = {
     version: JSON.parse(readFileSync(join(electronFolder, 'package.json'), 'utf8')).version,
-    source,
+    source: process.env.ELECTRON_MIRROR || publishedAt,
   }
-  if (wasRefused(attempt)) return undefined
+  const known = recentProblemOf(attempt)
+  if (known !== undefined) return known
   say(`Fetching Electron ${attempt.version}.`)
-  const problem = (await unreachable(source)) ?? (await runInstaller())
-  if (problem === undefined) {
-    rmSync(refusalFile, { force: true })
-    return installedElectron()
-  }
-  mkdirSync(dirname(refusalFile), { recursive: true })
-  writeFileSync(refusalFile, JSON.stringify({ ...attempt, at: Date.now() }))
+  const problem = (await unreachable(attempt.source)) ?? (await runInstaller())
+  if (problem === undefined) return undefined
   say(
-    `Electron cannot be had here (${problem}), so the application opens in a browser window instead. ` +
-      'ELECTRON_MIRROR names another source, ELECTRON_OVERRIDE_DIST_PATH a folder that has it. Tried again in a day.',
+    'That failed, and is tried again in a day. ELECTRON_MIRROR names another source, ELECTRON_OVERRIDE_DIST_PATH a folder that has Electron.',
   )
-  return undefined
+  const problems = [problem, ...(await askCondaForge())].join('; ')
+  mkdirSync(dirname(refusalFile), { recursive: true })
+  writeFileSync(refusalFile, JSON.stringify({ ...attempt, problem: problems, at: Date.now() }))
+  return problems
 }
 
-/** Whether the same download failed within the last day. If so, this start does not wait for it again. */
-function wasRefused(attempt) {
+/** @returns what went wrong there, if anything did */
+async function askCondaForge() {
+  if (condaCommand() || !canAskCondaForge()) return []
+  say('Asking conda-forge for an older one.')
+  return fetchCondaElectron().then(
+    () => [],
+    error => [`conda-forge: ${error.message}`],
+  )
+}
+
+/** Why the same download failed within the last day. If it did, this start does not wait for it again. */
+function recentProblemOf(attempt) {
   const refusal = JSON.parse(readIfThere(refusalFile) ?? 'null')
-  if (refusal?.version !== attempt.version || refusal.source !== attempt.source) return false
-  return Math.abs(Date.now() - refusal.at) < refusalHoldsMs
+  if (refusal?.version !== attempt.version || refusal.source !== attempt.source) return undefined
+  return Math.abs(Date.now() - refusal.at) < refusalHoldsMs ? refusal.problem : undefined
 }
 
 /** Checks quickly whether the server answers, because the installer takes minutes to time out. */

@@ -3,8 +3,8 @@ import { ensureBuilt } from './build.mjs'
 import { handOver } from './child.mjs'
 import { ensurePackages } from './install.mjs'
 import { isRunning } from './lock.mjs'
-import { inProject, runScript, say, toldVersion } from './project.mjs'
-import { findElectron } from './runtime.mjs'
+import { inProject, root, runScript, say, toldVersion } from './project.mjs'
+import { hasDisplay, obtainElectron } from './runtime.mjs'
 
 /** The exit status of a program that lacks a shared library. */
 const cannotBeLoaded = 127
@@ -23,6 +23,15 @@ function endWithParent() {
   timer.unref()
 }
 
+/** @returns {Promise<number | string>} the application's exit status, or why it cannot run in Electron */
+async function runInElectron(args) {
+  const electron = await obtainElectron()
+  if (typeof electron === 'string') return electron
+  // Given the project's folder, Electron takes the application's name and version from package.json.
+  const status = await handOver(electron.command, [...electron.args, root, ...args])
+  return status === cannotBeLoaded ? 'Electron cannot be loaded on this system' : status
+}
+
 await runScript(async () => {
   if (toldVersion()) return
   if (process.env.npm_lifecycle_event) endWithParent()
@@ -30,18 +39,13 @@ await runScript(async () => {
   await ensureBuilt()
   const args = process.argv.slice(2)
   const needsNoWindow = ['--headless', '--help'].some(flag => args.includes(flag))
-  const electron = needsNoWindow ? undefined : await findElectron()
-  if (electron) {
-    const status = await handOver(electron.command, [
-      ...electron.args,
-      inProject('out/main/main.js'),
-      ...args,
-    ])
-    if (status !== cannotBeLoaded) {
-      process.exitCode = status
+  if (!needsNoWindow && hasDisplay()) {
+    const outcome = await runInElectron(args)
+    if (typeof outcome === 'number') {
+      process.exitCode = outcome
       return
     }
-    say('Electron cannot be loaded on this system, so the application opens in a browser window instead.')
+    say(`${outcome}, so the application opens in a browser window instead.`)
   }
   // Run the host in this process, so that it has the signals, the exit status and stdout directly.
   await import(pathToFileURL(inProject('out/main/host.js')).href)

@@ -121,6 +121,7 @@ describe('npm start', () => {
 // Electron is a shell script here.
 describe.skipIf(process.platform !== 'linux')('the runtime (only Linux starts without a display)', () => {
   const withDisplay = { DISPLAY: ':99' }
+  const withoutMicromamba = { ...withDisplay, PATH: '' }
 
   function putElectron(script) {
     clone.write('electron-dist/electron', `#!/bin/sh\n${script}\n`, 0o755)
@@ -131,7 +132,7 @@ describe.skipIf(process.platform !== 'linux')('the runtime (only Linux starts wi
     const env = putElectron('echo "electron $*"; exit 5')
     const { status, stdout } = await clone.start(['--demo'], env)
     const sandbox = process.getuid() === 0 ? '--no-sandbox ' : ''
-    expect(stdout).toBe(`electron ${sandbox}${clone.path('out/main/main.js')} --demo\n`)
+    expect(stdout).toBe(`electron ${sandbox}${clone.folder} --demo\n`)
     expect(status).toBe(5)
   })
 
@@ -152,19 +153,30 @@ describe.skipIf(process.platform !== 'linux')('the runtime (only Linux starts wi
   })
 
   it('is asked for once a day where its source cannot be reached, and then says so', async () => {
-    const env = { ...withDisplay, ELECTRON_MIRROR: 'http://127.0.0.1:9/' }
+    const env = { ...withoutMicromamba, ELECTRON_MIRROR: 'http://127.0.0.1:9/' }
     const first = await clone.start([], env)
     expect(first.stdout).toBe('[]\n')
     expect(first.stderr).toMatch(/Electron cannot be had here \(127\.0\.0\.1:9 cannot be reached: \w+\)/)
     const second = await clone.start([], env)
-    expect({ stdout: second.stdout, stderr: second.stderr }).toEqual({ stdout: '[]\n', stderr: '' })
+    expect(second.stdout).toBe('[]\n')
+    expect(second.stderr).toMatch(/^Electron cannot be had here .* a browser window instead\.\n$/)
     expect(clone.calls()).toEqual(['install', 'build'])
+  })
+
+  it('is the browser host when conda-forge fails too, and names both causes', async () => {
+    clone.write('bin/micromamba', '#!/bin/sh\necho "no route" >&2; exit 1\n', 0o755)
+    const env = { ...withDisplay, PATH: clone.path('bin'), ELECTRON_MIRROR: 'http://127.0.0.1:9/' }
+    const { stdout, stderr } = await clone.start([], env)
+    expect(stdout).toBe('[]\n')
+    expect(stderr).toMatch(
+      /cannot be had here \(127\.0\.0\.1:9 cannot be reached: \w+; conda-forge: no route\)/,
+    )
   })
 
   it('is asked for again when another source is named', async () => {
     const server = createServer((_request, response) => response.end()).listen(0, '127.0.0.1')
     await once(server, 'listening')
-    const env = { ...withDisplay, ELECTRON_MIRROR: `http://127.0.0.1:${server.address().port}/` }
+    const env = { ...withoutMicromamba, ELECTRON_MIRROR: `http://127.0.0.1:${server.address().port}/` }
     await clone.start([], { ...env, ELECTRON_MIRROR: 'http://127.0.0.1:9/' })
     const { stderr } = await clone.start([], env)
     expect(stderr).toContain('Electron cannot be had here (Error: 404)')

@@ -1,16 +1,8 @@
 import { defineConfig } from '@playwright/test'
-import { electronRuntime } from './e2e/drivers/electron-runtime'
-
-if (!electronRuntime()) {
-  process.stderr.write(
-    "NOTE: Electron's runtime is not installed here, so the specs run on the browser host only. " +
-      'Where it can be downloaded, `npx install-electron` adds the project "desktop".\n',
-  )
-}
 
 const gallery = '**/looks/*.spec.ts'
 
-/** The same specs on both hosts. Each worker has its own terminal and its own embedded cluster. */
+/** The same specs in both hosts. Each worker has its own till and its own embedded cluster. */
 export default defineConfig({
   testDir: './e2e',
   testMatch: '**/*.spec.ts',
@@ -30,12 +22,12 @@ export default defineConfig({
   },
   forbidOnly: process.env.CI !== undefined,
   reporter: 'list',
-  // Tracing takes a third of a test's time, so only retries are traced. `npm test` retries a failed test once.
+  // Tracing takes a third of a test's time, so only retries are traced.
   use: { trace: 'on-first-retry' },
   projects: [
     // The gallery needs no host. It is the longest file, so it begins first.
     { name: 'gallery', testMatch: gallery },
-    { name: 'browser-host', testIgnore: gallery, metadata: { host: 'browser' } },
-    ...(electronRuntime() ? [{ name: 'desktop', testIgnore: gallery, metadata: { host: 'desktop' } }] : []),
+    { name: 'desktop', testIgnore: gallery, grepInvert: /@only-browser/, metadata: { host: 'desktop' } },
+    { name: 'browser-host', testIgnore: gallery, grepInvert: /@only-desktop/, metadata: { host: 'browser' } },
   ],
 })

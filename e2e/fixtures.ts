@@ -45,9 +45,10 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
         const folder = options.dataDir
           ? { dataDir: options.dataDir, remove: async () => {} }
           : await temporaryDataDir()
+        const inTheEvening = { clockShiftMs: eveningShiftMs, ...options }
         const till = engine
-          ? await startBrowserTill(engine, folder.dataDir, { clockShiftMs: eveningShiftMs, ...options })
-          : await startDesktopTill(folder.dataDir, options)
+          ? await startBrowserTill(engine, folder.dataDir, inTheEvening)
+          : await startDesktopTill(folder.dataDir, inTheEvening)
         const openWindow: Till['openWindow'] = async window => atHandSpeed(await till.openWindow(window))
         return { ...till, openWindow, remove: folder.remove }
       })
@@ -60,7 +61,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
       const till = await launch({ demo: true, nodes })
       const first = await till.openWindow()
       await new SignInPage(first).ready()
-      await first.close()
+      await till.closeWindows()
       shared = till
       await use(till)
       await till.stop()
@@ -85,11 +86,11 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     const page = await till.openWindow()
     await new SignInPage(page).signInAs('cashier')
     await use(new CounterPage(page))
-    await page.context().close()
   },
   closedWindows: [
     async ({ engine }, use) => {
       await use(undefined)
+      await shared?.closeWindows()
       for (const context of engine?.contexts() ?? []) await context.close()
     },
     { auto: true },

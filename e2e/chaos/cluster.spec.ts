@@ -31,7 +31,7 @@ test('row 2: an admin fails a node to see that selling goes on, and reads for ho
   await expect(over).toContainText(/The longest time without a confirmed write was [\d.]+.m?s\./, {
     timeout: 40_000,
   })
-  await page.context().close()
+  await page.close()
 })
 
 test('an admin who would defragment while a seat is held is warned, and may all the same', async ({
@@ -56,7 +56,7 @@ test('an admin who would defragment while a seat is held is warned, and may all 
   await expect(warning).toBeHidden()
   await page.getByRole('button', { name: 'Defragment', exact: true }).click()
   await expect(page.getByRole('status').filter({ hasText: 'All nodes are defragmented' })).toBeVisible()
-  await page.context().close()
+  await page.close()
 })
 
 test('an admin who comes when selling is stopped signs in, and mends it with one press', async ({ till }) => {
@@ -80,7 +80,7 @@ test('an admin who comes when selling is stopped signs in, and mends it with one
   const left = (await nodePids(till.dataDir)).filter(pid => hanging.includes(pid))
   for (const pid of left) process.kill(pid, 'SIGCONT')
   await expect(toDo).toBeHidden()
-  await page.context().close()
+  await page.close()
 })
 
 test('a proof says in plain words that all is well, and names the place that is not', async ({ till }) => {
@@ -109,7 +109,7 @@ test('a proof says in plain words that all is well, and names the place that is 
   await expect(page.getByRole('heading', { level: 1, name: 'Keyspace' })).toBeVisible()
   await expect(page.getByText('"state": "sale"')).toBeVisible()
   keys.close()
-  await page.context().close()
+  await page.close()
 })
 
 test('a manager asks whether the doors can open, and reads what to do first', async ({ till }) => {
@@ -128,5 +128,5 @@ test('a manager asks whether the doors can open, and reads what to do first', as
   await answer.getByRole('button', { name: 'Check again' }).click()
   await expect(answer).toContainText('Everything in the cluster can be read')
   keys.close()
-  await page.context().close()
+  await page.close()
 })

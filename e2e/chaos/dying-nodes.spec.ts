@@ -67,5 +67,5 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
   await expect(counter.pay).toBeEnabled()
   await page.keyboard.press('Enter')
   await counter.orderNumber(last)
-  await counter.page.context().close()
+  await counter.page.close()
 })

@@ -3,9 +3,9 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { type Browser, chromium } from '@playwright/test'
-import { nodeOptionsFor, shiftClock } from './clock'
-import { flagsOf, type Till, type TillOptions } from './till'
+import { type Browser, type BrowserContext, chromium } from '@playwright/test'
+import { nodeOptionsFor, shiftClock, shiftOf } from './clock'
+import { flagsOf, type Till, type TillOptions, usualViewport } from './till'
 
 const ownScript = join(import.meta.dirname, '..', '..', 'out', 'main', 'host.js')
 const installed = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome']
@@ -72,31 +72,36 @@ export async function startBrowserTill(
   options: TillOptions,
 ): Promise<Till> {
   const { now, isAttended = false, hostScript = ownScript } = options
-  const shiftMs = now === undefined ? options.clockShiftMs : Date.parse(now) - Date.now()
+  const shiftMs = shiftOf(options)
   const headless = isAttended ? [] : ['--headless']
   const child = spawn(process.execPath, [hostScript, ...headless, ...flagsOf(dataDir, options)], {
     stdio: ['ignore', 'pipe', 'pipe'],
     // Without a display the host prints the page's address and opens no window.
     env: {
       ...process.env,
+      ...options.env,
       ...(shiftMs && { NODE_OPTIONS: nodeOptionsFor(shiftMs) }),
       ...(isAttended && { DISPLAY: '', WAYLAND_DISPLAY: '' }),
     },
   })
   const { url, endpoints } = await announced(child)
   const ended = once(child, 'exit')
+  const contexts: BrowserContext[] = []
   return {
     dataDir,
     endpoints,
     pid: child.pid ?? 0,
     async openWindow(window) {
-      const viewport = { width: 1280, height: 720 }
-      const context = await browser.newContext({ viewport, locale: 'en-GB', ...window })
+      const context = await browser.newContext({ viewport: usualViewport, locale: 'en-GB', ...window })
+      contexts.push(context)
       const page = await context.newPage()
       if (now !== undefined) await page.clock.setFixedTime(now)
       else if (shiftMs) await context.addInitScript(shiftClock, shiftMs)
       await page.goto(url)
       return page
+    },
+    async closeWindows() {
+      for (const context of contexts.splice(0)) await context.close()
     },
     async stop() {
       child.kill('SIGTERM')

@@ -1,6 +1,6 @@
-import { test } from '@playwright/test'
 import { Temporal } from 'temporal-polyfill'
 import { type Clock, systemClock } from '../../electron/services/clock'
+import type { TillOptions } from './till'
 
 /** The last time that it was half past eight in the evening in the demonstration house. */
 function lastEveningMs(): number {
@@ -16,9 +16,12 @@ function lastEveningMs(): number {
  */
 export const eveningShiftMs = lastEveningMs() - Date.now()
 
-/** The time at the running spec's tills. Tills on the desktop keep the real time. */
-export const tillsNow = (): number =>
-  Date.now() + (test.info().project.metadata.host === 'browser' ? eveningShiftMs : 0)
+/** The time at the specs' tills. */
+export const tillsNow = (): number => Date.now() + eveningShiftMs
+
+/** What is added to the clock of a till that starts now with these options. */
+export const shiftOf = ({ now, clockShiftMs = 0 }: TillOptions): number =>
+  now === undefined ? clockShiftMs : Date.parse(now) - Date.now()
 
 /** For a terminal that a spec runs in its own process, beside those tills. */
 export const tillsClock: Clock = { ...systemClock, now: tillsNow }

@@ -1,44 +1,98 @@
-import { readFile } from 'node:fs/promises'
+import { once } from 'node:events'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { _electron as electron, expect } from '@playwright/test'
-import { electronRuntime } from './electron-runtime'
-import { flagsOf, type Till, type TillOptions } from './till'
+import { type ElectronApplication, _electron as electron, expect, type Page } from '@playwright/test'
+import { installedElectron } from '../../resources/start/runtime.mjs'
+import { nodeOptionsFor, shiftClock, shiftOf } from './clock'
+import { flagsOf, type Till, type TillOptions, usualViewport } from './till'
 
-const mainScript = join(import.meta.dirname, '..', '..', 'out', 'main', 'main.js')
+const project = join(import.meta.dirname, '..', '..')
 
-/** Starts the built application on Electron's runtime. Its first window is there from the start. */
-export async function startDesktopTill(dataDir: string, options: TillOptions): Promise<Till> {
-  const executablePath = electronRuntime()
-  if (!executablePath) throw new Error("Electron's runtime is not installed")
-  const asRoot = process.getuid?.() === 0 ? ['--no-sandbox'] : []
+/** A till in Electron. */
+export interface DesktopTill extends Till {
+  readonly app: ElectronApplication
+}
+
+/** The application of each window that a desktop till has opened. */
+const apps = new WeakMap<Page, ElectronApplication>()
+
+/** The Electron application that shows `page`; undefined in the browser host. */
+export const desktopOf = (page: Page): ElectronApplication | undefined => apps.get(page)
+
+/** Starts the built application on Electron's runtime. `openWindow` first gives the window that the start opens. */
+export async function startDesktopTill(dataDir: string, options: TillOptions): Promise<DesktopTill> {
+  const runtime = installedElectron()
+  if (!runtime) throw new Error("Electron's runtime is not installed: `npm test` fetches it")
+  const { now, endsWithLastWindow = false, isAttended = false } = options
+  const shiftMs = shiftOf(options)
+  const clock = shiftMs ? ['--require', await clockScript(dataDir, shiftMs)] : []
   const app = await electron.launch({
-    executablePath,
-    args: [...asRoot, mainScript, ...flagsOf(dataDir, options)],
+    executablePath: runtime.command,
+    args: [...runtime.args, ...clock, project, ...flagsOf(dataDir, options)],
+    // Otherwise Playwright takes the sandbox away from every user.
+    chromiumSandbox: true,
+    env: { ...process.env, LANGUAGE: 'en_GB', ...options.env },
   })
-  const first = await app.firstWindow()
-  let firstIsFree = true
+  const main = app.process()
+  const ended = once(main, 'exit')
+  const context = app.context()
+  let first: Page | undefined = await app.firstWindow()
+  if (now !== undefined) await context.clock.setFixedTime(now)
+  else if (shiftMs) await context.addInitScript(shiftClock, shiftMs)
+  // A window without a page stays open, so that a spec can close its windows as it does in the browser host.
+  if (!endsWithLastWindow) await app.evaluate(({ BaseWindow }) => void new BaseWindow({ show: false }))
+
+  async function nextWindow(): Promise<Page> {
+    const page = first
+    first = undefined
+    if (page) {
+      await page.waitForURL(/^app:|^http:/)
+      // It began to load before its clock was set.
+      if (shiftMs) await page.reload()
+      return page
+    }
+    const opened = app.waitForEvent('window')
+    await app.evaluate(
+      ({ app }, argv) => void app.emit('second-instance', {}, argv),
+      flagsOf(dataDir, options),
+    )
+    return opened
+  }
+
   return {
+    app,
     dataDir,
-    endpoints: await endpointsIn(dataDir),
-    pid: app.process().pid ?? 0,
-    async openWindow() {
-      if (firstIsFree) {
-        firstIsFree = false
-        return first
-      }
-      const opened = app.waitForEvent('window')
-      await app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('new-window')?.click())
-      return opened
+    endpoints: isAttended ? [] : await endpointsIn(dataDir),
+    pid: main.pid ?? 0,
+    async openWindow({ viewport = usualViewport } = {}) {
+      const page = await nextWindow()
+      apps.set(page, app)
+      await page.setViewportSize(viewport)
+      return page
+    },
+    async closeWindows() {
+      const [last] = context.pages().slice(-1)
+      // All windows of one Electron share this store, and a new context of the browser has an empty one.
+      if (last) await app.evaluate(({ session }) => session.defaultSession.clearStorageData())
+      for (const page of context.pages()) await page.close()
     },
     async stop() {
-      if (app.process().exitCode === null && app.process().signalCode === null) await app.close()
+      if (main.exitCode === null && main.signalCode === null) await app.close()
+      await ended
     },
     async kill() {
-      const ended = new Promise(resolve => app.process().once('exit', resolve))
-      app.process().kill('SIGKILL')
+      main.kill('SIGKILL')
       await ended
     },
   }
+}
+
+/** Writes a script that shifts the clocks of Electron's main process and of the processes that it starts. */
+async function clockScript(dataDir: string, shiftMs: number): Promise<string> {
+  const path = join(dataDir, 'shift-clock.cjs')
+  const options = JSON.stringify(nodeOptionsFor(shiftMs))
+  await writeFile(path, `(${shiftClock})(${shiftMs})\nprocess.env.NODE_OPTIONS = ${options}\n`)
+  return path
 }
 
 /** Reads the cluster's endpoints from the running application's data folder. */
@@ -48,6 +102,6 @@ async function endpointsIn(dataDir: string): Promise<string[]> {
     const record = JSON.parse(await readFile(join(dataDir, 'run.json'), 'utf8')) as { endpoints?: string[] }
     endpoints = record.endpoints ?? []
     expect(endpoints.length).toBeGreaterThan(0)
-  }).toPass({ timeout: 60_000 })
+  }).toPass({ timeout: 60_000, intervals: [50] })
   return endpoints
 }

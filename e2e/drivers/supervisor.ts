@@ -13,5 +13,5 @@ export async function setPin(till: Till, pin: string): Promise<void> {
   await page.getByLabel('Repeat the PIN').fill(pin)
   await page.getByRole('button', { name: 'Set the PIN' }).click()
   await expect(page.getByText('The new PIN works at every till.')).toBeVisible()
-  await page.context().close()
+  await page.close()
 }

@@ -3,10 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 
+export const usualViewport = { width: 1280, height: 720 }
+
 /** A window's size and input device. */
 export interface WindowOptions {
   viewport?: { width: number; height: number }
-  /** Emulates a touch screen. */
+  /** Browser host only: emulates a touch screen. */
   hasTouch?: boolean
 }
 
@@ -15,8 +17,9 @@ export interface Till {
   readonly dataDir: string
   readonly endpoints: string[]
   readonly pid: number
-  /** Only the browser host supports the options: tests that need them are skipped on the desktop. */
   openWindow(options?: WindowOptions): Promise<Page>
+  /** Closes its windows, and forgets what they have stored. The till goes on. */
+  closeWindows(): Promise<void>
   /** Ends it as its user would. */
   stop(): Promise<void>
   /** Kills its process, as a power cut would; its embedded cluster ends with it. */
@@ -32,12 +35,16 @@ export interface TillOptions {
   /** The data folder of an earlier till, to restart that till. */
   dataDir?: string
   nodes?: 1 | 3 | 5
-  /** Browser host only: if the nodes do not start, the till asks a person in a window what to do. */
+  /** If the nodes do not start, the till asks a person in a window what to do. */
   isAttended?: boolean
-  /** Browser host only: the till's wall clock starts at this instant, and its windows' clocks are fixed at it. */
+  /** The till's wall clock starts at this instant, and its windows' clocks are fixed at it. */
   now?: string
-  /** Browser host only: added to the clocks of the till and its windows, unless `now` is given. */
+  /** Added to the clocks of the till and its windows, unless `now` is given. */
   clockShiftMs?: number
+  /** Desktop only: closing the last window does what it does for a user. */
+  endsWithLastWindow?: boolean
+  /** Added to the till's environment. */
+  env?: Record<string, string>
   /** The browser host's built script, to start a different build. */
   hostScript?: string | undefined
 }

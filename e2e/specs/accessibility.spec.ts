@@ -40,5 +40,5 @@ test('every screen passes axe in both themes', async ({ till }) => {
     await page.getByRole('link', { name }).click()
     await expectAccessible(page)
   }
-  await page.context().close()
+  await page.close()
 })

@@ -25,7 +25,7 @@ test('a value nobody can read is shown to the admin by its key, and selling goes
   await page.getByRole('link', { name: /Unreadable values/ }).click()
   await expect(page.getByText(key)).toBeHidden()
   keys.close()
-  await page.context().close()
+  await page.close()
 })
 
 test('the keyspace can be read, without a hash in any answer', async ({ till }) => {
@@ -37,7 +37,7 @@ test('the keyspace can be read, without a hash in any answer', async ({ till }) 
   await page.getByRole('button', { name: 'Read', exact: false }).last().click()
   await expect(page.getByText('user:fergal').first()).toBeVisible()
   await expect(page.getByText('$argon2id$')).toHaveCount(0)
-  await page.context().close()
+  await page.close()
 })
 
 test('what was sold can be asked in SQL, which changes nothing', async ({ till }) => {
@@ -54,5 +54,5 @@ test('what was sold can be asked in SQL, which changes nothing', async ({ till }
   await question.fill('DELETE FROM orders')
   await question.press('Control+Enter')
   await expect(page.getByText('Type a single SELECT. Nothing can be changed here.')).toBeVisible()
-  await page.context().close()
+  await page.close()
 })

@@ -60,6 +60,6 @@ test('an admin backs up, goes back to it, and brings back what was sold since', 
   await expect(strip).toBeHidden()
   await row.getByRole('link', { name: number }).click()
   await expect(page.getByText('Recovered after the cluster had lost it')).toBeVisible()
-  await cashier.page.context().close()
-  await page.context().close()
+  await cashier.page.close()
+  await page.close()
 })

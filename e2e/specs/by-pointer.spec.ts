@@ -48,5 +48,5 @@ test('with a finger alone: three standing tickets, one too many, paid with a not
   }
   await counter.tender.getByRole('button', { name: /^€50/ }).tap()
   await expect(counter.lastSale).toContainText('€18.00')
-  await page.context().close()
+  await page.close()
 })

@@ -87,6 +87,6 @@ test('a driven terminal is set up, aborted, asked again across a reload, reverse
   } finally {
     // The other specs of this worker share the till.
     await settings.askCards('The card terminal on the counter')
-    await office.context().close()
+    await office.close()
   }
 })

@@ -37,7 +37,7 @@ test('an admin tries the way to another cluster, sees where it ends, and saves o
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Use this computer’s own' }).click()
   await expect(page.getByText('It is also used after a restart.')).toBeVisible()
-  await page.context().close()
+  await page.close()
 })
 
 test('a till that no node lets in says why, node by node, and goes on when its addresses are corrected', async ({
@@ -56,5 +56,5 @@ test('a till that no node lets in says why, node by node, and goes on when its a
   await addresses.fill(till.endpoints.join(', '))
   await addresses.press('Enter')
   await new SignInPage(page).signInAs('cashier')
-  await page.context().close()
+  await page.close()
 })

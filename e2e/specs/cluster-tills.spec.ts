@@ -69,6 +69,6 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await other.getByRole('link', { name: 'Backups' }).click()
   await expect(other.getByText(/^To restore a backup, go to the till that invited this one/)).toBeVisible()
   await expectAccessible(other)
-  await other.context().close()
-  await page.context().close()
+  await other.close()
+  await page.close()
 })

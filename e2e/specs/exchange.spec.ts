@@ -82,7 +82,7 @@ test('an upgrade to a dearer seat is paid in cash, and another till sees the old
   await expect(exchange.strip).toBeHidden()
   await expect(other.seat(seats[0] ?? '')).toHaveAccessibleName(/Zone D/)
   await expectAccessible(counter.page)
-  await other.page.context().close()
+  await other.page.close()
 
   await exchange.done(1).getByRole('link', { name: number }).click()
   const orders = new OrdersPage(counter.page)
@@ -173,7 +173,7 @@ test('left midway, nothing is changed and its seats are free', async ({ counter,
   const order = await storedOrder(till, number)
   expect(order).toMatchObject({ totalMinor: 18_00 })
   expect('exchanges' in order).toBe(false)
-  await other.page.context().close()
+  await other.page.close()
 })
 
 test('a customer who is being served comes first, and a reload keeps the exchange', async ({ counter }) => {
@@ -288,5 +288,5 @@ test('two customers change seats, and each order says so', async ({ counter, til
   await expect(orders.acts.getByRole('status')).toContainText('swapped with')
   await expect(manager.page.getByText(`Row Q, seat ${another.seats[0]}`, { exact: true })).toBeVisible()
   await expect(orders.timeline).toContainText(`with ${another.number}`)
-  await manager.page.context().close()
+  await manager.page.close()
 })

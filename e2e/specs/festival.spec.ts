@@ -66,5 +66,5 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
   await page.emulateMedia({ media: 'screen' })
   await page.keyboard.press('Escape')
   await expect(page.getByRole('main')).toContainText('Nothing has changed in its events since')
-  await page.context().close()
+  await page.close()
 })

@@ -111,5 +111,5 @@ test('a second manager reads a hall that is being edited, takes it over, and the
   await places(second, 10)
   await first.reload()
   await places(first, 10)
-  for (const page of [first, second]) await page.context().close()
+  for (const page of [first, second]) await page.close()
 })

@@ -11,7 +11,7 @@ async function manager(till: Till): Promise<ManagePage> {
   return new ManagePage(page)
 }
 
-const end = (page: Page) => page.context().close()
+const end = (page: Page) => page.close()
 
 test('row 13: a manager makes an event with a standing area and two prices, and a cashier at another till sells it', async ({
   till,

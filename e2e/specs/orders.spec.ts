@@ -47,7 +47,7 @@ test('a customer comes back with a ticket: the order is found by its number, and
   await expect(orders.act(/^Void/)).toBeDisabled()
   await expect(orders.act(/^Void/)).toContainText('Part of it was already given back.')
   await expectAccessible(page)
-  await page.context().close()
+  await page.close()
 })
 
 test('a slip of the hand: a sale is void right after it was made, by keys alone', async ({ counter }) => {
@@ -141,7 +141,7 @@ test('an order of another till opens, and what happens to it there shows here at
   await there.confirm.click()
   await expect(here.page.getByText(/^Refunded, by Aoife Sexton at T\d\d, a moment ago\.$/)).toBeVisible()
   await expect(here.act(/^Refund/)).toBeHidden()
-  await page.context().close()
+  await page.close()
 })
 
 test('a seat leads to its order, and a free one says that it is free', async ({ counter }) => {

@@ -47,5 +47,5 @@ test('a manager pastes a hall, answers its question, exports it, and imports tha
   await page.getByRole('button', { name: 'Import' }).click()
   await choose('barn.csv', await text(await (await download).createReadStream()))
   await expect(page.getByText('Of the present plan, 10 seats stay and 0 go; 0 are new.')).toBeVisible()
-  await page.context().close()
+  await page.close()
 })

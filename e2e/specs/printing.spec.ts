@@ -13,7 +13,7 @@ async function counterThatPrints(till: Till, printer: FakePrinter): Promise<Coun
   const settings = new SettingsPage(office)
   await settings.open()
   await settings.printOn(printer.port)
-  await office.context().close()
+  await office.close()
   const counter = await openCounter(till)
   await counter.openEvent('Night Freight')
   return counter

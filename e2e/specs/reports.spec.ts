@@ -19,7 +19,7 @@ test('a sale at the counter stands in the overview while it is looked at', async
   await counter.orderNumber()
 
   await expect.poll(() => reports.figure('Tickets'), { timeout: 15_000 }).toBe(before + 2)
-  await manager.page.context().close()
+  await manager.page.close()
 })
 
 test('a row leads on to what it is about, by mouse and by keyboard, and the address says so', async ({
@@ -48,7 +48,7 @@ test('a row leads on to what it is about, by mouse and by keyboard, and the addr
     await expect(reports.heading('Which orders were made?')).toBeVisible({ timeout: 2_000 })
   }).toPass()
   await expect(page.getByRole('button', { name: 'Show all again: One price' })).toBeVisible()
-  await page.context().close()
+  await page.close()
 })
 
 test('a seat of the house says when it was sold, and a screen reader hears it', async ({ till }) => {
@@ -64,7 +64,7 @@ test('a seat of the house says when it was sold, and a screen reader hears it', 
   const seat = page.locator(`[id="${await house.getAttribute('aria-activedescendant')}"]`)
   await expect(seat).toHaveAccessibleName(/row A, seat \d+, Sold .+ for €\d/)
   await expectAccessible(page)
-  await page.context().close()
+  await page.close()
 })
 
 test('reports leave as files, and by themselves when a day is over', async ({ till }) => {
@@ -91,7 +91,7 @@ test('reports leave as files, and by themselves when a day is over', async ({ ti
   await card.getByLabel('Folder').fill('')
   await settings.save(card)
   await rm(folder, { recursive: true })
-  await page.context().close()
+  await page.close()
 })
 
 test('reports pass axe in both themes', async ({ till }) => {
@@ -107,5 +107,5 @@ test('reports pass axe in both themes', async ({ till }) => {
   await reports.openReport('Event takings', 'What did this event earn?')
   await expect(page.getByRole('heading', { name: 'Which event?' })).toBeVisible()
   await expectAccessible(page)
-  await page.context().close()
+  await page.close()
 })

@@ -25,5 +25,5 @@ test('whoever is at a till whose nodes are damaged rebuilds them from the good o
   await page.getByRole('link', { name: 'Cluster' }).click()
   await page.getByRole('link', { name: 'Backups' }).click()
   await expect(page.getByText(/^Restored today/)).toBeVisible()
-  await page.context().close()
+  await page.close()
 })

@@ -90,7 +90,7 @@ test('a scan from any screen opens its order: while a sale goes on, while somebo
     await expect(opened).toBeVisible()
   })
 
-  await page.context().close()
+  await page.close()
 })
 
 test('a scan that opens nothing types nothing and sells nothing, in a sale and in a field', async ({

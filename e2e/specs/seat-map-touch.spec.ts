@@ -67,7 +67,7 @@ test.describe('with fingers alone, on the seat map', () => {
     expect(Math.round((await counter.middleOf('2')).y - now.y)).toBe(-32)
     expect(await widthOf(counter, '2')).toBeCloseTo(large, 0)
     await expect(counter.basket).toContainText('Nothing chosen yet')
-    await page.context().close()
+    await page.close()
   })
 
   test('a tap on a small seat brings it nearer, until it is as large as a finger; the next tap chooses it', async ({
@@ -92,7 +92,7 @@ test.describe('with fingers alone, on the seat map', () => {
     await expect(counter.basket).toContainText(`Row N, seat ${seat}`)
     await tap()
     await expect(counter.basket).toContainText('Nothing chosen yet')
-    await page.context().close()
+    await page.close()
   })
 
   test('a finger that rests on a seat is told what a pointer is told, and chooses nothing', async ({
@@ -113,7 +113,7 @@ test.describe('with fingers alone, on the seat map', () => {
     await expect(counter.basket).toContainText('Nothing chosen yet')
     await oneFinger(session, { x: 600, y: 220 }, async () => {})
     await expect(tip).toBeHidden()
-    await page.context().close()
+    await page.close()
   })
 
   test('whatever a finger taps around the map is 44 pixels high', async ({ till }) => {
@@ -133,6 +133,6 @@ test.describe('with fingers alone, on the seat map', () => {
         (await target.boundingBox())?.height,
         await target.textContent().then(String),
       ).toBeGreaterThanOrEqual(44)
-    await page.context().close()
+    await page.close()
   })
 })

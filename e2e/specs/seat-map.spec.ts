@@ -46,7 +46,7 @@ test('a rectangle holds what it shows, in one step, and says which were not free
 
   await counter.empty()
   await second.empty()
-  await second.page.context().close()
+  await second.page.close()
 })
 
 test('a rectangle that is given up with Esc holds nothing and empties nothing', async ({ counter }) => {
@@ -104,7 +104,7 @@ test('wheel, drag and buttons move the map; a seat is clicked where it is drawn,
     .toBe(Math.round(before?.x ?? 0))
   await counter.empty()
   await second.empty()
-  await second.page.context().close()
+  await second.page.close()
 })
 
 test('by keyboard alone: walk, zoom, take one, take all up to another', async ({ counter }) => {

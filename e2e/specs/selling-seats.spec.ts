@@ -28,7 +28,7 @@ test('a click holds a seat, another till sees by whom, and after Pay it is sold 
   await counter.orderNumber()
   await expect(south.seat('2')).toHaveAccessibleName(/Sold/)
   await expect(counter.seat('3')).toHaveAccessibleName(/Sold/)
-  await south.page.context().close()
+  await south.page.close()
 })
 
 test('a seat clicked again, or Esc, is free for everybody at once', async ({ counter, till }) => {
@@ -45,7 +45,7 @@ test('a seat clicked again, or Esc, is free for everybody at once', async ({ cou
   await counter.page.keyboard.press('Escape')
   await expect(second.seat('6')).toHaveAccessibleName(/Zone/)
   await expect(counter.basket).toContainText('Nothing chosen yet')
-  await second.page.context().close()
+  await second.page.close()
 })
 
 test('a reload keeps the basket with its countdown', async ({ counter }) => {

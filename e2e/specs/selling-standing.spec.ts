@@ -20,7 +20,7 @@ test('row 9: three keys sell two adults for exact cash, and every window sees wh
   expect(await counter.orderNumber()).toMatch(/^T01-/)
   await expect.poll(() => second.placesLeft()).toBe(before - 2)
   await expect(second.lastSale).toBeHidden()
-  await second.page.context().close()
+  await second.page.close()
 })
 
 test('a note gives change, which stays on the screen into the next sale', async ({ counter }) => {

@@ -225,7 +225,7 @@ test('a basket put aside at one window is recalled at another till', async ({ co
   await south.page.keyboard.press('e')
   await south.pay.click()
   await south.orderNumber()
-  await south.page.context().close()
+  await south.page.close()
 })
 
 test('places are reserved for somebody, and others go on an invoice that is no money yet', async ({
@@ -322,7 +322,7 @@ test('a simulated card terminal approves, declines and says nothing', async ({ c
   await expect(counter.lastSale).toContainText('Last sale, paid')
   await settings.askCards('The card terminal on the counter')
   await expect(page.getByText('Training card device')).toBeHidden()
-  await office.context().close()
+  await office.close()
 })
 
 test('every form of the tender passes axe in both themes', async ({ counter }) => {

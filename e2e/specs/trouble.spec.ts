@@ -87,7 +87,7 @@ test('a hold that ran out is held again with one key; of a seat that went meanwh
   await expect.poll(() => counter.seatsHeld()).toEqual([`Row Q, seat ${two}`])
   await counter.empty()
   await second.empty()
-  await second.page.context().close()
+  await second.page.close()
   keys.close()
 })
 
@@ -121,7 +121,7 @@ test('an address with an old key, or another till’s, leads at once to what to 
   await expect(page.getByRole('heading', { name: 'This address does not open this till' })).toBeVisible()
   await expect(page.getByText('Use the window that the application opened')).toBeVisible()
   await expectAccessible(page)
-  await page.context().close()
+  await page.close()
 })
 
 test('a cashier is told that the clocks of two tills differ, and which till was closed when nobody can sell', async ({
@@ -137,5 +137,5 @@ test('a cashier is told that the clocks of two tills differ, and which till was 
   await first.stop()
   await expect(second.page.getByText('Selling is stopped: T01 was closed')).toBeVisible()
   await expectAccessible(second.page)
-  await second.page.context().close()
+  await second.page.close()
 })

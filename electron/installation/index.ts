@@ -23,3 +23,6 @@ export const commandIn = (folder: string): [node: string, script: string] => [
 
 /** The exit status with which the application asks the installed command to start the newest version. */
 export const restartStatus = 75
+
+/** The exit status of a desktop application that can draw no window. Whoever started it runs the browser host instead. */
+export const noWindowStatus = 69

@@ -86,9 +86,12 @@ const mayImport = {
     'electron/browser-host',
     'electron/cli',
     'electron/data-folder',
+    'electron/hosting/flags.ts',
     'electron/installation',
   ],
   'electron/packaging': [
+    // The packages get the Electron that `npm start` runs.
+    'resources/start',
     'electron/cluster/local',
     'electron/data-folder',
     'electron/installation',
@@ -99,6 +102,7 @@ const mayImport = {
     'electron/data-folder',
     'electron/desktop',
     'electron/hosting',
+    'electron/installation',
     'electron/logging',
     'electron/router',
   ],

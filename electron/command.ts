@@ -1,11 +1,12 @@
 #!/usr/bin/env node
 /** The installed command. It runs a subcommand or the application, in the newest version that this user has. */
 import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { delimiter, dirname } from 'node:path'
 import { version } from '../package.json'
 import { versionsDir } from './data-folder/locations'
 import { commandIn, isPacked, programName, restartStatus } from './installation'
+import { ownDesktop, runDesktop } from './installation/desktop'
+import { handOver } from './installation/hand-over'
 import { newerInstalled } from './installation/versions'
 
 const args = process.argv.slice(2)
@@ -13,20 +14,40 @@ const args = process.argv.slice(2)
 async function runHere(): Promise<number> {
   const isSubcommand = args[0] !== undefined && !args[0].startsWith('-')
   if (isSubcommand) return (await import('./cli/in-process')).runInProcess(args)
+  const desktop = ownDesktop()
+  if (desktop !== undefined && (await wantsDesktop())) {
+    const outcome = await runDesktop(desktop, args)
+    if (typeof outcome === 'number') return outcome
+    await sayBrowserOpens(outcome)
+  }
   return (await import('./browser-host/run')).runHost(args)
 }
 
-/** Runs the package in `folder` with our terminal and our signals. */
-async function handOver(folder: string): Promise<number> {
+/** The browser host takes every start that needs no window, names a port, or has a mistake for it to explain. */
+async function wantsDesktop(): Promise<boolean> {
+  const { hasDisplay } = await import('./browser-host/app-window')
+  const { answerTo, parseFlags } = await import('./hosting/flags')
+  if (!hasDisplay() || answerTo(args) !== undefined || args.some(arg => /^--port(=|$)/.test(arg)))
+    return false
+  try {
+    return !parseFlags(args).headless
+  } catch {
+    return false
+  }
+}
+
+async function sayBrowserOpens(why: string): Promise<void> {
+  const { say, sayOnDesktop } = await import('./browser-host/say')
+  const sentence = 'The application cannot open its own window on this computer, so it opens in a browser.'
+  say(`${why} ${sentence}`)
+  void sayOnDesktop(sentence)
+}
+
+async function runUpdate(folder: string): Promise<number> {
   const [node, script] = commandIn(folder)
   const env = { ...process.env, TICKETCD_HANDED_OVER: '1' }
-  const child = spawn(node, [script, ...args], { stdio: 'inherit', env })
-  for (const signal of ['SIGTERM', 'SIGHUP'] as const) process.on(signal, () => child.kill(signal))
-  // A terminal sends its Ctrl+C to the child itself.
-  process.on('SIGINT', () => process.stdin.isTTY || child.kill('SIGINT'))
   try {
-    const [status] = await once(child, 'exit')
-    return status ?? 1
+    return (await handOver(spawn(node, [script, ...args], { stdio: 'inherit', env }))).status
   } catch {
     process.stderr.write(`The update in ${folder} does not start. Delete that folder to go back.\n`)
     return 1
@@ -42,7 +63,7 @@ const findUpdate = () =>
 async function runNewest(): Promise<number> {
   for (;;) {
     const update = await findUpdate()
-    const status = await (update === undefined ? runHere() : handOver(update))
+    const status = await (update === undefined ? runHere() : runUpdate(update))
     if (status !== restartStatus) return status
   }
 }

@@ -10,11 +10,13 @@ import { isOfPage, PAGE_SCHEME, PAGE_URL, servePageFiles } from './desktop/page-
 import { drawPages } from './desktop/page-pdf'
 import { handOutPorts } from './desktop/page-ports'
 import { systemSecrets } from './desktop/secrets'
+import { answerStarter } from './desktop/starter'
 import { keepUserDataIn } from './desktop/user-data'
 import { openWindow, type WindowOptions } from './desktop/window'
 import { answerTo, type Flags, parseFlags } from './hosting/flags'
 import { type Launch, launch } from './hosting/launch'
 import { forAudience, pageFiles } from './hosting/page-files'
+import { restartStatus } from './installation'
 import { noLog } from './logging'
 import { servePages } from './router/serve'
 
@@ -54,7 +56,10 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
     if (next === 'end') app.quit()
     if (next === 'ask') open()
   }
-  void terminal.endWanted.then(() => app.quit())
+  void terminal.endWanted.then(wish => {
+    if (wish === 'restart') exitCode = restartStatus
+    app.quit()
+  })
   await terminal.ready
 }
 
@@ -102,6 +107,7 @@ function fail(error: unknown): void {
 
 // This call would take `--no-sandbox` back, without which Chromium does not run as root.
 if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox()
+answerStarter()
 protocol.registerSchemesAsPrivileged([PAGE_SCHEME])
 app.on('window-all-closed', () => lastWindowClosed())
 // Close the terminal first, or Electron could exit in the middle of a sale.

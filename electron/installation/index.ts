@@ -12,8 +12,17 @@ export const cliCommand = (): string => process.env.TICKETCD_COMMAND ?? 'npm run
 /** The folder of a package that holds its own Node and etcd. */
 export const runtimeFolder = 'runtime'
 
-/** Whether this process runs from one of our packages, and not from npm, Electron or a checkout. */
-export const isPacked = (): boolean => basename(dirname(process.execPath)) === runtimeFolder
+/** The folder of a Linux package that holds the Electron application. */
+export const desktopFolder = 'desktop'
+
+/**
+ * Whether this process is the command of one of our packages, or the desktop application that such a command has started
+ * and can start again. npm, a checkout and the installers of Windows and macOS are neither.
+ */
+export function isPacked(): boolean {
+  const folder = basename(dirname(process.execPath))
+  return folder === runtimeFolder || (folder === desktopFolder && process.send !== undefined)
+}
 
 /** The program and the script that start the package in `folder`. */
 export const commandIn = (folder: string): [node: string, script: string] => [

@@ -1,9 +1,9 @@
-import { startCommand } from '../../installation'
+import { isPacked, startCommand } from '../../installation'
 import { defaultNamespace } from '../../keyspace'
 
 /** The command that starts this application, packaged or from its folder. */
 const program = () =>
-  process.versions.electron && !process.defaultApp ? quoted(process.execPath) : startCommand()
+  process.versions.electron && !process.defaultApp && !isPacked() ? quoted(process.execPath) : startCommand()
 
 /** Quotes an argument for any shell. */
 const quoted = (text: string) => (/^[\w@%+=:,./\\-]+$/.test(text) ? text : `"${text}"`)

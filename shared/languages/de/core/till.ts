@@ -24,6 +24,8 @@ export const till = {
     'etcd {} ist zu neu für dieses Programm: Es kennt {} nicht.',
   'Update the application, or name another etcd in ETCD_BIN.':
     'Aktualisieren Sie das Programm, oder nennen Sie in ETCD_BIN ein anderes etcd.',
+  'The application cannot open its own window on this computer, so it opens in a browser.':
+    'Das Programm kann auf diesem Computer kein eigenes Fenster öffnen und startet deshalb im Browser.',
   'No browser was found on this computer. Install Chromium, Chrome or Edge, then start again.':
     'Auf diesem Computer fehlt ein Browser. Installieren Sie Chromium, Chrome oder Edge, und starten Sie erneut.',
   'The data folder {} cannot be written by {}: choose another one with --data-dir.':

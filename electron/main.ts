@@ -9,6 +9,7 @@ import { setMenu } from './desktop/menu'
 import { isOfPage, PAGE_SCHEME, PAGE_URL, servePageFiles } from './desktop/page-origin'
 import { drawPages } from './desktop/page-pdf'
 import { handOutPorts } from './desktop/page-ports'
+import { systemPrinters } from './desktop/printers'
 import { systemSecrets } from './desktop/secrets'
 import { answerStarter } from './desktop/starter'
 import { keepUserDataIn } from './desktop/user-data'
@@ -31,7 +32,7 @@ let lastWindowClosed = () => app.quit()
 
 /** The desktop host: the application in Electron. */
 async function run(flags: Flags): Promise<void> {
-  const launched = await launch(flags, 'desktop', version, systemSecrets)
+  const launched = await launch(flags, 'desktop', version, systemSecrets, systemPrinters)
   if (launched.outcome === 'running') return showRunning(flags, launched.record)
   close = launched.close
   return runOwned(flags, launched)

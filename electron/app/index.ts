@@ -5,8 +5,11 @@ import type { Log } from '../logging/log'
 import { type AppRouter, createRouter } from '../router'
 import { openPage, type Page } from '../router/page'
 import type { Clock } from '../services/clock'
+import type { SystemPrinters } from '../services/paper/system/host'
 import type { StatusBoard } from '../services/terminal/status'
 import { beginLife, type Life } from './life'
+
+export type { ListedPrinter, SystemPrinters } from '../services/paper/system/host'
 
 export interface AppOptions extends Partial<ClusterAccess> {
   /** This terminal's own folder; the caller has claimed it. */
@@ -15,6 +18,8 @@ export interface AppOptions extends Partial<ClusterAccess> {
   folder?: string | undefined
   /** Protects the cluster password that an admin saves on this till. */
   secrets?: SecretKeeper | undefined
+  /** The printers that the system lists, where the host can print on them. */
+  printers?: SystemPrinters | undefined
   /** Fill an empty cluster with the demonstration house. */
   demo?: boolean | undefined
   /** How many etcd processes the embedded cluster has. */

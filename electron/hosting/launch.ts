@@ -1,4 +1,4 @@
-import { type App, createApp } from '../app'
+import { type App, createApp, type SystemPrinters } from '../app'
 import type { ClusterAccess } from '../cluster/access/model'
 import {
   accessInUse,
@@ -36,6 +36,7 @@ const PATIENCE_MS = 30_000
  * Claims the data folder for this process and opens its log, or finds the process that has it.
  *
  * @param secrets the system's keyring, where the host has one
+ * @param printers the system's printers, where the host can print on them
  * @throws DataFolderFailure, AccessFailure and other errors whose message is a sentence.
  */
 export async function launch(
@@ -43,10 +44,11 @@ export async function launch(
   host: RunRecord['host'],
   version: string,
   secrets?: SecretKeeper,
+  printers?: SystemPrinters,
 ): Promise<Launch | Running> {
   for (;;) {
     const claim = await claimDataFolder(flags.dataDir, host)
-    if (claim.outcome === 'owned') return launchIn(claim.folder, flags, host, version, secrets)
+    if (claim.outcome === 'owned') return launchIn(claim.folder, flags, host, version, secrets, printers)
     // A second headless start prints the same line for scripts as the first, so it needs the endpoints too.
     const record = await claim.found(PATIENCE_MS, flags.headless ? 'endpoints' : 'address')
     if (record === 'silent')
@@ -69,6 +71,7 @@ async function launchIn(
   host: RunRecord['host'],
   version: string,
   secrets?: SecretKeeper,
+  printers?: SystemPrinters,
 ): Promise<Launch> {
   if (isWindow) await folder.publish({ isWindow })
   const access = await accessInUse(dataDir, cluster, secrets)
@@ -94,7 +97,18 @@ async function launchIn(
         })
       }
       const pages = { files, isWindow, isAttended: !headless && !isWindow }
-      app = createApp({ dataDir, ...access, ...pages, secrets, demo, nodes, onCluster, version, log })
+      app = createApp({
+        dataDir,
+        ...access,
+        ...pages,
+        secrets,
+        printers,
+        demo,
+        nodes,
+        onCluster,
+        version,
+        log,
+      })
       return app
     },
     async close() {

@@ -1,10 +1,58 @@
-import { expect, type Page } from '@playwright/test'
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type ElectronApplication, expect, type Page } from '@playwright/test'
+import { desktopOf } from './desktop'
+import { fileAt, type SavedFile, savedFile, testFolder } from './saved-file'
 
-/** Expects `act` to open a document in a new tab. A browser without a viewer for it downloads what the tab was given. */
+/** Expects `act` to open a document: in a new tab, or on the desktop in the system's viewer. */
 export async function expectDocumentTab(page: Page, act: () => Promise<unknown>): Promise<void> {
+  if (desktopOf(page)) return void (await shownDocument(page, act))
   let downloaded: string | undefined
+  // A browser without a viewer downloads what the tab was given.
   page.once('download', download => (downloaded = download.url()))
   const [tab] = await Promise.all([page.waitForEvent('popup'), act()])
   await expect.poll(() => downloaded ?? tab.url()).toMatch(/^blob:/)
   await tab.close()
+}
+
+/** The PDF that `act` shows. A browser is refused the tab, so that the page downloads the document under its name. */
+export async function shownDocument(page: Page, act: () => Promise<unknown>): Promise<SavedFile> {
+  const app = desktopOf(page)
+  const document = await (app ? handedToViewer(app, act) : withoutTab(page, act))
+  expect(document.bytes.toString('latin1', 0, 5)).toBe('%PDF-')
+  return document
+}
+
+async function withoutTab(page: Page, act: () => Promise<unknown>): Promise<SavedFile> {
+  await page.evaluate(() => {
+    const own = window.open
+    window.open = () => {
+      window.open = own
+      return null
+    }
+  })
+  return savedFile(page, act)
+}
+
+/** Puts a viewer in the place of the system's, which only notes the document's path. */
+async function handedToViewer(app: ElectronApplication, act: () => Promise<unknown>): Promise<SavedFile> {
+  const folder = await testFolder('viewer-')
+  const note = join(folder, 'xdg-open.path')
+  await writeFile(join(folder, 'xdg-open'), '#!/bin/sh\nprintf %s "$1" > "$0.path"\n', { mode: 0o755 })
+  await app.evaluate(
+    ({ shell }, { folder, note }) => {
+      if (process.platform === 'linux') process.env.PATH = `${folder}:${process.env.PATH}`
+      else
+        shell.openPath = path =>
+          process
+            .getBuiltinModule('node:fs/promises')
+            .writeFile(note, path)
+            .then(() => '')
+    },
+    { folder, note },
+  )
+  await act()
+  const noted = () => readFile(note, 'utf8').catch(() => '')
+  await expect.poll(noted, 'a document for the viewer').not.toBe('')
+  return fileAt(await noted())
 }

@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test'
+import { savedFile } from '../drivers/saved-file'
 
 /** The reports, as a manager reads them. */
 export class ReportsPage {
@@ -32,12 +33,10 @@ export class ReportsPage {
     return Number(value?.replace(/[^\d.]/g, ''))
   }
 
-  /** Chooses an item of the Export menu. @returns the downloaded file's path */
+  /** Chooses an item of the Export menu. @returns the saved file's path */
   async export(item: string): Promise<string> {
     await this.page.getByRole('button', { name: 'Export' }).click()
-    const download = this.page.waitForEvent('download')
-    await this.page.getByRole('menuitem', { name: item }).click()
-    return (await download).path()
+    return (await savedFile(this.page, () => this.page.getByRole('menuitem', { name: item }).click())).path
   }
 
   /** The table row that has a link of this name. */

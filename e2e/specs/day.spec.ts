@@ -1,22 +1,19 @@
-import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { newId } from '#shared/domain/ids'
 import { markOf } from '#shared/drawer/shift'
-import { openWindow } from '../../electron/testing/window'
 import { first } from '../../renderer/gallery/first'
 import { expectAccessible } from '../drivers/accessible'
+import { savedFile } from '../drivers/saved-file'
+import { secondLine } from '../drivers/second-line'
 import { expect, test } from '../fixtures'
 import { demoPassword, SignInPage } from '../pages/sign-in-page'
 
 test('a manager finds a difference, approves it, makes the bank bag, and saves the day for the accountant', async ({
   startTill,
-}, { project }) => {
-  test.skip(project.metadata.host !== 'browser', 'the desktop asks where to save a file')
+}) => {
   const till = await startTill({ demo: true, nodes: 1 })
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('manager')
-  const { address } = JSON.parse(await readFile(join(till.dataDir, 'run.json'), 'utf8'))
-  const { terminal, close } = await openWindow(address)
+  const { terminal, close } = await secondLine(till, page)
   const { demoUsers } = await terminal.system.welcome()
   const username = demoUsers.find(({ role }) => role === 'admin')?.username ?? ''
   await terminal.session.signIn({ username, password: demoPassword.admin })
@@ -54,9 +51,8 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await page.getByLabel('Cash differences').fill('4970')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('cell', { name: '4970', exact: true })).toBeVisible()
-  const saving = page.waitForEvent('download')
-  await page.keyboard.press('s')
-  const lines = (await readFile(await (await saving).path(), 'utf8')).trim().split('\r\n').slice(1)
+  const { bytes } = await savedFile(page, () => page.keyboard.press('s'))
+  const lines = bytes.toString().trim().split('\r\n').slice(1)
   expect(lines).toContain(`${shift.day},4970,,5.00,Cash differences: Z 1`)
   expect(lines).toContain(`${shift.day},1360,,300.00,Bank bag: #3 B-17`)
   expect(lines.reduce((sum, line) => sum + Math.round(Number(line.split(',')[3]) * 100), 0)).toBe(0)

@@ -1,4 +1,5 @@
 import { type CommandName, keyTable } from '../../renderer/features/counter/keys/key-table'
+import { expectDocumentTab } from '../drivers/document-tab'
 import { expect, test } from '../fixtures'
 import type { CounterPage } from '../pages/counter-page'
 
@@ -202,12 +203,10 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await desk.counter.orderNumber()
   },
   async document({ counter, press }) {
-    const [tickets] = await Promise.all([counter.page.waitForEvent('popup'), press('d')])
-    await tickets.close()
+    await expectDocumentTab(counter.page, () => press('d'))
   },
   async receipt({ counter, press }) {
-    const [receipt] = await Promise.all([counter.page.waitForEvent('popup'), press('Shift+D')])
-    await receipt.close()
+    await expectDocumentTab(counter.page, () => press('Shift+D'))
   },
   async mail(desk) {
     await desk.press('Shift+M')

@@ -1,5 +1,5 @@
-import { readFile } from 'node:fs/promises'
 import { startFakePrinter } from '../../electron/testing/fake-printer/index'
+import { savedFile } from '../drivers/saved-file'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
 
@@ -82,8 +82,9 @@ test('row 29: a German house sets up its till, sells to an English guest, and ke
     await page.getByRole('link', { name: 'Payment methods' }).click()
     await expect(page.getByRole('row', { name: /Cash.*€25.00/ })).toBeVisible({ timeout: 30_000 })
     await click('Export')
-    const download = page.waitForEvent('download')
-    await page.getByRole('menuitem', { name: 'Table as CSV' }).click()
-    expect(await readFile(await (await download).path(), 'utf8')).toContain('Bar;2;25,00;0,00;25,00')
+    const { bytes } = await savedFile(page, () =>
+      page.getByRole('menuitem', { name: 'Table as CSV' }).click(),
+    )
+    expect(bytes.toString()).toContain('Bar;2;25,00;0,00;25,00')
   })
 })

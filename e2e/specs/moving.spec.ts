@@ -8,6 +8,7 @@ import { startTerminal } from '../../electron/testing/terminal'
 import { tillsClock, tillsNow } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
+import { shownDocument } from '../drivers/document-tab'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
@@ -77,14 +78,12 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
       page.getByText('The scanned ticket is valid. The seat is now Section 1, Row 5, seat 1.'),
     ).toBeVisible()
     await page.evaluate(() => {
-      window.open = () => null
       location.hash = '/manage/halls/move/to/main/usual'
     })
     await page.getByRole('link', { name: '40 tickets to print' }).click()
     await expect(page.getByRole('row', { name: order.number })).toContainText('Row 1, seats 1, 2')
-    const download = page.waitForEvent('download')
-    await hands.press('p', 'Enter')
-    expect((await download).suggestedFilename()).toMatch(/^tickets-.*\.pdf$/)
+    const { name } = await shownDocument(page, () => hands.press('p', 'Enter'))
+    expect(name).toMatch(/^tickets-.*\.pdf$/)
     await expect(page.getByText('Nobody needs a new ticket.')).toBeVisible()
     await scan(page, code)
     await expect(page.getByRole('alert')).toContainText('The scanned ticket was replaced')

@@ -1,13 +1,12 @@
-import { text } from 'node:stream/consumers'
+import { savedFile } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
 test('a manager pastes a hall, answers its question, exports it, and imports that again', async ({
   till,
 }) => {
-  test.skip(test.info().project.metadata.host !== 'browser', 'the desktop asks where to save a file')
   const page = await till.openWindow()
-  const hall = `Barn ${test.info().retry}`
+  const hall = 'Αίθουσα Β'
   const choose = async (name: string, content: string) => {
     const chooser = page.waitForEvent('filechooser')
     await expect(page.getByRole('button', { name: 'Choose a file' })).toBeFocused()
@@ -41,11 +40,10 @@ test('a manager pastes a hall, answers its question, exports it, and imports tha
   await page.keyboard.press('Control+Enter')
 
   await page.getByRole('button', { name: 'Export' }).click()
-  const download = page.waitForEvent('download')
-  await page.getByRole('menuitem', { name: 'CSV' }).click()
-  expect((await download).suggestedFilename()).toMatch(/^plan-barn-.*\.csv$/)
+  const saved = await savedFile(page, () => page.getByRole('menuitem', { name: 'CSV' }).click())
+  expect(saved.name).toMatch(/^plan-αιθουσα-β.*\.csv$/)
   await page.getByRole('button', { name: 'Import' }).click()
-  await choose('barn.csv', await text(await (await download).createReadStream()))
+  await choose('barn.csv', saved.bytes.toString())
   await expect(page.getByText('Of the present plan, 10 seats stay and 0 go; 0 are new.')).toBeVisible()
   await page.close()
 })

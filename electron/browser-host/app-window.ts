@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { setTimeout as delay } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import type { Flags } from '../hosting/flags'
+import { openWithSystem } from '../hosting/system-opener'
 import { programName } from '../installation'
 import { type Browser, findBrowser } from './find-browser'
 
@@ -49,19 +49,8 @@ export async function openAppWindow(
 export const hasDisplay = (): boolean =>
   process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY)
 
-const openers: Partial<Record<NodeJS.Platform, [string, ...string[]]>> = {
-  win32: ['rundll32', 'url.dll,FileProtocolHandler'],
-  darwin: ['open'],
-}
-
-/** An opener that finds no browser fails within this time. One that still runs has become the browser. */
-const openerFailsWithinMs = 3_000
-
 async function openInDefaultBrowser(page: string): Promise<AppWindow | NoWindow> {
-  const [program, ...args] = openers[process.platform] ?? ['xdg-open']
-  const exit = once(spawn(program, [...args, page], { stdio: 'ignore', detached: true }), 'exit')
-  const [status] = await Promise.race([exit.catch(() => [1]), delay(openerFailsWithinMs, [0])])
-  return status === 0 ? { ended: Promise.resolve(), isOwn: false } : 'no-browser'
+  return (await openWithSystem(page)) ? { ended: Promise.resolve(), isOwn: false } : 'no-browser'
 }
 
 /**

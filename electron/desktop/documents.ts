@@ -1,47 +1,17 @@
-import { basename, join } from 'node:path'
-import { dialog, type Session, shell } from 'electron'
-import { inSystemLanguage } from '#shared/languages/all'
+import { rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { basename, dirname, join } from 'node:path'
+import type { DownloadItem, Session, WebContents } from 'electron'
 import type { Log } from '../logging/log'
-import { documentFolders } from './document-folders'
-
-/** A file that a page wants to save, as its download describes it. */
-interface Download {
-  url: string
-  mimeType: string
-  fileName: string
-}
-
-const nameOfOurs = /^(tickets|receipt|invoice|drawer)-[\w., -]{1,200}\.pdf$/
-/** The MIME types of exported reports and plans, by file extension. */
-const exportTypes: Record<string, string | undefined> = {
-  xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
-  csv: 'text/csv',
-  json: 'application/json',
-  parquet: 'application/vnd.apache.parquet',
-  png: 'image/png',
-  pdf: 'application/pdf',
-}
-const nameOfExport = /^(?:report|plan)-[\w-]{1,200}\.(\w+)$/
+import { offer, tell } from './dialogs'
+import { type DocumentFolders, documentFolders } from './document-folders'
+import { allowedFile } from './download-rule'
+import { openPath } from './open-path'
+import { saveAs } from './save-as'
 
 /**
- * Returns the file name under which a download is opened. Returns undefined unless it is a PDF that our own page made,
- * with one of this application's document names: a page must not pass other files to the disk or to other programs.
- */
-function documentName({ url, mimeType, fileName }: Download, isOurs: (url: string) => boolean) {
-  const made = url.startsWith('blob:') && isOurs(url.slice('blob:'.length))
-  return made && mimeType === 'application/pdf' && nameOfOurs.test(fileName) ? basename(fileName) : undefined
-}
-
-/** Whether the download is an export that our own page made, with a MIME type that matches its extension. */
-function isExport({ url, mimeType, fileName }: Download, isOurs: (url: string) => boolean) {
-  const made = url.startsWith('blob:') && isOurs(url.slice('blob:'.length))
-  const [, ending = ''] = nameOfExport.exec(fileName) ?? []
-  return made && exportTypes[ending] === mimeType.split(';', 1)[0]
-}
-
-/**
- * Opens the documents that pages hand over (renderer/ui/documents.ts) in the computer's viewer, which can print and
- * save them. For an export, the user is asked where to save it. Every other download is cancelled.
+ * Takes the files that pages hand over (renderer/ui/documents.ts). A document opens in the computer's viewer, which can
+ * print and save it. For an export, the user is asked where to save it. Whatever fails or is refused, a dialog says so.
  *
  * @returns a function that deletes the documents; call it when the application ends
  */
@@ -52,33 +22,55 @@ export function openDocuments(
   log: Log,
 ): () => void {
   const folders = documentFolders(dataDir)
-  session.on('will-download', (event, item) => {
+  session.on('will-download', async (event, item, page) => {
     const url = item.getURL()
-    const download = { url, mimeType: item.getMimeType(), fileName: item.getFilename() }
-    // Without a save path, Electron asks the user where to save the file.
-    if (isExport(download, isOurs)) return
-    const name = documentName(download, isOurs)
-    if (!name) {
+    const file = allowedFile(url, item.getMimeType(), isOurs)
+    const message = `${file?.name ?? item.getFilename()} was not saved.`
+    if (!file) {
       event.preventDefault()
       log.warn(
-        { 'event.action': 'page-denied', 'event.reason': 'download', 'url.full': url },
+        { 'event.action': 'page-denied', 'event.reason': 'download', 'url.full': url.split('#')[0] },
         'refused a download',
       )
-      return
+      return tell(page, {
+        message,
+        detail: 'The box office saves only its own tables, pictures and documents.',
+      })
     }
-    const path = join(folders.add(), name)
-    item.setSavePath(path)
-    item.once('done', async (_event, state) => {
-      const problem = state === 'completed' ? await shell.openPath(path) : state
-      if (!problem) return
-      log.error(
-        { 'event.action': 'document-not-opened', 'event.reason': problem },
-        'a document was not opened',
-      )
-      // If no program opens the document, at least show it in its folder.
-      if (state === 'completed') shell.showItemInFolder(path)
-      else dialog.showErrorBox(name, inSystemLanguage('The document could not be written to this computer.'))
-    })
+    let path: string
+    try {
+      path = await receive(item, file.name, folders)
+    } catch (error) {
+      log.error({ 'event.action': 'file-not-saved', err: error }, 'a file was not saved')
+      return tell(page, { message, detail: `Nothing can be written to ${tmpdir()}.` })
+    }
+    if (file.purpose === 'shown') return show(page, path, log)
+    await saveAs(page, path, log)
+    await rm(dirname(path), { recursive: true, force: true }).catch(() => {})
   })
   return folders.removeAll
+}
+
+/** Writes the download into a folder of its own. @returns the file's path */
+function receive(item: DownloadItem, name: string, folders: DocumentFolders): Promise<string> {
+  return new Promise((resolve, reject) => {
+    try {
+      const path = join(folders.add(), name)
+      item.setSavePath(path)
+      item.once('done', (_event, state) => (state === 'completed' ? resolve(path) : reject(new Error(state))))
+    } catch (error) {
+      item.cancel()
+      reject(error)
+    }
+  })
+}
+
+async function show(page: WebContents, path: string, log: Log): Promise<void> {
+  if (await openPath(path)) return
+  log.error({ 'event.action': 'document-not-opened' }, 'a document was not opened')
+  const saying = {
+    message: `${basename(path)} was not opened.`,
+    detail: 'This computer has no program that opens PDF files.',
+  }
+  if (await offer(page, saying, 'Save it…')) await saveAs(page, path, log)
 }

@@ -1,3 +1,11 @@
+import {
+  downloadAddress,
+  endingOf,
+  type FileName,
+  type FilePurpose,
+  fileTypes,
+} from '#shared/domain/saved-files'
+
 /** A PDF that the terminal made. */
 export interface MadeDocument {
   /** Such as `tickets-T01-000123.pdf`. */
@@ -10,27 +18,30 @@ const keptMs = 10 * 60_000
 
 /**
  * Opens a document in its own tab, for reading, printing and saving. If no tab opens, the document is downloaded under
- * its name; the desktop application opens our downloads in the system's viewer (electron/desktop/documents.ts).
+ * its name; the desktop application opens that download in the system's viewer (electron/desktop/documents.ts).
  */
 export function showDocument({ fileName, base64 }: MadeDocument): void {
   const bytes = Uint8Array.from(atob(base64), letter => letter.charCodeAt(0))
-  const address = URL.createObjectURL(new File([bytes], fileName, { type: 'application/pdf' }))
-  setTimeout(() => URL.revokeObjectURL(address), keptMs)
+  const address = addressOf(new File([bytes], fileName, { type: fileTypes.pdf }))
   // A browser allows a new tab only for a few seconds after a key or a click, so a slow document is blocked.
   const tab = 'ticketcd' in window ? null : window.open(address, '_blank')
-  if (!tab) download(address, fileName)
+  if (!tab) download(address, 'shown', fileName)
 }
 
-/** Downloads a file under this name; the desktop application asks where to save it. */
-export function saveFile(content: Blob, fileName: string): void {
+/** Downloads a file, whose ending decides its type. The desktop application asks where to save it. */
+export function saveFile(content: BlobPart, fileName: FileName): void {
+  download(addressOf(new Blob([content], { type: fileTypes[endingOf(fileName)] })), 'saved', fileName)
+}
+
+function addressOf(content: Blob): string {
   const address = URL.createObjectURL(content)
   setTimeout(() => URL.revokeObjectURL(address), keptMs)
-  download(address, fileName)
+  return address
 }
 
-function download(address: string, fileName: string): void {
+function download(address: string, purpose: FilePurpose, fileName: string): void {
   const link = document.createElement('a')
-  link.href = address
+  link.href = downloadAddress(address, purpose, fileName)
   link.download = fileName
   link.click()
 }

@@ -189,7 +189,7 @@ export const visitorText: Catalogue['visitorText'] = {
     exportAtCounter:
       'Profil, Tickets und Merkliste finden Sie hier auf den anderen Seiten. Die Kasse druckt Ihnen alles, was wir über Sie gespeichert haben.',
     download: 'Meine Daten herunterladen',
-    fileName: 'meine-daten.json',
+    fileName: 'meine-daten',
     eraseTitle: 'Ihr Konto löschen',
     eraseWhat:
       'Name, Adressen, Merkliste und Nachrichten werden gelöscht, unbezahlte Reservierungen storniert. Bezahlte Tickets bleiben gültig, und unsere Buchhaltung behält ihre Belege. Das lässt sich nicht rückgängig machen.',

@@ -193,7 +193,7 @@ export const visitorText = {
     exportAtCounter:
       'Your profile, tickets and favourites are on the other pages here. The counter prints everything that we have stored about you.',
     download: 'Download my data',
-    fileName: 'my-data.json',
+    fileName: 'my-data',
     eraseTitle: 'Erase your account',
     eraseWhat:
       'Your name, addresses, favourites and notifications are deleted, and unpaid reservations are cancelled. Paid tickets stay valid, and our bookkeeping keeps its records. This cannot be undone.',

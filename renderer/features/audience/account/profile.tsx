@@ -78,8 +78,7 @@ export const OwnData = () => (
 function Export() {
   const isOwnScreen = useWelcome().at === 'network'
   const say = text.data
-  const save = ({ json }: { json: string }) =>
-    saveFile(new Blob([json], { type: 'application/json' }), say.fileName)
+  const save = ({ json }: { json: string }) => saveFile(json, `${say.fileName}.json`)
   return (
     <section className={classes(cardLook, 'grid gap-3 p-4')}>
       <h2 className="text-title">{say.exportTitle}</h2>

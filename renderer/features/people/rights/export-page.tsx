@@ -19,8 +19,7 @@ import { useAnswer } from '../use-answer'
 import { isolated, Lines, PrintButton, Sheet } from './sheet'
 
 function save(all: PersonExport): void {
-  const file = new Blob([`${JSON.stringify(all, undefined, 2)}\n`], { type: 'application/json' })
-  saveFile(file, `person-${all.exportedAt.slice(0, 10)}.json`)
+  saveFile(`${JSON.stringify(all, undefined, 2)}\n`, `person-${all.exportedAt.slice(0, 10)}.json`)
 }
 
 const tally = (words: readonly string[]) =>

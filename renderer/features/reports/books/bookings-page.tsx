@@ -46,7 +46,7 @@ export function BookingsPage() {
     const books = await catalogueOf(language)
     const csv = bookingsCsv(bookingsOf(rows, accounts, books.accountsText), page.currency, books)
     const name = [books.accountsText.fileName, ...new Set([rows[0]?.[0], rows.at(-1)?.[0]]), page.currency]
-    saveFile(new Blob([csv], { type: 'text/csv;charset=utf-8' }), `${name.join('_')}.csv`)
+    saveFile(csv, `${name.join('_')}.csv`)
   }
   usePageKeys({ S: save })
 

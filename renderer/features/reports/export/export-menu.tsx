@@ -14,6 +14,7 @@ import { languageFor } from '#shared/domain/house-languages'
 import { parquetOf } from '#shared/domain/report-parquet'
 import { exportedDay } from '#shared/domain/report-sheet'
 import type { ReportName } from '#shared/domain/reports'
+import type { FileEnding } from '#shared/domain/saved-files'
 import type { Catalogue } from '#shared/languages/index'
 import { useTerminal } from '../../../stores/terminal'
 import type { DesktopBridge } from '../../../transport/message-port'
@@ -29,7 +30,7 @@ import type { Telling } from '../rules/value-text'
 import { useAsked } from '../use-asked'
 import { rowsOf } from '../use-reports'
 import { csvOf } from './csv'
-import { type Ending, fileNameOf } from './file-name'
+import { fileNameOf } from './file-name'
 import { pictureOf } from './picture'
 import { workbookOf } from './workbook'
 
@@ -69,18 +70,17 @@ export function ExportMenu({ page, name, when, event, days, chart, told }: Expor
       when: booksLanguage === language ? when : subjectIn(books, asked, days, event),
     }
   }
-  const save = async (ending: Ending, content: Blob | Promise<Blob>) =>
+  const save = async (ending: FileEnding, content: BlobPart | Promise<BlobPart>) =>
     saveFile(await content, fileNameOf({ name, event, days, revision }, ending))
-  const csv = async () => new Blob([csvOf(name, rows, await report())], { type: 'text/csv;charset=utf-8' })
-  const parquet = async () =>
-    new Blob([await parquetOf(await report())], { type: 'application/vnd.apache.parquet' })
+  const csv = async () => csvOf(name, rows, await report())
+  const parquet = async () => parquetOf(await report())
   const picture = (data: ChartData) =>
     pictureOf(data, booksText.reports[name].question, `${when} · ${reportsText.stamp.revision(revision)}`)
   const { ticketcd: desktop } = window
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {
     await menuClosed()
     const pdf = await pageAsPdf()
-    if (pdf) await save('pdf', new Blob([pdf], { type: 'application/pdf' }))
+    if (pdf) await save('pdf', pdf)
   }
   return (
     <Menu.Root>

@@ -1,10 +1,8 @@
-import { folded } from '#shared/domain/folded'
 import type { ReportName } from '#shared/domain/reports'
+import type { FileEnding, FileName } from '#shared/domain/saved-files'
+import { namePartOf } from '../../../ui/name-part'
 import { booksText } from '../../../ui/text/later'
 import type { Days } from '../rules/days'
-
-/** The export formats of a report. */
-export type Ending = 'xlsx' | 'csv' | 'parquet' | 'png' | 'pdf'
 
 interface Told {
   name: ReportName
@@ -19,11 +17,11 @@ interface Told {
  * A file name with the report's question, days and revision:
  * `report-who-sells-how-much_2026-11-14_2026-11-20_r1284907.csv`.
  */
-export function fileNameOf({ name, event, days, revision }: Told, ending: Ending): string {
+export function fileNameOf({ name, event, days, revision }: Told, ending: FileEnding): FileName {
   const question = booksText.reports[name].question
     .toLowerCase()
     .replace(/\P{L}+/gu, '-')
     .replace(/^-|-$/g, '')
   const when = days ? [...new Set([days.from, days.until])] : []
-  return `${[`${booksText.fileName}-${question}`, ...(event ? [[...folded(event).replaceAll(' ', '-')].slice(0, 50).join('')] : []), ...when, `r${revision}`].join('_')}.${ending}`
+  return `${[`${booksText.fileName}-${question}`, ...namePartOf(event), ...when, `r${revision}`].join('_')}.${ending}`
 }

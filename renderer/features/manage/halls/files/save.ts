@@ -1,15 +1,13 @@
-import { slugOf } from '#shared/domain/event-details'
 import { languageFor } from '#shared/domain/house-languages'
 import type { Catalogue } from '#shared/languages/index'
 import { useTerminal } from '../../../../stores/terminal'
 import { saveFile } from '../../../../ui/documents'
+import { namePartOf } from '../../../../ui/name-part'
 import { catalogueOf } from '../../../../ui/text/language'
 
-const types = { csv: 'text/csv;charset=utf-8', json: 'application/json' }
-
-/** The desktop application saves only files whose names begin as these do. */
-export const savePlanFile = (name: string, ending: keyof typeof types, content: string): void =>
-  saveFile(new Blob([content], { type: types[ending] }), `plan-${slugOf(name) || 'hall'}.${ending}`)
+/** Saves a plan under its hall's name, in whichever alphabet that is written. */
+export const savePlanFile = (name: string, ending: 'csv' | 'json', content: string): void =>
+  saveFile(content, `${['plan', ...namePartOf(name)].join('-')}.${ending}`)
 
 /** Returns a function that loads the words of the house's books, which decide how a CSV writes its numbers. */
 export function useBooksWords(): () => Promise<Catalogue> {

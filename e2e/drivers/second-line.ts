@@ -1,0 +1,35 @@
+import { randomUUID } from 'node:crypto'
+import { createORPCClient } from '@orpc/client'
+import { RPCLink } from '@orpc/client/message-port'
+import type { Page } from '@playwright/test'
+import { readRunning } from '../../electron/data-folder/index'
+import { openWindow, type Window } from '../../electron/testing/window'
+import type { Till } from './till'
+
+/**
+ * A further connection to the till that shows `page`, with a sign-in of its own, for what a spec does off the screen.
+ * On the desktop it passes through the page, and ends when that is loaded again.
+ */
+export async function secondLine(till: Till, page: Page): Promise<Window> {
+  const address = (await readRunning(till.dataDir))?.address
+  if (address) return openWindow(address)
+  const { port1: near, port2: relay } = new MessageChannel()
+  const hear = `hear${randomUUID()}`
+  await page.exposeFunction(hear, (message: string) => relay.postMessage(message))
+  const far = await page.evaluateHandle(async hear => {
+    const answer = new Promise<MessageEvent>(resolve => addEventListener('message', resolve, { once: true }))
+    Reflect.get(window, 'ticketcd').requestPort()
+    const [port] = (await answer).ports
+    if (port) port.onmessage = ({ data }) => Reflect.get(window, hear)(data)
+    return port
+  }, hear)
+  relay.onmessage = ({ data }) => void far.evaluate((port, message) => port?.postMessage(message), data)
+  near.start()
+  return {
+    terminal: createORPCClient(new RPCLink({ port: near })),
+    async close() {
+      near.close()
+      await far.evaluate(port => port?.close())
+    },
+  }
+}

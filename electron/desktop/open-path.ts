@@ -1,0 +1,8 @@
+import { shell } from 'electron'
+import { openWithSystem } from '../hosting/system-opener'
+
+/** Opens a file or a folder in the program that the system has for it. @returns false if it has none */
+export async function openPath(path: string): Promise<boolean> {
+  // On Linux, Electron never tells what became of it.
+  return process.platform === 'linux' ? openWithSystem(path) : (await shell.openPath(path)) === ''
+}

@@ -2,6 +2,7 @@ import { noop } from 'cockatiel'
 import type { Etcd3, IOptions } from 'etcd3'
 import type { Credentials } from '../access/model'
 import { limits } from './limits'
+import './no-name-for-addresses'
 
 /** The call options of grpc-js, derived from etcd3's types because grpc-js is not a direct dependency. */
 export type CallOptions = NonNullable<Parameters<Etcd3['kv']['txn']>[1]>

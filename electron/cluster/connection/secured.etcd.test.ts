@@ -49,6 +49,22 @@ it('shows its certificate, and is the user that stands there', async () => {
   connection.close()
 })
 
+it('checks the certificate against the node’s IP address, also when it signs in', async () => {
+  const authority = await makeAuthority('Orpheum', { until })
+  const certificateFor = (...names: string[]) => makeNodeCertificate(authority, names, { until })
+  await using node = await startSecuredNode({ certificate: await certificateFor('127.0.0.1') })
+  await using _users = await demandSignIn(node, {}, authority.certificate)
+  const writeAnew = () => {
+    const credentials = { authority: authority.certificate, ...root }
+    const connection = connect({ endpoints: [node.endpoint], namespace, credentials, seed: 'T01', log })
+    return write(connection, 'event:1').finally(() => connection.close())
+  }
+  expect(await writeAnew()).toMatchObject({ succeeded: true })
+  // Node checks against `localhost` where it is given neither a name nor an address.
+  await node.show(await certificateFor('127.0.0.2', 'localhost'))
+  await expect(writeAnew()).rejects.toThrow(/127\.0\.0\.1 is not in the cert's list/)
+})
+
 it('copies a cluster that has users for root, and for nobody else', async () => {
   await using node = await startSecuredNode()
   await using _users = await demandSignIn(node, { till: 'secret' })
@@ -72,7 +88,8 @@ it('copies a cluster that has users for root, and for nobody else', async () => 
 it.concurrent.each(['kept', 'signed'] as const)(
   'goes on when tokens that are %s run out, and when rights change',
   async kind => {
-    await using node = await startSecuredNode({ tokens: { kind, ttlSeconds: 1 } })
+    // A signed token ends on a full second, so one that lasts a single second may be over before its first use.
+    await using node = await startSecuredNode({ tokens: { kind, ttlSeconds: kind === 'signed' ? 3 : 1 } })
     await using users = await demandSignIn(node, { till: 'secret' })
     await users.permit('till', namespace)
     const credentials = { username: 'till', password: 'secret' }
@@ -84,7 +101,7 @@ it.concurrent.each(['kept', 'signed'] as const)(
     await write(connection, 'event:1')
     await saw('event:1')
     // Real time must pass here: an unused token expires after a few seconds.
-    await pause(3_000)
+    await pause(4_000)
     await write(connection, 'event:2')
     await saw('event:2')
     expect(await idle.leases.renew(leaseId)).toBe(30)

@@ -60,6 +60,14 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true }))
 
+async function expectJoined(page: TerminalClient, code: string) {
+  const { saved, nodes } = await page.access.join({ code })
+  expect({ saved, problems: nodes.flatMap(({ problem }) => problem ?? []) }).toEqual({
+    saved: true,
+    problems: [],
+  })
+}
+
 it('lets a till with a code sell by the cluster of another, until it is shut out', async () => {
   const [dataDir, other] = [join(folder, 'first'), join(folder, 'second')]
   await using first = await launchApp(dataDir)
@@ -75,7 +83,7 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
   {
     await using second = await launchApp(other)
     const code = await invite(first.page)
-    expect(await second.page.access.join({ code })).toMatchObject({ saved: true })
+    await expectJoined(second.page, code)
     expect(await stateWhere(first.page, ({ ended }) => ended)).toBe('joined')
     expect(await reasonOf(second.page.access.join({ code }))).toBe('over')
   }
@@ -155,7 +163,7 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
   await first.page.selling.hold({ ...newSale(), wanted: seats(4) })
 
   // Anybody at the till may enter a new code, and the till keeps its id.
-  expect(await second.page.access.join({ code: await invite(first.page) })).toMatchObject({ saved: true })
+  await expectJoined(second.page, await invite(first.page))
   await second.page.access.startAgain()
   const signIn = async () => (await safe(second.page.session.signIn(who))).isSuccess
   await expect.poll(signIn, { timeout: 10_000 }).toBe(true)

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -10,6 +9,7 @@ import { auditKeyspace } from '../audit/audit-keyspace'
 import { checkBackup } from '../audit/check-backup'
 import { connect } from '../cluster/connection'
 import { obtainEtcd } from '../cluster/local'
+import { runTool } from '../cluster/local/obtain/run-tool'
 import { defaultCacheDir } from '../data-folder'
 import { defaultNamespace as namespace } from '../keyspace'
 import { systemClock } from '../services/clock'
@@ -25,7 +25,7 @@ const released = join(import.meta.dirname, '..', 'testing', 'released')
 async function unpacked(name: string): Promise<string> {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-released-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
-  execFileSync('tar', ['-xzf', join(released, name), '-C', dataDir])
+  await runTool('tar', ['-xzf', join(released, name), '-C', dataDir])
   return dataDir
 }
 

@@ -7,7 +7,7 @@ export interface Load {
 
 /**
  * Runs `clients` concurrently for `forMs`. Stops early when a client runs out of work, so the load never tails off.
- * On a computer too busy to finish anything in that time, it lasts until the first operation is done.
+ * However busy the computer is, each client begins an operation, and the loop lasts until the first one is done.
  * @param next starts a client's next operation, or returns undefined if there is none
  */
 export async function closedLoop<C>(
@@ -19,9 +19,9 @@ export async function closedLoop<C>(
   const startedAt = performance.now()
   let endAt = startedAt + forMs
   const work = async (client: C) => {
-    for (;;) {
+    for (let begun = 0; ; begun++) {
       const beganAt = performance.now()
-      if (beganAt >= endAt) return
+      if (begun > 0 && beganAt >= endAt) return
       const doing = next(client)
       if (!doing) {
         endAt = beganAt

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { startCluster } from '../../../testing/cluster'
 import { measureSale } from './rows'
+import { startTerminals } from './terminals'
 
 it.each(['at-once', 'held'] as const)(
   'a bench of sales (%s) sells, and makes the same transactions again',
@@ -23,3 +24,12 @@ it.each(['at-once', 'held'] as const)(
       }
   },
 )
+
+it('measures the bare clients twice in a row, on a computer so busy that each terminal sells one order', async () => {
+  await using cluster = await startCluster({ nodes: 1 })
+  await using terminals = await startTerminals(cluster, { way: 'at-once', watching: true, count: 2 })
+  await terminals.sell(0)
+  for (const _ of ['uses up the stock', 'needs more'])
+    expect((await terminals.repeat(2_000)).ordersPerSecond).toBeGreaterThan(0)
+  await terminals.verify()
+})

@@ -30,6 +30,10 @@ export class Stock {
     }
   }
 
+  get isEmpty(): boolean {
+    return this.#ready.length === 0
+  }
+
   /** @returns undefined when none is left. */
   take(): Prepared[] | undefined {
     return this.#ready.shift()

@@ -84,6 +84,8 @@ const tasks = {
     return { ...load, sold: [...done.values()].reduce((sum, made) => sum + made.length, 0) }
   },
 
+  lacksStock: async (_: object): Promise<boolean> => tills.some(({ stock }) => stock.isEmpty),
+
   /** Every bare client sends the orders that are ready for it, until the first has none left. */
   repeat: ({ forMs }: { forMs: number }): Promise<Load> =>
     closedLoop(tills, forMs, ({ bare, stock }) => {

@@ -1,12 +1,15 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest'
+import { withSlots } from '#shared/domain/occupancy'
 import { connect } from '../cluster/connection'
 import type { Connection } from '../cluster/model'
 import { put, remove } from '../cluster/txn'
+import { seededRandom } from '../demo/random'
 import { keyspace, slotPart } from '../keyspace'
 import type { TestCluster } from '../testing/cluster'
 import { startFaultProxy } from '../testing/fault-proxy'
 import { openSmallHouse, smallHouse } from '../testing/house'
 import { quietLog } from '../testing/log'
+import { seed, soaking } from '../testing/seed'
 import { workerCluster } from '../testing/worker-cluster'
 import { createReplica, type Replica } from './index'
 import { apply, keptKinds } from './projections'
@@ -68,7 +71,7 @@ describe('the replica', () => {
     }
   })
 
-  it('equals a fresh read at the same revision after 200 cuts of its line', async () => {
+  it('equals a fresh read at the same revision after many cuts of its line', async () => {
     const namespace = cluster.freshNamespace()
     const direct = cluster.connection(namespace)
     await openSmallHouse(direct)
@@ -79,8 +82,8 @@ describe('the replica', () => {
 
     const pictures: number[] = []
     replica.onChange((_, revision) => pictures.push(revision))
-    const random = seeded(7)
-    for (let cut = 0; cut < 200; cut++) {
+    const random = seededRandom(seed).next
+    for (let cut = 0; cut < (soaking ? 200 : 30); cut++) {
       await Promise.all(Array.from({ length: 3 }, () => scribble(direct, random)))
       proxy.cut()
       // Now and then, let the replica catch up before the next cut.
@@ -98,15 +101,32 @@ describe('the replica', () => {
     await openSmallHouse(connection)
     const replica = createReplica({ connection, log: quietLog, now })
     await replica.ready
-    const items = replica.house(eventId)?.follow(undefined, undefined)
-    const first = (await items?.next())?.value
-    await connection.txn({ compare: [], success: [put(claimKey(4), saleBy('T02'))] })
-    const second = (await items?.next())?.value
-    expect(first).toMatchObject({
-      kind: 'snapshot',
-      value: { areas: [{ states: '.'.repeat(200) }, { states: '.'.repeat(20) }] },
-    })
-    expect(second).toMatchObject({ kind: 'change', value: { slots: { [floor.areaId]: [[4, 's']] } } })
+    const follow = () => replica.house(eventId)?.follow(undefined, undefined)
+    const floorOf = async (items: ReturnType<typeof follow>) => {
+      const item = (await items?.next())?.value
+      if (item?.kind !== 'snapshot') throw new Error('A feed begins with a snapshot')
+      return item.value?.areas.find(({ area }) => area.areaId === floor.areaId)?.states ?? ''
+    }
+    const sell = (slot: number) => put(claimKey(slot), saleBy('T02'))
+    await connection.txn({ compare: [], success: [sell(0), sell(1)] })
+    await caughtUp(replica, connection)
+
+    const items = follow()
+    let states = await floorOf(items)
+    expect(states).toBe('ss'.padEnd(200, '.'))
+    for (const success of [[sell(4)], [remove(claimKey(0)), sell(2)]]) {
+      await connection.txn({ compare: [], success })
+      const item = (await items?.next())?.value
+      if (item?.kind !== 'change') throw new Error('A sale comes as a change')
+      const slots = item.value.slots?.[floor.areaId] ?? []
+      states = withSlots(
+        states,
+        slots.map(([slot, state]) => [slot, state]),
+      )
+      expect(await floorOf(follow())).toBe(states)
+    }
+    expect(states).toBe('.ss.s'.padEnd(200, '.'))
+    expect(summarise(replica.state.houses.get(eventId), now())).toMatchObject({ sold: 3, left: 217 })
     replica.close()
   })
 
@@ -171,15 +191,4 @@ async function scribble(connection: Connection, random: () => number): Promise<v
   else if (dice < 0.9) await connection.txn({ compare: [], success: [remove(claimKey(slot))] })
   else if (dice < 0.95) await openSmallHouse(connection, 200 + Math.floor(random() * 3))
   else await connection.txn({ compare: [], success: [put(`venue:v${slot}`, 'not a venue')] })
-}
-
-/** Mulberry32: enough to make the same mess twice. */
-function seeded(seed: number): () => number {
-  let state = seed
-  return () => {
-    state = (state + 0x6d2b79f5) | 0
-    let t = Math.imul(state ^ (state >>> 15), 1 | state)
-    t = (t + Math.imul(t ^ (t >>> 7), 61 | t)) ^ t
-    return ((t ^ (t >>> 14)) >>> 0) / 4_294_967_296
-  }
 }

@@ -1,10 +1,14 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { ReportFilter } from '#shared/contract/reports'
+import type { Wanted } from '#shared/contract/selling'
 import { newId } from '#shared/domain/ids'
 import { type ReportName, reportNames, reports } from '#shared/domain/reports'
+import { gridPlan } from '#shared/testing/grid-plan'
 import { put, remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { publishPlan } from '../../testing/halls'
 import { smallHouse } from '../../testing/house'
+import { inDays, newPerformance, seatOf } from '../../testing/performances'
 import { openReportingHouse, type ReportingHouse } from '../../testing/reporting-house'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 
@@ -52,7 +56,7 @@ async function oneEvening() {
 const soldMinor = 2 * hall.adultMinor + 3 * floor.adultMinor
 const taken = { tickets: 4, gross: soldMinor, refunds: -hall.adultMinor, net: soldMinor - hall.adultMinor }
 
-it('row 14: tells the same sum by event type, by ticket type and however else sales are told apart', async () => {
+it('tells the same sum however sales are told apart', async () => {
   expect(await read('overview')).toEqual([
     { ...taken, due: 0, orders: 2, reserved: hall.adultMinor, beside: 0 },
   ])
@@ -62,6 +66,36 @@ it('row 14: tells the same sum by event type, by ticket type and however else sa
   expect(byTicket.map(({ net }) => net)).toEqual([3 * floor.adultMinor, hall.adultMinor])
   expect(await read('by-method')).toEqual([
     { method: 'cash', payments: 2, gross: soldMinor, refunds: -hall.adultMinor, net: taken.net },
+  ])
+})
+
+it('row 14: tells revenue by type of event, and sales by ticket type', async () => {
+  await using own = await openReportingHouse()
+  const { selling, seller, events } = own.till
+  const sell = (wanted: Wanted[], expectedMinor: number) =>
+    selling.sellAtOnce(seller, { orderId: newId(), wanted, expectedMinor, payments: cash(expectedMinor) })
+  const plan = await publishPlan(own.till.halls, gridPlan({ rows: 1, seats: 3 }))
+  for (const [n, play] of ['first', 'second'].entries()) {
+    await events.create(seller, newPerformance(play, { plan }, inDays(n + 1)))
+    await own.till.caughtUp()
+    await sell(
+      [0, 1, 2].slice(n).flatMap(slot => seatOf(play, slot)),
+      (3 - n) * 20_00,
+    )
+  }
+  await sell(seats(0, 1), 80_00)
+  await sell(standing(3), 45_00)
+  await own.caughtUp()
+
+  expect(await own.read('by-event-type')).toMatchObject([
+    { type: 'Concert', tickets: 5, net: 125_00 },
+    { type: 'Theatre', tickets: 5, net: 100_00 },
+  ])
+  expect(await own.read('by-ticket-type')).toMatchObject([
+    { event: 'A Recital', ticket: 'Hall seat', tickets: 2, net: 80_00 },
+    { event: 'Hamlet', ticket: 'Front', tickets: 3, net: 60_00 },
+    { event: 'A Recital', ticket: 'Standing', tickets: 3, net: 45_00 },
+    { event: 'Hamlet', ticket: 'Front', tickets: 2, net: 40_00 },
   ])
 })
 

@@ -21,7 +21,7 @@ export type FilePurpose = 'shown' | 'saved'
  * is just "download" if the system's locale lacks one of its letters.
  */
 export const downloadAddress = (blobAddress: string, purpose: FilePurpose, name: string): string =>
-  `${blobAddress}#${new URLSearchParams({ purpose, name })}`
+  `${blobAddress}#purpose=${purpose}&name=${encodeURIComponent(name)}`
 
 /** The name's ending, if a page may save such a file. */
 export function endingOf(name: FileName): FileEnding

@@ -18,29 +18,27 @@ jobs:
   test:
     name: Test on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 45
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
     steps:
       - uses: actions/checkout@v4
+        with:
+          # A test builds the last release, and updates it.
+          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
           node-version: 20
           cache: npm
       - run: npm ci
-      # With it, the end-to-end specs run a second time, in Electron; without it the test run says so.
-      - name: Fetch Electron's runtime
-        run: npx install-electron
-        continue-on-error: true
-      - name: Fetch Chromium
-        run: npx playwright install chromium
       # Ubuntu 24.04 keeps unprivileged programs from the namespaces that Chromium's sandbox is made of.
       - name: Allow Chromium's sandbox
         if: runner.os == 'Linux'
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npm test
+      - run: .ci/run
+        shell: bash
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

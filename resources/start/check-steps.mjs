@@ -1,19 +1,22 @@
+import { availableParallelism } from 'node:os'
 import { inProject } from './project.mjs'
 import { vitestReport } from './steps.mjs'
 
 const program = path => inProject('node_modules', path)
-const unit = vitestReport('unit')
 
-/** @type {import('./steps.mjs').Step} */
-export const unitTests = {
-  name: 'unit tests',
-  args: [
-    program('vitest/vitest.mjs'),
-    ...['run', '--project', 'unit', '--project', 'alone'],
-    ...['--reporter=dot', '--reporter=json', `--outputFile.json=${unit.path}`],
-  ],
-  report: unit,
+/** @returns {import('./steps.mjs').Step} the tests of these projects of vitest.config.ts */
+export function vitestStep(name, projects, more = []) {
+  const report = vitestReport(projects[0])
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report.path}`]
+  const chosen = projects.map(project => `--project=${project}`)
+  return { name, args: [program('vitest/vitest.mjs'), 'run', ...chosen, ...reporters, ...more], report }
 }
+
+export const unitTests = vitestStep(
+  'unit tests',
+  ['unit', 'alone'],
+  [`--maxWorkers=${availableParallelism()}`],
+)
 
 /**
  * The checks that only read the sources, the longest first.

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { constants } from 'node:os'
+import { createInterface } from 'node:readline'
 import { root } from './project.mjs'
 
 /**
@@ -28,10 +29,13 @@ export function runNode(args, options) {
 /**
  * Runs a command and captures its output.
  *
+ * @param {import('node:child_process').SpawnOptions & { onLine?: (line: string) => void }} [options] `onLine` gets
+ *   each line of stdout as it comes
  * @returns {Promise<{ status: number, output: string, stdout: string }>} `output` is stdout and stderr as they came.
  */
-export async function capture(command, args, options = {}) {
+export async function capture(command, args, { onLine, ...options } = {}) {
   const child = spawn(command, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], ...options })
+  if (onLine) createInterface({ input: child.stdout }).on('line', onLine)
   const stdout = []
   const output = []
   child.stdout.on('data', chunk => {

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { capture } from './child.mjs'
 import { findProgram, installDebian, mayInstall } from './debian.mjs'
 
 const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge']
@@ -35,12 +36,14 @@ export async function ensureHeadlessShell() {
   return findProgram([name])
 }
 
-/** Finds or installs the virtual display that Electron needs on a machine without a display. */
-export async function ensureVirtualDisplay() {
-  return (
-    findProgram(['xvfb-run']) ??
-    ((await installDebian('xvfb', 'xauth')) ? findProgram(['xvfb-run']) : undefined)
+/** As root on Debian, installs the virtual display for Electron's windows, and the library that draws their frames. */
+export async function ensureDesktopPrograms() {
+  if (process.platform !== 'linux') return
+  const { output } = await capture('/sbin/ldconfig', ['--print-cache'])
+  const missing = [!findProgram(['Xvfb']) && 'xvfb', !output.includes('libgtk-3.so') && 'libgtk-3-0'].filter(
+    Boolean,
   )
+  if (missing.length > 0) await installDebian(...missing)
 }
 
 /** As root on Debian, installs the reader of PDFs. Without it, the tests that copy a document's text are skipped. */

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { dirname } from 'node:path'
 import { capture } from './child.mjs'
-import { inProject } from './project.mjs'
+import { inProject, say } from './project.mjs'
 
 /**
  * One thing that a check or a test run does.
@@ -12,13 +12,13 @@ import { inProject } from './project.mjs'
  * @property {string[]} args what Node runs
  * @property {Counter} [report] where the step's own count of tests is found; without it the step counts as one test
  * @property {NodeJS.ProcessEnv} [env] added to ours
- * @property {string[]} [launcher] a command, with its arguments, that Node is run through
  *
  * @typedef {object} Counter
  * @property {string} path a file the step writes
  * @property {(report: any) => Counts} read
+ * @property {{ line: RegExp, unit: string }} [progress] the line that the step prints for each thing it has finished
  *
- * @typedef {{ passed: number, failed: number, skipped: number, atSecondTry?: number }} Counts
+ * @typedef {{ passed: number, failed: number, skipped: number }} Counts
  * @typedef {Counts & { name: string, seconds: number, output: string }} Outcome
  */
 
@@ -30,34 +30,43 @@ export const vitestReport = name => ({
     failed: report.numFailedTests,
     skipped: report.numPendingTests + report.numTodoTests,
   }),
+  progress: { line: /^ [✓❯↓] /, unit: 'files' },
 })
 
 /** What Playwright's json reporter writes. */
 export const playwrightReport = name => ({
   path: inProject('out', 'test', `${name}.json`),
   read: ({ stats }) => ({
-    passed: stats.expected + stats.flaky,
+    passed: stats.expected,
     failed: stats.unexpected,
     skipped: stats.skipped,
-    atSecondTry: stats.flaky,
   }),
+  progress: { line: /^ +(✓|✘|ok|x|-) +\d+ /, unit: 'tests' },
 })
 
 /**
- * Runs one step to its end; its failure is an outcome, not an exception.
+ * Runs one step to its end, and says from time to time how far it is. Its failure is an outcome, not an exception.
  *
  * @param {Step} step
  * @returns {Promise<Outcome>}
  */
-export async function runStep(step) {
+export async function runStep(step, { progressEveryMs = 15_000 } = {}) {
   const begun = performance.now()
+  const seconds = () => (performance.now() - begun) / 1000
   if (step.report) prepareReport(step.report.path)
-  const [command, ...args] = [...(step.launcher ?? []), process.execPath, ...step.args]
+  const progress = step.report?.progress
+  let done = 0
+  const ticker = setInterval(
+    () =>
+      say(`… ${step.name}, ${seconds().toFixed(0)} s${progress ? `: ${done} ${progress.unit} done` : ''}`),
+    progressEveryMs,
+  )
   // No colours: a step's output is shown indented, or read in a log.
   const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined, ...step.env }
-  const { status, output } = await capture(command, args, { env })
-  const seconds = (performance.now() - begun) / 1000
-  return { name: step.name, seconds, output, ...count(step, status) }
+  const onLine = line => progress?.line.test(line) && done++
+  const { status, output } = await capture(process.execPath, step.args, { env, onLine })
+  clearInterval(ticker)
+  return { name: step.name, seconds: seconds(), output, ...count(step, status) }
 }
 
 /**
@@ -79,17 +88,6 @@ export async function runSideBySide(steps, onOutcome) {
   }
   await Promise.all(Array.from({ length: availableParallelism() }, worker))
   return outcomes
-}
-
-/**
- * Runs steps one after another at the lowest priority, so that they do not slow what runs beside them.
- *
- * @param {readonly Step[]} steps none with a time limit
- * @param {(outcome: Outcome) => void} onOutcome
- */
-export async function runWhenIdle(steps, onOutcome) {
-  const launcher = process.platform === 'win32' ? [] : ['nice', '-n', '19']
-  for (const step of steps) onOutcome(await runStep({ ...step, launcher }))
 }
 
 /** A step that fails without a failed test, such as one that crashes, counts as a failure too. */
@@ -116,9 +114,8 @@ function readReport({ path, read }) {
 }
 
 /** @param {Outcome} outcome */
-export function describe({ name, seconds, passed, failed, skipped, atSecondTry = 0, output }) {
-  const late = atSecondTry > 0 ? ` (${atSecondTry} at the second try)` : ''
-  const counts = `${passed} passed${late}, ${failed} failed, ${skipped} skipped`
+export function describe({ name, seconds, passed, failed, skipped, output }) {
+  const counts = `${passed} passed, ${failed} failed, ${skipped} skipped`
   const line = `${failed > 0 ? '✗' : '✓'} ${name} (${counts}, ${seconds.toFixed(1)} s)`
   return failed > 0 ? `${line}\n${indent(output)}` : line
 }

@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import {
   describe as describeOutcome,
   playwrightReport,
   runSideBySide,
   runStep,
-  runWhenIdle,
   total,
   vitestReport,
 } from './steps.mjs'
@@ -60,10 +59,22 @@ describe('a step', () => {
     expect(await runStep(script('crashed', '', { report }))).toMatchObject({ passed: 0, failed: 1 })
   })
 
-  it('has failed when its program is missing', async () => {
-    expect(await runStep(script('gone', '', { launcher: [join(folder, 'nothing')] }))).toMatchObject({
-      failed: 1,
-    })
+  it('says how far it is while it runs', async () => {
+    const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    const stop = join(folder, 'stop')
+    const lines = JSON.stringify(' ✓ etcd a.test.ts\n     ✓ a slow test\n ❯ etcd b.test.ts')
+    const code = `console.log(${lines}); setInterval(() => fs.existsSync(${JSON.stringify(stop)}) && process.exit(), 10)`
+    const report = { ...vitestReport('any'), path: join(folder, 'report.json') }
+    const running = runStep(script('tests', code, { report }), { progressEveryMs: 10 })
+    try {
+      await expect
+        .poll(() => said.mock.lastCall?.[0], { timeout: 20_000 })
+        .toMatch(/^… tests, \d+ s: 2 files done\n$/)
+    } finally {
+      writeFileSync(stop, '')
+      await running
+      said.mockRestore()
+    }
   })
 
   it('shows what it said only when it failed', async () => {
@@ -81,24 +92,9 @@ describe('many steps', () => {
     expect(seen.sort()).toEqual(['bad', 'good', 'tests'])
     expect(total(outcomes)).toEqual({ passed: 4, failed: 2, skipped: 1 })
   })
-
-  it.skipIf(process.platform === 'win32')(
-    'can give way to everything else (Windows has other priorities)',
-    async () => {
-      const said = []
-      const step = script('waits', 'process.stdout.write(String(os.getPriority()))')
-      await runWhenIdle([step, step], ({ output }) => said.push(output))
-      expect(said).toEqual(['19', '19'])
-    },
-  )
 })
 
-it("reads Playwright's counts, a flaky test being one that passed", () => {
-  const stats = { expected: 7, flaky: 1, unexpected: 2, skipped: 3 }
-  expect(playwrightReport('any').read({ stats })).toEqual({
-    passed: 8,
-    failed: 2,
-    skipped: 3,
-    atSecondTry: 1,
-  })
+it("reads Playwright's counts", () => {
+  const stats = { expected: 7, unexpected: 2, skipped: 3 }
+  expect(playwrightReport('any').read({ stats })).toEqual({ passed: 7, failed: 2, skipped: 3 })
 })

@@ -1,71 +1,53 @@
-/** Runs everything for continuous integration. The last line on stdout is `N passed, N failed, N skipped`. */
-import { availableParallelism } from 'node:os'
+/** Installs what a tier of the tests needs, and runs it. The last line on stdout is `N passed, N failed, N skipped`. */
 import { ensureBuilt } from './build.mjs'
-import { sourceChecks, unitTests } from './check-steps.mjs'
 import { capture } from './child.mjs'
-import { ensureChromium, ensureHeadlessShell, ensurePdfReader, ensureVirtualDisplay } from './chromium.mjs'
+import { ensureChromium, ensureDesktopPrograms, ensureHeadlessShell, ensurePdfReader } from './chromium.mjs'
+import { startVirtualDisplay } from './display.mjs'
 import { ensurePackages } from './install.mjs'
 import { ensureMailServers } from './mail-servers.mjs'
-import { inProject, runScript, say } from './project.mjs'
-import { installedElectron } from './runtime.mjs'
-import { describe, playwrightReport, runStep, runWhenIdle, total, vitestReport } from './steps.mjs'
+import { inProject, runScript, StartFailure, say } from './project.mjs'
+import { hasDisplay, obtainElectron } from './runtime.mjs'
+import { describe, runStep, total } from './steps.mjs'
+import { tiers } from './tiers.mjs'
+
+const outcomes = []
 
 await runScript(async () => {
-  const outcomes = []
-  const note = outcome => {
-    outcomes.push(outcome)
-    console.log(describe(outcome))
-  }
-  const env = {}
+  const [name, ...rest] = process.argv.slice(2)
+  const tier = tiers[name]
+  if (!tier || rest.length > 0)
+    throw new StartFailure(
+      'This command takes no arguments. docs/DEVELOPING.md says how to run single tests.',
+    )
+  Object.assign(process.env, tier.env, { TICKETCD_TEST_SCRIPTS: inProject('out', 'main') })
   // npm and apt each use one processor and the network, so they install side by side.
-  const programs = attempt('browser and other programs', () => ensurePrograms(env))
-  const packages = await attempt('packages', ensurePackages)
-  note(packages)
-  if (packages.failed === 0) {
-    note(await attempt('etcd', async () => (env.ETCD_BIN = await obtainEtcd())))
-    note(await attempt('build', ensureBuilt))
+  const programs = attempt('browser and other programs', () => ensurePrograms(tier))
+  if (await attempt('packages', ensurePackages)) {
+    await attempt('etcd', obtainEtcd)
+    await attempt('build', ensureBuilt)
+    await programs
+    const display = await startVirtualDisplay()
+    Object.assign(process.env, display?.env)
+    // A failed stage does not stop the later ones.
+    for (const lanes of tier.stages(await findProjects())) await Promise.all(lanes.map(runInTurn))
+    display?.stop()
   }
-  note(await programs)
-  if (packages.failed === 0) await runEverything(env, note)
+  await programs
   const { passed, failed, skipped } = total(outcomes)
   console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`)
   if (failed > 0) process.exitCode = 1
 })
 
-/** Finds or installs the programs that the tests start, and names the browser in `env`. */
-async function ensurePrograms(env) {
-  await ensurePdfReader()
-  await ensureMailServers()
-  env.TICKETCD_BROWSER = await need(ensureChromium, 'no Chromium')
-  await ensureHeadlessShell()
+function note(outcome) {
+  outcomes.push(outcome)
+  console.log(describe(outcome))
 }
 
-/** Runs the stages in order. A failed stage does not stop the later ones. */
-async function runEverything(env, note) {
-  const launcher = []
-  if (!installedElectron()) {
-    say("Electron's runtime is not on this machine: its end-to-end tests are skipped.")
-  } else if (lacksDisplay()) {
-    const display = async () => launcher.push(await need(ensureVirtualDisplay, 'no Xvfb'), '--auto-servernum')
-    note(await attempt('display for Electron', display))
-  }
-  note(await runStep({ ...unitTests, args: [...unitTests.args, `--maxWorkers=${availableParallelism()}`] }))
-  const withScripts = { ...env, TICKETCD_TEST_SCRIPTS: inProject('out', 'main') }
-  // The tests with etcd often wait, and the checks of the sources use that time.
-  await Promise.all([
-    runStep(vitestStep('tests with etcd', 'etcd', withScripts)).then(note),
-    runWhenIdle(sourceChecks, note),
-  ])
-  note(await runStep(vitestStep('sales under faults', 'campaign', env)))
-  note(await runStep(vitestStep('tests of what was built', 'built', env)))
-  const browser = (await ensureHeadlessShell()) ?? env.TICKETCD_BROWSER
-  note(await runStep(endToEndTests({ ...env, TICKETCD_BROWSER: browser }, launcher)))
+async function runInTurn(steps) {
+  for (const step of steps) note(await runStep(step))
 }
 
-const lacksDisplay = () =>
-  process.platform === 'linux' && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY
-
-/** Runs a setup action, and counts its success or failure as one test. */
+/** Runs a setup action, and counts its success or failure as one test. @returns whether it succeeded */
 async function attempt(name, action) {
   const begun = performance.now()
   const problem = await action().then(
@@ -74,43 +56,49 @@ async function attempt(name, action) {
   )
   const seconds = (performance.now() - begun) / 1000
   const output = problem ? String(problem.stack ?? problem) : ''
-  return { name, seconds, output, passed: problem ? 0 : 1, failed: problem ? 1 : 0, skipped: 0 }
+  note({ name, seconds, output, passed: problem ? 0 : 1, failed: problem ? 1 : 0, skipped: 0 })
+  return !problem
 }
 
-async function need(find, otherwise) {
-  const found = await find()
-  if (found === undefined) throw new Error(otherwise)
-  return found
+/** Finds or installs the programs that the tests start, and names the browser for them. */
+async function ensurePrograms({ needsServers }) {
+  await ensurePdfReader()
+  if (needsServers) await ensureMailServers()
+  const chromium = await ensureChromium()
+  const browser = (await ensureHeadlessShell()) ?? chromium
+  if (browser) process.env.TICKETCD_BROWSER = browser
+  await ensureDesktopPrograms()
 }
 
-/** Obtains etcd once and returns its path, so that the test workers need not each do so. */
+/** Obtains etcd once and names it, so that the test workers need not each do so. */
 async function obtainEtcd() {
-  const { status, stdout, output } = await capture(process.execPath, [
-    ...['--import', 'tsx'],
-    inProject('electron/testing/obtain-etcd.ts'),
-  ])
+  const script = inProject('electron/testing/obtain-etcd.ts')
+  const { status, stdout, output } = await capture(process.execPath, ['--import', 'tsx', script])
   if (status !== 0) throw new Error(output.trim())
-  return stdout.trim()
+  process.env.ETCD_BIN = stdout.trim()
 }
 
-function vitestStep(name, project, env) {
-  const report = vitestReport(project)
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report.path}`]
-  return {
-    name,
-    args: [inProject('node_modules/vitest/vitest.mjs'), 'run', '--project', project, ...reporters],
-    env,
-    report,
-  }
+/** The projects of playwright.config.ts that can run here. Continuous integration fails where one cannot. */
+async function findProjects() {
+  const withoutDesktop = await whyNoElectron()
+  const hasBrowser = Boolean(process.env.TICKETCD_BROWSER)
+  if (withoutDesktop) miss('specs in Electron', `${withoutDesktop}, so the specs run in the browser host.`)
+  else say('The specs run in Electron, and a few in the browser host.')
+  if (!hasBrowser)
+    miss('specs in a browser', 'There is no Chromium, so neither the browser host nor the gallery is tested.')
+  return [...(withoutDesktop ? [] : ['desktop']), ...(hasBrowser ? ['browser-host', 'gallery'] : [])]
 }
 
-function endToEndTests(env, launcher) {
-  const report = playwrightReport('e2e')
-  return {
-    name: 'end-to-end tests',
-    launcher,
-    args: [inProject('node_modules/@playwright/test/cli.js'), 'test', '--reporter=list,json', '--retries=1'],
-    env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: report.path },
-    report,
-  }
+async function whyNoElectron() {
+  if (!hasDisplay()) return 'There is no display for Electron'
+  const electron = await obtainElectron()
+  if (typeof electron === 'string') return electron
+  const { status } = await capture(electron.command, [...electron.args, '--version'])
+  return status === 0 ? undefined : 'Electron cannot be loaded on this system'
+}
+
+function miss(name, sentence) {
+  const failed = process.env.CI ? 1 : 0
+  if (!failed) say(sentence)
+  note({ name, seconds: 0, output: sentence, passed: 0, failed, skipped: 1 - failed })
 }

@@ -1,0 +1,1 @@
+export function startVirtualDisplay(): Promise<{ env: Record<string, string>; stop(): void } | undefined>

@@ -1,0 +1,24 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { findProgram } from './debian.mjs'
+
+/**
+ * Starts a virtual display, on which windows disturb nobody.
+ *
+ * @returns {Promise<{ env: Record<string, string>, stop(): void } | undefined>} `env` sends a program there; undefined
+ *   without Xvfb
+ */
+export async function startVirtualDisplay() {
+  const program = process.platform === 'linux' && findProgram(['Xvfb'])
+  if (!program) return undefined
+  // Access control is off, because some tests start the application as another user. It listens on no network.
+  const args = ['-displayfd', '1', '-screen', '0', '1920x1200x24', '-nolisten', 'tcp', '-ac', '-noreset']
+  const server = spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'] })
+  const ended = once(server, 'exit').then(([status]) => new Error(`Xvfb ended with ${status}.`))
+  const started = await Promise.race([once(server.stdout, 'data'), ended])
+  if (started instanceof Error) throw started
+  const stop = () => void server.kill()
+  process.once('exit', stop)
+  const DISPLAY = `:${String(started[0]).trim()}`
+  return { env: { DISPLAY, WAYLAND_DISPLAY: '', XDG_SESSION_TYPE: 'x11' }, stop }
+}

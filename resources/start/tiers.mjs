@@ -1,0 +1,71 @@
+/** What `npm test`, `npm run test:long` and `npm run soak` run. docs/DEVELOPING.md says which test belongs where. */
+import { sourceChecks, unitTests, vitestStep } from './check-steps.mjs'
+import { inProject } from './project.mjs'
+import { playwrightReport } from './steps.mjs'
+
+/**
+ * Stages run one after another. The lanes of a stage run side by side, and the steps of a lane in turn.
+ *
+ * @typedef {import('./steps.mjs').Step[][]} Stage
+ * @typedef {{ needsServers: boolean, env?: Record<string, string>, stages(projects: string[]): Stage[] }} Tier
+ *   `projects` are those of playwright.config.ts that can run on this computer
+ */
+
+const alone = step => [[step]]
+
+// The tests with etcd often wait, and the checks of the sources use that time.
+const quickStages = [alone(unitTests), [[vitestStep('tests with one node', ['etcd'])], sourceChecks]]
+
+const longStages = [
+  alone(vitestStep('long tests with etcd', ['long'])),
+  alone(vitestStep('sales under faults', ['campaign'])),
+  alone(vitestStep('builds and packages', ['built'])),
+]
+
+/** @type {Record<string, Tier>} */
+export const tiers = {
+  quick: {
+    needsServers: false,
+    stages: projects => [...quickStages, alone(specs('journeys and pictures', projects, 'quick'))],
+  },
+  long: {
+    needsServers: true,
+    stages: projects => [...longStages, alone(specs('the other specs and the gallery', projects, 'long'))],
+  },
+  soak: {
+    needsServers: true,
+    env: { TICKETCD_SOAK: '1' },
+    stages: projects => [
+      ...quickStages,
+      ...longStages,
+      alone(vitestStep('mutants, sweeps and benches', ['soak'])),
+      alone(
+        script("the model's deep search", 'electron/lab/model/run.ts', `--seed=${Date.now() % 1_000_000}`),
+      ),
+      alone(specs('all specs in both hosts', projects)),
+      alone(script('old faults that the restless cashier must find', 'e2e/restless/main.ts', '--fault=all')),
+    ],
+  },
+}
+
+function script(name, path, ...flags) {
+  return { name, args: ['--import', 'tsx', inProject(path), ...flags] }
+}
+
+/** @param {string} [tier] without one, every spec runs in each host */
+function specs(name, projects, tier) {
+  const report = playwrightReport(`specs-${tier ?? 'soak'}`)
+  const firstHost = projects.includes('desktop') ? 'desktop' : 'browser'
+  return {
+    name,
+    args: [
+      ...[inProject('node_modules/@playwright/test/cli.js'), 'test', '--reporter=list,json'],
+      ...projects.map(project => `--project=${project}`),
+    ],
+    env: {
+      PLAYWRIGHT_JSON_OUTPUT_FILE: report.path,
+      ...(tier && { TICKETCD_TIER: tier, TICKETCD_FIRST_HOST: firstHost }),
+    },
+    report,
+  }
+}

@@ -1,6 +1,17 @@
 import { defineConfig } from '@playwright/test'
+import { type Host, outsideHost, outsideTier } from './e2e/hosts'
 
 const gallery = '**/looks/*.spec.ts'
+
+/** The scripts of `npm test` and `npm run test:long` name their tier, and the host that runs most of it. */
+const { TICKETCD_TIER: tier, TICKETCD_FIRST_HOST: firstHost } = process.env
+
+const inHost = (name: string, host: Host) => ({
+  name,
+  testIgnore: gallery,
+  grepInvert: [...outsideTier(tier), ...outsideHost(host, (firstHost ?? host) !== host)],
+  metadata: { host },
+})
 
 /** The same specs in both hosts. Each worker has its own till and its own embedded cluster. */
 export default defineConfig({
@@ -9,9 +20,10 @@ export default defineConfig({
   outputDir: './test-results',
   // A worker keeps one processor busy, except while it waits for a lease or a deadline. The third uses that time.
   workers: 3,
-  timeout: 60_000,
+  // A test that passes waits for neither limit, so both are wide enough for a busy computer.
+  timeout: 180_000,
   expect: {
-    timeout: 10_000,
+    timeout: 30_000,
     toHaveScreenshot: {
       // Each platform renders text differently, so each has its own screenshots, if any were recorded there.
       pathTemplate: '{testDir}/looks/{platform}/{arg}{ext}',
@@ -22,12 +34,10 @@ export default defineConfig({
   },
   forbidOnly: process.env.CI !== undefined,
   reporter: 'list',
-  // Tracing takes a third of a test's time, so only retries are traced.
-  use: { trace: 'on-first-retry' },
   projects: [
     // The gallery needs no host. It is the longest file, so it begins first.
-    { name: 'gallery', testMatch: gallery },
-    { name: 'desktop', testIgnore: gallery, grepInvert: /@only-browser/, metadata: { host: 'desktop' } },
-    { name: 'browser-host', testIgnore: gallery, grepInvert: /@only-desktop/, metadata: { host: 'browser' } },
+    { name: 'gallery', testMatch: gallery, grepInvert: outsideTier(tier) },
+    inHost('desktop', 'desktop'),
+    inHost('browser-host', 'browser'),
   ],
 })

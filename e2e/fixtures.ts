@@ -1,11 +1,13 @@
 import { type Browser, test as base } from '@playwright/test'
+import { startVirtualDisplay } from '../resources/start/display.mjs'
 import { launchLightBrowser, startBrowserTill } from './drivers/browser-host'
 import { eveningShiftMs } from './drivers/clock'
 import { startDesktopTill } from './drivers/desktop'
+import { type FilledFolder, filledFolder } from './drivers/filled-folder'
 import { atHandSpeed } from './drivers/hand-speed'
 import { signOffFor } from './drivers/sign-off'
-import { type Till, type TillOptions, temporaryDataDir } from './drivers/till'
-import { CounterPage } from './pages/counter-page'
+import { type DataDir, type Till, type TillOptions, temporaryDataDir } from './drivers/till'
+import { type CounterPage, openCounter } from './pages/counter-page'
 import { SignInPage } from './pages/sign-in-page'
 
 interface TestFixtures {
@@ -18,12 +20,16 @@ interface TestFixtures {
 }
 
 interface WorkerFixtures {
+  /** The browser that shows the browser host's pages; undefined on the desktop. */
   engine: Browser | undefined
-  launch(options: TillOptions): Promise<Till & { remove(): Promise<void> }>
+  /** Starts a till in the project's host. The caller ends it. */
+  launch(options: TillOptions & { dataDir: string }): Promise<Till>
   /** The nodes of `till`. A spec that needs more says `test.use({ nodes: 3 })`, and gets a worker of its own. */
   nodes: 1 | 3
   /** A till with the demonstration house on an embedded cluster of its own, shared by the specs of a worker. */
   till: Till
+  /** The demonstration house on one node, for the specs that need a house of their own. */
+  demoFolder: FilledFolder
 }
 
 /** The worker's `till`, once a spec has asked for it. */
@@ -33,24 +39,25 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   engine: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the fixtures a function needs off this pattern.
     async ({}, use, { project }) => {
-      const engine = project.metadata.host === 'browser' ? await launchLightBrowser() : undefined
+      const isBrowser = project.metadata.host === 'browser'
+      const engine = isBrowser ? await launchLightBrowser() : undefined
+      // Each worker has a display of its own, and with it its own focus and clipboard.
+      const display = isBrowser ? undefined : await startVirtualDisplay()
+      Object.assign(process.env, display?.env)
       await use(engine)
       await engine?.close()
+      display?.stop()
     },
     { scope: 'worker' },
   ],
   launch: [
     async ({ engine }, use) => {
       await use(async options => {
-        const folder = options.dataDir
-          ? { dataDir: options.dataDir, remove: async () => {} }
-          : await temporaryDataDir()
         const inTheEvening = { clockShiftMs: eveningShiftMs, ...options }
         const till = engine
-          ? await startBrowserTill(engine, folder.dataDir, inTheEvening)
-          : await startDesktopTill(folder.dataDir, inTheEvening)
-        const openWindow: Till['openWindow'] = async window => atHandSpeed(await till.openWindow(window))
-        return { ...till, openWindow, remove: folder.remove }
+          ? await startBrowserTill(engine, options.dataDir, inTheEvening)
+          : await startDesktopTill(options.dataDir, inTheEvening)
+        return { ...till, openWindow: async window => atHandSpeed(await till.openWindow(window)) }
       })
     },
     { scope: 'worker' },
@@ -58,35 +65,41 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   nodes: [1, { scope: 'worker', option: true }],
   till: [
     async ({ launch, nodes }, use) => {
-      const till = await launch({ demo: true, nodes })
-      const first = await till.openWindow()
-      await new SignInPage(first).ready()
-      await till.closeWindows()
+      const { dataDir, remove } = await temporaryDataDir()
+      const till = await filled(await launch({ dataDir, demo: true, nodes }))
       shared = till
       await use(till)
       await till.stop()
-      await till.remove()
+      await remove()
     },
-    { scope: 'worker', timeout: 120_000 },
+    { scope: 'worker', timeout: 180_000 },
   ],
-  startTill: async ({ launch }, use) => {
-    const started: (Till & { remove(): Promise<void> })[] = []
+  demoFolder: [
+    async ({ launch }, use) => {
+      const folder = filledFolder(async dataDir => {
+        const till = await filled(await launch({ dataDir, demo: true, nodes: 1 }))
+        await till.stop()
+      })
+      await use(folder)
+      await folder.remove()
+    },
+    { scope: 'worker' },
+  ],
+  startTill: async ({ launch, demoFolder }, use) => {
+    const started: { till: Till; folder: DataDir }[] = []
     await use(async options => {
-      const till = await launch(options)
-      started.push(till)
+      const folder = await folderFor(options, demoFolder)
+      const till = await launch({ ...options, dataDir: folder.dataDir })
+      started.push({ till, folder })
       return till
     })
-    for (const till of started.reverse()) {
+    for (const { till, folder } of started.reverse()) {
       await till.stop()
       if (shared) await signOffFor(till, shared)
-      await till.remove()
+      await folder.remove()
     }
   },
-  counter: async ({ till }, use) => {
-    const page = await till.openWindow()
-    await new SignInPage(page).signInAs('cashier')
-    await use(new CounterPage(page))
-  },
+  counter: async ({ till }, use) => use(await openCounter(till)),
   closedWindows: [
     async ({ engine }, use) => {
       await use(undefined)
@@ -96,5 +109,19 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     { auto: true },
   ],
 })
+
+/** Waits until people can sign in at a new till. */
+async function filled(till: Till): Promise<Till> {
+  await new SignInPage(await till.openWindow()).ready()
+  await till.closeWindows()
+  return till
+}
+
+async function folderFor(options: TillOptions, demoFolder: FilledFolder): Promise<DataDir> {
+  const { dataDir, demo, nodes, endpoints, now } = options
+  if (dataDir) return { dataDir, remove: async () => {} }
+  const isUsualDemo = demo && nodes === 1 && !endpoints && now === undefined
+  return (isUsualDemo && (await demoFolder.lend())) || temporaryDataDir()
+}
 
 export { expect } from '@playwright/test'

@@ -10,7 +10,6 @@ test.use({ nodes: 3 })
 test('row 2: an admin fails a node to see that selling goes on, and reads for how long it paused', async ({
   till,
 }) => {
-  test.slow()
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Cluster' }).click()
@@ -60,7 +59,6 @@ test('an admin who would defragment while a seat is held is warned, and may all 
 })
 
 test('an admin who comes when selling is stopped signs in, and mends it with one press', async ({ till }) => {
-  test.slow()
   const nodes = await nodePids(till.dataDir)
   const hanging = nodes.slice(0, 2)
   for (const pid of hanging) process.kill(pid, 'SIGSTOP')
@@ -75,7 +73,7 @@ test('an admin who comes when selling is stopped signs in, and mends it with one
   const toDo = page.getByRole('region', { name: 'To do now' })
   await expect(toDo).toContainText(/node-\d and node-\d do not answer/)
   await toDo.getByRole('button', { name: /^Start node-\d again$/ }).click()
-  await expect(answer).toContainText('Yes', { timeout: 20_000 })
+  await expect(answer).toContainText('Yes')
   // The restarted node has a new process.
   const left = (await nodePids(till.dataDir)).filter(pid => hanging.includes(pid))
   for (const pid of left) process.kill(pid, 'SIGCONT')
@@ -84,7 +82,6 @@ test('an admin who comes when selling is stopped signs in, and mends it with one
 })
 
 test('a proof says in plain words that all is well, and names the place that is not', async ({ till }) => {
-  test.slow()
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Cluster' }).click()

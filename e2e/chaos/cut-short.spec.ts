@@ -4,6 +4,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { brokenLine } from '../drivers/broken-line'
 import { type Till, temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
+import { onlyIn } from '../hosts'
 import { CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -24,7 +25,6 @@ test('a till that died in the middle of a sale that was not made says at every w
   till,
   startTill,
 }, { project }) => {
-  test.slow()
   await using line = await brokenLine(till.endpoints)
   const folder = await temporaryDataDir()
   const options = { endpoints: [line.proxy.address], dataDir: folder.dataDir }
@@ -50,32 +50,32 @@ test('a till that died in the middle of a sale that was not made says at every w
   await folder.remove()
 })
 
-test('an open page whose till comes back with a newer build loads that, and goes on', async ({
-  till,
-  startTill,
-}, { project }) => {
-  test.skip(project.metadata.host !== 'browser', 'a window of the desktop ends with its build')
-  const folder = await temporaryDataDir()
-  const options = { endpoints: till.endpoints, dataDir: folder.dataDir }
-  const first = await startTill(options)
-  const page = await first.openWindow()
-  await new SignInPage(page).ready()
-  await first.kill()
-  // The first answer of the new till names the script of a newer build.
-  let isNewer = true
-  await page.route(
-    url => url.pathname === '/',
-    async route => {
-      const response = isNewer && (await route.fetch().catch(() => undefined))
-      if (!response) return route.continue()
-      isNewer = false
-      await route.fulfill({ response, body: (await response.text()).replaceAll('first-', 'newer-') })
-    },
-  )
-  const loaded = page.waitForEvent('load')
-  const second = await startTill(options)
-  await loaded
-  await new SignInPage(page).signInAs('cashier')
-  await second.stop()
-  await folder.remove()
-})
+test(
+  'an open page whose till comes back with a newer build loads that, and goes on',
+  onlyIn('browser', 'a window of the desktop ends with its build'),
+  async ({ till, startTill }) => {
+    const folder = await temporaryDataDir()
+    const options = { endpoints: till.endpoints, dataDir: folder.dataDir }
+    const first = await startTill(options)
+    const page = await first.openWindow()
+    await new SignInPage(page).ready()
+    await first.kill()
+    // The first answer of the new till names the script of a newer build.
+    let isNewer = true
+    await page.route(
+      url => url.pathname === '/',
+      async route => {
+        const response = isNewer && (await route.fetch().catch(() => undefined))
+        if (!response) return route.continue()
+        isNewer = false
+        await route.fulfill({ response, body: (await response.text()).replaceAll('first-', 'newer-') })
+      },
+    )
+    const loaded = page.waitForEvent('load')
+    const second = await startTill(options)
+    await loaded
+    await new SignInPage(page).signInAs('cashier')
+    await second.stop()
+    await folder.remove()
+  },
+)

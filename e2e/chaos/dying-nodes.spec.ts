@@ -15,7 +15,6 @@ const sellOne = async (counter: CounterPage, before?: string) => {
 test('row 24: selling goes on while one node of three is dead, stops in words without a quorum, and goes on by itself', async ({
   startTill,
 }) => {
-  test.slow()
   test.skip(process.platform === 'win32', 'a process cannot be frozen there')
   const till = await startTill({ demo: true })
   const counter = await openCounter(till)
@@ -38,7 +37,7 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
   const frozen = [...new Set([...(await nodePids(till.dataDir)).filter(pid => pid !== one), two])].slice(0, 2)
   for (const pid of frozen) process.kill(pid, 'SIGSTOP')
   const banner = page.getByRole('alert').filter({ hasText: 'Selling is stopped: only 1 of 3 nodes answers' })
-  await expect(banner).toBeVisible({ timeout: 20_000 })
+  await expect(banner).toBeVisible()
   await expect(banner).toContainText(/Since \d\d:\d\d:\d\d\. Missing: node-\d and node-\d\./)
 
   await test.step('nothing is sold, and the tender says why in its own place', async () => {
@@ -61,7 +60,7 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
   })
 
   for (const pid of frozen) process.kill(pid, 'SIGCONT')
-  await expect(banner).toBeHidden({ timeout: 20_000 })
+  await expect(banner).toBeHidden()
   // Selling resumes by itself, and the seat is still held for the customer.
   await page.evaluate('document.activeElement?.blur()')
   await expect(counter.pay).toBeEnabled()

@@ -38,7 +38,7 @@ test('a sale whose answer is lost is being checked, and then it is told as done,
   line.proxy.dropNextAnswer()
   await counter.page.keyboard.press('Enter')
   const card = counter.page.getByText('Checking what happened to the last sale')
-  await expect(card).toBeVisible({ timeout: 30_000 })
+  await expect(card).toBeVisible()
   expect(await ordersOf(line.keys, terminalId)).toHaveLength(1)
 
   await line.proxy.resume()
@@ -55,9 +55,7 @@ test('a sale that was not made after all is told so, with the money to give back
   const { counter, terminalId } = await windowWithOneAdult(lonely)
   line.proxy.stall('requests')
   await counter.page.keyboard.press('Enter')
-  await expect(counter.page.getByText('Checking what happened to the last sale')).toBeVisible({
-    timeout: 30_000,
-  })
+  await expect(counter.page.getByText('Checking what happened to the last sale')).toBeVisible()
   // Meanwhile a manager changes the price, and the till's request never arrives.
   const key = keyspace.ticketType.key('big-ceili', 'pink')
   const kv = await line.keys.get(key)
@@ -66,9 +64,7 @@ test('a sale that was not made after all is told so, with the money to give back
   line.proxy.cut()
   await line.proxy.resume()
 
-  await expect(counter.page.getByRole('alert', { name: 'The last sale did not go through' })).toBeVisible({
-    timeout: 30_000,
-  })
+  await expect(counter.page.getByRole('alert', { name: 'The last sale did not go through' })).toBeVisible()
   await expect(counter.page.getByRole('alert', { name: 'The last sale did not go through' })).toContainText(
     'Give back €14.00',
   )

@@ -5,13 +5,16 @@ import { expect, type Page } from '@playwright/test'
 const colourRules = ['color-contrast', 'link-in-text-block']
 
 /**
- * Expects the page to pass all axe rules, in both themes.
+ * Expects the page to pass all axe rules. The gallery asks for both themes, and so does every spec in the soak.
  *
  * The page has no frames, so axe runs in the page alone (its other mode opens a second page for each run). It reports
  * violations only, because describing the passes takes longer than finding the violations.
  */
-export async function expectAccessible(page: Page): Promise<void> {
-  for (const colorScheme of ['light', 'dark'] as const) {
+export async function expectAccessible(
+  page: Page,
+  { inBothThemes = Boolean(process.env.TICKETCD_SOAK) } = {},
+): Promise<void> {
+  for (const colorScheme of inBothThemes ? (['light', 'dark'] as const) : (['light'] as const)) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
     // The page's script applies the theme a moment after the system's theme changes.
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)

@@ -25,10 +25,15 @@ export async function startDesktopTill(dataDir: string, options: TillOptions): P
   if (!runtime) throw new Error("Electron's runtime is not installed: `npm test` fetches it")
   const { now, endsWithLastWindow = false, isAttended = false } = options
   const shiftMs = shiftOf(options)
-  const clock = shiftMs ? ['--require', await clockScript(dataDir, shiftMs)] : []
   const app = await electron.launch({
     executablePath: runtime.command,
-    args: [...runtime.args, ...clock, project, ...flagsOf(dataDir, options)],
+    args: [
+      ...runtime.args,
+      '--require',
+      await firstScript(dataDir, shiftMs),
+      project,
+      ...flagsOf(dataDir, options),
+    ],
     // Otherwise Playwright takes the sandbox away from every user.
     chromiumSandbox: true,
     env: { ...process.env, LANGUAGE: 'en_GB', ...options.env },
@@ -87,11 +92,18 @@ export async function startDesktopTill(dataDir: string, options: TillOptions): P
   }
 }
 
-/** Writes a script that shifts the clocks of Electron's main process and of the processes that it starts. */
-async function clockScript(dataDir: string, shiftMs: number): Promise<string> {
-  const path = join(dataDir, 'shift-clock.cjs')
-  const options = JSON.stringify(nodeOptionsFor(shiftMs))
-  await writeFile(path, `(${shiftClock})(${shiftMs})\nprocess.env.NODE_OPTIONS = ${options}\n`)
+/** Writes the script that Electron runs before the application. */
+async function firstScript(dataDir: string, shiftMs: number): Promise<string> {
+  const path = join(dataDir, 'before-the-application.cjs')
+  const lines = [
+    // Where there is no virtual display, the windows must not take the focus from whoever runs the tests.
+    "require('electron').app.on('browser-window-created', (_, window) => (window.show = window.showInactive))",
+    "require('electron').app.dock?.hide()",
+    `;(${shiftClock})(${shiftMs})`,
+    // The processes that the till starts get the same clock.
+    `process.env.NODE_OPTIONS = ${JSON.stringify(nodeOptionsFor(shiftMs))}`,
+  ]
+  await writeFile(path, lines.join('\n'))
   return path
 }
 

@@ -60,8 +60,14 @@ export function flagsOf(dataDir: string, { endpoints, demo, isWindow, nodes }: T
   ]
 }
 
-/** An empty data folder, and how to remove it. */
-export async function temporaryDataDir(): Promise<{ dataDir: string; remove(): Promise<void> }> {
+/** A data folder, and how to remove it. */
+export interface DataDir {
+  dataDir: string
+  remove(): Promise<void>
+}
+
+/** An empty data folder. */
+export async function temporaryDataDir(): Promise<DataDir> {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-e2e-'))
   return { dataDir, remove: () => rm(dataDir, { recursive: true, force: true, maxRetries: 5 }) }
 }

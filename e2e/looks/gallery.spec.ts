@@ -3,7 +3,9 @@ import { catalogues } from '#shared/languages/all'
 import { pretended } from '#shared/languages/pretend'
 import { untranslated } from '../../electron/testing/english-words'
 import { sizes, states } from '../../renderer/gallery/states'
+import { expectAccessible } from '../drivers/accessible'
 import { textsOf } from '../drivers/page-texts'
+import { journey } from '../hosts'
 import { cutOff } from './cut-off'
 import { test } from './gallery'
 
@@ -40,7 +42,7 @@ const pictured = [
 ]
 
 for (const [name, { shows }] of Object.entries(states).filter(([name]) => pictured.includes(name))) {
-  test(`${name} looks as it was approved`, async ({ gallery: { page, open, errors } }) => {
+  test(`${name} looks as it was approved`, journey, async ({ gallery: { page, open, errors } }) => {
     await open(name, 'en', shows(catalogues.en))
     expect(errors()).toEqual([])
     const here = `${process.platform} ${page.context().browser()?.version().split('.')[0]}`
@@ -61,8 +63,9 @@ for (const [name, { shows }] of Object.entries(states).filter(([name]) => pictur
 }
 
 for (const [name, { shows }] of Object.entries(states)) {
-  test(`${name} is whole in German, and fits`, async ({ gallery: { page, open, errors } }) => {
+  test(`${name} is whole in German, fits, and passes axe`, async ({ gallery: { page, open, errors } }) => {
     await open(name, 'de', shows(catalogues.de))
+    await expectAccessible(page, { inBothThemes: true })
     for (const size of sizes) {
       await page.setViewportSize(size)
       await expect.poll(async () => (await cutOff(page)).spilled, `at ${size.width}`).toEqual([])

@@ -4,6 +4,7 @@ import { type Foyer, fitOut } from '../drivers/foyer'
 import { scan } from '../drivers/scanner'
 import { type Till, temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
+import { byTouch, journey } from '../hosts'
 import { AudiencePage } from '../pages/audience-page'
 
 const seated = 'Schubert After Dark'
@@ -14,10 +15,7 @@ let folder: Awaited<ReturnType<typeof temporaryDataDir>>
 let till: Till
 let foyer: Foyer
 
-test.skip(({ engine }) => !engine, 'Only the browser host can be given a touch screen and an evening')
-
 test.beforeAll('an open page says that its till is gone, and goes on when it is back', async ({ launch }) => {
-  test.setTimeout(120_000)
   folder = await temporaryDataDir()
   const start = () => launch({ dataDir: folder.dataDir, demo: true, nodes: 1, isWindow: true })
   till = await start()
@@ -51,176 +49,204 @@ async function expectUsable(window: AudiencePage) {
   expect(await window.smallTargets()).toEqual([])
 }
 
-test('row 6: a visitor finds events by the beginning of a word, by type, by place and by day', async () => {
-  const window = await visit()
-  const { page, cards } = window
-  await window.touch(page.getByRole('searchbox'))
-  for (const key of ['s', 'c', 'h', 'x', 'Delete', 'u']) await window.touch(key)
-  await expect(cards).toHaveText([new RegExp(seated)])
-  await expectUsable(window)
-  await window.touch('Hide the keyboard')
-  await window.touch('Show the whole programme')
+test(
+  'row 6: a visitor finds events by the beginning of a word, by type, by place and by day',
+  byTouch(),
+  async () => {
+    const window = await visit()
+    const { page, cards } = window
+    await window.touch(page.getByRole('searchbox'))
+    for (const key of ['s', 'c', 'h', 'x', 'Delete', 'u']) await window.touch(key)
+    await expect(cards).toHaveText([new RegExp(seated)])
+    await expectUsable(window)
+    await window.touch('Hide the keyboard')
+    await window.touch('Show the whole programme')
 
-  await page.getByLabel('Type of event').selectOption('Concert')
-  await expect(cards.filter({ hasNotText: 'Concert' })).toHaveCount(0)
-  await window.choose('Today')
-  await expect(cards).toHaveText([new RegExp(seated)])
-  await page.getByLabel('Type of event').selectOption('')
-  await page.getByLabel('Place').selectOption('Cooperage')
-  await expect(cards).toHaveText([new RegExp(standing)])
-})
+    await page.getByLabel('Type of event').selectOption('Concert')
+    await expect(cards.filter({ hasNotText: 'Concert' })).toHaveCount(0)
+    await window.choose('Today')
+    await expect(cards).toHaveText([new RegExp(seated)])
+    await page.getByLabel('Type of event').selectOption('')
+    await page.getByLabel('Place').selectOption('Cooperage')
+    await expect(cards).toHaveText([new RegExp(standing)])
+  },
+)
 
-test('a sale of two best seats for tonight takes four touches, also when each comes twice', async () => {
-  const window = await visit()
-  const { printer, device } = foyer
-  const before = { sheets: printer.sheets.length, payments: device.books.made().length }
-  await window.open(seated)
-  await window.touch('2 tickets')
-  await expect(window.basket).toContainText(/Row \w+, seat \d+.*Row \w+, seat \d+/)
-  await expectUsable(window)
-  await window.touch('Pay')
-  await expect(window.heading).toHaveText('Take your 2 tickets')
-  await window.touch('Done')
-  await expect(window.heading).toHaveText('What’s on')
-  expect(window.touches).toBe(4)
-  expect(printer.sheets.slice(before.sheets).filter(sheet => sheet.code).length).toBeGreaterThanOrEqual(2)
+test(
+  'a sale of two best seats for tonight takes four touches, also when each comes twice',
+  byTouch(journey),
+  async () => {
+    const window = await visit()
+    const { printer, device } = foyer
+    const before = { sheets: printer.sheets.length, payments: device.books.made().length }
+    await window.open(seated)
+    await window.touch('2 tickets')
+    await expect(window.basket).toContainText(/Row \w+, seat \d+.*Row \w+, seat \d+/)
+    await expectUsable(window)
+    await window.touch('Pay')
+    await expect(window.heading).toHaveText('Take your 2 tickets')
+    await window.touch('Done')
+    await expect(window.heading).toHaveText('What’s on')
+    expect(window.touches).toBe(4)
+    expect(printer.sheets.slice(before.sheets).filter(sheet => sheet.code).length).toBeGreaterThanOrEqual(2)
 
-  await window.cards.filter({ hasText: seated }).dblclick()
-  await window.button('1 ticket').dblclick()
-  await window.button('Pay').dblclick()
-  await expect(window.heading).toHaveText('Take your ticket')
-  expect(device.books.made()).toHaveLength(before.payments + 2)
-})
+    await window.cards.filter({ hasText: seated }).dblclick()
+    await window.button('1 ticket').dblclick()
+    await window.button('Pay').dblclick()
+    await expect(window.heading).toHaveText('Take your ticket')
+    expect(device.books.made()).toHaveLength(before.payments + 2)
+  },
+)
 
-test('row 8: an event’s page shows its description and prices, and its seats can be chosen without sight', async () => {
-  const window = await visit({ width: 390, height: 844 })
-  const { page } = window
-  await window.open(standing)
-  await expect(window.heading).toBeFocused()
-  await expect(page.getByText('Slow disco, fast soul')).toContainText(strange)
-  await expect(page.getByText('Adult €16.00')).toBeVisible()
-  await expectUsable(window)
+test(
+  'row 8: an event’s page shows its description and prices, and its seats can be chosen without sight',
+  byTouch(),
+  async () => {
+    const window = await visit({ width: 390, height: 844 })
+    const { page } = window
+    await window.open(standing)
+    await expect(window.heading).toBeFocused()
+    await expect(page.getByText('Slow disco, fast soul')).toContainText(strange)
+    await expect(page.getByText('Adult €16.00')).toBeVisible()
+    await expectUsable(window)
 
-  await window.touch('Back to the programme')
-  await window.open(seated)
-  await expect(window.heading).toBeFocused()
-  for (const key of ['Tab', 'ArrowLeft', 'Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
-  await expect(page.getByRole('button', { name: /^Seat \d+ €/, pressed: true })).toBeFocused()
-  await expect(
-    page.getByRole('status').filter({ hasText: /^1 ticket, €.*Row \w+, seat \d+$/ }),
-  ).toBeAttached()
-})
+    await window.touch('Back to the programme')
+    await window.open(seated)
+    await expect(window.heading).toBeFocused()
+    for (const key of ['Tab', 'ArrowLeft', 'Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
+    await expect(page.getByRole('button', { name: /^Seat \d+ €/, pressed: true })).toBeFocused()
+    await expect(
+      page.getByRole('status').filter({ hasText: /^1 ticket, €.*Row \w+, seat \d+$/ }),
+    ).toBeAttached()
+  },
+)
 
-test('row 10: a visitor buys several ticket types at once, and is told what to do when paper or card fail', async () => {
-  const window = await visit()
-  const { printer, device } = foyer
-  const alert = window.page.getByRole('alert')
-  await window.open(standing)
-  for (const ticket of [/more: Floor.*Adult/, /more: Floor.*Child/, /more: Gallery standing.*Adult/])
-    await window.page.getByRole('button', { name: ticket }).press('Enter')
-  await expect(window.basket).toContainText('3 tickets €45.00')
+test(
+  'row 10: a visitor buys several ticket types at once, and is told what to do when paper or card fail',
+  byTouch(),
+  async () => {
+    const window = await visit()
+    const { printer, device } = foyer
+    const alert = window.page.getByRole('alert')
+    await window.open(standing)
+    for (const ticket of [/more: Floor.*Adult/, /more: Floor.*Child/, /more: Gallery standing.*Adult/])
+      await window.page.getByRole('button', { name: ticket }).press('Enter')
+    await expect(window.basket).toContainText('3 tickets €45.00')
 
-  await printer.become('out-of-paper')
-  await window.touch('Pay')
-  await expect(alert).toContainText(/Nothing was charged.*For the staff: P1 at T01/)
-  await printer.become('well')
-  device.plan('declines')
-  await window.button('Pay').press('Enter')
-  await expect(alert).toContainText('The card was declined.')
-  await window.button('Pay').press('Enter')
-  await expect(window.heading).toHaveText('Take your 3 tickets')
-  expect(device.books.made().at(-1)).toBe('payment 4500')
+    await printer.become('out-of-paper')
+    await window.touch('Pay')
+    await expect(alert).toContainText(/Nothing was charged.*For the staff: P1 at T01/)
+    await printer.become('well')
+    device.plan('declines')
+    await window.button('Pay').press('Enter')
+    await expect(alert).toContainText('The card was declined.')
+    await window.button('Pay').press('Enter')
+    await expect(window.heading).toHaveText('Take your 3 tickets')
+    expect(device.books.made().at(-1)).toBe('payment 4500')
 
-  await window.button('Done').press('Enter')
-  await window.open(standing)
-  await window.touch('1 ticket')
-  device.plan('reverses-itself')
-  await window.touch('Pay')
-  await expect(window.heading).toHaveText('Please do not pay again')
-  await expect(window.page.getByRole('main')).toContainText(/C2 at T01.*Order number T02-\d{6}(?!-)/)
-})
+    await window.button('Done').press('Enter')
+    await window.open(standing)
+    await window.touch('1 ticket')
+    device.plan('reverses-itself')
+    await window.touch('Pay')
+    await expect(window.heading).toHaveText('Please do not pay again')
+    await expect(window.page.getByRole('main')).toContainText(/C2 at T01.*Order number T02-\d{6}(?!-)/)
+  },
+)
 
-test('collecting by code takes no touch, works once, and leaves no code on the screen', async () => {
-  const window = await visit()
-  await window.open(standing)
-  await window.touch('2 tickets')
-  await window.touch('Reserve')
-  await expect(window.heading).toHaveText('Take your slip')
-  const code = foyer.printer.sheets.at(-1)?.code ?? ''
-  await expect(window.page.getByRole('main')).not.toContainText(code)
-  await window.touch('Done')
-  await scan(window.page, code)
-  await expect(window.heading).toHaveText('Take your 2 tickets')
-  expect(window.touches).toBe(4)
+test(
+  'collecting by code takes no touch, works once, and leaves no code on the screen',
+  byTouch(),
+  async () => {
+    const window = await visit()
+    await window.open(standing)
+    await window.touch('2 tickets')
+    await window.touch('Reserve')
+    await expect(window.heading).toHaveText('Take your slip')
+    const code = foyer.printer.sheets.at(-1)?.code ?? ''
+    await expect(window.page.getByRole('main')).not.toContainText(code)
+    await window.touch('Done')
+    await scan(window.page, code)
+    await expect(window.heading).toHaveText('Take your 2 tickets')
+    expect(window.touches).toBe(4)
 
-  await window.button('Done').press('Enter')
-  await window.touch('Collect')
-  await window.send('With your code', { Code: code.toLowerCase() })
-  await window.touch('Print tickets')
-  await expect(window.page.getByRole('alert')).toContainText('collected already')
+    await window.button('Done').press('Enter')
+    await window.touch('Collect')
+    await window.send('With your code', { Code: code.toLowerCase() })
+    await window.touch('Print tickets')
+    await expect(window.page.getByRole('alert')).toContainText('collected already')
 
-  const field = window.page.getByRole('textbox', { name: 'Code' })
-  await field.fill('T02')
-  await scan(window.page, 'T02-000999-K7QXM2AB', { end: '' })
-  await expect(window.page.getByRole('alert')).toContainText('We found no such order.')
-  await expect(field).toHaveValue('T02')
-})
+    const field = window.page.getByRole('textbox', { name: 'Code' })
+    await field.fill('T02')
+    await scan(window.page, 'T02-000999-K7QXM2AB', { end: '' })
+    await expect(window.page.getByRole('alert')).toContainText('We found no such order.')
+    await expect(field).toHaveValue('T02')
+  },
+)
 
-test('row 11: a customer has a profile, favourites and purchases, and can erase them', async () => {
-  const window = await visit({ width: 1080, height: 1920 })
-  const { page } = window
-  const account = { 'E-mail address': 'zoe@example.org', Password: 'a long evening' }
-  await window.open(standing)
-  await window.touch('Favourite')
-  await window.send('New here?', { Name: strange, ...account })
-  await window.touch('Favourite')
-  await window.touch('Notify me')
-  await page.getByLabel('When to notify me').selectOption('10')
-  await window.touch('1 ticket')
-  await window.touch('Reserve')
-  await window.touch('Done')
+test(
+  'row 11: a customer has a profile, favourites and purchases, and can erase them',
+  byTouch(),
+  async () => {
+    const window = await visit({ width: 1080, height: 1920 })
+    const { page } = window
+    const account = { 'E-mail address': 'zoe@example.org', Password: 'a long evening' }
+    await window.open(standing)
+    await window.touch('Favourite')
+    await window.send('New here?', { Name: strange, ...account })
+    await window.touch('Favourite')
+    await window.touch('Notify me')
+    await page.getByLabel('When to notify me').selectOption('10')
+    await window.touch('1 ticket')
+    await window.touch('Reserve')
+    await window.touch('Done')
 
-  await window.touch('Sign in')
-  await window.send('Sign in', account)
-  await expect(window.heading).toHaveText(strange)
-  await expect(page.getByRole('article')).toContainText(new RegExp(`Reserved until.*${standing}`))
-  await expectUsable(window)
-  await window.touch('Cancel reservation')
-  await window.button('Yes, cancel').press('Enter')
-  await expect(page.getByRole('article')).toContainText('The reservation is cancelled.')
-  await window.choose('Favourites')
-  await expect(window.cards).toHaveText([new RegExp(standing)])
-  await window.choose('Notifications')
-  await expect(page.getByLabel('When to notify me')).toHaveValue('10')
-  await window.choose('Profile')
-  await window.send('Profile', { Name: 'Zoë Ward', Telephone: '021 555 0100' })
-  await expect(window.heading).toHaveText('Zoë Ward')
-  await window.choose('Your data')
-  await expect(page.getByText('The counter prints everything that we have stored')).toBeVisible()
-  await window.send('Erase your account', { Password: account.Password })
-  await expect(page.getByRole('alert')).toContainText('Your account is erased.')
-})
+    await window.touch('Sign in')
+    await window.send('Sign in', account)
+    await expect(window.heading).toHaveText(strange)
+    await expect(page.getByRole('article')).toContainText(new RegExp(`Reserved until.*${standing}`))
+    await expectUsable(window)
+    await window.touch('Cancel reservation')
+    await window.button('Yes, cancel').press('Enter')
+    await expect(page.getByRole('article')).toContainText('The reservation is cancelled.')
+    await window.choose('Favourites')
+    await expect(window.cards).toHaveText([new RegExp(standing)])
+    await window.choose('Notifications')
+    await expect(page.getByLabel('When to notify me')).toHaveValue('10')
+    await window.choose('Profile')
+    await window.send('Profile', { Name: 'Zoë Ward', Telephone: '021 555 0100' })
+    await expect(window.heading).toHaveText('Zoë Ward')
+    await window.choose('Your data')
+    await expect(page.getByText('The counter prints everything that we have stored')).toBeVisible()
+    await window.send('Erase your account', { Password: account.Password })
+    await expect(page.getByRole('alert')).toContainText('Your account is erased.')
+  },
+)
 
-test('the window warns before it drops a basket, then forgets the visitor, and moves on with the days', async () => {
-  const window = await visit()
-  const { page } = window
-  await page.clock.install({ time: tillsNow() })
-  await page.reload()
-  await window.open(standing)
-  await window.touch('3 tickets')
-  await expect(window.button('Pay')).toBeVisible()
-  await window.touch('Deutsch')
-  const question = page.getByRole('alertdialog', { name: 'Brauchen Sie mehr Zeit?' })
-  await expect(window.button('Bezahlen')).toBeVisible()
-  await page.clock.fastForward('02:35')
-  await window.touch(window.button('Ja, mehr Zeit', question))
-  await page.clock.fastForward('02:00')
-  await expect(window.button('Bezahlen')).toBeVisible()
-  await page.clock.fastForward('01:05')
-  await expect(window.heading).toHaveText('What’s on')
-  await expect(window.basket).toBeHidden()
+test(
+  'the window warns before it drops a basket, then forgets the visitor, and moves on with the days',
+  byTouch(),
+  async () => {
+    const window = await visit()
+    const { page } = window
+    await page.clock.install({ time: tillsNow() })
+    await page.reload()
+    await window.open(standing)
+    await window.touch('3 tickets')
+    await expect(window.button('Pay')).toBeVisible()
+    await window.touch('Deutsch')
+    const question = page.getByRole('alertdialog', { name: 'Brauchen Sie mehr Zeit?' })
+    await expect(window.button('Bezahlen')).toBeVisible()
+    await page.clock.fastForward('02:35')
+    await window.touch(window.button('Ja, mehr Zeit', question))
+    await page.clock.fastForward('02:00')
+    await expect(window.button('Bezahlen')).toBeVisible()
+    await page.clock.fastForward('01:05')
+    await expect(window.heading).toHaveText('What’s on')
+    await expect(window.basket).toBeHidden()
 
-  await expect(window.cards.filter({ hasText: seated })).toHaveCount(1)
-  await page.clock.fastForward('24:00:00')
-  await expect(window.cards.filter({ hasText: seated })).toHaveCount(0)
-})
+    await expect(window.cards.filter({ hasText: seated })).toHaveCount(1)
+    await page.clock.fastForward('24:00:00')
+    await expect(window.cards.filter({ hasText: seated })).toHaveCount(0)
+  },
+)

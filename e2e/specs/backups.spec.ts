@@ -4,7 +4,6 @@ import { CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test('an admin backs up, goes back to it, and brings back what was sold since', async ({ startTill }) => {
-  test.slow()
   const till = await startTill({ demo: true })
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')

@@ -1,6 +1,7 @@
 import { expectAccessible } from '../drivers/accessible'
 import { countKeys } from '../drivers/counted-keys'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import type { CounterPage } from '../pages/counter-page'
 
 const event = 'The Salt Road'
@@ -15,28 +16,30 @@ async function sitting(counter: CounterPage) {
   }
 }
 
-test('4 B holds the best four together, and B moves them into the zone that is chosen then', async ({
-  counter,
-}) => {
-  await counter.openEvent(event)
-  const keys = countKeys(counter.page)
-  await keys.press('4', 'b')
-  await expect.poll(() => counter.seatsHeld()).toHaveLength(4)
-  expect(keys.pressed).toBe(2)
-  expect(await sitting(counter)).toEqual({ rows: 1, span: 4 })
-  const before = await counter.seatsHeld()
+test(
+  '4 B holds the best four together, and B moves them into the zone that is chosen then',
+  journey,
+  async ({ counter }) => {
+    await counter.openEvent(event)
+    const keys = countKeys(counter.page)
+    await keys.press('4', 'b')
+    await expect.poll(() => counter.seatsHeld()).toHaveLength(4)
+    expect(keys.pressed).toBe(2)
+    expect(await sitting(counter)).toEqual({ rows: 1, span: 4 })
+    const before = await counter.seatsHeld()
 
-  // Too dear: the customer wants the next zone.
-  await keys.press('PageDown', 'b')
-  await expect.poll(() => counter.seatsHeld()).not.toEqual(before)
-  await expect.poll(() => counter.seatsHeld()).toHaveLength(4)
-  expect(keys.pressed).toBe(4)
-  const zones = counter.page.getByRole('group', { name: 'Price zones' })
-  await expect(zones.locator('[aria-pressed=true]')).toHaveCount(1)
-  const ticket = ((await zones.locator('[aria-pressed=true]').textContent()) ?? '').split(' · ')[0] ?? ''
-  await expect(counter.basket.getByText(new RegExp(`· ${ticket}`))).toHaveCount(4)
-  await counter.empty()
-})
+    // Too dear: the customer wants the next zone.
+    await keys.press('PageDown', 'b')
+    await expect.poll(() => counter.seatsHeld()).not.toEqual(before)
+    await expect.poll(() => counter.seatsHeld()).toHaveLength(4)
+    expect(keys.pressed).toBe(4)
+    const zones = counter.page.getByRole('group', { name: 'Price zones' })
+    await expect(zones.locator('[aria-pressed=true]')).toHaveCount(1)
+    const ticket = ((await zones.locator('[aria-pressed=true]').textContent()) ?? '').split(' · ')[0] ?? ''
+    await expect(counter.basket.getByText(new RegExp(`· ${ticket}`))).toHaveCount(4)
+    await counter.empty()
+  },
+)
 
 test('W is a wheelchair place, and who comes along sits beside it', async ({ counter }) => {
   await counter.openEvent(event)

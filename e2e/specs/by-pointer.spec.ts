@@ -1,4 +1,5 @@
 import { expect, test } from '../fixtures'
+import { byTouch } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 test('with the mouse alone, from the list of events to the change: two seats, one of them a child’s', async ({
@@ -30,23 +31,24 @@ test('with the mouse alone, from the list of events to the change: two seats, on
   await expect(counter.basket).toContainText('Nothing chosen yet')
 })
 
-test('with a finger alone: three standing tickets, one too many, paid with a note', async ({ till }, {
-  project,
-}) => {
-  test.skip(project.metadata.host !== 'browser', 'a window of the desktop is touched on a screen that can be')
-  const counter = await openCounter(till, 'cashier', { hasTouch: true })
-  const { page } = counter
-  await counter.eventRow('Night Freight').tap()
-  await expect(page.getByRole('heading', { level: 1, name: 'Night Freight' })).toBeVisible()
-  const more = page.getByRole('button', { name: 'Adult: one more' })
-  for (let n = 0; n < 3; n++) await more.tap()
-  await page.getByRole('button', { name: 'Adult: one fewer' }).tap()
-  await expect(counter.tender.getByRole('status', { name: 'Total' })).toHaveText('€32.00')
-  for (const button of await counter.tender.getByRole('button').all()) {
-    const box = await button.boundingBox()
-    expect(Math.min(box?.height ?? 0, box?.width ?? 0)).toBeGreaterThanOrEqual(44)
-  }
-  await counter.tender.getByRole('button', { name: /^€50/ }).tap()
-  await expect(counter.lastSale).toContainText('€18.00')
-  await page.close()
-})
+test(
+  'with a finger alone: three standing tickets, one too many, paid with a note',
+  byTouch(),
+  async ({ till }) => {
+    const counter = await openCounter(till, 'cashier', { hasTouch: true })
+    const { page } = counter
+    await counter.eventRow('Night Freight').tap()
+    await expect(page.getByRole('heading', { level: 1, name: 'Night Freight' })).toBeVisible()
+    const more = page.getByRole('button', { name: 'Adult: one more' })
+    for (let n = 0; n < 3; n++) await more.tap()
+    await page.getByRole('button', { name: 'Adult: one fewer' }).tap()
+    await expect(counter.tender.getByRole('status', { name: 'Total' })).toHaveText('€32.00')
+    for (const button of await counter.tender.getByRole('button').all()) {
+      const box = await button.boundingBox()
+      expect(Math.min(box?.height ?? 0, box?.width ?? 0)).toBeGreaterThanOrEqual(44)
+    }
+    await counter.tender.getByRole('button', { name: /^€50/ }).tap()
+    await expect(counter.lastSale).toContainText('€18.00')
+    await page.close()
+  },
+)

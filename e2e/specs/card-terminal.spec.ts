@@ -3,6 +3,7 @@ import { startFakeCardTerminal } from '../../electron/testing/fake-card-terminal
 import { connectTo } from '../drivers/cluster'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { ExchangePage } from '../pages/exchange-page'
 import { OrdersPage } from '../pages/orders-page'
 import { SettingsPage } from '../pages/settings-page'
@@ -16,77 +17,78 @@ async function loseBaskets({ endpoints }: Till) {
   keys.close()
 }
 
-test('a driven terminal is set up, aborted, asked again across a reload, reversed and closed', async ({
-  counter,
-  till,
-}) => {
-  const { page } = counter
-  await using device = await startFakeCardTerminal()
-  const office = await till.openWindow()
-  await new SignInPage(office).signInAs('manager')
-  const settings = new SettingsPage(office)
-  await settings.open()
-  const cards = await settings.typeCardTerminal(device.settings)
-  await cards.getByRole('button', { name: 'Test' }).click()
-  await expect(cards).toContainText('answers, and accepts this till')
-  await settings.save(cards)
-  try {
-    await counter.openEvent('Night Freight')
-    const atTerminal = page.getByRole('status', { name: '€16.00 at the card terminal' })
-    device.plan('waits')
-    await page.keyboard.press('F1')
-    await page.keyboard.press('F9')
-    await expect(atTerminal).toContainText('Please present the card')
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('alert', { name: '€16.00 is not paid' })).toContainText('aborted')
-
-    const presented = device.nextCard()
-    await page.keyboard.press('F9')
-    const happens = await presented
-    await page.reload()
-    await expect(atTerminal).toContainText('Please present the card', { timeout: 20_000 })
-    happens('cut-after-charge')
-    await expect(counter.lastSale).toContainText('Last sale, paid')
-
-    const number = await counter.orderNumber()
-    await page.keyboard.press('Control+z')
-    await expect(page.getByRole('status', { name: `Undo ${number}?` })).toBeVisible()
-    await expect(counter.basket).toContainText('The till returns €16.00 to the card')
-    device.plan('cancels')
-    await page.keyboard.press('Enter')
-    await expect(page.getByText('It was aborted.')).toBeVisible()
-    await page.keyboard.press('Alt+g')
-    await expect.poll(device.books.made).toEqual(['payment 1600', 'reversal 1600'])
-    await expect(office.getByText(`€16.00 is back on the card for ${number}`)).toBeVisible()
-
-    await test.step('an exchange that is refused after the charge offers the money back', async () => {
-      await counter.basket.getByRole('button', { name: 'Done' }).click()
-      await page.keyboard.press('F2')
-      await counter.pay.click()
-      await counter.lastSale.getByRole('link').click()
-      await new OrdersPage(page).act(/^Exchange/).click()
-      await expect(new ExchangePage(counter).strip).toContainText('0 of 1 chosen')
+test(
+  'a driven terminal is set up, aborted, asked again across a reload, reversed and closed',
+  journey,
+  async ({ counter, till }) => {
+    const { page } = counter
+    await using device = await startFakeCardTerminal()
+    const office = await till.openWindow()
+    await new SignInPage(office).signInAs('manager')
+    const settings = new SettingsPage(office)
+    await settings.open()
+    const cards = await settings.typeCardTerminal(device.settings)
+    await cards.getByRole('button', { name: 'Test' }).click()
+    await expect(cards).toContainText('answers, and accepts this till')
+    await settings.save(cards)
+    try {
+      await counter.openEvent('Night Freight')
+      const atTerminal = page.getByRole('status', { name: '€16.00 at the card terminal' })
+      device.plan('waits')
       await page.keyboard.press('F1')
-      await expect(counter.tender).toContainText('To pay')
-      const asked = device.nextCard()
       await page.keyboard.press('F9')
-      const answers = await asked
-      await loseBaskets(till)
-      answers('approves')
-      await expect(counter.tender).toContainText('Try the exchange again, or give the money back.')
-      await counter.tender.getByRole('button', { name: 'Give back…' }).click()
-      await expect(page.getByText('has not gone back to the card')).toBeVisible()
-      await page.keyboard.press('Alt+g')
-      await expect.poll(() => device.books.made().at(3)).toMatch(/^reversal/)
-      await expect(page.getByText('is back on the card')).toBeVisible()
-    })
+      await expect(atTerminal).toContainText('Please present the card')
+      await page.keyboard.press('Escape')
+      await expect(page.getByRole('alert', { name: '€16.00 is not paid' })).toContainText('aborted')
 
-    await cards.getByRole('button', { name: 'End of day' }).click()
-    await cards.getByRole('button', { name: 'Close the day' }).click()
-    await expect(cards).toContainText('This till has the same sum.')
-  } finally {
-    // The other specs of this worker share the till.
-    await settings.askCards('The card terminal on the counter')
-    await office.close()
-  }
-})
+      const presented = device.nextCard()
+      await page.keyboard.press('F9')
+      const happens = await presented
+      await page.reload()
+      await expect(atTerminal).toContainText('Please present the card')
+      happens('cut-after-charge')
+      await expect(counter.lastSale).toContainText('Last sale, paid')
+
+      const number = await counter.orderNumber()
+      await page.keyboard.press('Control+z')
+      await expect(page.getByRole('status', { name: `Undo ${number}?` })).toBeVisible()
+      await expect(counter.basket).toContainText('The till returns €16.00 to the card')
+      device.plan('cancels')
+      await page.keyboard.press('Enter')
+      await expect(page.getByText('It was aborted.')).toBeVisible()
+      await page.keyboard.press('Alt+g')
+      await expect.poll(device.books.made).toEqual(['payment 1600', 'reversal 1600'])
+      await expect(office.getByText(`€16.00 is back on the card for ${number}`)).toBeVisible()
+
+      await test.step('an exchange that is refused after the charge offers the money back', async () => {
+        await counter.basket.getByRole('button', { name: 'Done' }).click()
+        await page.keyboard.press('F2')
+        await counter.pay.click()
+        await counter.lastSale.getByRole('link').click()
+        await new OrdersPage(page).act(/^Exchange/).click()
+        await expect(new ExchangePage(counter).strip).toContainText('0 of 1 chosen')
+        await page.keyboard.press('F1')
+        await expect(counter.tender).toContainText('To pay')
+        const asked = device.nextCard()
+        await page.keyboard.press('F9')
+        const answers = await asked
+        await loseBaskets(till)
+        answers('approves')
+        await expect(counter.tender).toContainText('Try the exchange again, or give the money back.')
+        await counter.tender.getByRole('button', { name: 'Give back…' }).click()
+        await expect(page.getByText('has not gone back to the card')).toBeVisible()
+        await page.keyboard.press('Alt+g')
+        await expect.poll(() => device.books.made().at(3)).toMatch(/^reversal/)
+        await expect(page.getByText('is back on the card')).toBeVisible()
+      })
+
+      await cards.getByRole('button', { name: 'End of day' }).click()
+      await cards.getByRole('button', { name: 'Close the day' }).click()
+      await expect(cards).toContainText('This till has the same sum.')
+    } finally {
+      // The other specs of this worker share the till.
+      await settings.askCards('The card terminal on the counter')
+      await office.close()
+    }
+  },
+)

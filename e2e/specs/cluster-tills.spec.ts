@@ -6,7 +6,6 @@ test('an admin invites a till, which enters the code on its first screen and sel
   till,
   startTill,
 }) => {
-  test.slow()
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Cluster' }).click()

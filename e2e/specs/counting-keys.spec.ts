@@ -27,13 +27,12 @@ test('the next event is in front after signing in, and still after a look at the
 })
 
 test.describe('standing places, by keys alone', () => {
-  test('two adults for exact cash are three keys', async ({ counter }) => {
+  test('the next customer’s keys may come right behind Enter', async ({ counter }) => {
     await counter.openEvent(standing)
-    expect(await press(counter, 'F1', 'F1', 'Enter')).toBe(3)
+    await press(counter, 'F1', 'F1', 'Enter')
     const first = await counter.orderNumber()
     await expect(counter.lastSale).toContainText('Last sale, exact cash')
 
-    // The queue does not wait for a confirmation: the next customer's keys come right behind Enter.
     await press(counter, 'F1', 'Enter', 'F1', 'F1', 'F1', 'Enter')
     await expect(counter.lastSale).toContainText('paid €48')
     const sold = Number((await counter.orderNumber()).slice(-6)) - Number(first.slice(-6))
@@ -74,16 +73,6 @@ test.describe('standing places, by keys alone', () => {
     await counter.expectTotal('€344.00')
     await press(counter, 'Escape')
     await counter.expectTotal('€0.00')
-  })
-
-  test('Shift removes one, and Enter on an empty basket does nothing', async ({ counter }) => {
-    await counter.openEvent(standing)
-    await press(counter, 'F1', 'F1', 'Shift+F1')
-    await counter.expectTotal('€16.00')
-    await press(counter, 'Shift+F1')
-    await counter.expectTotal('€0.00')
-    await press(counter, 'Enter', 'Enter')
-    await expect(counter.lastSale).toBeHidden()
   })
 
   test('the browser keeps its F1, F3, F5, F6, F7 and F10 to itself', async ({ counter }) => {

@@ -1,93 +1,95 @@
 import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
 const event = 'Night Freight'
 
-test('a double is shown at the counter, merged and split by key; then the customer is exported and erased', async ({
-  counter,
-  till,
-}) => {
-  const { page } = counter
-  const { keyboard } = page
-  const title = page.getByRole('heading', { level: 1 })
-  await page.getByRole('link', { name: 'People' }).click()
-  await page.getByLabel('Name, e-mail or telephone').fill('Ottilie <b>Brückner')
-  await keyboard.press('Alt+n')
-  await page.getByLabel('Language').selectOption('de')
-  await page.getByLabel('Telephone').fill('030 5550199')
-  await keyboard.press('Enter')
-  await expect(title).toHaveText('Ottilie <b>Brückner')
-
-  await test.step('the counter shows her before it saves a second record, and takes her language', async () => {
-    await page.getByRole('link', { name: 'Counter' }).click()
-    await counter.openEvent(event)
-    await keyboard.press('F1')
-    await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
-    await keyboard.insertText('Otilie Brueckner')
-    await keyboard.press('Enter')
-    await expect(counter.basket.getByRole('region', { name: 'Already a customer?' })).toContainText(
-      '030 5550199',
-    )
-    await expectAccessible(page)
-    await keyboard.press('ArrowDown')
-    await keyboard.press('Enter')
-    await expect(counter.basket.getByRole('button', { name: 'Deutsch' })).toBeVisible()
-    await page.evaluate('document.activeElement?.blur()')
-    await keyboard.press('Enter')
-  })
-  const number = await counter.orderNumber()
-  const order = page.getByRole('region', { name: 'Orders' }).getByRole('link', { name: number })
-
-  await test.step('a merge brings her order to another record, and one key undoes it', async () => {
+test(
+  'a double is shown at the counter, merged and split by key; then the customer is exported and erased',
+  journey,
+  async ({ counter, till }) => {
+    const { page } = counter
+    const { keyboard } = page
+    const title = page.getByRole('heading', { level: 1 })
     await page.getByRole('link', { name: 'People' }).click()
-    await page.getByLabel('Name, e-mail or telephone').fill('Ottilie Brückner')
+    await page.getByLabel('Name, e-mail or telephone').fill('Ottilie <b>Brückner')
     await keyboard.press('Alt+n')
-    await page.getByRole('button', { name: 'Save as new' }).click()
-    await expect(page.getByText('Perhaps the same person')).toBeVisible()
-    await keyboard.press('Alt+m')
+    await page.getByLabel('Language').selectOption('de')
+    await page.getByLabel('Telephone').fill('030 5550199')
     await keyboard.press('Enter')
-    await expect(order).toBeVisible()
-    await expectAccessible(page)
-    await keyboard.press('Alt+z')
-    await expect(page.getByText('No orders yet.')).toBeVisible()
-  })
-
-  await test.step('the palette finds her by number, and her order leads back to her', async () => {
-    await keyboard.press('Control+k')
-    await page.getByRole('dialog').getByRole('combobox').fill('5550199')
-    await page.getByRole('group', { name: 'Customers' }).getByRole('option').click()
-    await order.click()
-    await page.getByRole('link', { name: 'Ottilie <b>Brückner' }).click()
     await expect(title).toHaveText('Ottilie <b>Brückner')
-  })
-  await expect(page.getByRole('button', { name: 'Erase…' })).toBeHidden()
 
-  await test.step('a manager reads her data, and erases her', async () => {
-    const office = await till.openWindow()
-    await new SignInPage(office).signInAs('manager')
-    await office.evaluate(`location.hash = '${new URL(page.url()).hash}/export'`)
-    await expect(office.getByRole('article')).toContainText(number)
-    await office.keyboard.press('Escape')
-    await office.getByRole('button', { name: 'Erase…' }).click()
-    await expect(office.getByRole('region', { name: 'Kept for bookkeeping' })).toContainText(number)
-    await office.keyboard.press('Alt+Shift+L')
-    await expect(office.getByText('The customer is erased.')).toBeVisible()
-    await expectAccessible(office)
-  })
-  await order.click()
-  await expect(page.getByText('Erased customer')).toBeVisible()
+    await test.step('the counter shows her before it saves a second record, and takes her language', async () => {
+      await page.getByRole('link', { name: 'Counter' }).click()
+      await counter.openEvent(event)
+      await keyboard.press('F1')
+      await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
+      await keyboard.insertText('Otilie Brueckner')
+      await keyboard.press('Enter')
+      await expect(counter.basket.getByRole('region', { name: 'Already a customer?' })).toContainText(
+        '030 5550199',
+      )
+      await expectAccessible(page)
+      await keyboard.press('ArrowDown')
+      await keyboard.press('Enter')
+      await expect(counter.basket.getByRole('button', { name: 'Deutsch' })).toBeVisible()
+      await page.evaluate('document.activeElement?.blur()')
+      await keyboard.press('Enter')
+    })
+    const number = await counter.orderNumber()
+    const order = page.getByRole('region', { name: 'Orders' }).getByRole('link', { name: number })
 
-  await test.step('a reservation for a customer needs no typed name', async () => {
-    await page.getByRole('link', { name: 'Counter' }).click()
-    await counter.openEvent(event)
-    await keyboard.press('F1')
-    await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
-    await keyboard.insertText('Ottilie')
-    await counter.basket.getByRole('option', { name: 'Ottilie Brückner' }).click()
-    await counter.tender.getByRole('button', { name: 'Reserve' }).click()
-    await expect(page.getByLabel('Who will collect it')).toHaveAttribute('placeholder', 'Ottilie Brückner')
-    await counter.tender.getByRole('button', { name: 'Reserve until' }).click()
-    await expect(counter.lastSale).toContainText('Reserved until')
-  })
-})
+    await test.step('a merge brings her order to another record, and one key undoes it', async () => {
+      await page.getByRole('link', { name: 'People' }).click()
+      await page.getByLabel('Name, e-mail or telephone').fill('Ottilie Brückner')
+      await keyboard.press('Alt+n')
+      await page.getByRole('button', { name: 'Save as new' }).click()
+      await expect(page.getByText('Perhaps the same person')).toBeVisible()
+      await keyboard.press('Alt+m')
+      await keyboard.press('Enter')
+      await expect(order).toBeVisible()
+      await expectAccessible(page)
+      await keyboard.press('Alt+z')
+      await expect(page.getByText('No orders yet.')).toBeVisible()
+    })
+
+    await test.step('the palette finds her by number, and her order leads back to her', async () => {
+      await keyboard.press('Control+k')
+      await page.getByRole('dialog').getByRole('combobox').fill('5550199')
+      await page.getByRole('group', { name: 'Customers' }).getByRole('option').click()
+      await order.click()
+      await page.getByRole('link', { name: 'Ottilie <b>Brückner' }).click()
+      await expect(title).toHaveText('Ottilie <b>Brückner')
+    })
+    await expect(page.getByRole('button', { name: 'Erase…' })).toBeHidden()
+
+    await test.step('a manager reads her data, and erases her', async () => {
+      const office = await till.openWindow()
+      await new SignInPage(office).signInAs('manager')
+      await office.evaluate(`location.hash = '${new URL(page.url()).hash}/export'`)
+      await expect(office.getByRole('article')).toContainText(number)
+      await office.keyboard.press('Escape')
+      await office.getByRole('button', { name: 'Erase…' }).click()
+      await expect(office.getByRole('region', { name: 'Kept for bookkeeping' })).toContainText(number)
+      await office.keyboard.press('Alt+Shift+L')
+      await expect(office.getByText('The customer is erased.')).toBeVisible()
+      await expectAccessible(office)
+    })
+    await order.click()
+    await expect(page.getByText('Erased customer')).toBeVisible()
+
+    await test.step('a reservation for a customer needs no typed name', async () => {
+      await page.getByRole('link', { name: 'Counter' }).click()
+      await counter.openEvent(event)
+      await keyboard.press('F1')
+      await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
+      await keyboard.insertText('Ottilie')
+      await counter.basket.getByRole('option', { name: 'Ottilie Brückner' }).click()
+      await counter.tender.getByRole('button', { name: 'Reserve' }).click()
+      await expect(page.getByLabel('Who will collect it')).toHaveAttribute('placeholder', 'Ottilie Brückner')
+      await counter.tender.getByRole('button', { name: 'Reserve until' }).click()
+      await expect(counter.lastSale).toContainText('Reserved until')
+    })
+  },
+)

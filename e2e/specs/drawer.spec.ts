@@ -4,6 +4,7 @@ import { startFakePrinter } from '../../electron/testing/fake-printer/index'
 import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
@@ -11,134 +12,137 @@ import { SignInPage } from '../pages/sign-in-page'
 /** Each figure is followed by Enter. */
 const column = (...figures: string[]) => figures.flatMap(figure => [...figure, 'Enter'])
 
-test('a drawer opens, is handed over, counted and approved, each within its keys', async ({ startTill }) => {
-  test.slow()
-  await using printer = await startFakePrinter()
-  const till = await startTill({ demo: true, nodes: 1 })
-  const office = await till.openWindow()
-  await new SignInPage(office).signInAs('manager')
-  const settings = new SettingsPage(office)
-  await settings.open()
-  await settings.printOn(printer.port)
-  const rules = office.getByRole('region', { name: 'Cash drawers' })
-  await rules.getByLabel('No cash without a shift').check()
-  await rules.getByRole('button', { name: 'Save' }).click()
-  await expect(rules.getByRole('status')).toContainText('Saved')
+test(
+  'a drawer opens, is handed over, counted and approved, each within its keys',
+  journey,
+  async ({ startTill }) => {
+    await using printer = await startFakePrinter()
+    const till = await startTill({ demo: true, nodes: 1 })
+    const office = await till.openWindow()
+    await new SignInPage(office).signInAs('manager')
+    const settings = new SettingsPage(office)
+    await settings.open()
+    await settings.printOn(printer.port)
+    const rules = office.getByRole('region', { name: 'Cash drawers' })
+    await rules.getByLabel('No cash without a shift').check()
+    await rules.getByRole('button', { name: 'Save' }).click()
+    await expect(rules.getByRole('status')).toContainText('Saved')
 
-  const counter = await openCounter(till)
-  const { page } = counter
-  const line = page.getByRole('region', { name: 'Cash drawer' })
-  const press = async (...keys: string[]) => {
-    const counting = countKeys(page)
-    await counting.press(...keys)
-    return counting.pressed
-  }
-  await counter.openEvent('Night Freight')
-
-  await test.step('cash asks for the shift, refuses a negative float, and then sells the same basket', async () => {
-    await press('F1', 'F1', '5', '0', 'Enter')
-    await expect(page.getByLabel('Float')).toBeFocused()
-    await expect(counter.basket).toContainText('2 tickets')
-    await press(...column('-5'))
-    await expect(counter.basket).toContainText('0 or more')
-    await page.getByLabel('Float').clear()
-    expect(await press(...column('150.00'))).toBeLessThanOrEqual(12)
-    await expect(counter.lastSale).toContainText('€18')
-    await expect(line).toContainText('Drawer 1')
-  })
-
-  await test.step('one key takes the tray out, one puts it in, and two open it without a sale', async () => {
-    await press('s')
-    await expect(line).toContainText('No drawer')
-    await press('s')
-    await expect(line).toContainText('Drawer 1')
-    const first = await counter.orderNumber()
-    await press('F1', 'Enter')
-    await counter.orderNumber(first)
-    await press('o')
-    await expect(page.getByLabel('Reason')).toBeFocused()
-    await press('Enter')
-    await expect(page.getByLabel('Reason')).toBeHidden()
-  })
-
-  await test.step('a handover to a tray that the house never had takes two keys', async () => {
-    await press('Shift+S', 'Enter')
-    await expect(line).toContainText('Drawer 2')
-  })
-
-  await test.step('the count refuses letters, survives a reload, and names the sale that is missing', async () => {
-    await page.getByRole('link', { name: 'Drawer', exact: true }).click()
-    await page.getByRole('link', { name: /^Drawer 1/ }).click()
-    await press('c')
-    await page.getByLabel('€50', { exact: true }).focus()
-    await press(...column('2', 'x'))
-    await expect(page.getByRole('alert')).toHaveText('Type a whole number, such as 12.')
-    await press(...column('4', '', '', '1'))
-    await page.reload()
-    await expect(page.getByLabel('€20', { exact: true })).toHaveValue('4')
-    await press('Control+Enter')
-    await expect(page.getByText('€16.00 is missing')).toBeVisible()
-    await page.getByRole('link', { name: /^T\d+-/ }).click()
-    await expect(page).toHaveURL(/#\/orders\//)
-    await page.goBack()
-    await expect(page.getByText('€16.00 is missing')).toBeVisible()
-  })
-
-  await test.step('a full column is on paper within 40 keys', async () => {
-    await press('F2')
-    const counted = await press(
-      ...column('', '', '', '1', '2', '3', '4', '12', '15', '20', '25', '26', '20', '14', '12'),
-    )
-    await expect(page.getByText('The cash is right')).toBeVisible()
-    expect(counted + (await press('Enter'))).toBeLessThanOrEqual(40)
-    await expect(page.getByText('Z report 1 is printed')).toBeVisible()
-  })
-
-  await test.step('a manager approves it, and its rest is the next float', async () => {
-    await office.getByRole('link', { name: 'Drawer', exact: true }).click()
-    await office.getByRole('link', { name: /Z 1/ }).click()
-    await office.getByRole('button', { name: 'Approve' }).click()
-    await expect(office.getByText('Approved by')).toBeVisible()
-    await page.getByRole('link', { name: 'Counter' }).click()
-    await press('Shift+S')
-    await expect(page.getByText('what its last shift left')).toBeVisible()
-    await press('Enter')
-    await expect(line).toContainText('Drawer 1')
-  })
-
-  await test.step('a refund in cash asks for the paused tray, and one Enter carries it out', async () => {
-    await press('s')
-    await expect(line).toContainText('No drawer')
-    await counter.lastSale.getByRole('link').click()
-    await press('v', 'Enter')
-    await expect(page.getByText('Nothing is booked yet')).toBeVisible()
-    await press('Enter')
-    await expect(page.getByText(/is void/).first()).toBeVisible()
-  })
-
-  await test.step('a closing with cash, vouchers and the card machine is on paper within 55 keys', async () => {
-    const keys = connectTo(till.endpoints)
-    const voucher = keyspace.voucher.encode({
-      name: 'Friends',
-      uses: 0,
-      discount: { kind: 'percentage', basisPoints: 1_000 },
-    })
-    await keys.txn({ compare: [], success: [put(keyspace.voucher.key('F'), voucher)] })
-    keys.close()
-    await page.getByRole('link', { name: 'Counter' }).click()
+    const counter = await openCounter(till)
+    const { page } = counter
+    const line = page.getByRole('region', { name: 'Cash drawer' })
+    const press = async (...keys: string[]) => {
+      const counting = countKeys(page)
+      await counting.press(...keys)
+      return counting.pressed
+    }
     await counter.openEvent('Night Freight')
-    await press('9', 'F1', 'v', 'F', 'Enter')
-    await counter.expectTotal('€129.60')
-    await press('F9')
-    await page.getByRole('button', { name: /^Charged/ }).click()
-    await expect(counter.lastSale).toContainText('€129.60')
-    await page.getByRole('link', { name: 'Drawer', exact: true }).click()
-    await press('c')
-    await expect(page.getByLabel(/Card machine/)).toBeVisible()
-    const cash = column('', '', '', '1', '1', '1', '2', '12', '10', '10', '10', '20', '12', '14', '12')
-    const counted = await press(...cash, ...column('1', '129.60'))
-    await expect(page.getByText('The cash is right')).toBeVisible()
-    expect(counted + (await press('Enter'))).toBeLessThanOrEqual(55)
-    await expect(page.getByText('Z report 2 is printed')).toBeVisible()
-  })
-})
+
+    await test.step('cash asks for the shift, refuses a negative float, and then sells the same basket', async () => {
+      await press('F1', 'F1', '5', '0', 'Enter')
+      await expect(page.getByLabel('Float')).toBeFocused()
+      await expect(counter.basket).toContainText('2 tickets')
+      await press(...column('-5'))
+      await expect(counter.basket).toContainText('0 or more')
+      await page.getByLabel('Float').clear()
+      expect(await press(...column('150.00'))).toBeLessThanOrEqual(12)
+      await expect(counter.lastSale).toContainText('€18')
+      await expect(line).toContainText('Drawer 1')
+    })
+
+    await test.step('one key takes the tray out, one puts it in, and two open it without a sale', async () => {
+      await press('s')
+      await expect(line).toContainText('No drawer')
+      await press('s')
+      await expect(line).toContainText('Drawer 1')
+      const first = await counter.orderNumber()
+      await press('F1', 'Enter')
+      await counter.orderNumber(first)
+      await press('o')
+      await expect(page.getByLabel('Reason')).toBeFocused()
+      await press('Enter')
+      await expect(page.getByLabel('Reason')).toBeHidden()
+    })
+
+    await test.step('a handover to a tray that the house never had takes two keys', async () => {
+      await press('Shift+S', 'Enter')
+      await expect(line).toContainText('Drawer 2')
+    })
+
+    await test.step('the count refuses letters, survives a reload, and names the sale that is missing', async () => {
+      await page.getByRole('link', { name: 'Drawer', exact: true }).click()
+      await page.getByRole('link', { name: /^Drawer 1/ }).click()
+      await press('c')
+      await page.getByLabel('€50', { exact: true }).focus()
+      await press(...column('2', 'x'))
+      await expect(page.getByRole('alert')).toHaveText('Type a whole number, such as 12.')
+      await press(...column('4', '', '', '1'))
+      await page.reload()
+      await expect(page.getByLabel('€20', { exact: true })).toHaveValue('4')
+      await press('Control+Enter')
+      await expect(page.getByText('€16.00 is missing')).toBeVisible()
+      await page.getByRole('link', { name: /^T\d+-/ }).click()
+      await expect(page).toHaveURL(/#\/orders\//)
+      await page.goBack()
+      await expect(page.getByText('€16.00 is missing')).toBeVisible()
+    })
+
+    await test.step('a full column is on paper within 40 keys', async () => {
+      await press('F2')
+      const counted = await press(
+        ...column('', '', '', '1', '2', '3', '4', '12', '15', '20', '25', '26', '20', '14', '12'),
+      )
+      await expect(page.getByText('The cash is right')).toBeVisible()
+      expect(counted + (await press('Enter'))).toBeLessThanOrEqual(40)
+      await expect(page.getByText('Z report 1 is printed')).toBeVisible()
+    })
+
+    await test.step('a manager approves it, and its rest is the next float', async () => {
+      await office.getByRole('link', { name: 'Drawer', exact: true }).click()
+      await office.getByRole('link', { name: /Z 1/ }).click()
+      await office.getByRole('button', { name: 'Approve' }).click()
+      await expect(office.getByText('Approved by')).toBeVisible()
+      await page.getByRole('link', { name: 'Counter' }).click()
+      await press('Shift+S')
+      await expect(page.getByText('what its last shift left')).toBeVisible()
+      await press('Enter')
+      await expect(line).toContainText('Drawer 1')
+    })
+
+    await test.step('a refund in cash asks for the paused tray, and one Enter carries it out', async () => {
+      await press('s')
+      await expect(line).toContainText('No drawer')
+      await counter.lastSale.getByRole('link').click()
+      await press('v', 'Enter')
+      await expect(page.getByText('Nothing is booked yet')).toBeVisible()
+      await press('Enter')
+      await expect(page.getByText(/is void/).first()).toBeVisible()
+    })
+
+    await test.step('a closing with cash, vouchers and the card machine is on paper within 55 keys', async () => {
+      const keys = connectTo(till.endpoints)
+      const voucher = keyspace.voucher.encode({
+        name: 'Friends',
+        uses: 0,
+        discount: { kind: 'percentage', basisPoints: 1_000 },
+      })
+      await keys.txn({ compare: [], success: [put(keyspace.voucher.key('F'), voucher)] })
+      keys.close()
+      await page.getByRole('link', { name: 'Counter' }).click()
+      await counter.openEvent('Night Freight')
+      await press('9', 'F1', 'v', 'F', 'Enter')
+      await counter.expectTotal('€129.60')
+      await press('F9')
+      await page.getByRole('button', { name: /^Charged/ }).click()
+      await expect(counter.lastSale).toContainText('€129.60')
+      await page.getByRole('link', { name: 'Drawer', exact: true }).click()
+      await press('c')
+      await expect(page.getByLabel(/Card machine/)).toBeVisible()
+      const cash = column('', '', '', '1', '1', '1', '2', '12', '10', '10', '10', '20', '12', '14', '12')
+      const counted = await press(...cash, ...column('1', '129.60'))
+      await expect(page.getByText('The cash is right')).toBeVisible()
+      expect(counted + (await press('Enter'))).toBeLessThanOrEqual(55)
+      await expect(page.getByText('Z report 2 is printed')).toBeVisible()
+    })
+  },
+)

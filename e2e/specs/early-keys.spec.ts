@@ -17,7 +17,6 @@ async function pressAtOnce({ keyboard }: Page, ...keys: string[]) {
 test('a key that is pressed before the seats are held does what it says once they are, and what is typed behind it stands in its field', async ({
   counter,
 }) => {
-  test.slow()
   const { page, basket, tender } = counter
   await counter.openEvent(seated)
   /** The count for the whole house; each zone shows its own count too. */

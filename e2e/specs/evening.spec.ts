@@ -7,7 +7,6 @@ import { ExchangePage } from '../pages/exchange-page'
 import { OrdersPage } from '../pages/orders-page'
 
 test('the tasks of a cashier’s evening take no more keys and clicks than they may', async ({ startTill }) => {
-  test.setTimeout(180_000)
   const till = await startTill({ demo: true, nodes: 1, now: '2026-03-12T09:00:00.000Z' })
   await setPin(till, '4711')
   const cluster = await giveGiftCard(till, 'AFXE-H3WH-ETFK')

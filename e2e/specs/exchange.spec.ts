@@ -4,6 +4,7 @@ import { connectTo } from '../drivers/cluster'
 import { setPin } from '../drivers/supervisor'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { ExchangePage } from '../pages/exchange-page'
 import { OrdersPage } from '../pages/orders-page'
@@ -55,41 +56,41 @@ async function storedOrder(till: Till, number: string) {
   throw new Error(`no order ${number}`)
 }
 
-test('an upgrade to a dearer seat is paid in cash, and another till sees the old seat free at once', async ({
-  counter,
-  till,
-}) => {
-  test.slow()
-  const { number, seats } = await sell(counter, back, 1)
-  const other = await openCounter(till, 'manager')
-  await other.openEvent(event)
-  await other.goToRow(back)
-  await expect(other.seat(seats[0] ?? '')).toHaveAccessibleName(/Sold/)
+test(
+  'an upgrade to a dearer seat is paid in cash, and another till sees the old seat free at once',
+  journey,
+  async ({ counter, till }) => {
+    const { number, seats } = await sell(counter, back, 1)
+    const other = await openCounter(till, 'manager')
+    await other.openEvent(event)
+    await other.goToRow(back)
+    await expect(other.seat(seats[0] ?? '')).toHaveAccessibleName(/Sold/)
 
-  const { exchange } = await beginExchange(counter, number)
-  await expect(exchange.old).toContainText(`Row S, seat ${seats[0]}`)
-  await expect(exchange.old).toContainText('−€18.00')
-  await take(counter, front)
-  await expect(counter.tender).toContainText('To pay')
-  await counter.expectTotal('€8.00')
-  await expectAccessible(counter.page)
-  await exchange.leaveTheMap()
-  await counter.page.keyboard.type('20')
-  await counter.page.keyboard.press('Enter')
+    const { exchange } = await beginExchange(counter, number)
+    await expect(exchange.old).toContainText(`Row S, seat ${seats[0]}`)
+    await expect(exchange.old).toContainText('−€18.00')
+    await take(counter, front)
+    await expect(counter.tender).toContainText('To pay')
+    await counter.expectTotal('€8.00')
+    await expectAccessible(counter.page)
+    await exchange.leaveTheMap()
+    await counter.page.keyboard.type('20')
+    await counter.page.keyboard.press('Enter')
 
-  await expect(exchange.done(1)).toContainText('€12.00')
-  await expect(exchange.done(1)).toContainText(`${number} · Change due`)
-  await expect(exchange.strip).toBeHidden()
-  await expect(other.seat(seats[0] ?? '')).toHaveAccessibleName(/Zone D/)
-  await expectAccessible(counter.page)
-  await other.page.close()
+    await expect(exchange.done(1)).toContainText('€12.00')
+    await expect(exchange.done(1)).toContainText(`${number} · Change due`)
+    await expect(exchange.strip).toBeHidden()
+    await expect(other.seat(seats[0] ?? '')).toHaveAccessibleName(/Zone D/)
+    await expectAccessible(counter.page)
+    await other.page.close()
 
-  await exchange.done(1).getByRole('link', { name: number }).click()
-  const orders = new OrdersPage(counter.page)
-  await expect(orders.timeline).toContainText('Exchanged')
-  await expect(orders.timeline).toContainText('€8.00 more')
-  await expect(orders.act(/^Void/)).toContainText('Its tickets were exchanged.')
-})
+    await exchange.done(1).getByRole('link', { name: number }).click()
+    const orders = new OrdersPage(counter.page)
+    await expect(orders.timeline).toContainText('Exchanged')
+    await expect(orders.timeline).toContainText('€8.00 more')
+    await expect(orders.act(/^Void/)).toContainText('Its tickets were exchanged.')
+  },
+)
 
 test('one ticket gets another seat for nothing: the page’s key, the seat, Enter', async ({
   counter,
@@ -186,7 +187,7 @@ test('a customer who is being served comes first, and a reload keeps the exchang
   await counter.page.keyboard.press('Enter')
   await expect(exchange.strip).toContainText('0 of 1 chosen')
   await counter.page.reload()
-  await expect(exchange.strip).toContainText('0 of 1 chosen', { timeout: 20_000 })
+  await expect(exchange.strip).toContainText('0 of 1 chosen')
   await expect(exchange.old).toContainText('Row S, seat')
   await counter.page.keyboard.press('Escape')
   await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()

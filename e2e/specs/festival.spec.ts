@@ -56,7 +56,7 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
   await page.getByLabel('Promoter’s share').fill('70')
   await page.getByLabel('Costs', { exact: true }).fill('9')
   await expect(page.getByRole('main')).toContainText('to Folk Ltd')
-  await expect.poll(() => reports.figure('To pay out'), { timeout: 15_000 }).toBe(40)
+  await expect.poll(() => reports.figure('To pay out')).toBe(40)
   await page.getByLabel('These figures are right').check()
   await page.keyboard.press('Control+Enter')
   await expect(reports.heading('Settlement 1')).toBeVisible()

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { countKeys } from '../drivers/counted-keys'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
 const mainStage = `Stalls: door 2
@@ -14,63 +15,67 @@ B-C 24 curved`
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true })
 const lines = (page: Page) => field(page, 'The hall, line by line')
 
-test('a new house types its 314 places and its studio, puts both on sale, and sells', async ({
-  startTill,
-}) => {
-  const page = await (await startTill({ nodes: 1 })).openWindow()
-  await field(page, 'Your name').fill('Ines Calder')
-  await field(page, 'Username').fill('ines')
-  await page.getByLabel('Password', { exact: true }).fill('lighthouse-7')
-  await page.keyboard.press('Enter')
-  await field(page, 'Name').fill('Market Theatre')
-  await page.keyboard.press('Enter')
-  await expect(page.getByText('Saved.')).toBeVisible()
-  const keys = countKeys(page)
+test(
+  'a new house types its 314 places and its studio, puts both on sale, and sells',
+  journey,
+  async ({ startTill }) => {
+    const page = await (await startTill({ nodes: 1 })).openWindow()
+    await field(page, 'Your name').fill('Ines Calder')
+    await field(page, 'Username').fill('ines')
+    await page.getByLabel('Password', { exact: true }).fill('lighthouse-7')
+    await page.keyboard.press('Enter')
+    await field(page, 'Name').fill('Market Theatre')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('Saved.')).toBeVisible()
+    const keys = countKeys(page)
 
-  async function publishHall(name: string, typed: string, places: number) {
-    await keys.click(page.getByRole('link', { name: 'Halls', exact: true }))
-    await expect(field(page, 'Name of the hall')).toBeFocused()
-    await keys.press(...name, 'Enter')
-    await lines(page).fill(typed)
-    await expect(page.getByText(`${places} places. Nothing is wrong.`)).toBeVisible()
-    await keys.press('Control+Enter')
-    await keys.click(page.getByRole('button', { name: 'Publish' }))
-    await expect(page.getByText('Version 1 is published.')).toBeVisible()
-  }
+    async function publishHall(name: string, typed: string, places: number) {
+      await keys.click(page.getByRole('link', { name: 'Halls', exact: true }))
+      await expect(field(page, 'Name of the hall')).toBeFocused()
+      await keys.press(...name, 'Enter')
+      await lines(page).fill(typed)
+      await expect(page.getByText(`${places} places. Nothing is wrong.`)).toBeVisible()
+      await keys.press('Control+Enter')
+      await keys.click(page.getByRole('button', { name: 'Publish' }))
+      await expect(page.getByText('Version 1 is published.')).toBeVisible()
+    }
 
-  async function putOnSale(name: string, prices: string[]) {
-    await keys.press('Alt+s')
-    await field(page, 'Name').fill(name)
-    await page.getByRole('combobox', { name: 'Type', exact: true }).fill('Play')
-    await field(page, 'Starts').fill('tomorrow 19:30')
-    for (const [n, price] of prices.entries()) await field(page, 'Adult').nth(n).fill(price)
-    await page.getByRole('button', { name: 'Create and put on sale' }).click()
-    await expect(page.getByRole('button', { name: 'Close the sale' })).toBeVisible()
-  }
+    async function putOnSale(name: string, prices: string[]) {
+      await keys.press('Alt+s')
+      await field(page, 'Name').fill(name)
+      await page.getByRole('combobox', { name: 'Type', exact: true }).fill('Play')
+      await field(page, 'Starts').fill('tomorrow 19:30')
+      for (const [n, price] of prices.entries()) await field(page, 'Adult').nth(n).fill(price)
+      await page.getByRole('button', { name: 'Create and put on sale' }).click()
+      await expect(page.getByRole('button', { name: 'Close the sale' })).toBeVisible()
+    }
 
-  await publishHall('Main stage', mainStage, 314)
-  process.stdout.write(`The plan of 314 places took ${keys.pressed} keys and clicks, beside 7 typed lines.\n`)
-  expect(keys.pressed).toBeLessThanOrEqual(120)
-  await putOnSale('Hamlet', ['38', '24'])
-  await publishHall('Studio', 'Floor: 80 standing', 80)
-  await putOnSale('Late Reading', ['12'])
+    await publishHall('Main stage', mainStage, 314)
+    process.stdout.write(
+      `The plan of 314 places took ${keys.pressed} keys and clicks, beside 7 typed lines.\n`,
+    )
+    expect(keys.pressed).toBeLessThanOrEqual(120)
+    await putOnSale('Hamlet', ['38', '24'])
+    await publishHall('Studio', 'Floor: 80 standing', 80)
+    await putOnSale('Late Reading', ['12'])
 
-  await page.getByRole('link', { name: 'Counter', exact: true }).click()
-  await expect(page.getByRole('option', { name: /Late Reading.*80 left/ })).toBeVisible()
-  await page.getByRole('option', { name: /Hamlet.*310 left/ }).click()
-  await expect(page.getByRole('region', { name: 'Hamlet' })).toBeVisible()
-  await keys.press('F1', 'F1')
-  // Seats 1 and 2 have the aisle between them, so two neighbours are both odd or both even.
-  await expect(page.getByRole('complementary', { name: 'Basket' })).toContainText(
-    /seat (3.*seat 1|2.*seat 4)/s,
-  )
-  await expect(page.getByRole('button', { name: /Cash, exact.*76\.00/ })).toBeEnabled()
-  await keys.press('Enter')
-  // A new house takes no cash without a shift.
-  await expect(page.getByLabel('Float')).toBeFocused()
-  await keys.press(...'100', 'Enter')
-  await expect(page.getByRole('option', { name: /Hamlet.*308 left/ })).toBeVisible()
-})
+    await page.getByRole('link', { name: 'Counter', exact: true }).click()
+    await expect(page.getByRole('option', { name: /Late Reading.*80 left/ })).toBeVisible()
+    await page.getByRole('option', { name: /Hamlet.*310 left/ }).click()
+    await expect(page.getByRole('region', { name: 'Hamlet' })).toBeVisible()
+    await keys.press('F1', 'F1')
+    // Seats 1 and 2 have the aisle between them, so two neighbours are both odd or both even.
+    await expect(page.getByRole('complementary', { name: 'Basket' })).toContainText(
+      /seat (3.*seat 1|2.*seat 4)/s,
+    )
+    await expect(page.getByRole('button', { name: /Cash, exact.*76\.00/ })).toBeEnabled()
+    await keys.press('Enter')
+    // A new house takes no cash without a shift.
+    await expect(page.getByLabel('Float')).toBeFocused()
+    await keys.press(...'100', 'Enter')
+    await expect(page.getByRole('option', { name: /Hamlet.*308 left/ })).toBeVisible()
+  },
+)
 
 test('a second manager reads a hall that is being edited, takes it over, and the first loses nothing', async ({
   till,

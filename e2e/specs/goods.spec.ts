@@ -1,68 +1,70 @@
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('programmes and gift cards are sold and refunded, and a reservation is paid in parts', async ({
-  startTill,
-}) => {
-  test.slow()
-  const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
-  await new SignInPage(page).signInAs('admin')
-  const counter = new CounterPage(page)
-  const button = (name: string | RegExp) => page.getByRole('button', { name })
-  const go = (path: string) => page.evaluate(hash => location.assign(hash), `#${path}`)
-  const press = async (...keys: string[]) => {
-    for (const key of keys) await page.keyboard.press(key)
-  }
+test(
+  'programmes and gift cards are sold and refunded, and a reservation is paid in parts',
+  journey,
+  async ({ startTill }) => {
+    const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
+    await new SignInPage(page).signInAs('admin')
+    const counter = new CounterPage(page)
+    const button = (name: string | RegExp) => page.getByRole('button', { name })
+    const go = (path: string) => page.evaluate(hash => location.assign(hash), `#${path}`)
+    const press = async (...keys: string[]) => {
+      for (const key of keys) await page.keyboard.press(key)
+    }
 
-  await test.step('a manager lists an article', async () => {
-    await go('/manage/articles')
-    await page.getByLabel('Name', { exact: true }).fill('Poster')
-    await page.getByLabel('Price').fill('4.50')
-    await page.getByLabel('Tax included').fill('19')
-    await press('Enter')
-    await expect(page.getByRole('row', { name: /Poster/ })).toContainText('VAT 19 %')
-  })
+    await test.step('a manager lists an article', async () => {
+      await go('/manage/articles')
+      await page.getByLabel('Name', { exact: true }).fill('Poster')
+      await page.getByLabel('Price').fill('4.50')
+      await page.getByLabel('Tax included').fill('19')
+      await press('Enter')
+      await expect(page.getByRole('row', { name: /Poster/ })).toContainText('VAT 19 %')
+    })
 
-  await test.step('goods alone survive a reload, and are paid in cash', async () => {
-    await go('/counter')
-    await counter.openEvent('Night Freight') // an adult is €16
-    await press('3', 'a', '1', 'Shift+A', 'a', 'g', '5', '0', 'Enter')
-    await counter.expectTotal('€59.00')
-    await page.reload()
-    await counter.expectTotal('€59.00')
-    await press('6', '0', 'Enter')
-    await expect(counter.lastSale).toContainText('€1.00')
-  })
+    await test.step('goods alone survive a reload, and are paid in cash', async () => {
+      await go('/counter')
+      await counter.openEvent('Night Freight') // an adult is €16
+      await press('3', 'a', '1', 'Shift+A', 'a', 'g', '5', '0', 'Enter')
+      await counter.expectTotal('€59.00')
+      await page.reload()
+      await counter.expectTotal('€59.00')
+      await press('6', '0', 'Enter')
+      await expect(counter.lastSale).toContainText('€1.00')
+    })
 
-  await test.step('the gift card alone comes back', async () => {
-    await counter.lastSale.getByRole('link').click()
-    await page.getByLabel('Choose Gift card').check()
-    await press('r')
-    await button(/^Give back €50.00 in cash/).click()
-    await expect(page.getByText('€50.00 refunded in cash')).toBeVisible()
-  })
+    await test.step('the gift card alone comes back', async () => {
+      await counter.lastSale.getByRole('link').click()
+      await page.getByLabel('Choose Gift card').check()
+      await press('r')
+      await button(/^Give back €50.00 in cash/).click()
+      await expect(page.getByText('€50.00 refunded in cash')).toBeVisible()
+    })
 
-  await test.step('a basket with a programme is put aside, is reserved, takes a deposit by card, and then asks for the rest', async () => {
-    await go('/counter')
-    await counter.openEvent('Night Freight')
-    await press('F1', 'a', '1', 'Control+ArrowDown', 'A', 'Enter', 'Control+ArrowUp')
-    await button('Recall the basket of A').click()
-    await counter.expectTotal('€20.50')
-    await press('Control+Enter')
-    await page.getByLabel('Who will collect it').fill('Ms Adeyemi')
-    await press('Enter')
-    await expect(counter.lastSale).toContainText('not paid yet')
-    await press('c')
-    await button(/^Take a deposit/).click()
-    await page.getByRole('radio', { name: 'Card', exact: true }).check()
-    await press('8', 'Enter')
-    await counter.expectTotal('€8.00')
-    await button(/^Charged/).click()
-    await expect(counter.lastSale).toContainText('€8.00 deposit')
-    await press('c')
-    await button(/^Take payment and hand over/).click()
-    await button(/^Take €12.50 in cash/).click()
-    await expect(page.getByText(/is paid$/)).toBeVisible()
-  })
-})
+    await test.step('a basket with a programme is put aside, is reserved, takes a deposit by card, and then asks for the rest', async () => {
+      await go('/counter')
+      await counter.openEvent('Night Freight')
+      await press('F1', 'a', '1', 'Control+ArrowDown', 'A', 'Enter', 'Control+ArrowUp')
+      await button('Recall the basket of A').click()
+      await counter.expectTotal('€20.50')
+      await press('Control+Enter')
+      await page.getByLabel('Who will collect it').fill('Ms Adeyemi')
+      await press('Enter')
+      await expect(counter.lastSale).toContainText('not paid yet')
+      await press('c')
+      await button(/^Take a deposit/).click()
+      await page.getByRole('radio', { name: 'Card', exact: true }).check()
+      await press('8', 'Enter')
+      await counter.expectTotal('€8.00')
+      await button(/^Charged/).click()
+      await expect(counter.lastSale).toContainText('€8.00 deposit')
+      await press('c')
+      await button(/^Take payment and hand over/).click()
+      await button(/^Take €12.50 in cash/).click()
+      await expect(page.getByText(/is paid$/)).toBeVisible()
+    })
+  },
+)

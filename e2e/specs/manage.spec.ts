@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { inDays, ManagePage } from '../pages/manage-page'
 import { demoPassword, SignInPage } from '../pages/sign-in-page'
@@ -13,58 +14,58 @@ async function manager(till: Till): Promise<ManagePage> {
 
 const end = (page: Page) => page.close()
 
-test('row 13: a manager makes an event with a standing area and two prices, and a cashier at another till sells it', async ({
-  till,
-  startTill,
-}) => {
-  test.slow()
-  const other = await startTill({ endpoints: till.endpoints })
-  const counter = await openCounter(other)
-  const { page } = counter
-  const manage = await manager(till)
+test(
+  'row 13: a manager makes an event with a standing area and two prices, and a cashier at another till sells it',
+  journey,
+  async ({ till, startTill }) => {
+    const other = await startTill({ endpoints: till.endpoints })
+    const counter = await openCounter(other)
+    const { page } = counter
+    const manage = await manager(till)
 
-  await manage.fillNewEvent({ name: 'Boat Songs', start: inDays(1, '10:00'), adult: '18', child: '9,50' })
-  await manage.putOnSale()
-  await expect(manage.page.getByRole('heading', { level: 1, name: 'Boat Songs' })).toBeVisible()
+    await manage.fillNewEvent({ name: 'Boat Songs', start: inDays(1, '10:00'), adult: '18', child: '9,50' })
+    await manage.putOnSale()
+    await expect(manage.page.getByRole('heading', { level: 1, name: 'Boat Songs' })).toBeVisible()
 
-  await expect(counter.eventRow('Boat Songs')).toBeVisible({ timeout: 1_000 })
-  await counter.openEvent('Boat Songs')
-  await page.keyboard.press('F1')
-  await page.keyboard.press('F2')
-  await counter.expectTotal('€27.50')
-  await page.keyboard.press('Enter')
-  expect(await counter.orderNumber()).not.toMatch(/^T01-/)
-  const sale = manage.page.getByRole('region', { name: 'Sale' })
-  await expect(sale.getByText('118', { exact: true })).toBeVisible()
-
-  await test.step('a price that is changed is the price of the next ticket', async () => {
-    await manage.price('Adult').fill('20')
-    await manage.save()
-    await expect(manage.changes.getByText('Saved.')).toBeVisible()
-    await expect(page.getByRole('main')).toContainText('€20.00', { timeout: 1_000 })
+    await expect(counter.eventRow('Boat Songs')).toBeVisible()
+    await counter.openEvent('Boat Songs')
     await page.keyboard.press('F1')
-    await counter.expectTotal('€20.00')
-    await page.keyboard.press('Escape')
-  })
+    await page.keyboard.press('F2')
+    await counter.expectTotal('€27.50')
+    await page.keyboard.press('Enter')
+    expect(await counter.orderNumber()).not.toMatch(/^T01-/)
+    const sale = manage.page.getByRole('region', { name: 'Sale' })
+    await expect(sale.getByText('118', { exact: true })).toBeVisible()
 
-  await test.step('an area is not made smaller than what is taken of it', async () => {
-    await manage.page.getByLabel('Places in area 1').fill('1')
-    await manage.save()
-    await expect(manage.page.getByText('2 are taken: it cannot be fewer.')).toBeVisible()
-    await expect(manage.page.getByLabel('Places in area 1')).toBeFocused()
-    await manage.changes.getByRole('button', { name: 'Discard' }).click()
-    await expect(manage.page.getByLabel('Places in area 1')).toHaveValue('120')
-  })
+    await test.step('a price that is changed is the price of the next ticket', async () => {
+      await manage.price('Adult').fill('20')
+      await manage.save()
+      await expect(manage.changes.getByText('Saved.')).toBeVisible()
+      await expect(page.getByRole('main')).toContainText('€20.00')
+      await page.keyboard.press('F1')
+      await counter.expectTotal('€20.00')
+      await page.keyboard.press('Escape')
+    })
 
-  await test.step('cancelling says before what follows from it', async () => {
-    await sale.getByRole('button', { name: 'Cancel the event…' }).click()
-    await expect(sale.getByText('2 tickets are refunded', { exact: false })).toBeVisible()
-    await expect(sale.getByRole('button', { name: 'Keep it' })).toBeFocused()
-    await sale.getByRole('button', { name: 'Cancel the event', exact: true }).click()
-    await expect(sale.getByText('Cancelled. All tickets are taken back.')).toBeVisible({ timeout: 20_000 })
-  })
-  await end(manage.page)
-})
+    await test.step('an area is not made smaller than what is taken of it', async () => {
+      await manage.page.getByLabel('Places in area 1').fill('1')
+      await manage.save()
+      await expect(manage.page.getByText('2 are taken: it cannot be fewer.')).toBeVisible()
+      await expect(manage.page.getByLabel('Places in area 1')).toBeFocused()
+      await manage.changes.getByRole('button', { name: 'Discard' }).click()
+      await expect(manage.page.getByLabel('Places in area 1')).toHaveValue('120')
+    })
+
+    await test.step('cancelling says before what follows from it', async () => {
+      await sale.getByRole('button', { name: 'Cancel the event…' }).click()
+      await expect(sale.getByText('2 tickets are refunded', { exact: false })).toBeVisible()
+      await expect(sale.getByRole('button', { name: 'Keep it' })).toBeFocused()
+      await sale.getByRole('button', { name: 'Cancel the event', exact: true }).click()
+      await expect(sale.getByText('Cancelled. All tickets are taken back.')).toBeVisible()
+    })
+    await end(manage.page)
+  },
+)
 
 test('an event is closed while somebody has a basket: that is paid, and nothing more is held', async ({
   counter,

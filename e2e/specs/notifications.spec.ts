@@ -4,50 +4,52 @@ import { expectAccessible } from '../drivers/accessible'
 import { tillsNow } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 
-test('a notification in the middle of a sale takes no focus, no key and no room, and stays in a list', async ({
-  counter,
-  till,
-}) => {
-  const { page } = counter
-  await counter.openEvent('The Salt Road')
-  await page.keyboard.press('F1')
-  await expect(counter.basket).toContainText('1 seat')
-  const standing = async () => ({
-    basket: await counter.basket.boundingBox(),
-    pay: await counter.pay.boundingBox(),
-    focus: await page.evaluate(() => document.activeElement?.tagName),
-  })
-  const before = await standing()
-
-  const keys = connectTo(till.endpoints)
-  const key = keyspace.inbox.key('nora', 'paper-out.T07')
-  const at = new Date(tillsNow()).toISOString()
-  const entry = { eventId: noEvent, at, text: '', news: { is: 'paper-out', terminalId: 'T07' } }
-  try {
-    await keys.txn({ compare: [], success: [put(key, keyspace.inbox.encode(entry))] })
-    const line = page.getByRole('button', { name: 'T07 is out of paper' })
-    await expect(line).toBeVisible()
-    expect(await standing()).toEqual(before)
+test(
+  'a notification in the middle of a sale takes no focus, no key and no room, and stays in a list',
+  journey,
+  async ({ counter, till }) => {
+    const { page } = counter
+    await counter.openEvent('The Salt Road')
     await page.keyboard.press('F1')
-    await expect(counter.basket).toContainText('2 seats')
-    await expectAccessible(page)
+    await expect(counter.basket).toContainText('1 seat')
+    const standing = async () => ({
+      basket: await counter.basket.boundingBox(),
+      pay: await counter.pay.boundingBox(),
+      focus: await page.evaluate(() => document.activeElement?.tagName),
+    })
+    const before = await standing()
 
-    await line.click()
-    const list = page.getByRole('dialog', { name: 'Notifications' })
-    await expect(list).toContainText('The printer of till T07 is out of paper.')
-    await page.keyboard.press('Escape')
-    await expect(line).toBeHidden()
-    await expect(counter.basket).toContainText('2 seats')
+    const keys = connectTo(till.endpoints)
+    const key = keyspace.inbox.key('nora', 'paper-out.T07')
+    const at = new Date(tillsNow()).toISOString()
+    const entry = { eventId: noEvent, at, text: '', news: { is: 'paper-out', terminalId: 'T07' } }
+    try {
+      await keys.txn({ compare: [], success: [put(key, keyspace.inbox.encode(entry))] })
+      const line = page.getByRole('button', { name: 'T07 is out of paper' })
+      await expect(line).toBeVisible()
+      expect(await standing()).toEqual(before)
+      await page.keyboard.press('F1')
+      await expect(counter.basket).toContainText('2 seats')
+      await expectAccessible(page)
 
-    await page.keyboard.press('Control+K')
-    await page.getByRole('option', { name: 'Notifications' }).click()
-    await expect(list.getByRole('listitem').filter({ hasText: 'T07' })).not.toContainText('New')
-    await page.keyboard.press('Escape')
-    await expect(list).toBeHidden()
-    await counter.empty()
-  } finally {
-    await keys.txn({ compare: [], success: [remove(key)] })
-    keys.close()
-  }
-})
+      await line.click()
+      const list = page.getByRole('dialog', { name: 'Notifications' })
+      await expect(list).toContainText('The printer of till T07 is out of paper.')
+      await page.keyboard.press('Escape')
+      await expect(line).toBeHidden()
+      await expect(counter.basket).toContainText('2 seats')
+
+      await page.keyboard.press('Control+K')
+      await page.getByRole('option', { name: 'Notifications' }).click()
+      await expect(list.getByRole('listitem').filter({ hasText: 'T07' })).not.toContainText('New')
+      await page.keyboard.press('Escape')
+      await expect(list).toBeHidden()
+      await counter.empty()
+    } finally {
+      await keys.txn({ compare: [], success: [remove(key)] })
+      keys.close()
+    }
+  },
+)

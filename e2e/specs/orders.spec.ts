@@ -1,5 +1,6 @@
 import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
+import { journeyInBothHosts } from '../hosts'
 import type { CounterPage } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 import { SignInPage } from '../pages/sign-in-page'
@@ -19,36 +20,37 @@ async function sellTwo(counter: CounterPage): Promise<string> {
   return counter.orderNumber(before)
 }
 
-test('a customer comes back with a ticket: the order is found by its number, and one of two goes back', async ({
-  counter,
-  till,
-}) => {
-  const number = await sellTwo(counter)
-  const page = await till.openWindow()
-  await new SignInPage(page).signInAs('manager')
-  const orders = new OrdersPage(page)
-  await orders.open()
-  // As people say it: without the zeros.
-  await orders.find(number.replace(/-0+/, '-').toLowerCase())
-  await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
+test(
+  'a customer comes back with a ticket: the order is found by its number, and one of two goes back',
+  journeyInBothHosts,
+  async ({ counter, till }) => {
+    const number = await sellTwo(counter)
+    const page = await till.openWindow()
+    await new SignInPage(page).signInAs('manager')
+    const orders = new OrdersPage(page)
+    await orders.open()
+    // As people say it: without the zeros.
+    await orders.find(number.replace(/-0+/, '-').toLowerCase())
+    await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
 
-  await page
-    .getByRole('checkbox', { name: /^Choose / })
-    .nth(1)
-    .check()
-  await orders.act(/^Refund/).click()
-  await expect(orders.confirm).toContainText('Give back €16.00 in cash')
-  await orders.confirm.click()
+    await page
+      .getByRole('checkbox', { name: /^Choose / })
+      .nth(1)
+      .check()
+    await orders.act(/^Refund/).click()
+    await expect(orders.confirm).toContainText('Give back €16.00 in cash')
+    await orders.confirm.click()
 
-  await expect(orders.acts.getByRole('status')).toContainText('Give back €16.00 from the drawer.')
-  await expect(page.getByText('Partly refunded')).toBeVisible()
-  await expect(orders.timeline).toContainText('Refunded')
-  await expect(orders.timeline).toContainText('Aoife Sexton at T01')
-  await expect(orders.act(/^Void/)).toBeDisabled()
-  await expect(orders.act(/^Void/)).toContainText('Part of it was already given back.')
-  await expectAccessible(page)
-  await page.close()
-})
+    await expect(orders.acts.getByRole('status')).toContainText('Give back €16.00 from the drawer.')
+    await expect(page.getByText('Partly refunded')).toBeVisible()
+    await expect(orders.timeline).toContainText('Refunded')
+    await expect(orders.timeline).toContainText('Aoife Sexton at T01')
+    await expect(orders.act(/^Void/)).toBeDisabled()
+    await expect(orders.act(/^Void/)).toContainText('Part of it was already given back.')
+    await expectAccessible(page)
+    await page.close()
+  },
+)
 
 test('a slip of the hand: a sale is void right after it was made, by keys alone', async ({ counter }) => {
   const number = await sellTwo(counter)
@@ -99,7 +101,7 @@ test('a reservation made at the counter is found by its name, collected in two p
   await expect(counter.tender).toContainText('Key €12.00 into the card terminal')
   await expect(counter.tender).toContainText('There is also €38.00 cash')
   await counter.page.reload()
-  await expect(counter.tender).toContainText('Did the card terminal charge €12.00?', { timeout: 20_000 })
+  await expect(counter.tender).toContainText('Did the card terminal charge €12.00?')
   await counter.page.keyboard.press('y')
   await expect(counter.lastSale).toContainText('€18.00')
   await expect(counter.lastSale).toContainText(number)

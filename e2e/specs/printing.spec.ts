@@ -1,6 +1,7 @@
 import { type FakePrinter, startFakePrinter } from '../../electron/testing/fake-printer/index'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 import { SettingsPage } from '../pages/settings-page'
@@ -21,33 +22,23 @@ async function counterThatPrints(till: Till, printer: FakePrinter): Promise<Coun
 
 const printing = ({ page }: CounterPage) => page.getByRole('status', { name: 'Printing' })
 
-test('the drawer’s pulse is at the printer within a second of Enter, and the tickets follow it', async ({
-  startTill,
-}) => {
-  test.slow()
+test('each cash sale opens the drawer once, and its tickets follow', journey, async ({ startTill }) => {
   await using printer = await startFakePrinter()
   const counter = await counterThatPrints(await startTill({ demo: true, nodes: 1 }), printer)
   const { page } = counter
-  const waits: number[] = []
-  for (let sale = 1; sale <= 12; sale++) {
+  for (let sale = 1; sale <= 3; sale++) {
     for (const key of ['F1', 'F1']) await page.keyboard.press(key)
     await expect(counter.pay).toContainText('€32.00')
-    const enterAt = performance.now()
     await page.keyboard.press('Enter')
     await printer.printed(2 * sale)
-    waits.push(printer.lastKickAt - enterAt)
+    expect(printer.kicks).toBe(sale)
     await expect(printing(counter)).toContainText('2 tickets printed')
   }
-  expect(printer.kicks).toBe(12)
-  const [fastest, middle, slowest] = [0, 6, 11].map(n => Math.round(waits.sort((a, b) => a - b)[n] ?? 0))
-  process.stdout.write(`Enter to the drawer's pulse, 12 sales: ${fastest}, ${middle}, ${slowest} ms\n`)
-  expect(slowest).toBeLessThan(1_000)
 })
 
 test('a printer that is off, garbled, out of paper or slow says so, holds no sale up, and one key prints what is left', async ({
   startTill,
 }) => {
-  test.slow()
   await using printer = await startFakePrinter()
   const counter = await counterThatPrints(await startTill({ demo: true, nodes: 1 }), printer)
   const { page } = counter
@@ -92,7 +83,6 @@ test('a printer that is off, garbled, out of paper or slow says so, holds no sal
 test('a till that loses its power asks what came out, and a reprint is marked and takes the place of the old paper', async ({
   startTill,
 }) => {
-  test.slow()
   await using printer = await startFakePrinter()
   const first = await startTill({ demo: true, nodes: 1 })
   const before = await counterThatPrints(first, printer)

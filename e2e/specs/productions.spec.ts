@@ -1,87 +1,89 @@
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { ManagePage } from '../pages/manage-page'
 
-test('a pattern makes a production with a family price, and its changes reach the chosen performances', async ({
-  startTill,
-}) => {
-  test.slow()
-  const page = await (await startTill({ nodes: 1 })).openWindow()
-  const manage = new ManagePage(page)
-  const field = (name: string) => page.getByRole('textbox', { name, exact: true })
-  const button = (name: string) => page.getByRole('button', { name, exact: true })
-  await field('Your name').fill('Ines Calder')
-  await field('Username').fill('ines')
-  await page.getByLabel('Password', { exact: true }).fill('lighthouse-7')
-  await page.keyboard.press('Enter')
-  await field('Name').fill('Market Theatre')
-  await page.keyboard.press('Enter')
-  await expect(page.getByText('Saved.')).toBeVisible()
-
-  await manage.fillNewEvent({ name: 'Hamlet', start: '6 Jan 2099 19:30', adult: '30', child: '10' })
-  await field('Doors').fill('19:00')
-  await page.getByLabel('Several dates').check()
-  await field('Days and times').fill('Thu to Fri 19:30, Sat 14:30 and 19:30, not on the 9th')
-  await field('Last day, or number of dates').fill('4')
-  await page.keyboard.press('Enter')
-  await button('Sat 10 Jan 14:30').click()
-  await expect(manage.changes).toContainText('3 new performances')
-
-  await test.step('a price for a party is refused until the level is raised, and nothing is lost', async () => {
-    await page.getByLabel('Add a price type').selectOption({ label: 'New price type…' })
-    await field('Name of the price type').fill('Family')
-    await page.getByLabel('The price is').selectOption('party')
-    await field('People').fill('4')
+test(
+  'a pattern makes a production with a family price, and its changes reach the chosen performances',
+  journey,
+  async ({ startTill }) => {
+    const page = await (await startTill({ nodes: 1 })).openWindow()
+    const manage = new ManagePage(page)
+    const field = (name: string) => page.getByRole('textbox', { name, exact: true })
+    const button = (name: string) => page.getByRole('button', { name, exact: true })
+    await field('Your name').fill('Ines Calder')
+    await field('Username').fill('ines')
+    await page.getByLabel('Password', { exact: true }).fill('lighthouse-7')
     await page.keyboard.press('Enter')
-    await page.keyboard.type('70')
-    await expect(page.getByText('An admin must raise the house’s level first')).toBeVisible()
-    await manage.putOnSale()
-    await expect(manage.changes.getByRole('alert')).toContainText('it was not saved')
-    await button('Raise the level…').click()
-    await button('Raise it now').click()
-    await expect(page.getByText('An admin must raise')).toBeHidden()
-    await manage.putOnSale()
-    await expect(page.getByText('3 performances to come')).toBeVisible()
-    await expect(manage.price('Family')).toHaveValue('70.00')
-  })
+    await field('Name').fill('Market Theatre')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('Saved.')).toBeVisible()
 
-  await test.step('a text reaches all performances, and a price the chosen ones', async () => {
-    await field('Name').fill('Hamlet II')
-    await manage.price('Adult').fill('35')
-    await button('Chosen ones…').click()
-    await button('Sat 10 Jan 19:30').click()
-    await manage.save()
-    await expect(manage.changes.getByText('Saved.')).toBeVisible()
-    const performances = page.getByRole('combobox', { name: 'performances to come' })
-    for (const [day, adult] of [
-      ['Sat 10 Jan', '35.00'],
-      ['Thu 15 Jan', '30.00'],
-    ] as const) {
-      await performances.selectOption({ label: `${day} 19:30` })
-      await expect(field('Doors')).toHaveValue(`${day} 2099, 19:00`)
-      await expect(field('Name')).toHaveValue('Hamlet II')
-      await expect(manage.price('Adult')).toHaveValue(adult)
-    }
-  })
+    await manage.fillNewEvent({ name: 'Hamlet', start: '6 Jan 2099 19:30', adult: '30', child: '10' })
+    await field('Doors').fill('19:00')
+    await page.getByLabel('Several dates').check()
+    await field('Days and times').fill('Thu to Fri 19:30, Sat 14:30 and 19:30, not on the 9th')
+    await field('Last day, or number of dates').fill('4')
+    await page.keyboard.press('Enter')
+    await button('Sat 10 Jan 14:30').click()
+    await expect(manage.changes).toContainText('3 new performances')
 
-  await test.step('the till asks about a new date that overlaps, and makes no date twice', async () => {
-    await button('Add dates').click()
-    await field('Days and times').fill('Sat 19:30 and 21:00, Sun 15:00')
-    await field('First day').fill('10 Jan 2099')
-    await field('Last day, or number of dates').fill('11 Jan')
-    await expect(button('Sat 10 Jan 19:30')).toBeDisabled()
-    await manage.putOnSale()
-    await expect(manage.changes).toContainText('Sat 10 Jan 21:00: Hamlet II is in')
-    await button('Leave this date out').click()
-    await manage.putOnSale()
-    await expect(page.getByText('4 performances to come')).toBeVisible()
-    await manage.open('Events')
-    await button('4 performances').click()
-    await expect(page.getByRole('link', { name: 'Hamlet II' })).toHaveCount(5)
-  })
+    await test.step('a price for a party is refused until the level is raised, and nothing is lost', async () => {
+      await page.getByLabel('Add a price type').selectOption({ label: 'New price type…' })
+      await field('Name of the price type').fill('Family')
+      await page.getByLabel('The price is').selectOption('party')
+      await field('People').fill('4')
+      await page.keyboard.press('Enter')
+      await page.keyboard.type('70')
+      await expect(page.getByText('An admin must raise the house’s level first')).toBeVisible()
+      await manage.putOnSale()
+      await expect(manage.changes.getByRole('alert')).toContainText('it was not saved')
+      await button('Raise the level…').click()
+      await button('Raise it now').click()
+      await expect(page.getByText('An admin must raise')).toBeHidden()
+      await manage.putOnSale()
+      await expect(page.getByText('3 performances to come')).toBeVisible()
+      await expect(manage.price('Family')).toHaveValue('70.00')
+    })
 
-  await manage.open('Lists')
-  await button('Move Family up').click()
-  await expect(page.getByRole('listitem').filter({ hasText: 'Family' })).toContainText(
-    'F3Familyfor 4 together',
-  )
-})
+    await test.step('a text reaches all performances, and a price the chosen ones', async () => {
+      await field('Name').fill('Hamlet II')
+      await manage.price('Adult').fill('35')
+      await button('Chosen ones…').click()
+      await button('Sat 10 Jan 19:30').click()
+      await manage.save()
+      await expect(manage.changes.getByText('Saved.')).toBeVisible()
+      const performances = page.getByRole('combobox', { name: 'performances to come' })
+      for (const [day, adult] of [
+        ['Sat 10 Jan', '35.00'],
+        ['Thu 15 Jan', '30.00'],
+      ] as const) {
+        await performances.selectOption({ label: `${day} 19:30` })
+        await expect(field('Doors')).toHaveValue(`${day} 2099, 19:00`)
+        await expect(field('Name')).toHaveValue('Hamlet II')
+        await expect(manage.price('Adult')).toHaveValue(adult)
+      }
+    })
+
+    await test.step('the till asks about a new date that overlaps, and makes no date twice', async () => {
+      await button('Add dates').click()
+      await field('Days and times').fill('Sat 19:30 and 21:00, Sun 15:00')
+      await field('First day').fill('10 Jan 2099')
+      await field('Last day, or number of dates').fill('11 Jan')
+      await expect(button('Sat 10 Jan 19:30')).toBeDisabled()
+      await manage.putOnSale()
+      await expect(manage.changes).toContainText('Sat 10 Jan 21:00: Hamlet II is in')
+      await button('Leave this date out').click()
+      await manage.putOnSale()
+      await expect(page.getByText('4 performances to come')).toBeVisible()
+      await manage.open('Events')
+      await button('4 performances').click()
+      await expect(page.getByRole('link', { name: 'Hamlet II' })).toHaveCount(5)
+    })
+
+    await manage.open('Lists')
+    await button('Move Family up').click()
+    await expect(page.getByRole('listitem').filter({ hasText: 'Family' })).toContainText(
+      'F3Familyfor 4 together',
+    )
+  },
+)

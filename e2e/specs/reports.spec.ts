@@ -3,24 +3,29 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { ReportsPage } from '../pages/reports-page'
 import { SettingsPage } from '../pages/settings-page'
 
-test('a sale at the counter stands in the overview while it is looked at', async ({ till, counter }) => {
-  const manager = await openCounter(till, 'manager')
-  const reports = new ReportsPage(manager.page)
-  await reports.open()
-  await expect(manager.page.getByText(/^Revision/)).toBeVisible()
-  const before = await reports.figure('Tickets')
+test(
+  'a sale at the counter stands in the overview while it is looked at',
+  journey,
+  async ({ till, counter }) => {
+    const manager = await openCounter(till, 'manager')
+    const reports = new ReportsPage(manager.page)
+    await reports.open()
+    await expect(manager.page.getByText(/^Revision/)).toBeVisible()
+    const before = await reports.figure('Tickets')
 
-  await counter.openEvent('Night Freight')
-  for (const key of ['F1', 'F1', 'Enter']) await counter.page.keyboard.press(key)
-  await counter.orderNumber()
+    await counter.openEvent('Night Freight')
+    for (const key of ['F1', 'F1', 'Enter']) await counter.page.keyboard.press(key)
+    await counter.orderNumber()
 
-  await expect.poll(() => reports.figure('Tickets'), { timeout: 15_000 }).toBe(before + 2)
-  await manager.page.close()
-})
+    await expect.poll(() => reports.figure('Tickets')).toBe(before + 2)
+    await manager.page.close()
+  },
+)
 
 test('a row leads on to what it is about, by mouse and by keyboard, and the address says so', async ({
   till,
@@ -85,7 +90,7 @@ test('reports leave as files, and by themselves when a day is over', async ({ ti
   const card = settings.card('Daily summary')
   await card.getByLabel('Folder').fill(folder)
   await settings.save(card)
-  await expect(card.getByText(/^saved up to/)).toBeVisible({ timeout: 30_000 })
+  await expect(card.getByText(/^saved up to/)).toBeVisible()
   expect(await readdir(folder)).toEqual([expect.stringMatching(/^box-office \d{4}-\d\d-\d\d\.xlsx$/)])
 
   await card.getByLabel('Folder').fill('')
@@ -94,8 +99,7 @@ test('reports leave as files, and by themselves when a day is over', async ({ ti
   await page.close()
 })
 
-test('reports pass axe in both themes', async ({ till }) => {
-  test.slow()
+test('reports pass axe', async ({ till }) => {
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()

@@ -3,11 +3,9 @@ import { join } from 'node:path'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('whoever is at a till whose nodes are damaged rebuilds them from the good one', async ({ startTill }, {
-  project,
+test('whoever is at a till whose nodes are damaged rebuilds them from the good one', async ({
+  startTill,
 }) => {
-  test.skip(project.metadata.host !== 'browser', 'the desktop opens a window of its own')
-  test.slow()
   const before = await startTill({ demo: true })
   await new SignInPage(await before.openWindow()).ready()
   await before.kill()

@@ -1,97 +1,100 @@
 import { testTicketCode } from '#shared/domain/ticket-code'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
-test('a scan from any screen opens its order: while a sale goes on, while somebody types, while a manager works', async ({
-  till,
-}) => {
-  const counter = await openCounter(till, 'admin')
-  const { page } = counter
-  await counter.openEvent('Night Freight')
-  await page.keyboard.press('F1')
-  await page.keyboard.press('Enter')
-  const number = await counter.orderNumber()
-  const opened = page.getByRole('heading', { level: 1, name: number })
-  const goTo = (screen: string) => page.getByRole('link', { name: screen, exact: true }).first().click()
-
-  await test.step('from the counter, with a ticket in the basket, which is still there afterwards', async () => {
-    await page.keyboard.press('F2')
-    await scan(page, number, { computer: 'german' })
-    await expect(opened).toBeVisible()
-    await goTo('Counter')
-    await counter.expectTotal('€8.00')
-    await counter.empty()
-  })
-
-  await test.step('from the search of events, which keeps what was typed', async () => {
-    const search = page.getByRole('combobox', { name: 'Search events' })
-    await search.focus()
-    await page.keyboard.type('night')
-    await scan(page, `]Q1${number}`, { computer: 'swiss', end: '\t' })
-    await expect(opened).toBeVisible()
-  })
-
-  await test.step('from the orders’ own search, and from another order', async () => {
-    const orders = new OrdersPage(page)
-    await goTo('Orders')
-    await expect(orders.search).toBeFocused()
-    await scan(page, number, { computer: 'russian', capsLock: 'letters', end: '\r\n' })
-    await expect(opened).toBeVisible()
-    await scan(page, number)
-    await expect(opened).toBeVisible()
-  })
-
-  await test.step('from a form of the managers', async () => {
-    await goTo('Manage')
-    await page.getByRole('link', { name: 'Vouchers', exact: true }).click()
-    await page.getByLabel('Name', { exact: true }).fill('Half a name')
-    await scan(page, number, { computer: 'french', setTo: 'french', end: '' })
-    await expect(opened).toBeVisible()
-  })
-
-  await test.step('a gift card goes into the fields that ask for one, as it is printed', async () => {
-    const german = { computer: 'german', end: '\t' } as const
-    await goTo('Manage')
-    await page.getByRole('link', { name: 'Gift cards', exact: true }).click()
-    await expect(page.getByLabel('Code', { exact: true })).toBeVisible()
-    // The test ticket teaches the page how this scanner is set.
-    await scan(page, testTicketCode, german)
-    await expect(page.getByRole('alert')).toContainText('The scanner works')
-    await page.getByLabel('Code', { exact: true }).focus()
-    await scan(page, ']C0LAZY2468', german)
-    await expect(page.getByLabel('Code', { exact: true })).toHaveValue('LAZY2468')
-    await page.getByLabel('Amount').fill('5')
-    await page.keyboard.press('Enter')
-    await expect(page.getByRole('cell', { name: 'LAZY2468' })).toBeVisible()
-
-    await goTo('Counter')
+test(
+  'a scan from any screen opens its order: while a sale goes on, while somebody types, while a manager works',
+  journey,
+  async ({ till }) => {
+    const counter = await openCounter(till, 'admin')
+    const { page } = counter
+    await counter.openEvent('Night Freight')
     await page.keyboard.press('F1')
-    await counter.expectTotal('€16.00')
-    await scan(page, 'LAZY2468', { computer: 'german', setTo: 'german' })
-    await expect(page.getByRole('alert')).toContainText('This gift card has €5.00 left')
-    await page.keyboard.press('g')
-    const field = page.getByLabel('Gift card code')
-    await expect(field).toBeFocused()
-    await scan(page, '4006381333931', german)
-    await expect(page.getByRole('alert')).toContainText('barcode of a product')
-    await expect(field).toHaveValue('')
-    await scan(page, 'LAZY2468', german)
-    await expect(counter.tender).toContainText('€11.00')
-    await page.keyboard.press('Escape')
-    await counter.empty()
-  })
+    await page.keyboard.press('Enter')
+    const number = await counter.orderNumber()
+    const opened = page.getByRole('heading', { level: 1, name: number })
+    const goTo = (screen: string) => page.getByRole('link', { name: screen, exact: true }).first().click()
 
-  await test.step('from the admins’ pages', async () => {
-    await goTo('Admin')
-    await expect(page.getByRole('button', { name: 'Create user' })).toBeVisible()
-    await scan(page, number)
-    await expect(opened).toBeVisible()
-  })
+    await test.step('from the counter, with a ticket in the basket, which is still there afterwards', async () => {
+      await page.keyboard.press('F2')
+      await scan(page, number, { computer: 'german' })
+      await expect(opened).toBeVisible()
+      await goTo('Counter')
+      await counter.expectTotal('€8.00')
+      await counter.empty()
+    })
 
-  await page.close()
-})
+    await test.step('from the search of events, which keeps what was typed', async () => {
+      const search = page.getByRole('combobox', { name: 'Search events' })
+      await search.focus()
+      await page.keyboard.type('night')
+      await scan(page, `]Q1${number}`, { computer: 'swiss', end: '\t' })
+      await expect(opened).toBeVisible()
+    })
+
+    await test.step('from the orders’ own search, and from another order', async () => {
+      const orders = new OrdersPage(page)
+      await goTo('Orders')
+      await expect(orders.search).toBeFocused()
+      await scan(page, number, { computer: 'russian', capsLock: 'letters', end: '\r\n' })
+      await expect(opened).toBeVisible()
+      await scan(page, number)
+      await expect(opened).toBeVisible()
+    })
+
+    await test.step('from a form of the managers', async () => {
+      await goTo('Manage')
+      await page.getByRole('link', { name: 'Vouchers', exact: true }).click()
+      await page.getByLabel('Name', { exact: true }).fill('Half a name')
+      await scan(page, number, { computer: 'french', setTo: 'french', end: '' })
+      await expect(opened).toBeVisible()
+    })
+
+    await test.step('a gift card goes into the fields that ask for one, as it is printed', async () => {
+      const german = { computer: 'german', end: '\t' } as const
+      await goTo('Manage')
+      await page.getByRole('link', { name: 'Gift cards', exact: true }).click()
+      await expect(page.getByLabel('Code', { exact: true })).toBeVisible()
+      // The test ticket teaches the page how this scanner is set.
+      await scan(page, testTicketCode, german)
+      await expect(page.getByRole('alert')).toContainText('The scanner works')
+      await page.getByLabel('Code', { exact: true }).focus()
+      await scan(page, ']C0LAZY2468', german)
+      await expect(page.getByLabel('Code', { exact: true })).toHaveValue('LAZY2468')
+      await page.getByLabel('Amount').fill('5')
+      await page.keyboard.press('Enter')
+      await expect(page.getByRole('cell', { name: 'LAZY2468' })).toBeVisible()
+
+      await goTo('Counter')
+      await page.keyboard.press('F1')
+      await counter.expectTotal('€16.00')
+      await scan(page, 'LAZY2468', { computer: 'german', setTo: 'german' })
+      await expect(page.getByRole('alert')).toContainText('This gift card has €5.00 left')
+      await page.keyboard.press('g')
+      const field = page.getByLabel('Gift card code')
+      await expect(field).toBeFocused()
+      await scan(page, '4006381333931', german)
+      await expect(page.getByRole('alert')).toContainText('barcode of a product')
+      await expect(field).toHaveValue('')
+      await scan(page, 'LAZY2468', german)
+      await expect(counter.tender).toContainText('€11.00')
+      await page.keyboard.press('Escape')
+      await counter.empty()
+    })
+
+    await test.step('from the admins’ pages', async () => {
+      await goTo('Admin')
+      await expect(page.getByRole('button', { name: 'Create user' })).toBeVisible()
+      await scan(page, number)
+      await expect(opened).toBeVisible()
+    })
+
+    await page.close()
+  },
+)
 
 test('a scan that opens nothing types nothing and sells nothing, in a sale and in a field', async ({
   counter,

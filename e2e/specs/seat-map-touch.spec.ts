@@ -1,5 +1,6 @@
 import type { CDPSession } from '@playwright/test'
 import { expect, test } from '../fixtures'
+import { byTouch } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 
 interface Finger {
@@ -29,14 +30,7 @@ async function oneFinger(session: CDPSession, { x, y }: Finger, down: () => Prom
 const widthOf = async (counter: CounterPage, seat: string) =>
   (await counter.seat(seat).boundingBox())?.width ?? 0
 
-test.describe('with fingers alone, on the seat map', () => {
-  test.beforeEach(({ browserName: _ }, { project }) => {
-    test.skip(
-      project.metadata.host !== 'browser',
-      'a window of the desktop is touched on a screen that can be',
-    )
-  })
-
+test.describe('with fingers alone, on the seat map', byTouch(), () => {
   test('two fingers apart zoom, two fingers together move, and neither chooses a seat', async ({ till }) => {
     const counter = await openCounter(till, 'cashier', { hasTouch: true })
     const { page } = counter

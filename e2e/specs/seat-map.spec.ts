@@ -142,7 +142,7 @@ test('a pointer on a blocked seat says why it is blocked, as a screen reader doe
   await expect(tip).toBeHidden()
 })
 
-test('the legend brings seats out, and the map passes axe so in both themes', async ({ counter }) => {
+test('the legend brings seats out, and the map passes axe so', async ({ counter }) => {
   await openRow(counter)
   const { page } = counter
   const blocked = page.getByRole('button', { name: 'Blocked' })

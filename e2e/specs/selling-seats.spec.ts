@@ -1,35 +1,36 @@
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 const event = 'The Salt Road'
 const row = 'Balcony, row T'
 
-test('a click holds a seat, another till sees by whom, and after Pay it is sold everywhere', async ({
-  counter,
-  till,
-  startTill,
-}) => {
-  const southTill = await startTill({ endpoints: till.endpoints })
-  const south = await openCounter(southTill, 'manager')
-  for (const window of [counter, south]) {
-    await window.openEvent(event)
-    await window.goToRow(row)
-  }
-  await counter.clickSeat('2')
-  await counter.clickSeat('3')
-  await expect(counter.basket).toContainText('Row T, seat 2')
-  await expect(counter.basket.getByRole('timer')).toBeVisible()
-  await expect(south.seat('2')).toHaveAccessibleName(/Held by T01/)
+test(
+  'a click holds a seat, another till sees by whom, and after Pay it is sold everywhere',
+  journey,
+  async ({ counter, till, startTill }) => {
+    const southTill = await startTill({ endpoints: till.endpoints })
+    const south = await openCounter(southTill, 'manager')
+    for (const window of [counter, south]) {
+      await window.openEvent(event)
+      await window.goToRow(row)
+    }
+    await counter.clickSeat('2')
+    await counter.clickSeat('3')
+    await expect(counter.basket).toContainText('Row T, seat 2')
+    await expect(counter.basket.getByRole('timer')).toBeVisible()
+    await expect(south.seat('2')).toHaveAccessibleName(/Held by T01/)
 
-  await south.clickSeat('3')
-  await expect(south.basket).not.toContainText('Row T, seat 3')
+    await south.clickSeat('3')
+    await expect(south.basket).not.toContainText('Row T, seat 3')
 
-  await counter.pay.click()
-  await counter.orderNumber()
-  await expect(south.seat('2')).toHaveAccessibleName(/Sold/)
-  await expect(counter.seat('3')).toHaveAccessibleName(/Sold/)
-  await south.page.close()
-})
+    await counter.pay.click()
+    await counter.orderNumber()
+    await expect(south.seat('2')).toHaveAccessibleName(/Sold/)
+    await expect(counter.seat('3')).toHaveAccessibleName(/Sold/)
+    await south.page.close()
+  },
+)
 
 test('a seat clicked again, or Esc, is free for everybody at once', async ({ counter, till }) => {
   const second = await openCounter(till, 'manager')
@@ -54,7 +55,7 @@ test('a reload keeps the basket with its countdown', async ({ counter }) => {
   await counter.clickSeat('8')
   await expect(counter.basket).toContainText('Row T, seat 8')
   await counter.page.reload()
-  await expect(counter.basket).toContainText('Row T, seat 8', { timeout: 20_000 })
+  await expect(counter.basket).toContainText('Row T, seat 8')
   await counter.page.keyboard.press('Escape')
   await expect(counter.basket).toContainText('Nothing chosen yet')
 })

@@ -1,37 +1,29 @@
 import { expect, test } from '../fixtures'
+import { journeyInBothHosts } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 const event = 'Night Freight'
 
-test('row 9: three keys sell two adults for exact cash, and every window sees what is left', async ({
-  counter,
-  till,
-}) => {
-  const second = await openCounter(till, 'manager')
-  await second.openEvent(event)
-  await counter.openEvent(event)
-  const before = await second.placesLeft()
+test(
+  'row 9: three keys sell two adults for exact cash, and every window sees what is left',
+  journeyInBothHosts,
+  async ({ counter, till }) => {
+    const second = await openCounter(till, 'manager')
+    await second.openEvent(event)
+    await counter.openEvent(event)
+    const before = await second.placesLeft()
 
-  await counter.page.keyboard.press('F1')
-  await counter.page.keyboard.press('F1')
-  await counter.expectTotal('€32.00')
-  await counter.page.keyboard.press('Enter')
+    await counter.page.keyboard.press('F1')
+    await counter.page.keyboard.press('F1')
+    await counter.expectTotal('€32.00')
+    await counter.page.keyboard.press('Enter')
 
-  expect(await counter.orderNumber()).toMatch(/^T01-/)
-  await expect.poll(() => second.placesLeft()).toBe(before - 2)
-  await expect(second.lastSale).toBeHidden()
-  await second.page.close()
-})
-
-test('a note gives change, which stays on the screen into the next sale', async ({ counter }) => {
-  await counter.openEvent(event)
-  await counter.page.keyboard.press('F1')
-  await counter.tender.getByRole('button', { name: '€20' }).click()
-  await expect(counter.lastSale).toContainText('€4.00')
-  await counter.page.keyboard.press('F2')
-  await counter.expectTotal('€8.00')
-  await expect(counter.lastSale).toContainText('€4.00')
-})
+    expect(await counter.orderNumber()).toMatch(/^T01-/)
+    await expect.poll(() => second.placesLeft()).toBe(before - 2)
+    await expect(second.lastSale).toBeHidden()
+    await second.page.close()
+  },
+)
 
 test('Shift removes one, Esc clears and Enter takes it back, and on an empty basket Enter does nothing', async ({
   counter,

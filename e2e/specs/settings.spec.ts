@@ -9,7 +9,6 @@ import { SignInPage } from '../pages/sign-in-page'
 test('an admin sets the printer up, sees a test page come out, and the house’s new name on the next ticket', async ({
   startTill,
 }) => {
-  test.slow()
   await using printer = await startFakePrinter()
   const till = await startTill({ demo: true, nodes: 1 })
   const page = await till.openWindow()
@@ -65,7 +64,6 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
 test('a stolen till’s ticket key is revoked, and this till signs nothing until it has a new one', async ({
   startTill,
 }) => {
-  test.slow()
   const till = await startTill({ demo: true, nodes: 1 })
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')

@@ -1,41 +1,43 @@
 import { expectAccessible } from '../drivers/accessible'
 import { setPin } from '../drivers/supervisor'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
-test('a supervisor gives one of two seats away at a cashier’s till, with a PIN and a reason', async ({
-  counter,
-  till,
-}) => {
-  await setPin(till, '4711')
-  const { page, basket } = counter
-  await counter.openEvent('The Salt Road')
-  await page.keyboard.press('F1')
-  await page.keyboard.press('F1')
-  await counter.expectTotal('€76.00')
-  await page.keyboard.press('Shift+ArrowDown')
-  await page.keyboard.press('p')
+test(
+  'a supervisor gives one of two seats away at a cashier’s till, with a PIN and a reason',
+  journey,
+  async ({ counter, till }) => {
+    await setPin(till, '4711')
+    const { page, basket } = counter
+    await counter.openEvent('The Salt Road')
+    await page.keyboard.press('F1')
+    await page.keyboard.press('F1')
+    await counter.expectTotal('€76.00')
+    await page.keyboard.press('Shift+ArrowDown')
+    await page.keyboard.press('p')
 
-  const form = page.getByRole('form', { name: 'Another price' })
-  await form.getByRole('button', { name: /Give free/ }).click()
-  await expect(form.getByText('Say why: the reason is kept with the order.')).toBeVisible()
-  await form.getByLabel('Reason').fill('Press')
-  await form.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
-  await form.getByLabel('PIN').fill('0000')
-  await page.keyboard.press('Enter')
-  await expect(form.getByRole('alert')).toContainText('The PIN is wrong. 4 more tries')
-  await counter.expectTotal('€76.00')
+    const form = page.getByRole('form', { name: 'Another price' })
+    await form.getByRole('button', { name: /Give free/ }).click()
+    await expect(form.getByText('Say why: the reason is kept with the order.')).toBeVisible()
+    await form.getByLabel('Reason').fill('Press')
+    await form.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
+    await form.getByLabel('PIN').fill('0000')
+    await page.keyboard.press('Enter')
+    await expect(form.getByRole('alert')).toContainText('The PIN is wrong. 4 more tries')
+    await counter.expectTotal('€76.00')
 
-  await form.getByLabel('PIN').fill('4711')
-  await page.keyboard.press('Enter')
-  await expect(form).toBeHidden()
-  await counter.expectTotal('€38.00')
-  await expect(basket.getByText('Comp · Press')).toBeVisible()
+    await form.getByLabel('PIN').fill('4711')
+    await page.keyboard.press('Enter')
+    await expect(form).toBeHidden()
+    await counter.expectTotal('€38.00')
+    await expect(basket.getByText('Comp · Press')).toBeVisible()
 
-  await page.keyboard.press('Enter')
-  await counter.orderNumber()
-})
+    await page.keyboard.press('Enter')
+    await counter.orderNumber()
+  },
+)
 
 test('an order of last week is void with a supervisor’s PIN, and its seat is on sale again', async ({
   counter,

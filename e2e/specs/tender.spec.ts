@@ -3,6 +3,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { countKeys } from '../drivers/counted-keys'
 import { giveGiftCard } from '../drivers/gift-card'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 import { SettingsPage } from '../pages/settings-page'
@@ -15,7 +16,7 @@ const atTerminal = (counter: CounterPage, sum: string) =>
 const wasIt = (counter: CounterPage, sum: string) =>
   counter.page.getByRole('alert', { name: `Did the card terminal charge ${sum}?` })
 
-test('a card sale is four keys', async ({ counter }) => {
+test('a card sale is four keys', journey, async ({ counter }) => {
   await counter.openEvent(event)
   const keys = countKeys(counter.page)
   await keys.press('F1', 'F1', 'F9')
@@ -47,7 +48,6 @@ test('a card that is declined is paid in cash instead, and the places never left
 test('no answer and a reload: the cashier says whether it was charged, each answer has its end', async ({
   counter,
 }) => {
-  test.slow()
   await counter.openEvent(event)
   const { page } = counter
   const unanswered = async () => {
@@ -55,7 +55,7 @@ test('no answer and a reload: the cashier says whether it was charged, each answ
     await page.keyboard.press('F9')
     await expect(atTerminal(counter, '€16.00')).toBeVisible()
     await page.reload()
-    await expect(wasIt(counter, '€16.00')).toBeVisible({ timeout: 20_000 })
+    await expect(wasIt(counter, '€16.00')).toBeVisible()
   }
   await unanswered()
   await page.keyboard.press('y')
@@ -77,7 +77,6 @@ test('no answer and a reload: the cashier says whether it was charged, each answ
 })
 
 test('a payment at a device is found again after the application was killed', async ({ till, startTill }) => {
-  test.slow()
   const first = await startTill({ endpoints: till.endpoints })
   const counter = await openCounter(first)
   await counter.openEvent(event)
@@ -87,7 +86,7 @@ test('a payment at a device is found again after the application was killed', as
   await first.kill()
   const second = await startTill({ endpoints: till.endpoints, dataDir: first.dataDir })
   const again = await openCounter(second)
-  await expect(wasIt(again, '€8.00')).toBeVisible({ timeout: 20_000 })
+  await expect(wasIt(again, '€8.00')).toBeVisible()
   await again.page.getByRole('button', { name: 'Ask me later' }).click()
   const open = again.page.getByRole('region', { name: 'A card payment is open' })
   await open.getByRole('button', { name: 'Answer' }).click()
@@ -133,7 +132,7 @@ test('two friends pay half by card each: one card is charged, the other declined
   await expect(cards).toContainText('€16.00charged€16.00in progress')
   // After a reload the till asks only about the open card; the other card stays paid.
   await page.reload()
-  await expect(wasIt(counter, '€16.00')).toContainText('€16.00charged', { timeout: 20_000 })
+  await expect(wasIt(counter, '€16.00')).toContainText('€16.00charged')
   await page.keyboard.press('x')
   await expect(page.getByText('The card was declined: €16.00 is not paid')).toBeVisible()
   await expectAccessible(page)
@@ -325,8 +324,7 @@ test('a simulated card terminal approves, declines and says nothing', async ({ c
   await office.close()
 })
 
-test('every form of the tender passes axe in both themes', async ({ counter }) => {
-  test.slow()
+test('every form of the tender passes axe', async ({ counter }) => {
   const { page } = counter
   await counter.openEvent(event)
   await page.keyboard.press('F1')

@@ -1,54 +1,56 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
 
-test('a training is marked, ticks off a right sale, and leaves the real window as it was', async ({
-  till,
-  counter,
-}) => {
-  const { page } = counter
-  const { keyboard } = page
-  const band = page.getByRole('region', { name: 'Training' })
-  const exercises = page.getByRole('complementary', { name: 'Exercises' })
-  const askForTraining = async () => {
-    await page.getByRole('button', { name: 'appearance and sign-out' }).click()
-    await page.getByRole('menuitem', { name: 'Training' }).click()
-    await page.getByRole('button', { name: 'Start training' }).click()
-  }
-  await counter.openEvent('Night Freight')
-  const left = await counter.placesLeft()
+test(
+  'a training is marked, ticks off a right sale, and leaves the real window as it was',
+  journey,
+  async ({ till, counter }) => {
+    const { page } = counter
+    const { keyboard } = page
+    const band = page.getByRole('region', { name: 'Training' })
+    const exercises = page.getByRole('complementary', { name: 'Exercises' })
+    const askForTraining = async () => {
+      await page.getByRole('button', { name: 'appearance and sign-out' }).click()
+      await page.getByRole('menuitem', { name: 'Training' }).click()
+      await page.getByRole('button', { name: 'Start training' }).click()
+    }
+    await counter.openEvent('Night Freight')
+    const left = await counter.placesLeft()
 
-  await keyboard.press('F1')
-  await askForTraining()
-  await expect(page.getByText('A sale is open in this window')).toBeVisible()
-  await page.getByRole('button', { name: /^Close/ }).click()
-  await expect(page.getByRole('dialog')).toBeHidden()
-  await counter.pay.click()
-  const realSale = await counter.orderNumber()
+    await keyboard.press('F1')
+    await askForTraining()
+    await expect(page.getByText('A sale is open in this window')).toBeVisible()
+    await page.getByRole('button', { name: /^Close/ }).click()
+    await expect(page.getByRole('dialog')).toBeHidden()
+    await counter.pay.click()
+    const realSale = await counter.orderNumber()
 
-  await askForTraining()
-  await expect(band).toBeVisible({ timeout: 30_000 })
-  await expect(page).toHaveTitle('TRAINING – NOT VALID')
-  await counter.openEvent('Night Freight')
-  await expect(counter.lastSale).toBeHidden()
-  for (const key of ['F1', 'Enter']) await keyboard.press(key)
-  await expect(exercises).toContainText('That was exact cash')
-  expect(await counter.orderNumber()).toBe('T00-000001')
-  for (const key of ['F1', '5', '0', 'Enter']) await keyboard.press(key)
-  await expect(exercises).toContainText('Right: Change')
+    await askForTraining()
+    await expect(band).toBeVisible()
+    await expect(page).toHaveTitle('TRAINING – NOT VALID')
+    await counter.openEvent('Night Freight')
+    await expect(counter.lastSale).toBeHidden()
+    for (const key of ['F1', 'Enter']) await keyboard.press(key)
+    await expect(exercises).toContainText('That was exact cash')
+    expect(await counter.orderNumber()).toBe('T00-000001')
+    for (const key of ['F1', '5', '0', 'Enter']) await keyboard.press(key)
+    await expect(exercises).toContainText('Right: Change')
 
-  await page.reload()
-  await expect(band).toBeVisible()
-  await expect(exercises.getByRole('button', { name: 'Change: done' })).toBeVisible()
-  await page.emulateMedia({ media: 'print' })
-  await expect(page.getByText('TRAINING – NOT VALID')).toBeVisible()
-  await page.emulateMedia({ media: 'screen' })
+    await page.reload()
+    await expect(band).toBeVisible()
+    await expect(exercises.getByRole('button', { name: 'Change: done' })).toBeVisible()
+    await page.emulateMedia({ media: 'print' })
+    await expect(page.getByText('TRAINING – NOT VALID')).toBeVisible()
+    await page.emulateMedia({ media: 'screen' })
 
-  await keyboard.press('Alt+q')
-  await expect(counter.lastSale).toContainText(realSale)
-  await expect(band).toBeHidden()
-  await counter.openEvent('Night Freight')
-  // More may be left: the holds of earlier specs run out.
-  expect(await counter.placesLeft()).toBeGreaterThanOrEqual(left - 1)
-  await expect.poll(() => existsSync(join(till.dataDir, 'training'))).toBe(false)
-})
+    await keyboard.press('Alt+q')
+    await expect(counter.lastSale).toContainText(realSale)
+    await expect(band).toBeHidden()
+    await counter.openEvent('Night Freight')
+    // More may be left: the holds of earlier specs run out.
+    expect(await counter.placesLeft()).toBeGreaterThanOrEqual(left - 1)
+    await expect.poll(() => existsSync(join(till.dataDir, 'training'))).toBe(false)
+  },
+)

@@ -6,6 +6,7 @@ import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
 import { raceForSeat } from '../drivers/seat-race'
 import { expect, test } from '../fixtures'
+import { onlyIn } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -91,43 +92,44 @@ test('a hold that ran out is held again with one key; of a seat that went meanwh
   keys.close()
 })
 
-test('a window whose terminal ended says since when it shows old places, and sells nothing', async ({
-  till,
-  startTill,
-}) => {
-  const other = await startTill({ endpoints: till.endpoints })
-  const counter = await openCounter(other)
-  const { page } = counter
-  await counter.openEvent('Night Freight')
-  await page.keyboard.press('F1')
-  await expect(counter.pay).toBeEnabled()
-  await other.kill()
-  await expect(page.getByText('Not connected to the till').first()).toBeVisible()
-  await expect(page.getByText(/Last updated \d+ s ago/)).toBeVisible()
-  await expect(counter.pay).toBeDisabled()
-  await expect(counter.pay).toContainText(/Not connected\s*since \d\d:\d\d/)
-  // Reading goes on.
-  await expect(page.getByRole('heading', { level: 1, name: 'Night Freight' })).toBeVisible()
-  await expectAccessible(page)
-})
+test(
+  'a window whose terminal ended says since when it shows old places, and sells nothing',
+  onlyIn('browser', 'a window of the desktop ends with its till'),
+  async ({ till, startTill }) => {
+    const other = await startTill({ endpoints: till.endpoints })
+    const counter = await openCounter(other)
+    const { page } = counter
+    await counter.openEvent('Night Freight')
+    await page.keyboard.press('F1')
+    await expect(counter.pay).toBeEnabled()
+    await other.kill()
+    await expect(page.getByText('Not connected to the till').first()).toBeVisible()
+    await expect(page.getByText(/Last updated \d+ s ago/)).toBeVisible()
+    await expect(counter.pay).toBeDisabled()
+    await expect(counter.pay).toContainText(/Not connected\s*since \d\d:\d\d/)
+    // Reading goes on.
+    await expect(page.getByRole('heading', { level: 1, name: 'Night Freight' })).toBeVisible()
+    await expectAccessible(page)
+  },
+)
 
-test('an address with an old key, or another till’s, leads at once to what to do', async ({ till }, {
-  project,
-}) => {
-  test.skip(project.metadata.host !== 'browser', 'a window of the desktop has no key')
-  const page = await till.openWindow()
-  const { origin } = new URL(page.url())
-  await page.goto(`${origin}/?token=of-another-till`)
-  await expect(page.getByRole('heading', { name: 'This address does not open this till' })).toBeVisible()
-  await expect(page.getByText('Use the window that the application opened')).toBeVisible()
-  await expectAccessible(page)
-  await page.close()
-})
+test(
+  'an address with an old key, or another till’s, leads at once to what to do',
+  onlyIn('browser', 'a window of the desktop has no key'),
+  async ({ till }) => {
+    const page = await till.openWindow()
+    const { origin } = new URL(page.url())
+    await page.goto(`${origin}/?token=of-another-till`)
+    await expect(page.getByRole('heading', { name: 'This address does not open this till' })).toBeVisible()
+    await expect(page.getByText('Use the window that the application opened')).toBeVisible()
+    await expectAccessible(page)
+    await page.close()
+  },
+)
 
 test('a cashier is told that the clocks of two tills differ, and which till was closed when nobody can sell', async ({
   startTill,
 }) => {
-  test.slow()
   const first = await startTill({ demo: true, nodes: 1 })
   await new SignInPage(await first.openWindow()).ready()
   const now = new Date(tillsNow() + 3_600_000).toISOString()

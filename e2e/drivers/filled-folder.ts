@@ -1,0 +1,66 @@
+import { once } from 'node:events'
+import { cp, readFile, rm } from 'node:fs/promises'
+import { createServer } from 'node:net'
+import { join } from 'node:path'
+import { type ClusterFile, portsOf } from '../../electron/cluster/local/cluster-file'
+import { loopback } from '../../electron/cluster/local/ports'
+import { type DataDir, temporaryDataDir } from './till'
+
+/**
+ * A data folder that is filled once and then copied, which is much quicker than filling it again. A node's data names its
+ * ports and a till's record names its path, so there is one copy at a time, always at the same place.
+ */
+export interface FilledFolder {
+  /** A fresh copy; undefined while the last one is in use. */
+  lend(): Promise<DataDir | undefined>
+  remove(): Promise<void>
+}
+
+/** @param fill starts a till in the folder, and ends it when the folder is filled */
+export function filledFolder(fill: (dataDir: string) => Promise<void>): FilledFolder {
+  let made: Awaited<ReturnType<typeof make>> | undefined
+  let freePorts: (() => Promise<void>) | undefined
+  let isLent = false
+
+  async function make() {
+    const home = await temporaryDataDir()
+    const [dataDir, original] = [join(home.dataDir, 'till'), join(home.dataDir, 'original')]
+    await fill(dataDir)
+    await cp(dataDir, original, { recursive: true })
+    const cluster: ClusterFile = JSON.parse(await readFile(join(dataDir, 'cluster.json'), 'utf8'))
+    return { home, dataDir, original, ports: portsOf(cluster) }
+  }
+
+  return {
+    async lend() {
+      if (isLent) return undefined
+      made ??= await make()
+      isLent = true
+      const { dataDir, original, ports } = made
+      await rm(dataDir, { recursive: true, force: true, maxRetries: 5 })
+      await cp(original, dataDir, { recursive: true })
+      await freePorts?.()
+      return {
+        dataDir,
+        async remove() {
+          freePorts = await hold(ports)
+          isLent = false
+        },
+      }
+    },
+    async remove() {
+      await freePorts?.()
+      await made?.home.remove()
+    },
+  }
+}
+
+/** Listens on the ports, so that no other worker's cluster draws them. @returns a function that frees them */
+async function hold(ports: number[]): Promise<() => Promise<void>> {
+  const servers = ports.map(port => createServer(socket => socket.destroy()).listen(port, loopback))
+  // The node of a killed till may still have a port. It is then free again for the next copy.
+  await Promise.allSettled(servers.map(server => once(server, 'listening')))
+  return async () => {
+    for (const server of servers.splice(0)) await new Promise(resolve => server.close(resolve))
+  }
+}

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type ElectronApplication, _electron as electron, expect, type Page } from '@playwright/test'
 import { installedElectron } from '../../resources/start/runtime.mjs'
@@ -103,6 +103,7 @@ async function firstScript(dataDir: string, shiftMs: number): Promise<string> {
     // The processes that the till starts get the same clock.
     `process.env.NODE_OPTIONS = ${JSON.stringify(nodeOptionsFor(shiftMs))}`,
   ]
+  await mkdir(dataDir, { recursive: true })
   await writeFile(path, lines.join('\n'))
   return path
 }

@@ -1,5 +1,21 @@
-/** The Latin letter on a key that types Greek or Cyrillic; for any other key, the character that it types. */
-export function latinKey({ key, code }: Pick<KeyboardEvent, 'key' | 'code'>): string {
+type Press = Pick<KeyboardEvent, 'key' | 'code'> &
+  Partial<Pick<KeyboardEvent, 'altKey' | 'ctrlKey' | 'keyCode'>>
+
+const isInField = () => globalThis.document?.activeElement?.matches('input, textarea') ?? false
+const isMac = () => /^Mac/.test(globalThis.navigator?.platform ?? '')
+
+/**
+ * The Latin letter on a key that types Greek or Cyrillic, or that types a symbol because a Mac's Option key is held. For
+ * any other key, the character that it types.
+ *
+ * @param isTyping the focus is in a field, where Option is also how a Mac types `@` or `€`
+ */
+export function latinKey(press: Press, { onMac = isMac(), isTyping = isInField() } = {}): string {
+  const { key, code, altKey, ctrlKey, keyCode = 0 } = press
+  const atItsPlace = /^Key([A-Z])$/.exec(code)?.[1]
+  if (onMac && altKey && !ctrlKey && !(isTyping && /^[ -~€]$/.test(key)))
+    // The old key code follows the layout, so the key marked Z is Z in Germany too. A dead key has none.
+    return (keyCode >= 65 && keyCode <= 90 ? String.fromCharCode(keyCode) : atItsPlace) ?? key
   const isOther = /^\p{L}$/u.test(key) && !/^\p{Script=Latin}$/u.test(key)
-  return (isOther && /^Key([A-Z])$/.exec(code)?.[1]) || key
+  return (isOther && atItsPlace) || key
 }

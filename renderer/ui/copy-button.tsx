@@ -1,24 +1,29 @@
-import { Check, Copy } from 'lucide-react'
+import { Check, Copy, TriangleAlert } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { IconButton } from './button'
+import { commonText } from './text'
 
 const shownMs = 1_500
 
-/** Copies `text`; says for a moment that it did. */
+/** Copies `text`; says for a moment that it did, or until the next try that it could not. */
 export function CopyButton({ text, label, done }: { text: string; label: string; done: string }) {
-  const [copied, setCopied] = useState(false)
+  const [outcome, setOutcome] = useState<'copied' | 'refused'>()
   useEffect(() => {
-    if (!copied) return
-    const timer = setTimeout(() => setCopied(false), shownMs)
+    if (outcome !== 'copied') return
+    const timer = setTimeout(() => setOutcome(undefined), shownMs)
     return () => clearTimeout(timer)
-  }, [copied])
+  }, [outcome])
+  const copy = () =>
+    navigator.clipboard.writeText(text).then(
+      () => setOutcome('copied'),
+      () => setOutcome('refused'),
+    )
+  const says = outcome === 'refused' ? commonText.notCopied : outcome ? done : label
   return (
-    <IconButton
-      label={copied ? done : label}
-      size="small"
-      onClick={() => void navigator.clipboard.writeText(text).then(() => setCopied(true))}
-    >
-      {copied ? <Check size={14} aria-hidden className="text-ok" /> : <Copy size={14} aria-hidden />}
+    <IconButton label={says} size="small" onClick={() => void copy()}>
+      {outcome === undefined && <Copy size={14} aria-hidden />}
+      {outcome === 'copied' && <Check size={14} aria-hidden className="text-ok" />}
+      {outcome === 'refused' && <TriangleAlert size={14} aria-hidden className="text-warn" />}
     </IconButton>
   )
 }

@@ -9,6 +9,7 @@ export const commonText: Catalogue['commonText'] = {
   placesLeft: left => (left === 0 ? 'Ausverkauft' : `${count(left)} frei`),
   loading: 'Lädt',
   close: 'Schließen',
+  notCopied: 'Nicht kopiert. Markieren Sie den Text und drücken Sie Strg+C.',
   calendar: 'Kalender',
   dateExample: '26.12. 19:00',
   clockOf: city => `Ortszeit ${city}`,

@@ -15,6 +15,7 @@ export const commonText = {
   placesLeft: (left: number) => (left === 0 ? 'Sold out' : `${count(left)} left`),
   loading: 'Loading',
   close: 'Close',
+  notCopied: 'Not copied. Select the text and press Ctrl+C.',
   calendar: 'Calendar',
   dateExample: '26 Dec 19:00',
   clockOf: (city: string) => `${city} time`,

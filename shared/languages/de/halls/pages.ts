@@ -66,6 +66,16 @@ export const hallsText: Catalogue['hallsText'] = {
     unsaved: 'Speichert…',
     restore: 'Entwurf aus dieser Fassung beginnen',
     notSaved: 'Nicht gespeichert',
+    leftOver: {
+      shown: {
+        title: 'Ihre ungespeicherten Änderungen sind wieder da.',
+        body: 'Rückgängig zeigt den Plan ohne sie.',
+      },
+      'under-undo': {
+        title: 'Der Plan wurde geändert, seit Sie ihn ungespeichert verlassen haben.',
+        body: 'Rückgängig holt Ihren zurück, bis Sie dieses Fenster schließen.',
+      },
+    },
     notRaised:
       'Der Entwurf ist gespeichert, aber nicht freigegeben: Ältere Kassen würden sowohl einen Rollstuhlplatz als auch die Plätze verkaufen, die er ersetzt. Sind alle Kassen aktualisiert, hebt ein Admin die Stufe unter Cluster → Kassen an.',
     takeOver: 'Übernehmen',

@@ -65,6 +65,13 @@ export const hallsText = {
     unsaved: 'Saving…',
     restore: 'Begin a draft with this version',
     notSaved: 'Not saved',
+    leftOver: {
+      shown: { title: 'Your unsaved changes are back.', body: 'Undo shows the plan without them.' },
+      'under-undo': {
+        title: 'The plan has changed since you left it unsaved.',
+        body: 'Undo brings your own back, until you close this window.',
+      },
+    },
     notRaised:
       'The draft is saved, but not published: older tills would sell both a wheelchair place and the seats that it replaces. When all tills are updated, an admin raises the level under Cluster → Tills.',
     takeOver: 'Take over',

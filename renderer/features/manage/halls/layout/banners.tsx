@@ -10,6 +10,7 @@ import { hallsText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
 import { usePageKeys } from '../../../../ui/use-page-keys'
 import { type LayoutId, movePath } from '../paths'
+import type { EditingState } from './editing'
 
 const text = hallsText.layout
 
@@ -22,6 +23,13 @@ export function FailureBanner({ failure }: { failure: unknown }) {
     </Banner>
   )
 }
+
+/** Says what became of the changes that an earlier window could not save. */
+export const LeftOver = ({ is }: { is: NonNullable<EditingState['leftOver']> }) => (
+  <Banner tone={is === 'shown' ? 'ok' : 'warn'} title={text.leftOver[is].title}>
+    {text.leftOver[is].body}
+  </Banner>
+)
 
 interface OtherEditorProps {
   hallId: string

@@ -5,6 +5,7 @@ import { unpackPlan } from '#shared/hall/packed'
 import { emptyPlan, type HallPlan, seatCountOf } from '#shared/hall/plan'
 import { savePlan } from '#shared/hall/save-plan'
 import type { LayoutId } from '../paths'
+import type { PlanKeeper } from './kept-plan'
 
 export interface EditingState {
   /** Every plan of this window, the oldest first. `at` is the one that is shown; the plans after it were undone. */
@@ -14,6 +15,8 @@ export interface EditingState {
   stored: { plan: HallPlan; textId: string | undefined; isOwn: boolean } | undefined
   /** Why the last save or read failed. */
   failure: unknown
+  /** An earlier window left a plan unsaved. It is shown again, or is one step of undo if somebody has saved since. */
+  leftOver: 'shown' | 'under-undo' | undefined
 }
 
 type Halls = Pick<
@@ -32,7 +35,7 @@ const restMs = ({ sections }: HallPlan) =>
 export type Editing = ReturnType<typeof createEditing>
 
 /** One window's work on a layout: its plans for undo, and the saving of the shown plan as the draft. Draws nothing. */
-export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId) {
+export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId, keeper: PlanKeeper) {
   const editorId = newId()
   const to = { hallId, layoutId, editorId }
   const store = createStore<EditingState>(() => ({
@@ -40,6 +43,7 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId) {
     at: -1,
     stored: undefined,
     failure: undefined,
+    leftOver: undefined,
   }))
   let timer: ReturnType<typeof setTimeout> | undefined
   let queue: Promise<unknown> = Promise.resolve()
@@ -66,11 +70,20 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId) {
     const { textId } = await savePlan({ storePiece: input => halls.storePiece(input), save }, to, plan)
     unanswered.clear()
     store.setState({ stored: { plan, textId, isOwn: true }, failure: undefined })
+    keep()
+  }
+
+  /** Keeps the shown plan on this computer for as long as the cluster does not have it. */
+  function keep() {
+    const state = store.getState()
+    const plan = shownPlan(state)
+    if (plan) keeper.write(isUnsaved(state) ? { plan, basedOn: state.stored?.textId } : undefined)
   }
 
   /** Saves now, and again later if that fails. */
   async function save(): Promise<void> {
     clearTimeout(timer)
+    keep()
     await inTurn(saveShown).catch((failure: unknown) => {
       store.setState({ failure })
       saveIn(retryMs)
@@ -111,12 +124,22 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId) {
         failure: undefined,
       }
     })
+    if (!stored) takeUpLeftOver(plan, textId)
+  }
+
+  function takeUpLeftOver(newest: HallPlan, textId: string | undefined) {
+    const kept = keeper.read()
+    if (!kept || JSON.stringify(kept.plan) === JSON.stringify(newest)) return
+    const isNewest = kept.basedOn === textId
+    store.setState({ leftOver: isNewest ? 'shown' : 'under-undo' })
+    show(isNewest ? [newest, kept.plan] : [kept.plan, newest], 1)
   }
 
   return {
     editorId,
     store,
     close,
+    save,
     /** Makes this window the hall's editor, unless another window is. */
     enter() {
       isShown = true
@@ -130,11 +153,13 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId) {
     change(plan: HallPlan) {
       const { history, at } = store.getState()
       if (plan !== history[at]) show([...history.slice(0, at + 1), plan], at + 1)
+      store.setState({ leftOver: undefined })
     },
     /** Undoes with -1, and does again with 1. */
     step(by: -1 | 1) {
       const { history, at } = store.getState()
       show(history, at + by)
+      store.setState({ leftOver: undefined })
     },
     /** Reads the layout's newest plan, unless it is the stored one. `listed`: its `textId` in the list of halls. */
     follow: (listed: string | undefined) =>

@@ -9,7 +9,7 @@ import { HallEditor } from '../editor/hall-editor'
 import { ExportMenu } from '../files/export-menu'
 import { ImportView } from '../files/import-view'
 import { type LayoutId, layoutPath, newEventPath } from '../paths'
-import { FailureBanner, OtherEditor, Published } from './banners'
+import { FailureBanner, LeftOver, OtherEditor, Published } from './banners'
 import { isUnsaved, shownPlan } from './editing'
 import { type LayoutActs, LayoutButtons } from './layout-buttons'
 import { type FoundLayout, PlanPage, titleOf, VersionState, WithLayout } from './plan-page'
@@ -95,6 +95,7 @@ function Layout(found: FoundLayout) {
           ) : (
             <FailureBanner failure={failure} />
           )}
+          {state.leftOver && !isTried && <LeftOver is={state.leftOver} />}
           {isPublished && isTried && <Published id={id} layout={layout} />}
         </>
       }

@@ -3,15 +3,19 @@ import { useStore } from 'zustand'
 import type { HallRow } from '#shared/contract/halls'
 import { useUser } from '../../../../stores/session'
 import { terminal } from '../../../../transport'
+import { trainingId } from '../../../../transport/training-memory'
 import type { LayoutId } from '../paths'
 import { createEditing, type Editing, isUnsaved, retryMs } from './editing'
+import { planKeeper } from './kept-plan'
 
 /** A user who leaves a layout and comes back can still undo, and still has what could not be saved. */
 const begun = new Map<string, Editing>()
 
 function editingOf(username: string | undefined, id: LayoutId): Editing {
   const key = `${username} ${id.hallId} ${id.layoutId}`
-  const editing = begun.get(key) ?? createEditing(terminal.halls, id)
+  // What was drawn in a training goes with it.
+  const memory = trainingId ? sessionStorage : localStorage
+  const editing = begun.get(key) ?? createEditing(terminal.halls, id, planKeeper(memory, key))
   begun.set(key, editing)
   return editing
 }
@@ -27,7 +31,11 @@ export function useEditing(hall: HallRow, layoutId: string, textId: string | und
   const mayEdit = !other
 
   useEffect(() => {
-    const warn = (event: Event) => isUnsaved(editing.store.getState()) && event.preventDefault()
+    const warn = (event: Event) => {
+      if (!isUnsaved(editing.store.getState())) return
+      void editing.save()
+      event.preventDefault()
+    }
     editing.enter()
     window.addEventListener('beforeunload', warn)
     window.addEventListener('pagehide', editing.close)

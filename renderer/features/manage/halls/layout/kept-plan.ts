@@ -1,0 +1,42 @@
+import { z } from 'zod'
+import { packPlan, unpackPlan } from '#shared/hall/packed'
+import type { HallPlan } from '#shared/hall/plan'
+
+/** A plan that could not be saved. `basedOn` is the `textId` of the saved plan that it was made from. */
+export interface KeptPlan {
+  plan: HallPlan
+  basedOn: string | undefined
+}
+
+/** Keeps one user's unsaved plan of one layout on this computer, past the end of its window. */
+export interface PlanKeeper {
+  read(): KeptPlan | undefined
+  write(kept: KeptPlan | undefined): void
+}
+
+const stored = z.object({ pieces: z.array(z.string()), basedOn: z.string().optional() })
+
+export function planKeeper(
+  memory: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>,
+  name: string,
+): PlanKeeper {
+  const key = `ticketcd.unsaved-plan ${name}`
+  return {
+    read() {
+      try {
+        const { pieces, basedOn } = stored.parse(JSON.parse(memory.getItem(key) ?? ''))
+        return { plan: unpackPlan(pieces), basedOn }
+      } catch {
+        return undefined
+      }
+    },
+    write(kept) {
+      try {
+        if (kept) memory.setItem(key, JSON.stringify({ pieces: packPlan(kept.plan), basedOn: kept.basedOn }))
+        else memory.removeItem(key)
+      } catch {
+        // A full storage must not keep the plan from being saved to the cluster.
+      }
+    },
+  }
+}

@@ -45,6 +45,18 @@ it('lets nobody else read the file, and nobody without the keyring the secrets',
   await expect(accessInUse(dataDir, nothing)).rejects.toThrow(/can only be read by the desktop application/)
 })
 
+it('lets commands use an invited till’s key, also one that 0.10.0 put into the keyring', async () => {
+  const hosts = ['10.0.0.1']
+  await writeAccess(dataDir, { ...access, hosts }, '', keyring)
+  expect(await accessInUse(dataDir, nothing)).toMatchObject(access)
+
+  await writeAccess(dataDir, access, '', keyring)
+  await writeFile(join(dataDir, 'access.json'), JSON.stringify({ ...(await readAccess(dataDir)), hosts }))
+  await expect(accessInUse(dataDir, nothing)).rejects.toThrow(/start that once, then try again/)
+  await accessInUse(dataDir, nothing, keyring)
+  expect(await accessInUse(dataDir, nothing)).toMatchObject({ ...access, hosts })
+})
+
 it('takes an address that is given at the start for another way to the same cluster', async () => {
   await writeAccess(dataDir, access, 'clusters/1', keyring)
   const given = { endpoints: ['https://10.0.0.1:2379'] }

@@ -39,13 +39,17 @@ export async function readAccess(dataDir: string): Promise<AccessRecord | undefi
   }
 }
 
-/** Writes `access.json`, readable by its owner only. The secrets are encrypted if the computer has a keyring. */
+/**
+ * Writes `access.json`, readable by its owner only. The secrets are encrypted if the computer has a keyring, except an
+ * invited till's key: commands and the browser host cannot open the keyring, and nobody has that key to give it as a flag.
+ */
 export async function writeAccess(
   dataDir: string,
   { endpoints, namespace, hosts, credentials = {} }: ClusterAccess,
   folder: string,
-  secrets: SecretKeeper,
+  keyring: SecretKeeper,
 ): Promise<void> {
+  const secrets = hosts ? fileSecrets : keyring
   const { key, password, ...open } = credentials
   const sealed = await secrets.seal(JSON.stringify({ key, password }))
   const record = {
@@ -82,13 +86,17 @@ export async function accessInUse(
   const record = await readAccess(dataDir)
   if (!record || given.endpoints.length > 0) return { ...given, folder: record?.folder ?? '' }
   const { endpoints, namespace, hosts, folder } = record
-  const credentials = { ...(await credentialsOf(dataDir, record, secrets)), ...given.credentials }
+  const saved = await credentialsOf(dataDir, record, secrets)
+  // Up to 0.10.0, an invited till's key went into the keyring too.
+  if (hosts && record.secrets.keptBy === 'system')
+    await writeAccess(dataDir, { endpoints, namespace, hosts, credentials: saved }, folder, secrets)
+  const credentials = { ...saved, ...given.credentials }
   return { endpoints, namespace: given.namespace ?? namespace, hosts, folder, credentials }
 }
 
 async function credentialsOf(
   dataDir: string,
-  { authority, certificate, username, secrets: { keptBy, sealed } }: AccessRecord,
+  { authority, certificate, username, hosts, secrets: { keptBy, sealed } }: AccessRecord,
   secrets: SecretKeeper,
 ): Promise<Credentials> {
   const keeper = keptBy === 'file' ? fileSecrets : secrets
@@ -98,7 +106,9 @@ async function credentialsOf(
   } catch (error) {
     throw new AccessFailure(
       `The password and the key in ${pathIn(dataDir)} can only be read by the desktop application of the person who saved them: ` +
-        'use --endpoints and the related flags listed by --help.',
+        (hosts
+          ? 'start that once, then try again.'
+          : 'use --endpoints and the related flags listed by --help.'),
       { cause: error },
     )
   }

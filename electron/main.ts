@@ -1,139 +1,113 @@
 import { join } from 'node:path'
-import { app, dialog, Menu, protocol, session } from 'electron'
-import { inSystemLanguage } from '#shared/languages/all'
+import { app, protocol, session } from 'electron'
 import { version } from '../package.json'
+import type { App } from './app'
 import { type RunRecord, startFailure } from './data-folder'
+import { offer } from './desktop/dialogs'
 import { openDocuments } from './desktop/documents'
+import { atEnd, end, endInOrder, fail, isEnding } from './desktop/ending'
 import { guardPages } from './desktop/guard'
-import { setMenu } from './desktop/menu'
+import { giveUpWindows } from './desktop/no-window'
+import { keepChromiumOffline } from './desktop/offline'
+import { isOnlyInstance } from './desktop/only-instance'
 import { isOfPage, PAGE_SCHEME, PAGE_URL, servePageFiles } from './desktop/page-origin'
-import { drawPages } from './desktop/page-pdf'
 import { handOutPorts } from './desktop/page-ports'
+import { printPages } from './desktop/page-printing'
 import { systemPrinters } from './desktop/printers'
 import { systemSecrets } from './desktop/secrets'
 import { answerStarter } from './desktop/starter'
 import { keepUserDataIn } from './desktop/user-data'
-import { openWindow, type WindowOptions } from './desktop/window'
-import { answerTo, type Flags, parseFlags } from './hosting/flags'
+import { openWindows } from './desktop/windows'
+import { answerTo, type Flags, ownArguments, parseFlags } from './hosting/flags'
 import { type Launch, launch } from './hosting/launch'
 import { forAudience, pageFiles } from './hosting/page-files'
 import { restartStatus } from './installation'
 import { noLog } from './logging'
+import type { Log } from './logging/log'
 import { servePages } from './router/serve'
 
 const bundle = import.meta.dirname
-let exitCode = 0
-let ending = false
-/** Ends what this process has started so far. */
-let close = async () => {}
-let forgetDocuments = () => {}
+const args = process.argv.slice(1)
 /** Only closing the last window may ask for confirmation. Other ways to quit, such as a system shutdown, do not. */
-let lastWindowClosed = () => app.quit()
+let lastWindowClosed: () => unknown = end
 
 /** The desktop host: the application in Electron. */
 async function run(flags: Flags): Promise<void> {
+  if (!(await isOnlyInstance(flags))) return end()
   const launched = await launch(flags, 'desktop', version, systemSecrets, systemPrinters)
-  if (launched.outcome === 'running') return showRunning(flags, launched.record)
-  close = launched.close
-  return runOwned(flags, launched)
+  return launched.outcome === 'owned' ? runOwned(flags, launched) : showRunning(flags, launched.record)
 }
 
 /** Runs the application in this process, which owns the data folder. */
 async function runOwned(flags: Flags, launched: Launch): Promise<void> {
-  const { dataDir } = flags
   const { log } = launched
+  atEnd(launched.close)
+  // A start that comes from now on waits for this run's end, instead of asking it for a window.
+  app.once('before-quit', () => void launched.sayEnding().then(() => app.releaseSingleInstanceLock()))
   const files = await pageFiles(join(bundle, '..', 'renderer'))
   const terminal = launched.start(files)
   await app.whenReady()
   servePageFiles(flags.window ? forAudience(files) : files)
-  guardPages(session.defaultSession, isOfPage, log)
-  forgetDocuments = openDocuments(session.defaultSession, dataDir, isOfPage, log)
   handOutPorts(servePages(terminal, log), log)
-  drawPages(log)
-  const preload = join(bundle, '..', 'preload', 'preload.cjs')
-  const open = openWindows({ url: PAGE_URL, preload, dataDir, isKiosk: flags.window, log })
-  lastWindowClosed = () => {
-    const next = terminal.afterLastWindow()
-    if (next === 'end') app.quit()
-    if (next === 'ask') open()
-  }
-  void terminal.endWanted.then(wish => {
-    if (wish === 'restart') exitCode = restartStatus
-    app.quit()
-  })
+  const open = showPage(PAGE_URL, isOfPage, flags, log)
+  lastWindowClosed = () => afterLastWindow(terminal, flags, open)
+  void terminal.endWanted.then(wish => end(wish === 'restart' ? restartStatus : 0))
   await terminal.ready
 }
 
+async function afterLastWindow(terminal: App, { window: isKiosk }: Flags, open: () => void): Promise<void> {
+  const next = terminal.afterLastWindow()
+  if (next === 'end') end()
+  if (next !== 'ask') return
+  // The staff's page asks by itself. The audience's may not end a till.
+  const question = {
+    message: 'Closing this window stops every till.',
+    detail: 'Other tills are selling through this computer.',
+  }
+  if (isKiosk && (await offer(undefined, question, 'Stop every till', { isRisky: true }))) end()
+  else open()
+}
+
 /** A browser host already runs the application, so this process only opens a window on it. */
-async function showRunning({ dataDir, window: isKiosk }: Flags, { address, pid }: RunRecord): Promise<void> {
+async function showRunning(flags: Flags, { address, pid }: RunRecord): Promise<void> {
   if (address === undefined)
-    throw new Error(`Process ${pid} is already using ${dataDir}: use its window, or close it.`)
+    throw new Error(`Process ${pid} is already using ${flags.dataDir}: use its window, or close it.`)
   const { origin } = new URL(address)
   await app.whenReady()
-  const isOurs = (url: string) => url.startsWith(`${origin}/`)
-  guardPages(session.defaultSession, isOurs, noLog)
-  forgetDocuments = openDocuments(session.defaultSession, dataDir, isOurs, noLog)
-  openWindows({ url: address, dataDir, isKiosk, log: noLog })
+  showPage(address, url => url.startsWith(`${origin}/`), flags, noLog)
 }
 
-/**
- * Opens the first window, and another whenever the menu or a second start asks for one.
- * @returns a function that opens another window
- */
-function openWindows(options: WindowOptions): () => void {
-  const open = () => void openWindow(options)
-  const { dataDir, isKiosk } = options
-  // The menu would let a visitor open the data folder.
-  if (isKiosk) Menu.setApplicationMenu(null)
-  else setMenu({ platform: process.platform, dataDir, openWindow: open, developing: !app.isPackaged })
-  // A start with --window never opens a window of the staff's.
-  app.on('second-instance', (_event, args = []) => args.includes('--window') === isKiosk && open())
-  open()
+/** Opens the first window, and takes care of all that leaves a page. @returns a function that opens another window */
+function showPage(url: string, isOurs: (url: string) => boolean, flags: Flags, log: Log): () => void {
+  const { dataDir, window: isKiosk } = flags
+  const { defaultSession } = session
+  guardPages(defaultSession, isOurs, link => isKiosk || open(url + new URL(link).hash), log)
+  printPages(isOurs, log)
+  atEnd(openDocuments(defaultSession, dataDir, isOurs, log))
+  app.once('will-quit', () => defaultSession.flushStorageData())
+  const preload = join(bundle, '..', 'preload', 'preload.cjs')
+  const browserHost = [join(bundle, 'host.js'), ...ownArguments(args)]
+  const open = openWindows({ url, preload, dataDir, isKiosk, log }, why =>
+    giveUpWindows(why, browserHost, log),
+  )
   return open
-}
-
-function tell(error: unknown): void {
-  exitCode = 1
-  const sentence = error instanceof Error ? error.message : String(error)
-  process.stderr.write(`${sentence}\n`)
-  dialog.showErrorBox('TickETCD Box Office', inSystemLanguage(sentence))
-}
-
-function fail(error: unknown): void {
-  // Shutting down makes unfinished work fail. The user need not see those errors.
-  if (ending) return
-  tell(error)
-  app.quit()
 }
 
 // This call would take `--no-sandbox` back, without which Chromium does not run as root.
 if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox()
 answerStarter()
+keepChromiumOffline()
+endInOrder()
 protocol.registerSchemesAsPrivileged([PAGE_SCHEME])
-app.on('window-all-closed', () => lastWindowClosed())
-// Close the terminal first, or Electron could exit in the middle of a sale.
-app.once('will-quit', event => {
-  event.preventDefault()
-  ending = true
-  forgetDocuments()
-  close()
-    .catch(tell)
-    .finally(() => app.exit(exitCode))
-})
-
-function start(args: readonly string[]): void {
-  const flags = parseFlags(args, 'ignored')
-  keepUserDataIn(flags.dataDir)
-  // If another instance has the lock, that instance opens a new window.
-  if (!app.requestSingleInstanceLock()) app.quit()
-  else run(flags).catch(error => fail(startFailure(flags.dataDir, error)))
-}
+app.on('window-all-closed', () => isEnding() || lastWindowClosed())
 
 try {
-  const args = process.argv.slice(1)
   const answer = answerTo(args)
-  if (answer === undefined) start(args)
-  else process.stdout.write(`${answer}\n`, () => app.exit(0))
+  if (answer === undefined) {
+    const flags = parseFlags(args, 'ignored')
+    keepUserDataIn(flags.dataDir)
+    run(flags).catch(error => fail(startFailure(flags.dataDir, error)))
+  } else process.stdout.write(`${answer}\n`, () => app.exit(0))
 } catch (error) {
   fail(error)
 }

@@ -2,7 +2,8 @@ import { contextBridge, ipcRenderer } from 'electron'
 
 /** The page's window, as far as it is used here; the rest of this project's Electron side has no DOM. */
 declare const window: {
-  location: { origin: string }
+  location: { origin: string; protocol: string }
+  print(): void
   postMessage(message: string, targetOrigin: string, transfer: readonly unknown[]): void
 }
 
@@ -11,9 +12,19 @@ ipcRenderer.on('ticketcd:port', ({ ports }) => {
   window.postMessage('ticketcd:port', window.location.origin, ports)
 })
 
-contextBridge.exposeInMainWorld('ticketcd', {
-  /** Answered by a message `ticketcd:port` to the window, with one MessagePort. */
-  requestPort: () => ipcRenderer.send('ticketcd:request-port'),
-  /** Returns the page as a PDF, as it would be printed. Undefined on failure, which the user has already been shown. */
-  pageAsPdf: () => ipcRenderer.invoke('ticketcd:page-as-pdf'),
+// Electron's own `print` does nothing, in silence, on a computer without a printer.
+contextBridge.executeInMainWorld({
+  func: (print: () => void) => {
+    window.print = print
+  },
+  args: [() => void ipcRenderer.invoke('ticketcd:print')],
 })
+
+// A window on a running browser host reaches its terminal as a browser does.
+if (window.location.protocol === 'app:')
+  contextBridge.exposeInMainWorld('ticketcd', {
+    /** Answered by a message `ticketcd:port` to the window, with one MessagePort. */
+    requestPort: () => ipcRenderer.send('ticketcd:request-port'),
+    /** Returns the page as a PDF, as it would be printed. Undefined on failure, which the user has already been shown. */
+    pageAsPdf: () => ipcRenderer.invoke('ticketcd:page-as-pdf'),
+  })

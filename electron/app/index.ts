@@ -124,7 +124,7 @@ export function createApp(options: AppOptions): App {
       pages.add(drop)
       return openPage(() => pages.delete(drop), options.isWindow ? { at: 'foyer' } : undefined)
     },
-    afterLastWindow: () => life.status.afterLastWindow(),
+    afterLastWindow: () => life.status.afterLastWindow(options.isWindow),
     endWanted,
     endpoints,
     ready,

@@ -65,6 +65,7 @@ async function runOwned(flags: Flags, launched: Launch): Promise<number> {
       const failed = Promise.all([announced, app.ready]).then(forever)
       return (await Promise.race([signal, shown, app.endWanted, failed])) === 'restart' ? restartStatus : 0
     } finally {
+      await launched.sayEnding()
       closing.abort()
       await host.close()
     }

@@ -23,7 +23,9 @@ export { fileSecrets, type SecretKeeper } from './secrets'
 /** The folder is ours until `release`, or until this process ends. */
 export interface OwnedFolder {
   /** Writes this process's addresses to `run.json`, where later starts look for them. */
-  publish(where: Pick<RunRecord, 'address' | 'endpoints' | 'namespace' | 'isWindow'>): Promise<void>
+  publish(
+    where: Pick<RunRecord, 'address' | 'endpoints' | 'namespace' | 'isWindow' | 'isEnding'>,
+  ): Promise<void>
   release(): Promise<void>
 }
 
@@ -35,7 +37,8 @@ export interface TakenFolder {
   holder: ProcessIdentity
   /**
    * Resolves with the holder's record once it has published its address, and also its endpoints if `wanted` asks for
-   * them. Resolves with `ended` if the holder ends, and with `silent` after `withinMs`.
+   * them. Resolves with `ended` if the holder ends, and with `silent` after `withinMs`. A holder that is ending is
+   * waited for.
    */
   found(withinMs: number, wanted?: 'address' | 'endpoints'): Promise<RunRecord | 'ended' | 'silent'>
 }
@@ -105,7 +108,8 @@ function taken(dataDir: string, holder: ProcessIdentity): TakenFolder {
         if (!(await isRunning(holder))) return 'ended'
         const record = await readRunning(dataDir)
         const ofHolder = record?.pid === holder.pid && record.startedAt === holder.startedAt
-        if (ofHolder && (record.host === 'desktop' || (record.address && record[wanted]))) return record
+        if (ofHolder && !record.isEnding && (record.host === 'desktop' || (record.address && record[wanted])))
+          return record
         await delay(50)
       }
       return 'silent'

@@ -12,6 +12,8 @@ const runRecord = z.looseObject({
   host: z.enum(['browser', 'desktop']),
   /** Its pages are the audience's window. */
   isWindow: z.boolean().optional(),
+  /** It is about to end, so its address is of no use. */
+  isEnding: z.boolean().optional(),
   /** Where a browser finds the application, with its token. The desktop host has none. */
   address: z.string().optional(),
   /** The cluster's client endpoints; missing until they are known. */

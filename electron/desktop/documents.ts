@@ -1,4 +1,4 @@
-import { rm } from 'node:fs/promises'
+import { readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import type { DownloadItem, Session, WebContents } from 'electron'
@@ -45,7 +45,7 @@ export function openDocuments(
       return tell(page, { message, detail: `Nothing can be written to ${tmpdir()}.` })
     }
     if (file.purpose === 'shown') return show(page, path, log)
-    await saveAs(page, path, log)
+    await saveAs(page, basename(path), await readFile(path), log)
     await rm(dirname(path), { recursive: true, force: true }).catch(() => {})
   })
   return folders.removeAll
@@ -72,5 +72,5 @@ async function show(page: WebContents, path: string, log: Log): Promise<void> {
     message: `${basename(path)} was not opened.`,
     detail: 'This computer has no program that opens PDF files.',
   }
-  if (await offer(page, saying, 'Save it…')) await saveAs(page, path, log)
+  if (await offer(page, saying, 'Save it…')) await saveAs(page, basename(path), await readFile(path), log)
 }

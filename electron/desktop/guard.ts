@@ -1,5 +1,6 @@
 import { app, type Session, type WebContents } from 'electron'
 import type { Log } from '../logging/log'
+import { tell } from './dialogs'
 
 /**
  * A page may copy text that the user chose, and notify an admin about the cluster while the window is hidden. Every
@@ -8,11 +9,17 @@ import type { Log } from '../logging/log'
 const GRANTED = new Set(['clipboard-sanitized-write', 'notifications'])
 
 /**
- * Confines every page: no other address, no second window, no embedded page, no permission beyond `GRANTED`.
+ * Confines every page: no other address, no window of its making, no embedded page, no permission beyond `GRANTED`.
  *
  * @param isAllowed whether a page may load this address
+ * @param openLink opens a window for one of our own links, as a click with the middle button asks
  */
-export function guardPages(session: Session, isAllowed: (url: string) => boolean, log: Log): void {
+export function guardPages(
+  session: Session,
+  isAllowed: (url: string) => boolean,
+  openLink: (url: string) => unknown,
+  log: Log,
+): void {
   session.setPermissionRequestHandler((contents, permission, grant) => {
     grant(GRANTED.has(permission) && isAllowed(contents.getURL()))
   })
@@ -20,21 +27,28 @@ export function guardPages(session: Session, isAllowed: (url: string) => boolean
     return GRANTED.has(permission) && isAllowed(`${origin.replace(/\/$/, '')}/`)
   })
   session.setDevicePermissionHandler(() => false)
-  app.on('web-contents-created', (_event, contents) => guardPage(contents, isAllowed, log))
+  app.on('web-contents-created', (_event, contents) => guardPage(contents, isAllowed, openLink, log))
 }
 
-function guardPage(contents: WebContents, isAllowed: (url: string) => boolean, log: Log): void {
-  const denied = (what: string, url: string) =>
+function guardPage(
+  contents: WebContents,
+  isAllowed: (url: string) => boolean,
+  openLink: (url: string) => unknown,
+  log: Log,
+): void {
+  const denied = (what: string, url: string) => {
     log.warn(
       { 'event.action': 'page-denied', 'event.reason': what, 'url.full': url },
       'refused what a page tried to open',
     )
+    const message = 'The box office opens no other addresses. Use a browser for this one.'
+    void tell(contents, { message, detail: url.slice(0, 300) })
+  }
   const stay = (details: { url: string; preventDefault(): void }) => {
     if (isAllowed(details.url)) return
     details.preventDefault()
     denied('navigation', details.url)
   }
-  contents.on('will-navigate', stay)
   contents.on('will-redirect', stay)
   contents.on('will-frame-navigate', stay)
   contents.on('will-attach-webview', event => {
@@ -42,7 +56,9 @@ function guardPage(contents: WebContents, isAllowed: (url: string) => boolean, l
     denied('webview', contents.getURL())
   })
   contents.setWindowOpenHandler(({ url }) => {
-    denied('window', url)
+    if (isAllowed(url)) openLink(url)
+    // A page that gets no tab for a document hands it over as a download.
+    else if (!url.startsWith('blob:')) denied('window', url)
     return { action: 'deny' }
   })
 }

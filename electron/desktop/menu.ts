@@ -1,5 +1,8 @@
-import { BrowserWindow, Menu, type MenuItemConstructorOptions, shell } from 'electron'
+import { app, BrowserWindow, Menu, type MenuItemConstructorOptions } from 'electron'
 import { inSystemLanguage } from '#shared/languages/all'
+import { version } from '../../package.json'
+import { applicationName, tell } from './dialogs'
+import { openPath } from './open-path'
 
 export interface MenuOptions {
   platform: NodeJS.Platform
@@ -14,8 +17,24 @@ export interface MenuOptions {
  * defaults to one of these keys gets another shortcut or none.
  */
 export function setMenu(options: MenuOptions): void {
+  app.setAboutPanelOptions({ applicationName, applicationVersion: version })
   Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(options)))
 }
+
+/** Gives fields and selected text the menu of the right mouse button that a browser has, and Electron lacks. */
+export function offerEditing(window: BrowserWindow): void {
+  window.webContents.on('context-menu', (_event, { isEditable, selectionText }) => {
+    const items = editItems().filter(({ role }) => isEditable || (role === 'copy' && selectionText !== ''))
+    if (items.length > 0) Menu.buildFromTemplate(items).popup({ window })
+  })
+}
+
+const editItems = (): MenuItemConstructorOptions[] => [
+  { role: 'cut', label: inSystemLanguage('Cut') },
+  { role: 'copy', label: inSystemLanguage('Copy') },
+  { role: 'paste', label: inSystemLanguage('Paste') },
+  { role: 'selectAll', label: inSystemLanguage('Select all') },
+]
 
 function menuTemplate({
   platform,
@@ -44,14 +63,7 @@ function menuTemplate({
     },
     {
       label: inSystemLanguage('Edit'),
-      submenu: [
-        ...undoItems(onMac),
-        { type: 'separator' },
-        { role: 'cut' },
-        { role: 'copy' },
-        { role: 'paste' },
-        { role: 'selectAll' },
-      ],
+      submenu: [...undoItems(onMac), { type: 'separator' }, ...editItems()],
     },
     {
       label: inSystemLanguage('View'),
@@ -74,13 +86,21 @@ function menuTemplate({
       role: 'help',
       label: inSystemLanguage('Help'),
       submenu: [
-        { label: inSystemLanguage('Open data folder'), click: () => void shell.openPath(dataDir) },
+        {
+          label: inSystemLanguage('Open data folder'),
+          click: (_item, window) => void showFolder(dataDir, contentsOf(window)),
+        },
         ...(onMac
           ? []
           : [{ type: 'separator' } as const, { role: 'about', label: inSystemLanguage('About') } as const]),
       ],
     },
   ]
+}
+
+async function showFolder(dataDir: string, page: Electron.WebContents | undefined): Promise<void> {
+  if (await openPath(dataDir)) return
+  await tell(page, { message: 'This computer has no program that shows folders.', detail: dataDir })
 }
 
 /** Quits by closing all windows, so that the last one can ask for confirmation. The role `quit` would skip that. */

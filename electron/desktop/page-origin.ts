@@ -18,11 +18,11 @@ export function isOfPage(url: string): boolean {
 }
 
 /** Whether a message comes from the page's main frame, and that frame is still at our address. */
-export function isFromOurPage({
-  sender,
-  senderFrame,
-}: Pick<IpcMainEvent, 'sender' | 'senderFrame'>): boolean {
-  return senderFrame !== null && senderFrame === sender.mainFrame && isOfPage(senderFrame.url)
+export function isFromOurPage(
+  { sender, senderFrame }: Pick<IpcMainEvent, 'sender' | 'senderFrame'>,
+  isOurs = isOfPage,
+): boolean {
+  return senderFrame !== null && senderFrame === sender.mainFrame && isOurs(senderFrame.url)
 }
 
 /** Answers `app://box-office/…` with the files of the built page, and nothing else. */

@@ -4,7 +4,7 @@ import type { PagePort } from '../router/serve'
 import { overMessagePort } from '../router/serve-message-port'
 import { isFromOurPage } from './page-origin'
 
-/** Gives a page a port to the router on request. The page uses it for every call except its PDF (page-pdf.ts). */
+/** Gives a page a port to the router on request. The page uses it for every call except printing itself (page-printing.ts). */
 export function handOutPorts(servePage: (port: PagePort) => void, log: Log): void {
   ipcMain.on('ticketcd:request-port', event => {
     if (!isFromOurPage(event)) {

@@ -1,5 +1,5 @@
-import { readFile, writeFile } from 'node:fs/promises'
-import { basename, dirname, extname, join } from 'node:path'
+import { writeFile } from 'node:fs/promises'
+import { dirname, extname, join } from 'node:path'
 import { app, dialog, type WebContents } from 'electron'
 import type { Log } from '../logging/log'
 import { offer, windowOf } from './dialogs'
@@ -7,14 +7,13 @@ import { offer, windowOf } from './dialogs'
 /** Where the last file was saved. The next dialog opens there. */
 let lastFolder: string | undefined
 
-/** Asks where to keep a copy of the file at `path`, until the copy is written or the user cancels. */
-export async function saveAs(page: WebContents, path: string, log: Log): Promise<void> {
-  const name = basename(path)
+/** Asks where to keep a file, until it is written or the user cancels. */
+export async function saveAs(page: WebContents, name: string, content: Buffer, log: Log): Promise<void> {
   for (;;) {
     const target = await askWhere(page, name)
     if (target === undefined) return
     try {
-      await writeFile(target, await readFile(path))
+      await writeFile(target, content)
       lastFolder = dirname(target)
       return
     } catch (error) {

@@ -1,28 +1,47 @@
 import { app, safeStorage } from 'electron'
 import { fileSecrets, type SecretKeeper } from '../data-folder'
 
+interface Keyring {
+  isAvailable(): boolean | Promise<boolean>
+  encrypt(text: string): Buffer | Promise<Buffer>
+  decrypt(sealed: Buffer): string | Promise<string>
+}
+
+/** Electron 42 brought the asynchronous functions, which also read what the older ones wrote. */
+async function keyring(): Promise<Keyring> {
+  await app.whenReady()
+  if (typeof safeStorage.encryptStringAsync === 'function')
+    return {
+      isAvailable: () => safeStorage.isAsyncEncryptionAvailable(),
+      encrypt: text => safeStorage.encryptStringAsync(text),
+      decrypt: async sealed => (await safeStorage.decryptStringAsync(sealed)).result,
+    }
+  return {
+    isAvailable: () => safeStorage.isEncryptionAvailable(),
+    encrypt: text => safeStorage.encryptString(text),
+    decrypt: sealed => safeStorage.decryptString(sealed),
+  }
+}
+
 /**
  * Encrypts with the system's keyring. Without a keyring, Electron would use a publicly known password, so the secrets
  * are then stored unencrypted in the file.
  */
 export const systemSecrets: SecretKeeper = {
   async keptBy() {
-    await app.whenReady()
-    return (await safeStorage.isAsyncEncryptionAvailable()) && !(await isKeyKnown()) ? 'system' : 'file'
+    const system = await keyring()
+    return (await system.isAvailable()) && !(await isKeyKnown(system)) ? 'system' : 'file'
   },
   async seal(text) {
     if ((await systemSecrets.keptBy()) === 'file') return fileSecrets.seal(text)
-    return (await safeStorage.encryptStringAsync(text)).toString('base64')
+    return (await (await keyring()).encrypt(text)).toString('base64')
   },
-  async open(sealed) {
-    await app.whenReady()
-    return (await safeStorage.decryptStringAsync(Buffer.from(sealed, 'base64'))).result
-  },
+  open: async sealed => (await keyring()).decrypt(Buffer.from(sealed, 'base64')),
 }
 
 /** On Linux, Chromium falls back to its public password when no keyring answers, and then begins its result with `v10`. */
-async function isKeyKnown(): Promise<boolean> {
+async function isKeyKnown({ encrypt }: Keyring): Promise<boolean> {
   if (process.platform !== 'linux') return false
   if (safeStorage.getSelectedStorageBackend() === 'basic_text') return true
-  return (await safeStorage.encryptStringAsync('probe')).toString('latin1').startsWith('v10')
+  return (await encrypt('probe')).toString('latin1').startsWith('v10')
 }

@@ -18,7 +18,7 @@ export type WindowPlace = z.infer<typeof place>
 
 const USUAL = { width: 1440, height: 900 }
 /** Below this the counter no longer fits. */
-export const SMALLEST = { width: 960, height: 640 }
+export const SMALLEST = { width: 960, height: 600 }
 
 const pathIn = (dataDir: string) => join(dataDir, 'window.json')
 

@@ -1,24 +1,28 @@
 import { app, BrowserWindow, nativeTheme } from 'electron'
 import type { Log } from '../logging/log'
+import { applicationName } from './dialogs'
+import { keepDrawn } from './drawing'
+import { offerEditing } from './menu'
+import { askAboutUnsaved } from './unsaved'
 import { nextPlace, rememberPlace, SMALLEST } from './window-place'
 
 export interface WindowOptions {
-  /** The page's address. `preload` gives the page its port; omit it if the page reaches its terminal another way. */
   url: string
-  preload?: string
+  preload: string
   dataDir: string
   /** The window fills the screen and cannot be left, for the audience. */
   isKiosk: boolean
   log: Log
 }
 
-/** The page's own colours (renderer/ui/tokens.css), so that nothing flashes before it is drawn. */
+/** The page's own colours (renderer/ui/tokens.css), so that nothing flashes before it is drawn; if it cannot be, `giveUp` is told why. */
 const BACKGROUND = { light: '#f1f3f6', dark: '#0c0f14' }
-/** A page that crashes again within this time is not reloaded, to avoid an endless loop. */
-const BREAKDOWN_PAUSE_MS = 10_000
 
-/** Opens a window of this terminal. The window stays hidden until its page is drawn. */
-export function openWindow({ url, preload, dataDir, isKiosk, log }: WindowOptions): BrowserWindow {
+/** Opens a window of this terminal. The window stays hidden until its page is drawn; if it cannot be, `giveUp` is told why. */
+export function openWindow(
+  { url, preload, dataDir, isKiosk, log }: WindowOptions,
+  giveUp: (why: string) => void,
+): BrowserWindow {
   const { bounds, maximized } = nextPlace(dataDir)
   const window = new BrowserWindow({
     ...bounds,
@@ -26,10 +30,10 @@ export function openWindow({ url, preload, dataDir, isKiosk, log }: WindowOption
     minHeight: SMALLEST.height,
     ...(isKiosk && { kiosk: true }),
     show: false,
-    title: 'TickETCD Box Office',
+    title: applicationName,
     backgroundColor: nativeTheme.shouldUseDarkColors ? BACKGROUND.dark : BACKGROUND.light,
     webPreferences: {
-      ...(preload === undefined ? {} : { preload }),
+      preload,
       sandbox: true,
       contextIsolation: true,
       nodeIntegration: false,
@@ -42,28 +46,15 @@ export function openWindow({ url, preload, dataDir, isKiosk, log }: WindowOption
       devTools: !app.isPackaged,
     },
   })
-  if (!isKiosk) rememberPlace(window, dataDir, log)
-  window.once('ready-to-show', () => {
+  if (!isKiosk) {
+    rememberPlace(window, dataDir, log)
+    offerEditing(window)
+  }
+  askAboutUnsaved(window)
+  const show = () => {
     if (maximized && !isKiosk) window.maximize()
     window.show()
-  })
-  reloadAfterBreakdown(window, log)
-  window.loadURL(url).catch(error => {
-    log.error({ 'event.action': 'page-not-loaded', err: error }, 'the page could not be loaded')
-  })
+  }
+  keepDrawn(window, url, show, giveUp, log)
   return window
-}
-
-function reloadAfterBreakdown(window: BrowserWindow, log: Log): void {
-  let last = Number.NEGATIVE_INFINITY
-  window.webContents.on('render-process-gone', (_event, { reason, exitCode }) => {
-    if (reason === 'clean-exit') return
-    log.error(
-      { 'event.action': 'page-broke-down', 'event.reason': reason, 'process.exit_code': exitCode },
-      'a page broke down',
-    )
-    const now = performance.now()
-    if (now - last > BREAKDOWN_PAUSE_MS) window.webContents.reload()
-    last = now
-  })
 }

@@ -74,6 +74,14 @@ const OPTIONS = {
   nodes: { type: 'string', default: '3' },
 } as const
 
+/** Our flags with their values, without the switches and the folder that Electron's command line has beside them. */
+export function ownArguments(args: readonly string[]): string[] {
+  const { values } = readOptions(args.filter(isOurs), OPTIONS)
+  return Object.entries(values).flatMap(([name, value]) =>
+    typeof value === 'string' ? [`--${name}=${value}`] : value ? [`--${name}`] : [],
+  )
+}
+
 /** Everything but Chromium's switches, which never take the next argument as their value. */
 function isOurs(arg: string): boolean {
   const name = /^--([^=]+)/.exec(arg)?.[1]

@@ -19,6 +19,8 @@ export interface Launch {
   folder: OwnedFolder
   /** Starts the application, and records its cluster in the data folder as soon as that is known. */
   start(files?: PageFiles): App
+  /** Makes later starts wait for this run's end. Call it before the pages are gone. */
+  sayEnding(): Promise<void>
   /** Ends the application, if it was started, and gives the data folder back. */
   close(): Promise<void>
 }
@@ -29,7 +31,7 @@ export interface Running {
   record: RunRecord
 }
 
-/** How long to wait for a starting process to publish its address. */
+/** How long to wait for a starting process to publish its address, or for an ending one to be gone. */
 const PATIENCE_MS = 30_000
 
 /**
@@ -56,13 +58,17 @@ export async function launch(
         `Process ${claim.holder.pid} is using ${flags.dataDir} but does not respond: end it, then start again.`,
       )
     if (record === 'ended') continue
-    // Its pages would be the staff's in the foyer, or the audience's for somebody who wants to set the till up.
-    if ((record.isWindow ?? false) !== flags.window)
-      throw new Error(
-        `Process ${record.pid} is using ${flags.dataDir} ${record.isWindow ? 'with' : 'without'} --window: end it, then start again.`,
-      )
+    refuseOtherPages(record, flags)
     return { outcome: 'running', record }
   }
+}
+
+/** @throws if the running application's pages would be the staff's in the foyer, or the audience's for the staff */
+export function refuseOtherPages({ pid, isWindow = false }: RunRecord, { dataDir, window }: Flags): void {
+  if (isWindow === window) return
+  throw new Error(
+    `Process ${pid} is using ${dataDir} ${isWindow ? 'with' : 'without'} --window: end it, then start again.`,
+  )
 }
 
 async function launchIn(
@@ -111,6 +117,8 @@ async function launchIn(
       })
       return app
     },
+    // On a full disk, a later start just is not warned.
+    sayEnding: () => folder.publish({ isEnding: true }).catch(() => {}),
     async close() {
       await app?.close()
       await folder.release()

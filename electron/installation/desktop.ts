@@ -13,10 +13,16 @@ export function ownDesktop(): string | undefined {
 /**
  * Runs the desktop application to its end. Only a try shows whether its libraries, its sandbox and the display work. So
  * the application sends a message once it is up (electron/desktop/starter.ts), and an end without one is a failed start.
+ * A second try does without the graphics card.
  *
  * @returns its exit status, or a sentence on how it ended without a window
  */
 export async function runDesktop(program: string, args: readonly string[]): Promise<number | string> {
+  const outcome = await tryDesktop(program, args)
+  return typeof outcome === 'number' ? outcome : tryDesktop(program, ['--disable-gpu', ...args])
+}
+
+async function tryDesktop(program: string, args: readonly string[]): Promise<number | string> {
   // The terminals of some editors set this variable, which would turn Electron into a plain Node.
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env
   let wasUp = false

@@ -6,8 +6,11 @@ import { isRunning } from './lock.mjs'
 import { inProject, root, runScript, say, toldVersion } from './project.mjs'
 import { hasDisplay, obtainElectron } from './runtime.mjs'
 
-/** The exit status of a program that lacks a shared library. */
-const cannotBeLoaded = 127
+/** `noWindowStatus` of electron/installation/index.ts. */
+const noWindowStatus = 69
+/** The statuses of a program that somebody ended: with SIGHUP, SIGINT, SIGKILL or SIGTERM. */
+const stoppedStatuses = [129, 130, 137, 143]
+const withoutGraphics = '--disable-gpu'
 
 /**
  * npm runs this script in a shell that does not forward signals, so the shell's exit is the only sign that npm was
@@ -28,8 +31,28 @@ async function runInElectron(args) {
   const electron = await obtainElectron()
   if (typeof electron === 'string') return electron
   // Given the project's folder, Electron takes the application's name and version from package.json.
-  const status = await handOver(electron.command, [...electron.args, root, ...args])
-  return status === cannotBeLoaded ? 'Electron cannot be loaded on this system' : status
+  const line = [...electron.args, root, ...args]
+  const outcome = await tryElectron(electron.command, line)
+  if (typeof outcome === 'number' || line.includes(withoutGraphics)) return outcome
+  say(`${outcome}. Trying again without the graphics card.`)
+  return tryElectron(electron.command, [withoutGraphics, ...line])
+}
+
+/** The application sends a message once it is up (electron/desktop/starter.ts). An end without one is a failed start. */
+async function tryElectron(command, args) {
+  // The terminals of some editors set this variable, which would turn Electron into a plain Node.
+  const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env
+  let wasUp = false
+  const status = await handOver(
+    command,
+    args,
+    { env, stdio: ['inherit', 'inherit', 'inherit', 'ipc'] },
+    () => {
+      wasUp = true
+    },
+  )
+  const hasFailed = status === noWindowStatus || !(wasUp || status === 0 || stoppedStatuses.includes(status))
+  return hasFailed ? `Electron can draw no window here (status ${status})` : status
 }
 
 await runScript(async () => {

@@ -27,9 +27,10 @@ export interface StatusBoard {
   beat(beat: Beat): void
   /**
    * What the host does now that the last window is closed. A till that runs the nodes opens another window, which asks.
-   * If that window is closed without an answer, the till stays running in the background.
+   * If that window is closed without an answer, the till stays running in the background. The audience's window has no such
+   * question: it ends unless other tills sell through it, and never stays unseen.
    */
-  afterLastWindow(): 'end' | 'ask' | 'stay'
+  afterLastWindow(isForAudience?: boolean): 'end' | 'ask' | 'stay'
   stayOpen(): void
   newerVersion(version: string | undefined): void
   readonly confirmations: Confirmations
@@ -106,9 +107,10 @@ export function createStatusBoard(clock: Clock): StatusBoard {
       confirmations.add(beat)
       look()
     },
-    afterLastWindow() {
+    afterLastWindow(isForAudience) {
       const others = sellingByUs()
       if (!others) return 'end'
+      if (isForAudience) return others.length > 0 ? 'ask' : 'end'
       set({ closing: status.closing ? undefined : others })
       return status.closing ? 'ask' : 'stay'
     },

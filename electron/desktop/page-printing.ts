@@ -1,0 +1,62 @@
+import { ipcMain, type WebContents } from 'electron'
+import type { Log } from '../logging/log'
+import { offer, tell } from './dialogs'
+import { isFromOurPage } from './page-origin'
+import { saveAs } from './save-as'
+
+/** The page's style sheets do not apply in the footer, so its styles are inline. */
+const pageNumber = `<p style="width: 100%; margin: 0 12mm; text-align: right; font: 7pt sans-serif; color: #5b6472">
+  <span class="pageNumber"></span> / <span class="totalPages"></span></p>`
+
+/** Prints a page at its request, or renders it as a PDF that the page then hands over (documents.ts). */
+export function printPages(isOurs: (url: string) => boolean, log: Log): void {
+  const answer = (channel: string, work: (page: WebContents, log: Log) => unknown) =>
+    ipcMain.handle(channel, event => {
+      if (isFromOurPage(event, isOurs)) return work(event.sender, log)
+      log.warn(
+        { 'event.action': 'pdf-denied', 'url.full': event.senderFrame?.url },
+        'refused to print for a page that is not ours',
+      )
+      return undefined
+    })
+  answer('ticketcd:page-as-pdf', pdfOf)
+  answer('ticketcd:print', print)
+}
+
+/** Without a printer, Chromium shows no dialog and says nothing. */
+async function print(page: WebContents, log: Log): Promise<void> {
+  const hasPrinter = (await page.getPrintersAsync()).length > 0
+  const problem = hasPrinter ? await printInDialog(page) : 'no printer'
+  if (problem === undefined) return
+  log.warn({ 'event.action': 'page-not-printed', 'event.reason': problem }, 'a page was not printed')
+  const detail = hasPrinter ? 'The printer did not take it.' : 'No printer is set up on this computer.'
+  if (!(await offer(page, { message: 'The page was not printed.', detail }, 'Save as PDF…'))) return
+  const pdf = await pdfOf(page, log)
+  if (pdf) await saveAs(page, 'box-office.pdf', pdf, log)
+}
+
+/** @returns what went wrong, unless the page was printed or the user cancelled */
+function printInDialog(page: WebContents): Promise<string | undefined> {
+  return new Promise(resolve =>
+    page.print({}, (isTaken, why) => resolve(isTaken || /cancel/i.test(why) ? undefined : why)),
+  )
+}
+
+async function pdfOf(page: WebContents, log: Log): Promise<Buffer | undefined> {
+  try {
+    return await page.printToPDF({
+      preferCSSPageSize: true,
+      printBackground: true,
+      displayHeaderFooter: true,
+      headerTemplate: '<span></span>',
+      footerTemplate: pageNumber,
+    })
+  } catch (error) {
+    log.error({ 'event.action': 'pdf-failed', err: error }, 'could not make a PDF')
+    void tell(page, {
+      message: 'The PDF could not be created',
+      detail: 'Choose Export, then “Print…”, and select a printer that saves to a file.',
+    })
+    return undefined
+  }
+}

@@ -154,7 +154,7 @@ export class Hosts {
         this.#waiting.delete(end)
         resolve()
       }
-      const timer = setTimeout(end, giveUpAt - performance.now())
+      const timer = setTimeout(end, Math.max(0, giveUpAt - performance.now()))
       this.#waiting.add(end)
     })
   }

@@ -38,7 +38,7 @@ export function watchQuorum(
       if (signal.aborted) return
       if (quorum !== before) onChange(quorum)
       const nextAt = asked + (answered ? askEveryMs : deadlineMs)
-      await pause(nextAt - performance.now(), undefined, { signal, ref: false })
+      await pause(Math.max(0, nextAt - performance.now()), undefined, { signal, ref: false })
     }
   }
   // The loop only rejects when `close` aborts its pause.

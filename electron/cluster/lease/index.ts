@@ -38,7 +38,7 @@ export async function keepLease(connection: Connection, options: KeepLeaseOption
   }
   const expire = () =>
     lose(new ClusterFailure('unavailable', `Lease ${leaseId} was not renewed for ${ttlSeconds} s`))
-  let expiry = setTimeout(expire, endsAt - performance.now())
+  let expiry = setTimeout(expire, Math.max(0, endsAt - performance.now()))
 
   const renew = async () => {
     const asked = performance.now()
@@ -46,7 +46,7 @@ export async function keepLease(connection: Connection, options: KeepLeaseOption
       await connection.leases.renew(leaseId)
       endsAt = asked + ttlMs
       clearTimeout(expiry)
-      if (kept) expiry = setTimeout(expire, endsAt - performance.now())
+      if (kept) expiry = setTimeout(expire, Math.max(0, endsAt - performance.now()))
     } catch (error) {
       if (!(error instanceof ClusterFailure)) throw error
       if (error.kind === 'refused') return lose(error)

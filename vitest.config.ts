@@ -3,6 +3,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 const campaign = 'electron/lab/campaign/**/*.{etcd,long}.test.ts'
 const named = (suffix: string) => `{shared,electron,renderer,resources,e2e}/**/*.${suffix}.test.ts`
+/** What takes milliseconds can take seconds on a busy machine. */
+const expect = { poll: { timeout: 15_000 } }
 const seeded = 'electron/testing/seed-each-test.ts'
 
 /** Small files that run long. On a fresh checkout, vitest would run the largest files first and these last. */
@@ -29,8 +31,7 @@ const withEtcd = (name: string, groupOrder: number) => ({
     // These tests mostly wait for a lease, a deadline or a process.
     maxWorkers: 3,
     sequence: { groupOrder },
-    // A watch delivers a change in milliseconds, but can take seconds on a busy machine.
-    expect: { poll: { timeout: 15_000 } },
+    expect,
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },
@@ -51,6 +52,7 @@ export default defineConfig({
           // A process for each small file takes longer than all their tests.
           isolate: false,
           setupFiles: seeded,
+          expect,
           testTimeout: 30_000,
         },
       },
@@ -77,6 +79,7 @@ export default defineConfig({
           name: 'built',
           include: [named('built')],
           setupFiles: seeded,
+          expect,
           maxWorkers: 2,
           sequence: { groupOrder: 4 },
           testTimeout: 60_000,

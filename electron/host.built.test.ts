@@ -14,6 +14,7 @@ import { readRunning } from './data-folder'
 import { ensureBuilt, inBuild } from './testing/built'
 import { runOnStandIn } from './testing/electron-stand-in'
 import { listeningOf } from './testing/listening'
+import { eventually } from './testing/patience'
 import { openWindow, type Window } from './testing/window'
 
 /** Nobody listens there: the host is shown, not the cluster. */
@@ -162,7 +163,7 @@ describe('the browser host', () => {
     const { url } = await announced(first)
     const token = String(new URL(url).searchParams.get('token'))
     await fetch(url, { headers: { origin: 'https://evil.example' } })
-    await vi.waitFor(async () => {
+    await eventually(async () => {
       const log = await readFile(join(folder, 'till', 'logs', 'box-office.1.log'), 'utf8')
       expect(log).toContain('request-denied')
       expect(log).not.toContain(token)
@@ -243,7 +244,7 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window (Win
     await first.closeWindow()
     const { address, pid } = await first.window()
     await first.closeWindow()
-    await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow(/ESRCH/), 10_000)
+    await eventually(() => expect(() => process.kill(pid, 0)).toThrow(/ESRCH/))
     // Time is the subject: the host counts a window as closed after half a second without a page.
     await delay(2_000)
     const later = await openWindow(address)
@@ -278,7 +279,7 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window (Win
     const { child, ended, seen } = await windowed('--endpoints', nowhere)
     child.kill('SIGINT')
     expect(await ended).toMatchObject({ code: 0 })
-    await vi.waitFor(() => expect(() => process.kill(seen.pid, 0)).toThrow(/ESRCH/))
+    await eventually(() => expect(() => process.kill(seen.pid, 0)).toThrow(/ESRCH/))
   })
 })
 

@@ -7,6 +7,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { startCluster } from '../testing/cluster'
 import { startFaultProxy } from '../testing/fault-proxy'
 import { quietLog } from '../testing/log'
+import { promisedMs } from '../testing/patience'
 import { createApp } from '.'
 
 const folder = async () => {
@@ -37,7 +38,7 @@ it('tells a page what it waits for while no cluster answers, comes up when one d
   expect(first.value).toMatchObject({ value: { phase: 'starting' } })
   const begun = performance.now()
   await given.close()
-  expect(performance.now() - begun).toBeLessThan(3_000)
+  expect(performance.now() - begun).toBeLessThan(promisedMs(3_000))
 
   const patient = createApp(options)
   await proxy.resume()

@@ -125,7 +125,7 @@ describe('a refund', () => {
     const refund = { ...step, places: [place(0)], amountMinor: hall.adultMinor, to: toCash }
     beforeNext = () => proxy.dropNextAnswer()
     const asked = north.selling.refund(north.seller, refund)
-    await expect.poll(() => stateOf(0), { timeout: 10_000 }).toBe('free')
+    await expect.poll(() => stateOf(0)).toBe('free')
     await proxy.resume()
     expect((await asked).refunds).toHaveLength(1)
   })

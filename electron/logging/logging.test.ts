@@ -3,6 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { eventually } from '../testing/patience'
 import { type LogOptions, openLog } from '.'
 import { redactText } from './redact'
 
@@ -100,7 +101,7 @@ describe('the log', () => {
       await vi.waitFor(() => onDisk(n), { interval: 1 })
     }
     await close()
-    await vi.waitFor(async () => expect(await files()).toHaveLength(3))
+    await eventually(async () => expect(await files()).toHaveLength(3))
     expect(await files()).not.toContain('box-office.1.log')
     await onDisk(30)
   })
@@ -127,7 +128,7 @@ describe('the log', () => {
       await symlink('/dev/full', join(dataDir, 'logs', 'box-office.1.log'))
       const { log, close } = await open()
       log.info('one')
-      await vi.waitFor(() => expect(failures).toHaveLength(1))
+      await eventually(() => expect(failures).toHaveLength(1))
       log.info('two')
       await close()
       expect(failures).toMatchObject([{ code: 'ENOSPC' }])

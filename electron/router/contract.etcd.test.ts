@@ -1,9 +1,10 @@
 import { isDefinedError, safe } from '@orpc/client'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/domain/ids'
 import { startApp, type TestApp } from '../testing/app'
 import { everyTransport, type PageConnection } from '../testing/page-connections'
+import { eventually } from '../testing/patience'
 import { workerCluster } from '../testing/worker-cluster'
 
 const admin = { username: 'ines', password: 'lighthouse-7' }
@@ -104,7 +105,7 @@ describe.each(everyTransport.slice(1))('a page that goes away by %s', (_name, co
     await using back = await again(connect)
     await expect(back.client.users.list()).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
     expect((await back.client.session.resume({ token })).user.username).toBe('ines')
-    await vi.waitFor(async () => expect(await back.client.users.list()).toHaveLength(1))
+    await eventually(async () => expect(await back.client.users.list()).toHaveLength(1))
   })
 
   async function again(way: typeof connect) {

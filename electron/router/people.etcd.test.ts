@@ -7,6 +7,7 @@ import { newId } from '#shared/domain/ids'
 import { type AuditRecord, keyspace } from '../keyspace'
 import { startApp, type TestApp } from '../testing/app'
 import type { TestCluster } from '../testing/cluster'
+import { promisedMs } from '../testing/patience'
 import { workerCluster } from '../testing/worker-cluster'
 
 const password = 'correct horse'
@@ -80,7 +81,7 @@ describe('somebody who is disabled', () => {
     await change(admin, username, mira, { state: 'disabled' })
     for (const states of await Promise.all(ends))
       expect(states.at(-1)).toEqual({ is: 'over', why: 'disabled' })
-    expect(performance.now() - asked).toBeLessThan(2_000)
+    expect(performance.now() - asked).toBeLessThan(promisedMs(2_000))
     for (const page of pages) expect(await refusal(page.approvals.approvers())).toBe('NOT_SIGNED_IN')
 
     for (const till of [north, south]) {

@@ -3,12 +3,13 @@ import { isDefinedError, ORPCError, safe } from '@orpc/client'
 import { type ContractRouterClient, eventIterator } from '@orpc/contract'
 import { implement } from '@orpc/server'
 import pino from 'pino'
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { reads, writes } from '#shared/contract/procedure'
 import { amountMinor } from '#shared/domain/money'
 import { refusing } from '#shared/errors/refusals'
 import { type Connect, everyTransport } from '../testing/page-connections'
+import { eventually } from '../testing/patience'
 import { type PageContext, servePages } from './serve'
 
 /** A small contract, built like the real one, to test the transports without an application. */
@@ -122,7 +123,7 @@ describe.each(everyTransport)('the router over %s', (_name, connect) => {
       if (tick === 3) break
     }
     expect(ticks).toEqual([1, 2, 3])
-    await vi.waitFor(() => expect(seen.openFeeds).toBe(0))
+    await eventually(() => expect(seen.openFeeds).toBe(0))
   })
 
   it('ends a feed when its call is aborted', async () => {
@@ -133,7 +134,7 @@ describe.each(everyTransport)('the router over %s', (_name, connect) => {
     expect(seen.openFeeds).toBe(1)
     abort.abort()
     await expect(feed.next().then(() => feed.next())).rejects.toThrow()
-    await vi.waitFor(() => expect(seen.openFeeds).toBe(0))
+    await eventually(() => expect(seen.openFeeds).toBe(0))
   })
 })
 
@@ -155,7 +156,7 @@ describe.each(everyTransport.slice(1))('a page that is connected by %s', (_name,
     await Promise.all(feeds.map(feed => feed.next()))
     expect(seen).toMatchObject({ openFeeds: 2, openPages: 1 })
     wire.drop()
-    await vi.waitFor(() => expect(seen).toMatchObject({ openFeeds: 0, openPages: 0 }))
+    await eventually(() => expect(seen).toMatchObject({ openFeeds: 0, openPages: 0 }))
     expect(wire.logged()).toBe('')
   })
 
@@ -169,7 +170,7 @@ describe.each(everyTransport.slice(1))('a page that is connected by %s', (_name,
     const { seen, wire } = await openWired(connect)
     wire.send(message)
     await wire.ended
-    await vi.waitFor(() => expect(seen.openPages).toBe(0))
+    await eventually(() => expect(seen.openPages).toBe(0))
     expect(wire.logged()).toContain('page-message-refused')
   })
 
@@ -218,17 +219,17 @@ describe('a page that reads slowly', () => {
       close: () => {},
     })
     const read = async () => {
-      await vi.waitFor(() => expect(unread).toHaveLength(1))
+      await eventually(() => expect(unread).toHaveLength(1))
       unread.shift()?.()
     }
     receive('{"i":"1","p":{"u":"/ticks"}}')
     await read() // the head of the answer
-    await vi.waitFor(() => expect(unread).toHaveLength(1))
+    await eventually(() => expect(unread).toHaveLength(1))
     expect(seen.ticksTaken).toBe(0)
     await read() // the first tick
-    await vi.waitFor(() => expect(seen.ticksTaken).toBe(1))
+    await eventually(() => expect(seen.ticksTaken).toBe(1))
     hangUp()
     for (const resolve of unread) resolve()
-    await vi.waitFor(() => expect(seen.openFeeds).toBe(0))
+    await eventually(() => expect(seen.openFeeds).toBe(0))
   })
 })

@@ -79,8 +79,8 @@ describe('an administrative step', () => {
     proxy.dropNextAnswer()
     const done = book.administer(step('a'))
     // The first copy moved the ledger but its answer was lost, so the later copies are refused.
-    await expect.poll(trail, { timeout: 10_000 }).toEqual(['first', 'a'])
-    await expect.poll(() => sent, { timeout: 10_000 }).toBeGreaterThan(2)
+    await expect.poll(trail).toEqual(['first', 'a'])
+    await expect.poll(() => sent).toBeGreaterThan(2)
     await proxy.resume()
     expect(await done).toMatchObject({ succeeded: true })
     expect(await trail()).toEqual(['first', 'a'])
@@ -94,7 +94,7 @@ describe('an administrative step', () => {
     proxy.stall('requests')
     const refused = book.administer(step('a'))
     // Two copies of it are under way.
-    await expect.poll(() => sent, { timeout: 10_000 }).toBeGreaterThan(2)
+    await expect.poll(() => sent).toBeGreaterThan(2)
     const before = await keys.get(book.key)
     await proxy.resume()
     expect(await refused).toMatchObject({ succeeded: false })

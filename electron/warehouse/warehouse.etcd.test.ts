@@ -10,6 +10,7 @@ import { keyspace } from '../keyspace'
 import type { TestCluster } from '../testing/cluster'
 import { openSmallHouse, smallHouse } from '../testing/house'
 import { quietLog } from '../testing/log'
+import { eventually } from '../testing/patience'
 import { cash, standing, startTerminal, type TestTerminal } from '../testing/terminal'
 import { workerCluster } from '../testing/worker-cluster'
 import { createWarehouse, type Warehouse } from '.'
@@ -134,7 +135,7 @@ it.each(Object.entries(unreadable))(
     await sell(2)
     warehouse = openWarehouse()
     await expect(taken()).rejects.toMatchObject({ code: 'REPORTS_NOT_READY' })
-    await vi.waitFor(() => expect(warehouse.state()).toMatchObject({ phase: 'failed' }))
+    await eventually(() => expect(warehouse.state()).toMatchObject({ phase: 'failed' }))
     letGo()
     await warehouse.rebuild()
     await untilTaken(2 * adultMinor)

@@ -1,5 +1,6 @@
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { startFaultProxy } from '../../testing/fault-proxy'
+import { eventually } from '../../testing/patience'
 import { workerCluster } from '../../testing/worker-cluster'
 import type { Connection, KeyValue } from '../model'
 import { put } from '../txn'
@@ -53,9 +54,9 @@ describe('writing many keys', () => {
         if (batches % 30 === 0) proxy.cut()
         if (batches !== 70) return
         proxy.dropNextAnswer()
-        faults = vi
-          .waitFor(async () => expect(await count()).toBeGreaterThan(keys), { timeout: 5_000 })
-          .then(() => proxy.resume())
+        faults = eventually(async () => expect(await count()).toBeGreaterThan(keys)).then(() =>
+          proxy.resume(),
+        )
       },
     })
     await faults

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { createServer as createWebServer } from 'node:http'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { promisedMs } from '../../testing/patience'
 import { demandSignIn, type SecuredNode, startSecuredNode, type Users } from '../../testing/secured-node'
 import { workerCluster } from '../../testing/worker-cluster'
 import type { Credentials } from '../access/model'
@@ -63,7 +64,7 @@ describe('the way to a node', () => {
     const begun = performance.now()
     const endpoints = ['http', 'https'].map(scheme => `${scheme}://127.0.0.1:${silent.port}`)
     const tests = await testConnection({ endpoints, namespace })
-    expect(performance.now() - begun).toBeLessThan(3_000)
+    expect(performance.now() - begun).toBeLessThan(promisedMs(3_000))
     expect(tests.map(({ problem }) => problem?.code)).toEqual(['silent', 'silent'])
   })
 

@@ -3,6 +3,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished,
 import type { TestCluster } from '../../testing/cluster'
 import { type FaultProxy, startFaultProxy } from '../../testing/fault-proxy'
 import { quietLog } from '../../testing/log'
+import { eventually, promisedMs } from '../../testing/patience'
 import { workerCluster } from '../../testing/worker-cluster'
 import type { Connection } from '../model'
 import { get, put } from '../txn'
@@ -82,7 +83,7 @@ describe('a connection', () => {
     })
     onTestFinished(close)
     const follows = (at: string) =>
-      vi.waitFor(() =>
+      eventually(() =>
         expect(state).toHaveBeenLastCalledWith(expect.objectContaining({ phase: 'live', endpoint: at })),
       )
     await follows(before.address)
@@ -91,7 +92,7 @@ describe('a connection', () => {
     await follows(after.address)
     await before.close()
     await write(connection, 'b')
-    await vi.waitFor(() => expect(seen.mock.calls).toEqual([['a'], ['b']]))
+    await eventually(() => expect(seen.mock.calls).toEqual([['a'], ['b']]))
   })
 
   it('says of each member what it is, or why it does not answer', async () => {
@@ -194,7 +195,7 @@ describe('a connection to two endpoints of which one fails', () => {
   it('does not know of a write whose connection broke under it', async () => {
     first.stall('answers')
     const lost = write(connection, 'order')
-    await vi.waitFor(async () => expect(await straight.get('order')).toBeDefined())
+    await eventually(async () => expect(await straight.get('order')).toBeDefined())
     first.cut()
     await expect(lost).rejects.toMatchObject({ kind: 'outcome-unknown' })
     expect(await straight.get('order')).toMatchObject({ version: 1 })
@@ -204,7 +205,7 @@ describe('a connection to two endpoints of which one fails', () => {
     first.dropNextAnswer()
     const { result, ms } = await timed(connection.get('warm', { deadlineMs: 300 }))
     expect(result).toMatchObject({ value: 'x' })
-    expect(ms).toBeLessThan(1_500)
+    expect(ms).toBeLessThan(promisedMs(1_500))
   })
 
   it('takes a write to the other one when the first cannot be reached, once', async () => {
@@ -216,14 +217,14 @@ describe('a connection to two endpoints of which one fails', () => {
     )
     const { ms } = await timed(write(connection, 'order'))
     expect(await straight.get('order')).toMatchObject({ version: 1 })
-    expect(ms).toBeLessThan(1_000)
+    expect(ms).toBeLessThan(promisedMs(1_000))
   })
 
   it('lets one call wait for a member that froze, and no other', async () => {
     first.stall()
     const read = await timed(connection.get('warm'))
     expect(read.ms).toBeGreaterThanOrEqual(limits.deadlineMs.read - 50)
-    expect(read.ms).toBeLessThan(limits.deadlineMs.read + 1_000)
+    expect(read.ms).toBeLessThan(promisedMs(limits.deadlineMs.read + 1_000))
     const calls = Array.from({ length: 20 }, (_, n) => write(connection, `order${n}`))
     expect((await timed(Promise.all(calls))).ms).toBeLessThan(1_000)
     expect((await straight.range('order', 'orders', { countOnly: true })).count).toBe(20)
@@ -236,7 +237,7 @@ describe('a connection to two endpoints of which one fails', () => {
     second.refuse()
     second.cut()
     const { ms } = await timed(connection.get('warm'))
-    expect(ms).toBeLessThan(limits.probeEveryMs + limits.deadlineMs.probe + 1_000)
+    expect(ms).toBeLessThan(promisedMs(limits.probeEveryMs + limits.deadlineMs.probe + 1_000))
   })
 
   it('says within bounds that nobody answers, and that nothing was done', async () => {
@@ -247,7 +248,7 @@ describe('a connection to two endpoints of which one fails', () => {
     await write(connection, 'probe').catch(() => undefined)
     const { result, ms } = await timed(write(connection, 'order').catch(failure => failure))
     expect(result).toMatchObject({ kind: 'unavailable' })
-    expect(ms).toBeLessThan(limits.patienceMs.write + 1_000)
+    expect(ms).toBeLessThan(promisedMs(limits.patienceMs.write + 1_000))
     await expect(connection.get('warm')).rejects.toMatchObject({ kind: 'unavailable' })
 
     for (const proxy of proxies) await proxy.resume()

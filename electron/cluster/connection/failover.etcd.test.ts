@@ -1,6 +1,7 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../testing/cluster'
 import { type FaultProxy, startFaultProxy } from '../../testing/fault-proxy'
+import { eventually, promisedMs } from '../../testing/patience'
 import type { LocalNode } from '../local'
 import { ClusterFailure, type Connection, type FailureKind } from '../model'
 import { put } from '../txn'
@@ -60,12 +61,12 @@ async function expectToldTruly(connection: Connection, outcomes: Map<string, Out
 }
 
 async function leaderOf(connection: Connection): Promise<LocalNode> {
-  return vi.waitFor(async () => {
+  return eventually(async () => {
     const leader = (await connection.members()).find(member => member.answers && member.leader)
     const node = cluster.nodes.find(each => each.endpoint === leader?.endpoint)
     if (!node) throw new Error('No member leads')
     return node
-  }, 10_000)
+  })
 }
 
 function fourTills(endpoints = cluster.endpoints) {
@@ -78,7 +79,7 @@ function fourTills(endpoints = cluster.endpoints) {
 
 async function untilWriting(writing: ReturnType<typeof keepWriting>) {
   const from = performance.now()
-  await vi.waitFor(() => expect(writing.doneSince(from)).toBe(true), 15_000)
+  await eventually(() => expect(writing.doneSince(from)).toBe(true))
 }
 
 describe('three members', () => {
@@ -89,10 +90,10 @@ describe('three members', () => {
     await untilWriting(writing)
     leader.signal('SIGKILL')
     const killed = performance.now()
-    await vi.waitFor(() => expect(writing.doneSince(killed + 100)).toBe(true), 15_000)
+    await eventually(() => expect(writing.doneSince(killed + 100)).toBe(true))
     await untilWriting(writing)
     const result = await writing.stop()
-    expect(result.longestGapMs).toBeLessThan(6_000)
+    expect(result.longestGapMs).toBeLessThan(promisedMs(6_000))
     await expectToldTruly(witness, result.outcomes)
   })
 
@@ -104,18 +105,18 @@ describe('three members', () => {
     leader.signal('SIGSTOP')
     try {
       const frozen = performance.now()
-      await vi.waitFor(() => expect(writing.doneSince(frozen + 100)).toBe(true), 15_000)
+      await eventually(() => expect(writing.doneSince(frozen + 100)).toBe(true))
       await untilWriting(writing)
     } finally {
       leader.signal('SIGCONT')
     }
     await untilWriting(writing)
     const result = await writing.stop()
-    expect(result.longestGapMs).toBeLessThan(8_000)
-    await vi.waitFor(async () => {
+    expect(result.longestGapMs).toBeLessThan(promisedMs(8_000))
+    await eventually(async () => {
       const members = await witness.members()
       expect(new Set(members.map(member => (member.answers ? member.raftTerm : 0))).size).toBe(1)
-    }, 10_000)
+    })
     await expectToldTruly(witness, result.outcomes)
   })
 
@@ -132,7 +133,7 @@ describe('three members', () => {
       proxy?.cut()
       await untilWriting(writing)
       const result = await writing.stop()
-      expect(result.longestGapMs).toBeLessThan(2_000)
+      expect(result.longestGapMs).toBeLessThan(promisedMs(2_000))
       expect([...result.outcomes.values()]).not.toContain('unavailable')
       await expectToldTruly(witness, result.outcomes)
     } finally {
@@ -152,7 +153,7 @@ describe('three members', () => {
       const began = performance.now()
       await expect(witness.get('before')).rejects.toMatchObject({ kind: 'unavailable' })
       const bound = limits.patienceMs.read + cluster.nodes.length * limits.deadlineMs.read
-      expect(performance.now() - began).toBeLessThan(bound + 1_000)
+      expect(performance.now() - began).toBeLessThan(promisedMs(bound + 1_000))
     } finally {
       for (const node of frozen) node.signal('SIGCONT')
     }

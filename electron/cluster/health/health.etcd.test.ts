@@ -1,7 +1,8 @@
 import { Etcd3 } from 'etcd3'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../testing/cluster'
 import { quietLog } from '../../testing/log'
+import { eventually } from '../../testing/patience'
 import { demandSignIn, type SecuredNode, startSecuredNode } from '../../testing/secured-node'
 import { makeAuthority, makeNodeCertificate } from '../certificates'
 import { connect } from '../connection'
@@ -35,7 +36,7 @@ describe('the health of three nodes', () => {
     await using cluster = await startCluster({ nodes: 3 })
     const connection = cluster.connection()
     const health = watchHealth({ connection, nameOf })
-    await vi.waitFor(() => expect(health.nodes.filter(node => node.pace)).toHaveLength(3), 5_000)
+    await eventually(() => expect(health.nodes.filter(node => node.pace)).toHaveLength(3))
     expect(health.nodes.map(({ name, computer }) => [name, computer])).toEqual(
       ['node-1', 'node-2', 'node-3'].map(name => [name, '127.0.0.1']),
     )
@@ -50,7 +51,7 @@ describe('the health of three nodes', () => {
   it('tells a lost quorum within three seconds, as an election first, and its return within two', async () => {
     await using cluster = await startCluster({ nodes: 3 })
     const health = watchHealth({ connection: cluster.connection(), nameOf })
-    await vi.waitFor(() => expect(health.nodes).toHaveLength(3))
+    await eventually(() => expect(health.nodes).toHaveLength(3))
     const shown: string[] = []
     health.onChange(() => shown.push(health.quorum))
     const frozen = cluster.nodes.slice(0, 2)
@@ -60,7 +61,7 @@ describe('the health of three nodes', () => {
 
     for (const node of frozen) node.signal('SIGCONT')
     const witness = cluster.connection()
-    await vi.waitFor(() => witness.range('', '\0', { countOnly: true }), 15_000)
+    await eventually(() => witness.range('', '\0', { countOnly: true }))
     expect(await untilShown(health, 'there')).toBeLessThan(2_000)
     health.close()
   })
@@ -69,7 +70,7 @@ describe('the health of three nodes', () => {
     await using cluster = await startCluster({ nodes: 3 })
     const connection = cluster.connection()
     const health = watchHealth({ connection, nameOf })
-    await vi.waitFor(() => expect(health.nodes.filter(node => node.pace)).toHaveLength(3), 5_000)
+    await eventually(() => expect(health.nodes.filter(node => node.pace)).toHaveLength(3))
     const leader = health.nodes.find(({ status }) => status?.answers && status.leader)
     const others = connection.endpoints.filter(endpoint => endpoint !== leader?.endpoint)
     const before = await Promise.all(others.map(endpoint => questions(connection, endpoint)))
@@ -78,10 +79,10 @@ describe('the health of three nodes', () => {
     const stops = Array.from({ length: 8 }, () => health.lookClosely())
     nodeAt(cluster, leader?.endpoint).signal('SIGSTOP')
     const state = () => health.nodes.find(({ name }) => name === leader?.name)?.status
-    await vi.waitFor(() => expect(state()?.answers).toBe(false), 5_000)
-    await vi.waitFor(() => expect(health.quorum).toBe('there'), 5_000)
+    await eventually(() => expect(state()?.answers).toBe(false))
+    await eventually(() => expect(health.quorum).toBe('there'))
     nodeAt(cluster, leader?.endpoint).signal('SIGCONT')
-    await vi.waitFor(() => expect(state()?.answers).toBe(true), 5_000)
+    await eventually(() => expect(state()?.answers).toBe(true))
 
     const after = await Promise.all(others.map(endpoint => questions(connection, endpoint)))
     const seconds = (performance.now() - begun) / 1_000
@@ -107,7 +108,7 @@ it('tells a certificate that has expired from a node that is gone', async () => 
     log: quietLog,
   })
   const health = watchHealth({ connection, nameOf })
-  await vi.waitFor(() => expect(health.nodes[0]?.findings).toEqual([{ is: 'certificate' }]), 5_000)
+  await eventually(() => expect(health.nodes[0]?.findings).toEqual([{ is: 'certificate' }]))
   health.close()
   connection.close()
 })
@@ -140,7 +141,7 @@ describe('the health of a node with users, to one who may only sell', () => {
     await root.maintenance.alarm({ action: 'Activate', alarm: 'Nospace' })
     root.close()
     await using till = await watchAsTill(node)
-    await vi.waitFor(() => expect(till.node()?.pace).toBeDefined(), 5_000)
+    await eventually(() => expect(till.node()?.pace).toBeDefined())
     expect(till.node()?.status).toMatchObject({
       answers: true,
       mayMaintain: false,
@@ -155,7 +156,7 @@ describe('the health of a node with users, to one who may only sell', () => {
   it('is not known where the node keeps its measurements to itself', async () => {
     await using node = await startSecuredNode({ hidesMeasurements: true })
     await using till = await watchAsTill(node)
-    await vi.waitFor(() => expect(till.node()?.status).toMatchObject({ answers: true, alarms: [] }), 5_000)
+    await eventually(() => expect(till.node()?.status).toMatchObject({ answers: true, alarms: [] }))
     expect(till.node()?.status).not.toHaveProperty('leader')
     expect(till.node()?.pace).toBeUndefined()
   })

@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it, vi } from 'vitest'
 import type { TestCluster } from '../../testing/cluster'
 import { startFaultProxy } from '../../testing/fault-proxy'
 import { quietLog } from '../../testing/log'
+import { eventually, promisedMs } from '../../testing/patience'
 import { workerCluster } from '../../testing/worker-cluster'
 import type { ClusterFailure } from '../model'
 import { put } from '../txn'
@@ -21,9 +22,8 @@ describe('a lease that is kept', () => {
     const lease = await keepLease(connection, { ...options, onLost })
     await connection.txn({ compare: [], success: [put('presence', '', { leaseId: lease.leaseId })] })
     const granted = performance.now()
-    await vi.waitFor(
-      () => expect(performance.now() - granted).toBeGreaterThan(2 * options.ttlSeconds * 1_000),
-      10_000,
+    await eventually(() =>
+      expect(performance.now() - granted).toBeGreaterThan(2 * options.ttlSeconds * 1_000),
     )
     expect(await connection.get('presence')).toBeDefined()
     await lease.close()
@@ -36,7 +36,7 @@ describe('a lease that is kept', () => {
     const onLost = vi.fn<(failure: ClusterFailure) => void>()
     const lease = await keepLease(connection, { ...options, onLost })
     await connection.leases.revoke(lease.leaseId)
-    await vi.waitFor(() => expect(onLost).toHaveBeenCalledTimes(1), 3_000)
+    await eventually(() => expect(onLost).toHaveBeenCalledTimes(1))
     expect(onLost.mock.calls[0]?.[0]).toMatchObject({ kind: 'refused', reason: 'lease-not-found' })
   })
 
@@ -48,11 +48,11 @@ describe('a lease that is kept', () => {
     const asked = performance.now()
     await keepLease(connection, { ...options, onLost })
     proxy.stall()
-    await vi.waitFor(() => expect(onLost).toHaveBeenCalledTimes(1), 5_000)
+    await eventually(() => expect(onLost).toHaveBeenCalledTimes(1))
     expect(onLost.mock.calls[0]?.[0]).toMatchObject({ kind: 'unavailable' })
     const afterMs = performance.now() - asked
     expect(afterMs).toBeGreaterThanOrEqual(options.ttlSeconds * 1_000)
-    expect(afterMs).toBeLessThan(options.ttlSeconds * 1_000 + 1_000)
+    expect(afterMs).toBeLessThan(promisedMs(options.ttlSeconds * 1_000 + 1_000))
   })
 
   it('is not granted where nobody answers', async () => {

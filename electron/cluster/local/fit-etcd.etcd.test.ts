@@ -1,10 +1,11 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { createApp } from '../../app'
 import { defaultCacheDir } from '../../data-folder'
 import { quietLog as log } from '../../testing/log'
+import { eventually } from '../../testing/patience'
 import { restoreMembers } from '../backup/restore-members'
 import { saveSnapshot } from '../backup/snapshot-file'
 import { connect } from '../connection'
@@ -37,7 +38,7 @@ beforeAll(async () => {
   written = freshFolder()
   backup = join(home, 'backup.db')
   const cluster = await startLocalCluster({ dataDir: written, nodes: 1, binary: real, log })
-  await vi.waitFor(async () => expect(await versionOfData(written)).toBeDefined(), 15_000)
+  await eventually(async () => expect(await versionOfData(written)).toBeDefined())
   const connection = connect({ ...cluster, namespace: 'house/', seed: 'T01', log })
   await saveSnapshot(connection, backup)
   connection.close()

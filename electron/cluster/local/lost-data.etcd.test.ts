@@ -1,9 +1,10 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { defaultCacheDir } from '../../data-folder'
 import { quietLog as log } from '../../testing/log'
+import { eventually } from '../../testing/patience'
 import { snapshotNode } from '../backup/node-copy'
 import { withRestored } from '../backup/try-out'
 import { connect } from '../connection'
@@ -155,7 +156,7 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     await sell(cluster, 0, 5)
     rmSync(dataOf('node-2'), { recursive: true })
     nodeOf(cluster, 'node-2').signal('SIGKILL')
-    await vi.waitFor(() => expect(cluster.leftOut).toEqual(['node-2']), { timeout: 10_000 })
+    await eventually(() => expect(cluster.leftOut).toEqual(['node-2']))
     expect(nodeOf(cluster, 'node-2').pid).toBeUndefined()
     await using(cluster, ({ care }) => replaceLeftOut(cluster, care))
     expect(nodeOf(cluster, 'node-2').pid).toBeDefined()

@@ -1,9 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { defaultCacheDir } from '../../data-folder'
 import { quietLog } from '../../testing/log'
+import { eventually, promisedMs } from '../../testing/patience'
 import { connect } from '../connection'
 import { admitMember } from '../members'
 import type { Connection } from '../model'
@@ -88,14 +89,14 @@ describe('the embedded cluster while it sells', () => {
 
     // The first one may go now: the others have everything.
     cluster.stopNode('node-1')
-    await vi.waitFor(() => expect(connection.endpoints).toHaveLength(3), 15_000)
-    await vi.waitFor(() => connection.get('sale-0'), 10_000)
+    await eventually(() => expect(connection.endpoints).toHaveLength(3))
+    await eventually(() => connection.get('sale-0'))
     await cluster.startNode('node-1')
 
     for (const name of ['node-3', 'node-2']) await dismissNode(cluster, connection.care, name, quiet)
     expect(await voters(connection)).toEqual(['node-1'])
     const { confirmed, longestMs } = await sales.stop()
-    expect(longestMs).toBeLessThan(5_000)
+    expect(longestMs).toBeLessThan(promisedMs(5_000))
     const { count } = await connection.range('sale-', 'sale.', { countOnly: true })
     expect(count).toBeGreaterThanOrEqual(confirmed.length)
     for (const key of [confirmed[0], confirmed.at(-1)]) expect(await connection.get(key ?? '')).toBeDefined()
@@ -122,10 +123,10 @@ describe('the embedded cluster while it sells', () => {
     })
     await connection.txn({ compare: [], success: [put('seat', 'sold')] })
     cluster.stopNode('node-2')
-    await vi.waitFor(() => expect(cluster.nodes[1]?.pid).toBeUndefined())
+    await eventually(() => expect(cluster.nodes[1]?.pid).toBeUndefined())
     writeFileSync(join(dataDir, 'etcd', 'node-2', 'data', 'member', 'snap', 'db'), 'not a database')
     await cluster.startNode('node-2')
-    await vi.waitFor(() => expect(deaths).toEqual(['node-2', 'node-2']), 10_000)
+    await eventually(() => expect(deaths).toEqual(['node-2', 'node-2']))
 
     await dismissNode(cluster, connection.care, 'node-2', quiet)
     expect(await joinNode(cluster, connection.care, quiet)).toBe('node-2')

@@ -6,6 +6,7 @@ import { Etcd3 } from 'etcd3'
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { defaultCacheDir } from '../../data-folder'
 import { quietLog } from '../../testing/log'
+import { eventually } from '../../testing/patience'
 import { connect } from '../connection'
 import type { Connection } from '../model'
 import { put } from '../txn'
@@ -136,10 +137,10 @@ describe('the embedded cluster', () => {
     for (const round of ['first', 'second']) {
       const killed = node?.pid
       node?.signal('SIGKILL')
-      await vi.waitFor(() => expect(node?.pid).not.toBe(killed))
+      await eventually(() => expect(node?.pid).not.toBe(killed))
       // If it led the others, they elect another leader first.
-      await vi.waitFor(() => write(cluster, 'seat', `sold in the ${round} round`), 10_000)
-      await vi.waitFor(() => expect(node?.pid).toBeDefined(), 10_000)
+      await eventually(() => write(cluster, 'seat', `sold in the ${round} round`))
+      await eventually(() => expect(node?.pid).toBeDefined())
     }
     expect(waits).toEqual([250, 500])
     expect(await read(cluster, 'seat')).toBe('sold in the second round')

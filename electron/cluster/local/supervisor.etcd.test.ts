@@ -4,9 +4,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { defaultCacheDir } from '../../data-folder'
 import { quietLog } from '../../testing/log'
+import { eventually } from '../../testing/patience'
 import { connect } from '../connection'
 import { put } from '../txn'
 import { obtainEtcd, startLocalCluster } from './index'
@@ -58,7 +59,7 @@ function record(): ProcessRecord | undefined {
 
 /** The supervisor notes the nodes as they start; this waits until all of them are noted. */
 const wholeRecord = (pids: readonly number[]): Promise<ProcessRecord> =>
-  vi.waitFor(() => {
+  eventually(() => {
     const known = record()
     const noted = known?.nodes.map(node => node.pid).sort()
     expect(noted).toEqual([...pids].sort())
@@ -69,8 +70,7 @@ async function kill(pid: number): Promise<void> {
   if (await identify(pid)) process.kill(pid, 'SIGKILL')
 }
 
-const untilGone = (pid: number) =>
-  vi.waitFor(async () => expect(await identify(pid)).toBeUndefined(), { timeout: 5_000 })
+const untilGone = (pid: number) => eventually(async () => expect(await identify(pid)).toBeUndefined())
 
 async function withConnection<T>(
   endpoints: string[],
@@ -155,15 +155,12 @@ describe('the supervisor', () => {
       const before = cluster.nodes.map(node => Number(node.pid))
       const { supervisor } = await wholeRecord(before)
       process.kill(supervisor.pid, 'SIGKILL')
-      await vi.waitFor(
-        () => {
-          const now = cluster.nodes.map(node => node.pid)
-          expect(now.some(pid => pid === undefined || before.includes(pid))).toBe(false)
-        },
-        { timeout: 10_000 },
-      )
+      await eventually(() => {
+        const now = cluster.nodes.map(node => node.pid)
+        expect(now.some(pid => pid === undefined || before.includes(pid))).toBe(false)
+      })
       for (const pid of before) expect(await identify(pid)).toBeUndefined()
-      await vi.waitFor(async () => expect(await seat(cluster.endpoints)).toBe('sold'), { timeout: 10_000 })
+      await eventually(async () => expect(await seat(cluster.endpoints)).toBe('sold'))
     } finally {
       await cluster.stop()
     }

@@ -6,6 +6,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { defaultCacheDir } from '../../data-folder'
 import { startCluster } from '../../testing/cluster'
 import { quietLog } from '../../testing/log'
+import { eventually } from '../../testing/patience'
 import { freshPicture, recordMirror } from '../../testing/recorded-mirror'
 import { connect } from '../connection'
 import { type LocalCluster, obtainEtcd, startLocalCluster } from '../local'
@@ -48,12 +49,12 @@ describe('a mirror whose cluster was made anew on the same ports', () => {
     try {
       for (let n = 0; n < 20; n++) await connection.txn({ compare: [], success: [put(`before${n}`, '')] })
       using mirror = recordMirror(connection)
-      await vi.waitFor(() => expect(mirror.picture.size).toBe(20))
+      await eventually(() => expect(mirror.picture.size).toBe(20))
 
       await cluster.wipe({ token })
-      await vi.waitFor(() => connection.txn({ compare: [], success: [put('after', '')] }), 15_000)
-      await vi.waitFor(() => expect(mirror.picture).toEqual(new Map([['after', '']])), 15_000)
-      await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+      await eventually(() => connection.txn({ compare: [], success: [put('after', '')] }))
+      await eventually(() => expect(mirror.picture).toEqual(new Map([['after', '']])))
+      await eventually(() => expect(mirror.state.phase).toBe('live'))
       const { revision } = await connection.txn({ compare: [], success: [put('later', '')] })
       await mirror.reached(revision)
       expect(mirror.picture).toEqual(await freshPicture(connection))
@@ -69,19 +70,16 @@ describe('a mirror on a member that lost its quorum', () => {
     await using cluster = await startCluster({ nodes: 3 })
     const connection = cluster.connection()
     using mirror = recordMirror(connection)
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'), 15_000)
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     const others = cluster.nodes.filter(node => node.endpoint !== mirror.state.endpoint)
     for (const node of others) node.signal('SIGSTOP')
     try {
       // Three election timeouts without a leader: the member ends streams that asked for one.
-      await vi.waitFor(() => expect(mirror.state.phase).toBe('reconnecting'), 15_000)
+      await eventually(() => expect(mirror.state.phase).toBe('reconnecting'))
     } finally {
       for (const node of others) node.signal('SIGCONT')
     }
-    const { revision } = await vi.waitFor(
-      () => connection.txn({ compare: [], success: [put('a', '1')] }),
-      15_000,
-    )
+    const { revision } = await eventually(() => connection.txn({ compare: [], success: [put('a', '1')] }))
     await mirror.reached(revision)
     expect(mirror.snapshots).toHaveLength(1)
     expect(mirror.picture).toEqual(await freshPicture(connection))

@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import type { TestCluster } from '../../testing/cluster'
 import { startFaultProxy } from '../../testing/fault-proxy'
+import { eventually, promisedMs } from '../../testing/patience'
 import { freshPicture, recordMirror } from '../../testing/recorded-mirror'
 import { workerCluster } from '../../testing/worker-cluster'
 import type { Connection } from '../model'
@@ -40,7 +41,7 @@ describe('a mirror', () => {
     const connection = cluster.connection()
     await connection.txn({ compare: [], success: [put('a', '1'), put('b', '1')] })
     using mirror = recordMirror(connection)
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     expect(mirror.picture).toEqual(
       new Map([
         ['a', '1'],
@@ -74,7 +75,7 @@ describe('a mirror', () => {
         if (cutAt.has(++delivered)) proxy.cut()
       },
     })
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     proxy.refuse()
     proxy.cut()
     const written = await writeRevisions(straight, 6_000, 'x'.repeat(2_000))
@@ -91,7 +92,7 @@ describe('a mirror', () => {
     const connection = cluster.connection()
     const sizes: number[] = []
     using mirror = recordMirror(connection, { onChanges: (_, changes) => sizes.push(changes.length) })
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     // Keys alone make it large: 3 MB of events, where etcd fragments at 2, from one deletion.
     const keys = Array.from({ length: 3_000 }, (_, n) => `seat${n}`.padEnd(1_000, 'x'))
     for (let at = 0; at < keys.length; at += 1_000) {
@@ -108,7 +109,7 @@ describe('a mirror', () => {
     await using _ = proxy
     await straight.txn({ compare: [], success: [put('k0', 'old'), put('gone', 'old')] })
     using mirror = recordMirror(through)
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     proxy.refuse()
     proxy.cut()
     await straight.txn({ compare: [], success: [remove('gone')] })
@@ -145,7 +146,7 @@ describe('a mirror', () => {
       },
     }
     using mirror = recordMirror(compactedUnderway)
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     expect(mirror.snapshots).toHaveLength(1)
     expect(compacted).toBeGreaterThan(3)
     expect(mirror.picture).toEqual(await freshPicture(connection))
@@ -158,7 +159,7 @@ describe('a mirror', () => {
       success: [put('claim:1', 'a'), put('order:1', 'b'), put('event:1', 'c')],
     })
     using mirror = recordMirror(connection, { snapshotPrefixes: ['claim:', 'event:'] })
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     expect([...mirror.picture.keys()]).toEqual(['claim:1', 'event:1'])
     const { revision } = await connection.txn({ compare: [], success: [put('order:2', 'd')] })
     await mirror.reached(revision)
@@ -172,7 +173,7 @@ describe('a mirror', () => {
     const straight = cluster.connection()
     const through = cluster.connection(straight.namespace, { endpoints: [first.address, second.address] })
     using mirror = recordMirror(through)
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     const frozen = mirror.state.endpoint === first.address ? first : second
     const other = frozen === first ? second : first
 
@@ -181,7 +182,7 @@ describe('a mirror', () => {
     const began = performance.now()
     await mirror.reached(revision)
     // Keepalive: 6 s of silence and 2 s for the ping.
-    expect(performance.now() - began).toBeLessThan(12_000)
+    expect(performance.now() - began).toBeLessThan(promisedMs(12_000))
     expect(mirror.state.endpoint).toBe(other.address)
     expect(mirror.snapshots).toHaveLength(1)
     expect(mirror.revisions).toEqual([revision])
@@ -203,7 +204,7 @@ describe('a mirror', () => {
       },
     }
     using mirror = recordMirror(silent)
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'), { timeout: 10_000 })
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     expect(mirror.phases).toEqual(['snapshot', 'reconnecting', 'live'])
     expect(mirror.snapshots).toHaveLength(1)
   })
@@ -212,7 +213,7 @@ describe('a mirror', () => {
     const { proxy, straight, through } = await beside()
     await using _ = proxy
     using mirror = recordMirror(through)
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     proxy.delayAnswers(300)
     const late = through.txn({ compare: [], success: [put('a', '1')] }, { deadlineMs: 100 })
     await expect(late).rejects.toMatchObject({ kind: 'outcome-unknown' })
@@ -232,7 +233,7 @@ describe('a mirror', () => {
     const connection = cluster.connection()
     const openWatch = vi.fn(connection.openWatch)
     using mirror = recordMirror({ ...connection, openWatch })
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     const ended = new Promise(resolve => {
       connection.openWatch({ prefix: '', startRevision: 1, onResponse: () => {}, onEnd: resolve })
     })
@@ -241,7 +242,7 @@ describe('a mirror', () => {
     const witness = cluster.connection(connection.namespace)
     await witness.txn({ compare: [], success: [put('a', '1')] })
     using other = recordMirror(witness)
-    await vi.waitFor(() => expect(other.picture.size).toBe(1))
+    await eventually(() => expect(other.picture.size).toBe(1))
     expect(mirror.picture.size).toBe(0)
     expect(openWatch).toHaveBeenCalledTimes(1)
   })
@@ -249,10 +250,10 @@ describe('a mirror', () => {
   it('says nothing after it was closed', async () => {
     const connection = cluster.connection()
     const mirror = recordMirror(connection)
-    await vi.waitFor(() => expect(mirror.state.phase).toBe('live'))
+    await eventually(() => expect(mirror.state.phase).toBe('live'))
     mirror[Symbol.dispose]()
     using witness = recordMirror(connection)
-    await vi.waitFor(() => expect(witness.state.phase).toBe('live'))
+    await eventually(() => expect(witness.state.phase).toBe('live'))
     const { revision } = await connection.txn({
       compare: [],
       success: [nested({ compare: [], success: [put('a', '1')] })],

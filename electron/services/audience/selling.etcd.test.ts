@@ -244,7 +244,7 @@ it('frees a reservation on time after a restart, before any visitor has come', a
     foyer.pass(usualAudienceRules.reserveForMs)
     return placesLeft()
   }
-  await expect.poll(later, { timeout: 10_000 }).toBe(40)
+  await expect.poll(later).toBe(40)
 })
 
 /** The parts of a window that sells at this terminal. It has no devices and no customers. */
@@ -280,7 +280,7 @@ it('counts a reservation whose answer was lost, and frees it although the first 
 
   unlucky.fail('reservation-expired', 'not-taken')
   timers[0]?.()
-  await expect.poll(placesLeft, { timeout: 10_000 }).toBe(40)
+  await expect.poll(placesLeft).toBe(40)
 })
 
 it('lets no late message begin the payment of a reservation whose pickup was cleared up', async () => {

@@ -60,7 +60,7 @@ async function restarted() {
   return { page, [Symbol.asyncDispose]: () => app[Symbol.asyncDispose]() }
 }
 
-const hasMade = (...made: string[]) => expect.poll(device.books.made, { timeout: 10_000 }).toEqual(made)
+const hasMade = (...made: string[]) => expect.poll(device.books.made).toEqual(made)
 const isIdle = () => deskThat(({ running }) => !running)
 
 it('charges a card once however often it is asked, one card at a time, and prints both receipts', async () => {

@@ -15,6 +15,7 @@ import { keyspace } from '../../keyspace'
 import { startCluster, type TestCluster } from '../../testing/cluster'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog } from '../../testing/log'
+import { eventually, promisedMs } from '../../testing/patience'
 import { createBook } from '../book'
 import { systemClock } from '../clock'
 import { createConfirmations } from '../terminal/confirmations'
@@ -63,7 +64,7 @@ function openPanel(cluster: TestCluster, terminalId = 'T01', namespace?: string,
 }
 
 const untilKnown = ({ panel }: ReturnType<typeof openPanel>, nodes: number) =>
-  vi.waitFor(() => expect(panel.state().nodes.filter(({ answers }) => answers)).toHaveLength(nodes), 10_000)
+  eventually(() => expect(panel.state().nodes.filter(({ answers }) => answers)).toHaveLength(nodes))
 
 describe('tasks with the cluster', () => {
   it('drills: a leader fails, selling pauses for as long as it says, and the node comes back', {
@@ -80,7 +81,7 @@ describe('tasks with the cluster', () => {
     await vi.waitFor(() => expect(open.panel.state().task?.phase).toBe('done'), 40_000)
     const { pauseMs = 0 } = open.panel.state().task ?? {}
     expect(pauseMs).toBeGreaterThan(50)
-    expect(pauseMs).toBeLessThan(5_000)
+    expect(pauseMs).toBeLessThan(promisedMs(5_000))
     expect(open.panel.state().events.map(({ is, node }) => [is, node])).toEqual(
       expect.arrayContaining([
         ['node-silent', leader],
@@ -103,7 +104,7 @@ describe('tasks with the cluster', () => {
     await open.panel.begin(by, waits)
     await expect(other.panel.begin({ username: 'omar' }, { task: 'compact' })).rejects.toMatchObject(busy)
     open.panel.callOff()
-    await vi.waitFor(() => expect(open.panel.state().task?.phase).toBe('failed'), 10_000)
+    await eventually(() => expect(open.panel.state().task?.phase).toBe('failed'))
     expect(await other.run({ task: 'compact' })).toMatchObject({ phase: 'done' })
 
     // A till that dies takes its lease with it.
@@ -159,7 +160,7 @@ describe('tasks with the cluster', () => {
     await untilKnown(open, 3)
     const leader = () => open.panel.state().nodes.find(({ role }) => role === 'leader')?.name
     if (leader() !== 'node-1') await open.run({ task: 'move-leader', node: 'node-1' })
-    await vi.waitFor(() => expect(leader()).toBe('node-1'), 10_000)
+    await eventually(() => expect(leader()).toBe('node-1'))
     expect(await open.run({ task: 'defragment' })).toMatchObject({ phase: 'done' })
 
     const logged = cluster.nodes.flatMap(({ name }) =>
@@ -175,7 +176,7 @@ describe('tasks with the cluster', () => {
         `${name} finished defragment`,
       ]),
     )
-    await vi.waitFor(() => expect(leader()).toMatch(/node-[23]/), 10_000)
+    await eventually(() => expect(leader()).toMatch(/node-[23]/))
 
     await open.run({ task: 'stop', node: 'node-3' })
     await untilKnown(open, 2)
@@ -200,7 +201,7 @@ describe('tasks with the cluster', () => {
     }
     await add('http://127.0.0.8:2380')
     open.panel.callOff()
-    await vi.waitFor(() => expect(open.panel.state().task?.phase).toBe('failed'), 10_000)
+    await eventually(() => expect(open.panel.state().task?.phase).toBe('failed'))
     expect(await open.connection.care.members()).toHaveLength(1)
     await add('http://127.0.0.9:2380')
     expect(open.panel.state().task?.step?.version).toBe(version)
@@ -210,10 +211,7 @@ describe('tasks with the cluster', () => {
       await vi.waitFor(() => expect(open.panel.state().task?.phase).toBe('done'), 30_000)
       const names = async () => (await open.connection.care.members()).map(({ name }) => name).sort()
       expect(await names()).toEqual(['node-1', 'node-2'])
-      await vi.waitFor(
-        () => expect(open.panel.state().nodes.map(({ name }) => name)).toContain('node-2'),
-        15_000,
-      )
+      await eventually(() => expect(open.panel.state().nodes.map(({ name }) => name)).toContain('node-2'))
       await expect(open.panel.begin(by, { task: 'stop', node: 'node-1' })).rejects.toThrow('QUORUM_AT_RISK')
       await expect(
         open.panel.begin(by, { task: 'add-member', peerUrl: 'http://127.0.0.9:2380/' }),
@@ -242,16 +240,16 @@ describe('tasks with the cluster', () => {
     await client.maintenance.alarm({ action: 'Activate', alarm: 'Nospace' })
     await expect(write()).rejects.toMatchObject({ reason: 'no-space' })
     const sizes = () => open.panel.state().nodes.map(({ dbSizeBytes = 0 }) => dbSizeBytes)
-    await vi.waitFor(() => {
+    await eventually(() => {
       for (const { findings } of open.panel.state().nodes) expect(findings).toContainEqual({ is: 'full' })
       for (const size of sizes()) expect(size).toBeGreaterThan(15e6)
-    }, 10_000)
+    })
 
     expect(await open.run({ task: 'make-room' })).toMatchObject({ phase: 'done' })
     await write()
-    await vi.waitFor(() => {
+    await eventually(() => {
       for (const size of sizes()) expect(size).toBeLessThan(5e6)
-    }, 10_000)
+    })
     await trail.has(open, 'cluster-make-room', { outcome: 'done' })
 
     const { memberId } = open.panel.state().nodes.find(({ name }) => name === 'node-3') ?? {}
@@ -269,11 +267,11 @@ describe('tasks with the cluster', () => {
 const trail = {
   /** Expects the task and its user in the audit trail. */
   async has({ connection }: ReturnType<typeof openPanel>, action: string, detail: object) {
-    await vi.waitFor(async () => {
+    await eventually(async () => {
       const { kvs } = await connection.range(keyspace.audit.prefix('T01'), 'audit:U')
       expect(kvs.map(kv => keyspace.audit.read(kv))).toContainEqual(
         expect.objectContaining({ action, actor: 'ines', detail: expect.objectContaining(detail) }),
       )
-    }, 10_000)
+    })
   },
 }

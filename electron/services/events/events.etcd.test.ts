@@ -305,7 +305,7 @@ describe('a cancelled event', () => {
     const event = await north.events.cancel(by, { eventId })
     expect(event).toMatchObject({ status: 'cancelled', cancellation: { terminalId: 'T01', by: 'ines' } })
     await Promise.all([north.events.cancellations.look(), south.events.cancellations.look()])
-    await expect.poll(async () => (await cancellation())?.done, { timeout: 10_000 }).toBe(true)
+    await expect.poll(async () => (await cancellation())?.done).toBe(true)
 
     expect(await claims()).toEqual([])
     const refunds = (await orders()).flatMap(order => order.refunds)

@@ -61,7 +61,7 @@ const cancelled = async () => {
     const kv = await house.keys.get(keyspace.event.key(eventId))
     return kv && keyspace.event.read(kv).cancellation?.done
   }
-  await expect.poll(isDone, { timeout: 10_000 }).toBe(true)
+  await expect.poll(isDone).toBe(true)
 }
 
 const stored = async (orderId: string): Promise<Order> => {

@@ -156,7 +156,7 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
   const holding = safe(second.page.selling.hold({ ...newSale(), wanted: seats(4) }))
   for await (const { value } of await second.page.system.status({})) if (value.phase === 'kept-out') break
   // Nobody is invited any more.
-  for (const port of ports) await expect.poll(() => listensAt(port), { timeout: 5_000 }).toBe(false)
+  for (const port of ports) await expect.poll(() => listensAt(port)).toBe(false)
   const [refused] = await holding
   // The till cannot know the outcome of the hold that was cut off. The next line shows that it held nothing.
   expect(['NO_QUORUM', 'OUTCOME_UNKNOWN']).toContain(isDefinedError(refused) && refused.code)
@@ -166,7 +166,7 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
   await expectJoined(second.page, await invite(first.page))
   await second.page.access.startAgain()
   const signIn = async () => (await safe(second.page.session.signIn(who))).isSuccess
-  await expect.poll(signIn, { timeout: 10_000 }).toBe(true)
+  await expect.poll(signIn).toBe(true)
   expect((await second.page.system.welcome()).terminalId).toBe('T02')
   await second.page.selling.hold({ ...newSale(), wanted: seats(6) })
 })

@@ -36,7 +36,7 @@ describe('a sale that the cluster has lost', () => {
         journalPath: join(cashier.dataDir, journalName),
         seen: keptInMemory(),
       })
-      await expect.poll(() => cashier.replica.state.lostSales.size, { timeout: 10_000 }).toBe(1)
+      await expect.poll(() => cashier.replica.state.lostSales.size).toBe(1)
       await keeping.close()
     }
     const bringBack = () =>

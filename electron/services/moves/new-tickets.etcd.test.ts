@@ -43,7 +43,7 @@ it('prints the new ticket of a moved guest once, and only that ends the printed 
   }
   await page.paper.reprint(step)
   expect(await page.paper.reprint(step)).not.toHaveProperty('jobId')
-  await expect.poll(() => printer.sheets.map(seatOn), { timeout: 10_000 }).toEqual(['A 4', 'B 4'])
+  await expect.poll(() => printer.sheets.map(seatOn)).toEqual(['A 4', 'B 4'])
   expect([await scanned(0), await scanned(1)]).toMatchObject([{ is: 'replaced' }, { is: 'valid' }])
 })
 

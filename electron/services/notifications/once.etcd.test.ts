@@ -136,7 +136,7 @@ const triggers: Trigger[] = [
     },
     async cause() {
       await tills.north.events.cancel(tills.north.seller, { eventId })
-      await expect.poll(async () => (await eventNow()).cancellation?.done, { timeout: 10_000 }).toBe(true)
+      await expect.poll(async () => (await eventNow()).cancellation?.done).toBe(true)
     },
   },
   {

@@ -86,6 +86,7 @@ beforeAll(async () => {
   await admin.customers.create(olga)
   await admin.organisers.appoint({ username: olga.username, presenter: 'Northlight', password })
   await admin.organisers.list()
+  for await (const { phase } of await admin.reports.state()) if (phase === 'live') break
   organiser = till.page()
   await organiser.session.signIn({ username: 'Olga@Northlight.example', password })
 })
@@ -268,7 +269,7 @@ it.each([
     return kv && keyspace.claim.read(kv)
   }
   await expect
-    .poll(claim, { timeout: 10_000 })
+    .poll(claim)
     .toMatchObject({ state: 'block', kind: 'quota', operationId: `${wish.orderId}.back` })
   await expect(sellFromQuota(unlucky.parts, olga, event, wish)).rejects.toMatchObject({
     code: 'ORDER_ABANDONED',

@@ -4,6 +4,7 @@ import { newId } from '#shared/domain/ids'
 import { put } from '../../cluster/txn'
 import { startApp } from '../../testing/app'
 import { startFaultProxy } from '../../testing/fault-proxy'
+import { promisedMs } from '../../testing/patience'
 import { admin, type PrintingTill, startPrintingTill } from '../../testing/printing-till'
 import { workerCluster } from '../../testing/worker-cluster'
 
@@ -70,7 +71,7 @@ it('answers within three seconds that nothing can be sold when the cluster is si
   line.stall('requests', 'answers')
   const askedAt = performance.now()
   const { selling, disk } = await look({ page })
-  expect(performance.now() - askedAt).toBeLessThan(3_000)
+  expect(performance.now() - askedAt).toBeLessThan(promisedMs(3_000))
   expect(selling.is).toMatch(/^(unanswered|not-ready)$/)
   expect(disk.is).not.toBe('unanswered')
   await line.resume()

@@ -37,7 +37,7 @@ const codeOf = async (work: Promise<unknown>) => {
 
 /** Waits until `probe` says that what was sent has reached the cluster, then lets answers through again. */
 const healOnce = async (probe: () => Promise<unknown>, afterMs = 0) => {
-  await expect.poll(probe, { timeout: 10_000 }).toBeTruthy()
+  await expect.poll(probe).toBeTruthy()
   await delay(afterMs)
   await proxy.resume()
 }

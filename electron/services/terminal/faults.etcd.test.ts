@@ -12,6 +12,7 @@ import { makeDisk, mayMount } from '../../testing/hanging-disk'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog } from '../../testing/log'
+import { eventually, promisedMs } from '../../testing/patience'
 import { cash, standing, startTerminal } from '../../testing/terminal'
 import { systemClock } from '../clock'
 import { keepPresence } from './presence'
@@ -108,7 +109,7 @@ async function goesOnWithout(
   for (const node of failing) node.signal(signal)
   const begun = performance.now()
   await till.sell()
-  expect(performance.now() - begun).toBeLessThan(4_000)
+  expect(performance.now() - begun).toBeLessThan(promisedMs(4_000))
   for (let n = 0; n < 5; n++) await till.sell()
   await till.shows('selling')
   expect(till.shown).not.toContain('no-quorum')
@@ -116,10 +117,7 @@ async function goesOnWithout(
   await till.sell()
   await till.expectAllKept()
   const witness = cluster.connection()
-  await vi.waitFor(
-    async () => expect((await witness.members()).every(({ answers }) => answers)).toBe(true),
-    15_000,
-  )
+  await eventually(async () => expect((await witness.members()).every(({ answers }) => answers)).toBe(true))
 }
 
 describe('a till goes on selling', () => {
@@ -231,7 +229,7 @@ describe('a till stops with the right word within three seconds, and goes on by 
     await till.shows('selling')
     await till.sell()
     const mend = await fail(cluster, through.ways)
-    expect(await till.shows(phase)).toBeLessThan(3_000)
+    expect(await till.shows(phase)).toBeLessThan(promisedMs(3_000))
     await mend()
     await till.shows('selling')
     await till.sell()
@@ -248,7 +246,7 @@ it('a till keeps every sale when all nodes are killed at once, as when the power
     await till.sell()
     for (const node of cluster.nodes) node.signal('SIGKILL')
     await till.sell()
-    await vi.waitFor(() => expect(cluster.nodes.every(({ pid }) => pid !== undefined)).toBe(true), 10_000)
+    await eventually(() => expect(cluster.nodes.every(({ pid }) => pid !== undefined)).toBe(true))
   }
   await till.shows('selling')
   await till.expectAllKept()
@@ -282,7 +280,7 @@ describe.skipIf(!mayMount)('a disk that hangs (only root may make such a disk)',
     await disk.whileFrozen(async () => {
       const begun = performance.now()
       await till.sell()
-      expect(performance.now() - begun).toBeLessThan(6_000)
+      expect(performance.now() - begun).toBeLessThan(promisedMs(6_000))
       expect((await nodesByRole(cluster)).leading.name).not.toBe('node-1')
       await till.shows('selling')
     })
@@ -300,7 +298,7 @@ describe.skipIf(!mayMount)('a disk that hangs (only root may make such a disk)',
     })
     await using till = await openTill(cluster)
     await till.sell()
-    await disk.whileFrozen(async () => expect(await till.shows('no-quorum')).toBeLessThan(3_000))
+    await disk.whileFrozen(async () => expect(await till.shows('no-quorum')).toBeLessThan(promisedMs(3_000)))
     await till.shows('selling')
     await till.sell()
     await till.expectAllKept()

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { quietLog } from '../../../testing/log'
+import { eventually } from '../../../testing/patience'
 import { obtainEtcd } from './index'
 import { unpackRelease } from './release-archive'
 import { packRelease, serveReleases, writeEtcd, writeScript } from './stand-ins'
@@ -146,7 +147,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
       env: { ...own, TICKETCD_CACHE_DIR: cacheDir, TICKETCD_ETCD_MIRROR: stalling.url },
     })
     await halfway
-    await vi.waitFor(() => expect(kept()).toHaveLength(1), 10_000)
+    await eventually(() => expect(kept()).toHaveLength(1))
     child.kill('SIGKILL')
     await once(child, 'close')
     expect(kept()).toEqual([expect.stringMatching(/^draft-/)])

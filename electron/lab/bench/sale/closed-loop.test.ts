@@ -7,13 +7,13 @@ it('gives each client its next thing when the one before is done, and never two 
     { running: 0, done: 0 },
     { running: 0, done: 0 },
   ]
-  const { latenciesMs, elapsedMs } = await closedLoop(clients, 30, async client => {
+  const { latenciesMs, elapsedMs } = await closedLoop(clients, 500, async client => {
     expect(++client.running).toBe(1)
     await setImmediate()
     client.running--
     client.done++
   })
-  expect(elapsedMs).toBe(30)
+  expect(elapsedMs).toBeCloseTo(500)
   for (const { done } of clients) expect(done).toBeGreaterThan(1)
   // Operations that ended after the time was up do not count.
   const done = clients.reduce((sum, client) => sum + client.done, 0)

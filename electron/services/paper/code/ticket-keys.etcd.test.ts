@@ -29,9 +29,7 @@ it('of a stolen computer is revoked from another till, and lets nobody in that i
   const before = await sellSeats(stolen.page, 3)
   await until(stolen.page, jobIs('printed'))
   // Wait, so that the ticket's date is clearly before the revocation.
-  await expect
-    .poll(() => Date.now() - Date.parse(before.order.startedAt), { timeout: 5_000 })
-    .toBeGreaterThan(2_000)
+  await expect.poll(() => Date.now() - Date.parse(before.order.startedAt)).toBeGreaterThan(2_000)
 
   await using office = await startApp(cluster, { namespace: stolen.namespace })
   const page = office.page()

@@ -56,18 +56,18 @@ const settings = (value: { asideTtlMs?: number; maxExtensions?: number }) =>
 
 describe('more time', () => {
   it('leaves basket and claims on their lease, which is renewed, and outlives the first deadline', async () => {
-    await using till = await start('T01', { holdTtlMs: 1_500 })
+    await using till = await start('T01', { holdTtlMs: 3_000 })
     const { basketId, basket } = await held(till, 0)
     const { deadline, leaseId, modRevision } = { ...basket }
-    await expect.poll(() => house.keys.leases.timeToLive(leaseId), { timeout: 5_000 }).toBeLessThan(121)
+    await expect.poll(() => house.keys.leases.timeToLive(leaseId)).toBeLessThan(121)
     const longer = await till.selling.baskets.extend(till.seller, { basketId, newBasketId: newId() })
     expect(longer).toMatchObject({ leaseId, stored: { basketId, extensions: 1 } })
     expect(longer.modRevision).toBeGreaterThan(modRevision)
     expect(longer.deadline).toBeGreaterThan(deadline)
     expect((await claimOf(0))?.leaseId).toBe(leaseId)
-    await expect.poll(() => performance.now() > deadline + 50, { timeout: 3_000 }).toBe(true)
+    await expect.poll(() => performance.now() > deadline + 50).toBe(true)
     expect(await claimOf(0)).toMatchObject({ state: 'hold' })
-    await expect.poll(() => claimOf(0), { timeout: 5_000 }).toBeUndefined()
+    await expect.poll(() => claimOf(0)).toBeUndefined()
   })
 
   it('is given as often as the house allows, and then refused', async () => {

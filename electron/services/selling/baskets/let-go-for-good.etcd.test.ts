@@ -1,7 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { ClusterFailure, type Connection, type Txn } from '../../../cluster/model'
 import { openSmallHouse } from '../../../testing/house'
+import { eventually } from '../../../testing/patience'
 import { newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 
@@ -80,7 +81,7 @@ it('frees what an earlier life left so that no late copy of its opening can hold
   till.crash()
 
   await using _ = await again()
-  await vi.waitFor(() =>
+  await eventually(() =>
     expect(keys.leases.renew(leaseId)).rejects.toMatchObject({ reason: 'lease-not-found' }),
   )
   await expect(arrive()).rejects.toMatchObject({ reason: 'lease-not-found' })

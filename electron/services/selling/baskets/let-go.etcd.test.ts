@@ -173,7 +173,7 @@ describe('a till that was not connected while its basket was taken', () => {
     await house.keys.compact(revision)
     await proxy.resume()
     await north.replica.reached(revision)
-    await expect.poll(() => tillOf(north), { timeout: 10_000 }).toEqual([])
+    await expect.poll(() => tillOf(north)).toEqual([])
 
     const commit = (from: { basketId: string }) =>
       north.selling.commit(north.seller, {

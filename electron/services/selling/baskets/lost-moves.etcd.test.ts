@@ -60,7 +60,7 @@ describe('the answer to a move', () => {
       newBasketId,
       customerName: 'Ms Okafor',
     })
-    await expect.poll(async () => (await claimOf(0))?.leaseId, { timeout: 5_000 }).not.toBe(basket.leaseId)
+    await expect.poll(async () => (await claimOf(0))?.leaseId).not.toBe(basket.leaseId)
     await proxy.resume()
     expect((await moved).stored).toMatchObject({
       basketId: newBasketId,
@@ -86,9 +86,7 @@ describe('the answer to a move', () => {
     expect(await codeOf(north.selling.baskets.recall(north.seller, input))).toBe('outcome-unknown')
     await proxy.resume()
     // A retry is the same move, and finds it done.
-    await expect
-      .poll(() => codeOf(north.selling.baskets.recall(north.seller, input)), { timeout: 10_000 })
-      .toBe('it worked')
+    await expect.poll(() => codeOf(north.selling.baskets.recall(north.seller, input))).toBe('it worked')
     expect(await keysOf('basket:')).toEqual([`basket:T01:${sale.basketId}`])
     const { order } = await north.selling.commit(north.seller, { ...sale, payments: cash(40_00) })
     expect(order.status).toBe('sold')
@@ -121,7 +119,7 @@ describe('an extension whose lease had a message without an answer', () => {
     await held(north, 1)
     proxy.dropNextAnswer()
     const grown = north.selling.hold(north.seller, { basketId, orderId: newId(), wanted: seats(2) })
-    await expect.poll(() => basket.inDoubt, { timeout: 5_000 }).toBe(true)
+    await expect.poll(() => basket.inDoubt).toBe(true)
     await proxy.resume()
     await grown
     const newBasketId = newId()

@@ -120,7 +120,7 @@ describe('a ticket of a basket', () => {
     const [basket] = await Promise.all([
       toChild({ basketId }, 1),
       expect
-        .poll(() => stateOf(1), { timeout: 10_000 })
+        .poll(() => stateOf(1))
         .toBe('hold T01 child')
         .then(() => proxy.resume()),
     ])
@@ -207,7 +207,7 @@ describe('a group', () => {
     const [two] = await Promise.all([
       north.selling.hold(north.seller, { ...sale, wanted: best('adult', 'child'), instead }),
       expect
-        .poll(async () => (await house.keys.range('claim:', 'claim;')).count, { timeout: 10_000 })
+        .poll(async () => (await house.keys.range('claim:', 'claim;')).count)
         .toBe(2)
         .then(() => proxy.resume()),
     ])

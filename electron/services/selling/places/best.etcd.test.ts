@@ -196,7 +196,7 @@ describe('asking for the best', () => {
     proxy.dropNextAnswer()
     const holding = holdBest(till, 2)
     const claims = async () => (await keys.range('claim:', 'claim;')).kvs.length
-    await expect.poll(claims, { timeout: 10_000 }).toBe(3)
+    await expect.poll(claims).toBe(3)
     await proxy.resume()
     const basket = await holding
     for (const line of basket.stored.lines) {

@@ -121,7 +121,7 @@ describe('what has an end', () => {
   it('is released by the timer, without anybody asking', async () => {
     await using north = await start('T01')
     await block(north, fromNow(200))
-    await expect.poll(() => claimOf(0), { timeout: 10_000 }).toBeUndefined()
+    await expect.poll(() => claimOf(0)).toBeUndefined()
   })
 
   it('is known to a terminal that starts later', async () => {

@@ -1,4 +1,4 @@
-/** Sells in a new data folder with this release, and packs the folder for released-folders.etcd.test.ts. */
+/** Sells in a new data folder with this release, and packs the folder for released-folders.long.test.ts. */
 import { execFileSync } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

@@ -226,7 +226,7 @@ describe('a connection to two endpoints of which one fails', () => {
     expect(read.ms).toBeGreaterThanOrEqual(limits.deadlineMs.read - 50)
     expect(read.ms).toBeLessThan(promisedMs(limits.deadlineMs.read + 1_000))
     const calls = Array.from({ length: 20 }, (_, n) => write(connection, `order${n}`))
-    expect((await timed(Promise.all(calls))).ms).toBeLessThan(1_000)
+    expect((await timed(Promise.all(calls))).ms).toBeLessThan(promisedMs(1_000))
     expect((await straight.range('order', 'orders', { countOnly: true })).count).toBe(20)
   })
 

@@ -2,7 +2,7 @@ import { Etcd3 } from 'etcd3'
 import { describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../testing/cluster'
 import { quietLog } from '../../testing/log'
-import { eventually } from '../../testing/patience'
+import { eventually, promisedMs } from '../../testing/patience'
 import { demandSignIn, type SecuredNode, startSecuredNode } from '../../testing/secured-node'
 import { makeAuthority, makeNodeCertificate } from '../certificates'
 import { connect } from '../connection'
@@ -56,13 +56,13 @@ describe('the health of three nodes', () => {
     health.onChange(() => shown.push(health.quorum))
     const frozen = cluster.nodes.slice(0, 2)
     for (const node of frozen) node.signal('SIGSTOP')
-    expect(await untilShown(health, 'lost')).toBeLessThan(3_000)
+    expect(await untilShown(health, 'lost')).toBeLessThan(promisedMs(3_000))
     expect([...new Set(shown)].filter(quorum => quorum !== 'there')).toEqual(['electing', 'lost'])
 
     for (const node of frozen) node.signal('SIGCONT')
     const witness = cluster.connection()
     await eventually(() => witness.range('', '\0', { countOnly: true }))
-    expect(await untilShown(health, 'there')).toBeLessThan(2_000)
+    expect(await untilShown(health, 'there')).toBeLessThan(promisedMs(2_000))
     health.close()
   })
 

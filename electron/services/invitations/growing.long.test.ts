@@ -9,6 +9,7 @@ import { readRunning } from '../../data-folder'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { launchApp } from '../../testing/launched-app'
 import { quietLog } from '../../testing/log'
+import { eventually } from '../../testing/patience'
 import { cash, newSale, seats } from '../../testing/terminal'
 import { acceptInvitation } from '../access/accept-invitation'
 
@@ -59,9 +60,10 @@ it('sells on by nodes that came after the invitation, when the first one dies', 
   const waysOfSecond = async () => (await second.page.access.state()).now?.endpoints.length
   const sell = async (seat: number) => {
     const sale = newSale()
-    await second.page.selling.hold({ ...sale, wanted: seats(seat) })
+    // While the nodes elect a leader the till refuses, and the cashier presses the key again.
+    await eventually(() => second.page.selling.hold({ ...sale, wanted: seats(seat) }))
     const payments = cash(smallHouse.hall.adultMinor)
-    expect(await second.page.selling.commit({ ...sale, payments })).toMatchObject({
+    expect(await eventually(() => second.page.selling.commit({ ...sale, payments }))).toMatchObject({
       order: { status: 'sold' },
     })
   }

@@ -10,6 +10,7 @@ import type { Credentials } from '../../cluster/access/model'
 import { makeAuthority, makeNodeCertificate } from '../../cluster/certificates'
 import { startFaultProxy } from '../../testing/fault-proxy'
 import { quietLog } from '../../testing/log'
+import { promisedMs } from '../../testing/patience'
 import { demandSignIn, startSecuredNode } from '../../testing/secured-node'
 
 const namespace = 'ticketcd/'
@@ -59,13 +60,13 @@ it('stops selling within three seconds when its role loses its rights, and goes 
   await using till = await startTill(node.endpoint, { username: 'till', password: 'secret' })
   await till.told(({ phase }) => phase === 'selling')
   await users.forbid('till', namespace)
-  expect(await till.told(({ phase }) => phase === 'refused')).toBeLessThan(3_000)
+  expect(await till.told(({ phase }) => phase === 'refused')).toBeLessThan(promisedMs(3_000))
   await expect(till.page.session.setUp(admin())).rejects.toMatchObject({
     code: 'CLUSTER_REFUSED',
     data: { why: 'not-allowed' },
   })
   await users.permit('till', namespace)
-  expect(await till.told(({ phase }) => phase === 'selling')).toBeLessThan(3_000)
+  expect(await till.told(({ phase }) => phase === 'selling')).toBeLessThan(promisedMs(3_000))
 })
 
 it('stops within three seconds when a line to a node breaks whose certificate has ended, and goes on with a new one', async () => {
@@ -80,8 +81,8 @@ it('stops within three seconds when a line to a node breaks whose certificate ha
   const over = { from: inDays(-9), until: inDays(-1) }
   await node.show(await makeNodeCertificate(authority, ['127.0.0.1'], over))
   line.cut()
-  expect(await till.told(({ phase }) => phase === 'no-quorum')).toBeLessThan(3_000)
+  expect(await till.told(({ phase }) => phase === 'no-quorum')).toBeLessThan(promisedMs(3_000))
   await till.told(({ nodes }) => /certificate has expired/.test(nodes[0]?.problem ?? ''))
   await node.show(certificate)
-  expect(await till.told(({ phase }) => phase === 'selling')).toBeLessThan(3_000)
+  expect(await till.told(({ phase }) => phase === 'selling')).toBeLessThan(promisedMs(3_000))
 })

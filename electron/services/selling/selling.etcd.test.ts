@@ -107,9 +107,13 @@ describe('a sale', () => {
     expect(claim).toMatchObject({ state: 'sale', orderId: receipt.order.orderId, leaseId: undefined })
     const written = await all('')
     const revision = written.find(kv => kv.key.startsWith('order:'))?.modRevision
-    for (const prefix of ['claim:', 'ledger:', 'audit:'])
-      for (const kv of written.filter(({ key }) => key.startsWith(prefix)))
-        expect([kv.key, kv.modRevision]).toEqual([kv.key, revision])
+    const revisionsOf = (prefix: string) =>
+      written.filter(({ key }) => key.startsWith(prefix)).map(kv => kv.modRevision)
+    expect(['claim:', 'ledger:', 'audit:'].map(revisionsOf)).toEqual([
+      [revision, revision],
+      [revision],
+      [revision],
+    ])
     expect(written.some(kv => kv.key.startsWith('basket:'))).toBe(false)
   })
 

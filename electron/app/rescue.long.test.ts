@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { createRouterClient } from '@orpc/server'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
+import { newId } from '#shared/domain/ids'
 import { quietLog as log } from '../testing/log'
 import { createApp } from '.'
 
@@ -22,11 +23,8 @@ it('makes the nodes anew from a backup, where none of them has good data', async
   const first = startAttended(dataDir)
   await first.app.ready
   await expect(first.page.rescue.rebuild()).rejects.toMatchObject({ code: 'STARTING' })
-  await first.page.session.setUpDemo()
-  const { demoUsers } = await first.page.system.welcome()
-  const admin = demoUsers.find(({ role }) => role === 'admin')
-  if (!admin) throw new Error('the demonstration has an admin')
-  await first.page.session.signIn({ username: admin.username, password: admin.password })
+  const admin = { username: 'ines', name: 'Ines', password: 'a long password' }
+  await first.page.session.setUp({ operationId: newId(), ...admin })
   await first.page.backups.backUp()
   for await (const { backups } of await first.page.backups.state()) if (backups[0]?.found) break
   await first.app.close()

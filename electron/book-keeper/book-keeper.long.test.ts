@@ -12,6 +12,7 @@ import { houseForEachTest } from '../testing/house-for-each-test'
 import { quietLog } from '../testing/log'
 import { closeAll, handleCash } from '../testing/random-shifts'
 import { changeSomehow, sellSome, tradingHouse } from '../testing/random-trade'
+import { seeds } from '../testing/seed'
 import { closeShift, openShift } from '../testing/shifts'
 import { cash, seats } from '../testing/terminal'
 import { factsOf } from '../warehouse/facts/order-facts'
@@ -25,7 +26,6 @@ import { goodsEntries, withoutGoods } from './goods'
 const { adultMinor } = smallHouse.hall
 const dayMs = 86_400_000
 const house = houseForEachTest()
-const seeds = Array.from({ length: Number(process.env.BOOK_SEEDS ?? 3) }, (_, n) => n + 1)
 
 /** Begins at noon, so that no business day ends by itself during a test. */
 function clockFromNoon(days = () => 0): Clock {
@@ -91,7 +91,7 @@ function taxLines(order: Order): number[] {
   })
 }
 
-it.each(seeds)(
+it.each(seeds(20))(
   'finds every figure of reports, summaries, Z reports, receipts and invoices again in random trade (seed %i)',
   async seed => {
     const orders = await trade(seed)

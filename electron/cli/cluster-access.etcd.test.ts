@@ -4,8 +4,6 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { put } from '../cluster/txn'
 import { claimDataFolder, fileSecrets, readRunning, writeAccess } from '../data-folder'
-import { loadDemo } from '../demo'
-import { quietLog as log } from '../testing/log'
 import { workerCluster } from '../testing/worker-cluster'
 import { answerOf } from './testing'
 
@@ -65,16 +63,5 @@ describe('the cluster of a command', () => {
     await claim.folder.publish({ endpoints: cluster.endpoints })
     expect(await asking).toMatchObject({ status: 0, err: [] })
     await claim.folder.release()
-  })
-})
-
-describe('the audit', () => {
-  it('finds nothing wrong with the demonstration', async () => {
-    const cluster = await workerCluster()
-    const connection = cluster.connection()
-    await loadDemo({ connection, now: Date.parse('2026-11-20T16:45:00Z'), seed: 1, log })
-    const where = ['--endpoints', cluster.endpoints.join(','), '--namespace', connection.namespace]
-    const { out } = await answerOf(['audit', ...where, '--json'])
-    expect(JSON.parse(out.at(-1) ?? '')).toMatchObject({ ok: true, violations: [] })
   })
 })

@@ -17,3 +17,7 @@ if (!Number.isSafeInteger(seed) || seed < 0) {
 export function setup(): void {
   if (soaking) process.stdout.write(`The seed is ${seed}. TICKETCD_SEED=${seed} repeats this run.\n`)
 }
+
+/** The seeds of a sweep: one, or `inSoak` different ones in the soak. */
+export const seeds = (inSoak: number): number[] =>
+  Array.from({ length: soaking ? inSoak : 1 }, (_, n) => seed + n)

@@ -1,6 +1,6 @@
-import { randomInt } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { answerOf } from '../../cli/testing'
+import { seed, soaking } from '../../testing/seed'
 import { type CampaignResult, runCampaign } from './campaign'
 import { hunt } from './hunt'
 import { mutants } from './mutants'
@@ -8,7 +8,7 @@ import { hasCommit } from './other-release'
 import { wholeRun } from './profile'
 import { reportLines } from './report'
 
-/** The short campaign of the test suite. It takes a new seed each time, so test runs add up to a long campaign. */
+/** The short campaign of the long tests. Each soak gives it a new seed. */
 const short = {
   ...wholeRun,
   orders: 110,
@@ -37,10 +37,7 @@ async function toldRun(seed: number): Promise<CampaignResult> {
 const cannotFreezeProcesses = process.platform === 'win32'
 
 describe('a campaign', () => {
-  it.skipIf(cannotFreezeProcesses).each([
-    ['a fresh seed', randomInt(1_000_000)],
-    // No retry: a single broken promise is a failure.
-  ])('keeps every promise under faults (%s: %i)', { timeout: 2 * shortMs, retry: 0 }, async (_, seed) => {
+  it.skipIf(cannotFreezeProcesses)('keeps every promise under faults', { timeout: 2 * shortMs }, async () => {
     let result = await toldRun(seed)
     expect(result.violations).toEqual([])
     // On a busy machine too little may happen. Such a run proves nothing and is repeated.
@@ -48,14 +45,16 @@ describe('a campaign', () => {
     expect(result).toMatchObject({ violations: [], voidBecause: [], ok: true })
   })
 
-  it.each(['no-slot-compare', 'group-in-loose-steps', 'no-audit-record'])(
-    'catches an engine with %s',
-    async mutant => {
-      const brief = { leastMs: 4_000, orders: 20, terminals: 2, faults: ['connections cut'] }
-      expect(await hunt(mutant, 1, brief)).toMatchObject({ mutant, caught: true })
-    },
-    shortMs,
-  )
+  it('catches an engine that sells a seat twice', { timeout: shortMs }, async () => {
+    const brief = { leastMs: 4_000, orders: 20, terminals: 2, faults: ['connections cut'] }
+    expect(await hunt('no-slot-compare', seed, brief)).toMatchObject({ caught: true })
+  })
+
+  // Only the soak has the time. They are in this file because a campaign needs the computer to itself.
+  if (soaking)
+    it.each(Object.keys(mutants))('catches an engine with %s', { timeout: 3 * shortMs }, async mutant => {
+      expect(await hunt(mutant, seed)).toMatchObject({ caught: true })
+    })
 })
 
 describe('cli campaign', () => {

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
 import { startApp } from '../../testing/app'
 import { smallHouse } from '../../testing/house'
+import { promisedMs } from '../../testing/patience'
 import {
   admin,
   doorOf,
@@ -16,6 +17,7 @@ import {
   startPrintingTill,
   until,
 } from '../../testing/printing-till'
+import { soaking } from '../../testing/seed'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 
@@ -44,7 +46,7 @@ describe('after a sale', () => {
     const enterAt = performance.now()
     await till.page.selling.commit({ ...sale, payments: cash(seatMinor, 50_00) })
     await till.printer.printed(2)
-    expect(till.printer.lastKickAt - enterAt).toBeLessThan(1_000)
+    expect(till.printer.lastKickAt - enterAt).toBeLessThan(promisedMs(1_000))
     const [, receipt] = till.printer.sheets
     expect(receipt?.lines.join('\n')).toMatch(/Cash +€50\.00\nChange +€10\.00/)
     expect(till.printer.kicks).toBe(1)
@@ -286,7 +288,8 @@ describe('a second paper', () => {
 })
 
 describe('a document', () => {
-  it('has five hundred tickets, and selling goes on while it is made', async () => {
+  it('has a group’s tickets, and selling goes on while it is made', async () => {
+    const count = soaking ? 500 : 100
     await using till = await startPrintingTill({ printsTickets: false, opensDrawer: false })
     const { page } = till
     const sale = newSale()
@@ -296,10 +299,10 @@ describe('a document', () => {
       eventId,
       ticketType: floor.ticketType,
       priceType: 'adult',
-      count: 500,
+      count,
     }
     await page.baskets.holdGroup({ ...sale, parts: [part], ifNotAll: 'let-go' })
-    const { order } = await page.selling.commit({ ...sale, payments: cash(500 * floor.adultMinor) })
+    const { order } = await page.selling.commit({ ...sale, payments: cash(count * floor.adultMinor) })
     const startedAt = performance.now()
     const making = page.paper.pdf({ orderId: order.orderId, what: 'tickets' })
     await sellSeats(page, 0)
@@ -308,10 +311,10 @@ describe('a document', () => {
     const madeMs = performance.now() - startedAt
     const pdf = Buffer.from(base64, 'base64')
     expect(fileName).toBe(`tickets-${order.number}.pdf`)
-    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(500)
+    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(count)
     expect(soldMs).toBeLessThan(madeMs)
     process.stdout.write(
-      `500 tickets: ${Math.round(madeMs)} ms, ${pdf.length} bytes; a sale meanwhile ${Math.round(soldMs)} ms\n`,
+      `${count} tickets: ${Math.round(madeMs)} ms, ${pdf.length} bytes; a sale meanwhile ${Math.round(soldMs)} ms\n`,
     )
   })
 })

@@ -10,6 +10,7 @@ import { keyspace } from '../../keyspace'
 import { hallTicket, openHall } from '../../testing/hall'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
+import { seeds } from '../../testing/seed'
 import { newSale, type TestTerminal } from '../../testing/terminal'
 
 /*
@@ -270,9 +271,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
   }
 }
 
-const fresh = Math.floor(Math.random() * 2 ** 31)
-
-it.each([1, 2, fresh])(
+it.each(seeds(10))(
   'never asks etcd for more than it takes (seed %i)',
   async seed => {
     await openEverything()

@@ -8,6 +8,7 @@ import type { Connection } from '../../cluster/model'
 import { claimKey, keyspace } from '../../keyspace'
 import type { TestCluster } from '../../testing/cluster'
 import { openSmallHouse, smallHouse } from '../../testing/house'
+import { soaking } from '../../testing/seed'
 import { conditionOf, type SlotCondition, type SlotStepName, slotSteps } from '../../testing/slot-states'
 import { cash, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
@@ -344,9 +345,9 @@ it('takes every step of the table', async () => {
   expect([...taken.keys()].sort()).toEqual(Object.keys(slotSteps).sort())
 })
 
-it('goes through no step but those of the table, whatever is tried on it', { timeout: 120_000 }, async () => {
+it('goes through no step but those of the table, whatever is tried on it', { timeout: 900_000 }, async () => {
   await fc.assert(fc.asyncProperty(fc.commands(commands, { maxCommands: 60, size: 'max' }), walk), {
-    numRuns: 20,
+    numRuns: soaking ? 200 : 8,
     endOnFailure: true,
   })
 })

@@ -84,7 +84,11 @@ describe('a group', () => {
       order = await exchange()
       const kv = await house.keys.get(keyspace.order.key(order.orderId))
       const stored = kv && keyspace.order.read(kv)
-      expect(stored).toMatchObject({ lines: order.lines, exchanges: order.exchanges })
+      // `toMatchObject` takes seconds for so many lines.
+      expect(stored && 'lines' in stored && [stored.lines, stored.exchanges]).toEqual([
+        order.lines,
+        order.exchanges,
+      ])
       expect(order.exchanges?.at(-1)?.from).toEqual(before)
       expect(kv?.value.length).toBeLessThan(100_000 * (times + 1))
     }

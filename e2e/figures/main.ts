@@ -3,26 +3,42 @@ import { parseArgs } from 'node:util'
 import { measureDrag } from './drag'
 import { inWords } from './figure'
 import { measureMap } from './map'
+import { measurePriceKey } from './price-key'
+import { measureRest } from './rest'
 import { measureSales } from './sales'
+import { measureStart } from './start'
 import { measureSubscribers } from './subscribers'
 
 /**
  * `npm run figures`: what the page costs, measured in a real browser on the built page. `map` (or nothing) is the seat
  * map on a recorded feed; `sales` sells at a real till; `drag` drags sections in the editor of a hall;
- * `subscribers` follows an event through the API.
+ * `subscribers` follows an event through the API. `start`, `price-key` and `rest` measure the demonstration in Electron.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { json: { type: 'boolean', default: false }, sales: { type: 'string', default: '1000' } },
+  options: {
+    json: { type: 'boolean', default: false },
+    sales: { type: 'string', default: '1000' },
+    runs: { type: 'string', default: '5' },
+  },
 })
 const say = (line: string) => process.stderr.write(`${line}\n`)
 const [what = 'map'] = positionals
 const measures: Record<string, typeof measureMap> = {
+  map: measureMap,
   drag: measureDrag,
   sales: () => measureSales(Number(values.sales), say),
   subscribers: measureSubscribers,
+  start: () => measureStart(Number(values.runs), say),
+  'price-key': measurePriceKey,
+  rest: measureRest,
 }
-const figures = await (measures[what] ?? measureMap)(say)
+const measure = measures[what]
+if (!measure) {
+  say(`There are no figures "${what}". Choose one of: ${Object.keys(measures).join(', ')}.`)
+  process.exit(2)
+}
+const figures = await measure(say)
 if (values.json) process.stdout.write(`${JSON.stringify(figures)}\n`)
 else {
   process.stdout.write(`processes that want a processor, last minute: ${loadavg()[0]?.toFixed(1)}\n`)

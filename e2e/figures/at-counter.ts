@@ -1,0 +1,21 @@
+import { temporaryDataDir } from '../drivers/till'
+import { CounterPage } from '../pages/counter-page'
+import { startPlainDesktop } from './plain-desktop'
+
+/** Runs `measure` at the counter of a new demonstration in Electron, once its reports have caught up. */
+export async function atCounter<T>(measure: (counter: CounterPage, pid: number) => Promise<T>): Promise<T> {
+  const folder = await temporaryDataDir()
+  try {
+    await using desktop = await startPlainDesktop(folder.dataDir)
+    const { page, pid } = desktop
+    page.setDefaultTimeout(120_000)
+    await page.getByRole('button', { name: 'See revenue' }).click()
+    await page.locator('main canvas, main svg[width][height] text').first().waitFor()
+    await page.getByRole('button', { name: 'Sell tickets' }).click()
+    const counter = new CounterPage(page)
+    await counter.basket.waitFor()
+    return await measure(counter, pid)
+  } finally {
+    await folder.remove()
+  }
+}

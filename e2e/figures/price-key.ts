@@ -1,0 +1,66 @@
+import type { CounterPage } from '../pages/counter-page'
+import { atCounter } from './at-counter'
+import type { Figure } from './figure'
+import { open } from './sales'
+import { quantile } from './statistics'
+
+const baskets = 70
+const ticketsInBasket = 3
+/** A quick hand. */
+const betweenKeysMs = 120
+
+/** Presses `F1` at the counter in Electron, and measures each press until its ticket is drawn in the basket. */
+export function measurePriceKey(say: (line: string) => void): Promise<Figure[]> {
+  return atCounter(async counter => {
+    const figures: Figure[] = []
+    for (const [kind, event] of [
+      ['a seat, chosen and held', 'The Salt Road'],
+      ['a standing place', 'Glasshouse Riot'],
+    ] as const) {
+      say(`${baskets * ticketsInBasket} presses at ${event}`)
+      await open(counter, event)
+      const ms = await pressMany(counter)
+      figures.push(
+        {
+          what: `from a price key to ${kind}, on the screen: p95`,
+          goal: 50,
+          seen: quantile(ms, 0.95),
+          unit: 'ms',
+        },
+        { what: '… p50', goal: Number.NaN, seen: quantile(ms, 0.5), unit: 'ms' },
+      )
+    }
+    return figures
+  })
+}
+
+async function pressMany(counter: CounterPage): Promise<number[]> {
+  const { page, tender } = counter
+  const ms: number[] = []
+  for (let basket = 0; basket < baskets; basket++) {
+    for (let count = 1; count <= ticketsInBasket; count++) {
+      const watched = await tender.evaluateHandle(watchNextKey, `${count} ticket`)
+      await page.keyboard.press('F1')
+      ms.push(await watched.evaluate(({ drawnMs }) => drawnMs))
+      await page.waitForTimeout(betweenKeysMs)
+    }
+    await counter.empty()
+  }
+  return ms
+}
+
+/** In the page: the time from the next key until a frame is drawn in which the basket's sum says `words`. */
+function watchNextKey(sum: Element, words: string): { drawnMs: Promise<number> } {
+  const pressed = new Promise<number>(resolve =>
+    addEventListener('keydown', ({ timeStamp }) => resolve(timeStamp), { capture: true, once: true }),
+  )
+  const drawn = new Promise<number>(resolve =>
+    new MutationObserver((_, observer) => {
+      if (!sum.textContent?.includes(words)) return
+      observer.disconnect()
+      // A timer that is set in a frame runs after that frame's layout and painting.
+      requestAnimationFrame(() => setTimeout(() => resolve(performance.now())))
+    }).observe(sum, { subtree: true, childList: true, characterData: true }),
+  )
+  return { drawnMs: Promise.all([pressed, drawn]).then(([from, until]) => until - from) }
+}

@@ -1,0 +1,76 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { setTimeout as pause } from 'node:timers/promises'
+import { atCounter } from './at-counter'
+import type { Figure } from './figure'
+
+const settleMs = 20_000
+const restMs = 60_000
+/** Linux counts processor time in hundredths of a second. */
+const tickMs = 10
+
+/** A part of the application is known by its command line. The first that fits names it. */
+const parts = [
+  ['three etcd nodes', /--listen-client-urls/],
+  ['their supervisor', /supervisor\.js/],
+  ['the reporting copy', /warehouse\.js/],
+  ['the window', /--type=renderer/],
+  ['Chromium’s other processes', /--type=/],
+  ['the till', /./],
+] as const
+
+interface Cost {
+  pid: number
+  part: string | undefined
+  /** Its proportional set size: memory that several processes share counts once in their sum. */
+  mebibytes: number
+  processorMs: number
+}
+
+/** Leaves the counter open in Electron for a minute, and adds up what all processes use. It needs Linux's /proc. */
+export function measureRest(say: (line: string) => void): Promise<Figure[]> {
+  return atCounter(async (_counter, pid) => {
+    say(`resting for ${(settleMs + restMs) / 1_000} s`)
+    await pause(settleMs)
+    const before = new Map(familyOf(pid).map(own => [own, costOf(own).processorMs]))
+    await pause(restMs)
+    const costs = familyOf(pid).map(costOf)
+    const share = (cost: Cost) => ((cost.processorMs - (before.get(cost.pid) ?? 0)) / restMs) * 100
+    const rows = (what: string, unit: string, of: (cost: Cost) => number): Figure[] => {
+      const row = (name: string, some: Cost[]) => {
+        const seen = some.reduce((sum, cost) => sum + of(cost), 0)
+        return { what: name, goal: Number.NaN, seen, unit }
+      }
+      const ofPart = (name: string) => costs.filter(({ part }) => part === name)
+      return [row(what, costs), ...parts.map(([name]) => row(`… ${name}`, ofPart(name)))]
+    }
+    return [
+      ...rows(`memory (PSS) of all ${costs.length} processes at rest`, 'MiB', cost => cost.mebibytes),
+      ...rows('their share of one core', '%', share),
+    ]
+  })
+}
+
+const told = (pid: number, file: string) => readFileSync(`/proc/${pid}/${file}`, 'utf8')
+
+/** The process and all that descend from it. */
+function familyOf(pid: number): number[] {
+  const children = readdirSync(`/proc/${pid}/task`).flatMap(
+    thread => told(pid, `task/${thread}/children`).match(/\d+/g) ?? [],
+  )
+  return [pid, ...children.map(Number).flatMap(familyOf)]
+}
+
+function costOf(pid: number): Cost {
+  const command = told(pid, 'cmdline')
+  // After the name: user and system time, then those of the children that have ended.
+  const ticks = told(pid, 'stat')
+    .replace(/^.*\) /s, '')
+    .split(' ')
+    .slice(11, 15)
+  return {
+    pid,
+    part: parts.find(([, known]) => known.test(command))?.[0],
+    mebibytes: Number(/^Pss:\s+(\d+)/m.exec(told(pid, 'smaps_rollup'))?.[1] ?? 0) / 1_024,
+    processorMs: ticks.reduce((sum, own) => sum + Number(own), 0) * tickMs,
+  }
+}

@@ -9,6 +9,7 @@ import { useNow } from '../../../ui/use-now'
 import { ReadyButton } from '../readiness/ready-button'
 import { AnswerCards } from './answer-cards'
 import { agoText, computersOf } from './answers'
+import { DrillCard } from './drill-card'
 import { EventsCard } from './events-card'
 import { NodeCard } from './node-card'
 import { ToDoCard } from './to-do-card'
@@ -43,6 +44,7 @@ function Health({ health }: { health: ClusterHealth }) {
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
         <section aria-label={text.nodes} tabIndex={0} className="min-h-0 overflow-auto">
           <div className="grid justify-items-stretch gap-2.5">
+            <DrillCard health={health} />
             <ToDoCard health={health} />
             <div className="grid grid-cols-[repeat(auto-fill,minmax(--spacing(56),1fr))] items-start gap-2.5">
               {health.nodes.map(node => (

@@ -19,6 +19,15 @@ export const healthText: Catalogue['healthText'] = {
   ago: ms => `vor ${duration(ms).replace('Tage', 'Tagen')}`,
   answers: 'Auf einen Blick',
   notTold: 'Der Benutzer dieser Kasse darf das nicht sehen.',
+  drill: {
+    title: 'Was, wenn ein Knoten ausfällt?',
+    says: leader =>
+      `Zum Ausprobieren stoppt ${leader} für zehn Sekunden. Kunden warten vielleicht ein, zwei Sekunden.`,
+    alone: 'Dann steht der Verkauf, denn es gibt nur einen. Von drei Knoten darf einer ausfallen.',
+    needed: 'Der Verkauf braucht jeden Knoten, der noch antwortet. Jetzt lässt sich keiner stoppen.',
+    stop: 'Leitknoten stoppen',
+    confirm: 'Jetzt stoppen',
+  },
   canSell: {
     question: 'Verkauf möglich?',
     yes: 'Ja',

@@ -16,6 +16,15 @@ export const healthText = {
   answers: 'At a glance',
   notTold: 'This till’s user is not allowed to see it.',
 
+  drill: {
+    title: 'What if a node fails?',
+    says: (leader: string) => `Try it: ${leader} stops for ten seconds. Customers may wait a second or two.`,
+    alone: 'Selling stops, because there is only one. With three nodes, one may fail.',
+    needed: 'Selling needs every node that still answers, so none can be stopped now.',
+    stop: 'Stop the leader',
+    confirm: 'Stop it now',
+  },
+
   canSell: {
     question: 'Can we sell?',
     yes: 'Yes',

@@ -1,0 +1,78 @@
+import { PowerOff } from 'lucide-react'
+import { useState } from 'react'
+import { Link } from 'wouter'
+import type { ClusterHealth } from '#shared/contract/cluster'
+import { beginClusterTask } from '../../../stores/cluster'
+import { useTerminal } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { clusterText, healthText, maintenanceText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { taskSentence } from '../maintenance/task-sentence'
+import { canBeDone } from '../maintenance/tasks'
+
+const text = healthText.drill
+
+/** The drill with the leader, and how the last drill went. Only the till that runs the nodes can stop one. */
+export function DrillCard({ health }: { health: ClusterHealth }) {
+  const { nodes, task, mayFail, runBy, mayMaintain } = health
+  const { state, busy, run } = useAction(beginClusterTask)
+  if (!canBeDone('drill', runBy) || !mayMaintain) return null
+  const leader = nodes.find(({ role, answers }) => answers && role === 'leader')
+  const drill = task?.task.task === 'drill' ? task : undefined
+  const isAlone = nodes.length === 1
+  const isSpared = leader !== undefined && mayFail.nodes > 0
+  const offer = isSpared ? text.says(leader.name) : isAlone ? text.alone : text.needed
+  return (
+    <Card>
+      <FailureCallout state={state} />
+      <div className="flex items-center gap-3 px-4 py-2">
+        <div className="min-w-0 grow">
+          <h2 className="text-label">{text.title}</h2>
+          <p aria-live="polite" className="text-ink-soft">
+            {(drill && !isAlone && taskSentence(drill)) || offer}
+          </p>
+        </div>
+        {isAlone ? (
+          <Link href="/cluster/maintenance" className="text-accent text-label underline">
+            {clusterText.pages.maintenance}
+          </Link>
+        ) : (
+          <StopButton
+            isFree={isSpared && !busy && task?.phase !== 'running'}
+            onStop={() => leader && void run({ task: 'drill', node: leader.name })}
+          />
+        )}
+      </div>
+    </Card>
+  )
+}
+
+/** In a real house customers may be waiting, so it takes a second press. */
+function StopButton({ isFree, onStop }: { isFree: boolean; onStop(): void }) {
+  const isDemo = useTerminal(state => Boolean(state.welcome?.demoUsers.length))
+  const [isAsked, setIsAsked] = useState(false)
+  const press = () => {
+    const isMeant = isDemo || isAsked
+    setIsAsked(!isMeant)
+    if (isMeant) onStop()
+  }
+  return (
+    <>
+      <Button
+        kind={isAsked ? 'danger' : 'plain'}
+        icon={<PowerOff size={15} aria-hidden />}
+        disabled={!isFree}
+        onClick={press}
+      >
+        {isAsked ? text.confirm : text.stop}
+      </Button>
+      {isAsked && (
+        <Button kind="quiet" onClick={() => setIsAsked(false)}>
+          {maintenanceText.cancel}
+        </Button>
+      )}
+    </>
+  )
+}

@@ -15,16 +15,23 @@ import type { Unattended } from '../services/unattended'
 import type { Enrolled } from './join-cluster'
 import { Running } from './running'
 
-/** The till that hosts the unattended terminal. */
-type Host = Enrolled & { signing: Pick<Signing, 'shareWith'> }
+/** A till that runs further terminals in its process. */
+export type Host = Enrolled & { signing: Pick<Signing, 'shareWith'> }
+
+export const folderOfHosted = (name: string, host: Host): string => join(host.ownDir, name)
 
 /**
- * Opens the unattended terminal at its first use. One that was ever used opens at each start, to settle what it left
- * open and to compare its journal with the cluster.
+ * Opens a further terminal, such as the unattended one, at its first use. One that was ever used opens at each start,
+ * to settle what it left open and to compare its journal with the cluster.
  * @returns a function that gives the terminal, or throws a ClusterFailure; the next call then tries again
  */
-export function keepUnattended(host: Host, signal: AbortSignal, running: Running): () => Promise<Unattended> {
-  const dataDir = join(host.ownDir, 'unattended')
+export function keepHosted(
+  name: string,
+  host: Host,
+  signal: AbortSignal,
+  running: Running,
+): () => Promise<Unattended> {
+  const dataDir = folderOfHosted(name, host)
   const own = new Running()
   let opening: Promise<Unattended> | undefined
   const unattended = async () => {
@@ -45,7 +52,7 @@ export function keepUnattended(host: Host, signal: AbortSignal, running: Running
     .then(known => (known ? untilAnswered(unattended, { signal }) : undefined))
     .catch((err: unknown) => {
       if (!signal.aborted)
-        host.log.error({ 'event.action': 'unattended-failed', err }, 'the unattended terminal does not start')
+        host.log.error({ 'event.action': 'unattended-failed', err }, `the ${name} terminal does not start`)
     })
   return unattended
 }

@@ -27,8 +27,9 @@ import type { FoundCluster } from './find-cluster'
 import { joinCluster } from './join-cluster'
 import { keepAudience } from './open-audience'
 import { openCounter } from './open-counter'
+import { openSecondCashier } from './open-second-cashier'
 import { openSites } from './open-sites'
-import { keepUnattended } from './open-unattended'
+import { keepHosted } from './open-unattended'
 import { untilReached } from './patience'
 import type { Running } from './running'
 import { startReports } from './start-reports'
@@ -53,7 +54,8 @@ export async function startTerminal(options: TerminalOptions, running: Running):
   const counter = await openCounter(terminal, options, running)
   if (options.demo) await untilReached(() => fillWithDemo(terminal, status), options)
 
-  const unattended = keepUnattended({ ...terminal, signing: counter.signing }, options.signal, running)
+  const host = { ...terminal, signing: counter.signing, pins: counter.pins }
+  const unattended = keepHosted('unattended', host, options.signal, running)
   running.add(startNotifier({ ...terminal, paper: counter.paper }))
   const welcome = () => welcomeOf(replica.state, { version, terminalId })
   const reports = startReports(
@@ -110,6 +112,7 @@ export async function startTerminal(options: TerminalOptions, running: Running):
         onNewer: status.newerVersion,
       }),
     ),
+    secondCashier: openSecondCashier(host, options.signal, running),
     setUpDemo: () => fillWithDemo(terminal, status),
     apiKeys: createApiKeys({ ...terminal, baskets: counter.selling.baskets }),
     // It starts last and stops first, because its sites use the other services.

@@ -13,6 +13,7 @@ import { passingOn } from './pass-on'
 import { rescueRoutes } from './rescue'
 import type { RouterOptions } from './services'
 import { sessionRoutes } from './session'
+import { statesOf } from './states'
 import { systemRoutes } from './system'
 import { trainingRoutes } from './training'
 
@@ -61,6 +62,10 @@ export function createRouter(options: RouterOptions): AppRouter {
     ownEvents: ownEventsRoutes(base, options),
     logs: passOn('logs', ({ logs }) => logs),
     training: trainingRoutes(base, options),
+    secondCashier: passOn('secondCashier', ({ secondCashier: { turn, watch } }) => ({
+      turn,
+      state: ({ eventInView }, signal) => statesOf(watch(eventInView, signal), signal),
+    })),
     foyer: passOn('foyer', ({ foyer }) => foyer),
     audience: audienceRoutes(base, options),
   })

@@ -37,6 +37,7 @@ const beyondCounter = [
   'houseServer',
   'apiKeys',
   'admin',
+  'secondCashier',
 ] as const satisfies Domain[]
 type ServicesOf<D extends Domain> = D extends (typeof beyondCounter)[number] ? Services : CounterServices
 

@@ -30,6 +30,7 @@ import type { Orders } from '../services/orders'
 import type { OwnEvents } from '../services/organisers/own-events'
 import type { Paper } from '../services/paper'
 import type { Proof } from '../services/proof'
+import type { SecondCashier } from '../services/second-cashier'
 import type { Selling } from '../services/selling'
 import type { Settings } from '../services/settings'
 import type { Signing } from '../services/signing'
@@ -90,6 +91,7 @@ export interface Services extends CounterServices {
   updates: Updates
   houseServer: HouseServer
   apiKeys: ApiKeys
+  secondCashier: SecondCashier
   /** Fills an empty cluster with the demonstration house. @returns how many users it made. */
   setUpDemo(): Promise<number>
 }

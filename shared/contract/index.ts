@@ -29,6 +29,7 @@ import { proofContract } from './proof'
 import { readinessContract } from './readiness'
 import { reportsContract } from './reports'
 import { rescueContract } from './rescue'
+import { secondCashierContract } from './second-cashier'
 import { sellingContract } from './selling'
 import { sessionContract } from './session'
 import { settingsContract } from './settings'
@@ -79,6 +80,7 @@ type Contract = {
   ownEvents: typeof ownEventsContract
   logs: typeof logsContract
   training: typeof trainingContract
+  secondCashier: typeof secondCashierContract
   foyer: typeof foyerContract
   audience: typeof audienceContract
 }
@@ -123,6 +125,7 @@ export const contract: Contract = {
   ownEvents: ownEventsContract,
   logs: logsContract,
   training: trainingContract,
+  secondCashier: secondCashierContract,
   foyer: foyerContract,
   audience: audienceContract,
 }

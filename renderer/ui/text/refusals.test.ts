@@ -25,6 +25,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   PASSWORD_WRONG: {},
   OWN_ACCOUNT: {},
   FORBIDDEN: { needs: 'manager' },
+  DEMONSTRATION_ONLY: {},
   ALREADY_SET_UP: {},
   ORDERS_STILL_OPEN: { numbers: ['T01-000012'] },
   MERGE_UNCONFIRMED: { login: 'mira@example.com', isKept: true },

@@ -32,6 +32,7 @@ export const accessSentences: Sentences<typeof accessRefusals> = {
     ),
   FORBIDDEN: ({ needs }) =>
     says('Das dürfen Sie nicht.', `Fragen Sie jemanden mit der Rolle ${commonText.roles[needs]}.`),
+  DEMONSTRATION_ONLY: () => says('Das geht nur im Beispielhaus.', 'Es wurde nichts geändert.'),
   ALREADY_SET_UP: () =>
     says(
       'Dieses Haus ist schon eingerichtet, vielleicht an einer anderen Kasse.',

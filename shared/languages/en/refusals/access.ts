@@ -30,6 +30,10 @@ export const accessSentences: Sentences<typeof accessRefusals> = {
     what: 'You are not allowed to do this.',
     next: `Ask somebody with the role ${commonText.roles[needs]}.`,
   }),
+  DEMONSTRATION_ONLY: () => ({
+    what: 'Only the demonstration house can do that.',
+    next: 'Nothing was changed.',
+  }),
   ALREADY_SET_UP: () => ({
     what: 'This house has already been set up, perhaps at another till.',
     next: 'Sign in as one of its users.',

@@ -1,0 +1,55 @@
+import type { Wanted } from '#shared/contract/selling'
+import { whyNotOnSale } from '#shared/domain/event'
+import { isForOne } from '#shared/domain/price-terms'
+import { type HouseState, type ReplicaState, summarise, venueOf } from '../../replica'
+
+const partySizes = [1, 2, 2, 2, 3, 4]
+/** She leaves a tenth of each house, and at least this many places, to the person at the counter. */
+const leftAtLeast = 20
+/** How many of her customers want the event that is in view. */
+const shareInView = 0.8
+/** The others want one of this many next events. */
+const nextEvents = 6
+
+export interface Customer {
+  eventName: string
+  count: number
+  wanted: Wanted
+}
+
+/**
+ * What her next customer asks for; undefined when no event has places to spare.
+ * @param random gives a number in [0, 1)
+ */
+export function nextCustomer(
+  state: Readonly<ReplicaState>,
+  { inView, nowMs, random }: { inView: readonly string[]; nowMs: number; random(): number },
+): Customer | undefined {
+  const oneOf = <T>(some: readonly T[]) => some[Math.floor(random() * some.length)]
+  const size = oneOf(partySizes) ?? 1
+  const open = [...state.houses.values()]
+    .flatMap(house => {
+      const row = summarise(house, nowMs)
+      const count = row ? Math.min(size, row.left - Math.max(leftAtLeast, Math.ceil(row.capacity / 10))) : 0
+      const wishes = count > 0 ? wishesFor(house, count, nowMs, venueOf(state)?.timeZone) : []
+      return row && wishes.length > 0 ? { ...row, count, wishes } : []
+    })
+    .sort((one, other) => one.start.localeCompare(other.start))
+  const watched = open.filter(({ eventId }) => inView.includes(eventId))
+  const event = oneOf(watched.length > 0 && random() < shareInView ? watched : open.slice(0, nextEvents))
+  const wanted = event && oneOf(event.wishes)
+  return wanted && { eventName: event.name, count: event.count, wanted }
+}
+
+/** `count` places of each ticket type that is on sale, at its first price that is paid and needs no party. */
+function wishesFor(house: HouseState, count: number, nowMs: number, timeZone?: string): Wanted[] {
+  const event = house.event?.value
+  return [...house.ticketTypes.values()].flatMap(({ value: type }) => {
+    const price = type.prices.find(own => own.priceMinor > 0 && isForOne(own))
+    if (!event || !price || whyNotOnSale(event, type, nowMs, timeZone)) return []
+    const isStanding =
+      type.sells.by === 'area' && house.areas.get(type.sells.areaId)?.area?.value.kind !== 'seated'
+    const wish = { eventId: event.eventId, ticketType: type.type, priceType: price.priceType, count }
+    return { ...wish, pick: isStanding ? 'any' : 'best' }
+  })
+}

@@ -1,0 +1,46 @@
+import { coinOf, inCoins } from '#shared/domain/cash'
+import { newId } from '#shared/domain/ids'
+import { houseCharges } from '../../replica'
+import type { Customer } from './customer'
+import { cashier, type Desk } from './desk'
+
+/** The ids of one sale. */
+export interface Sale {
+  basketId: string
+  orderId: string
+}
+
+export const newSale = (): Sale => ({ basketId: newId(), orderId: newId() })
+
+/**
+ * Holds a customer's places, and sells them for cash once `decided` resolves.
+ * @throws Refusal, ClusterFailure, and what `decided` rejects with. Call `clearUp` then.
+ */
+export async function serve(
+  { selling, replica }: Desk,
+  sale: Sale,
+  { wanted }: Customer,
+  decided: () => Promise<void>,
+): Promise<void> {
+  const seller = { ...cashier, approvedBy: undefined }
+  const { totalMinor, currency } = selling.view(await selling.hold(seller, { ...sale, wanted: [wanted] }))
+  await decided()
+  const tenderedMinor = Math.max(
+    totalMinor,
+    inCoins(totalMinor, coinOf(currency, houseCharges(replica.state))),
+  )
+  await selling.commit(seller, {
+    ...sale,
+    payments: [{ method: 'cash', amountMinor: totalMinor, tenderedMinor }],
+  })
+}
+
+/**
+ * Ends a sale that was interrupted, and frees its places.
+ * @returns whether it was made after all
+ */
+export async function clearUp({ selling }: Desk, { basketId, orderId }: Sale): Promise<boolean> {
+  const isMade = (await selling.settle(orderId)) !== undefined
+  if (!isMade) await selling.release(basketId)
+  return isMade
+}

@@ -1,12 +1,11 @@
 import { expect, type Page } from '@playwright/test'
 
 /** Users of the demonstration house, by role. */
-const demoUser = { cashier: 'Nora Keane', manager: 'Aoife Sexton', admin: 'Fergal Dunne' }
+const demoUsername = { cashier: 'nora', manager: 'aoife', admin: 'fergal' }
 
-/** Their passwords. Pressing a user's name signs in without typing the password. */
 export const demoPassword = { cashier: 'quayside', manager: 'saltroad', admin: 'lighthouse' }
 
-export type DemoRole = keyof typeof demoUser
+export type DemoRole = keyof typeof demoUsername
 
 export class SignInPage {
   constructor(readonly page: Page) {}
@@ -16,13 +15,16 @@ export class SignInPage {
     await expect(this.page.getByRole('button', { name: /^Sign in/ }).first()).toBeVisible({ timeout: 60_000 })
   }
 
-  /** Signs in with one press; needs a till with demonstration data. */
+  /** Signs a user of the demonstration in through the form, which stays on the screen that the address names. */
   async signInAs(role: DemoRole): Promise<void> {
-    await this.page.getByRole('button', { name: `Sign in as ${demoUser[role]}` }).click({ timeout: 60_000 })
+    await this.ready()
+    await this.signIn(demoUsername[role], demoPassword[role])
     await expect(this.page.getByRole('navigation', { name: 'Screens' })).toBeVisible()
   }
 
+  /** Signs in with the demonstration's bar hidden, so that the screens are those of a real house. */
   async signIn(username: string, password: string): Promise<void> {
+    await this.page.evaluate(() => sessionStorage.setItem('ticketcd.demonstration-bar', 'hidden'))
     await this.page.getByLabel('Username').fill(username)
     await this.page.getByLabel('Password').fill(password)
     await this.page.getByRole('button', { name: 'Sign in', exact: false }).last().click()

@@ -64,7 +64,8 @@ function Gate() {
         <ClosingQuestion tills={status.closing} />
       </Suspense>
     )
-  if (session.status === 'signed-in' && welcome) return <Shell user={session.user} />
+  if (session.status === 'signed-in' && welcome)
+    return <Shell key={session.user.username} user={session.user} />
   if (!welcome || session.status === 'unknown') {
     if (connecting && !status) return <Connecting />
     if (status?.notStarted !== undefined)

@@ -19,6 +19,9 @@ import { screensFor } from './screens'
 import { TopBar } from './top-bar'
 
 const CardTerminalStrip = loadedLater(async () => (await import('./card-terminal-strip')).CardTerminalStrip)
+const DemonstrationBar = loadedLater(
+  async () => (await import('./demonstration/demonstration-bar')).DemonstrationBar,
+)
 const NotificationLine = loadedLater(
   async () => (await import('./notifications/notification-line')).NotificationLine,
 )
@@ -29,6 +32,7 @@ export function Shell({ user }: { user: SessionUser }) {
   const first = screens[0]
   const screenRef = useRef<HTMLElement>(null)
   const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
+  const demoUsers = useTerminal(state => state.welcome?.demoUsers)
   useAppKeys()
   return (
     <div className="flex h-full flex-col print:block print:h-auto">
@@ -39,6 +43,7 @@ export function Shell({ user }: { user: SessionUser }) {
       >
         {appText.skipToScreen}
       </button>
+      {!trainingId && demoUsers?.[0] && <DemonstrationBar user={user} users={demoUsers} />}
       <TopBar user={user} screens={screens} />
       {!trainingId && mayCall('cashier', user.role) && <NotificationLine key={user.username} />}
       <Banners />

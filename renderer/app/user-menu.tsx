@@ -1,16 +1,18 @@
 import { Menu } from '@base-ui/react/menu'
-import { Bell, Check, GraduationCap, Hash, KeyRound, LogOut } from 'lucide-react'
+import { Bell, Check, GraduationCap, Hash, KeyRound, LogOut, PanelTop } from 'lucide-react'
 import { useLocation } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
 import { mayCall } from '#shared/domain/roles'
 import { languageNames } from '#shared/languages/index'
 import { signOut } from '../stores/session'
+import { useTerminal } from '../stores/terminal'
 import { isCallFailure } from '../transport'
 import { trainingId } from '../transport/training-memory'
 import { MenuPanel, menuItemLook, menuLabelLook } from '../ui/menu'
 import { toggleOverlay } from '../ui/overlay'
 import { appText, languagesText } from '../ui/text'
 import { language } from '../ui/text/language'
+import { hideBar, useIsBarHidden } from './demonstration/bar-memory'
 import { chooseLanguage } from './language'
 import { chooseTheme, useTheme } from './theme'
 import { UserName, userLook } from './user-name'
@@ -40,6 +42,8 @@ export function UserMenu({ user }: { user: SessionUser }) {
 /** What a training leaves out: a password that is changed there would be the real one. */
 function RealItems({ user }: { user: SessionUser }) {
   const [, navigate] = useLocation()
+  const isDemo = useTerminal(state => Boolean(state.welcome?.demoUsers.length))
+  const isBarHidden = useIsBarHidden()
   return (
     <>
       <Menu.Separator className="my-1 border-line border-t" />
@@ -63,6 +67,12 @@ function RealItems({ user }: { user: SessionUser }) {
         <Menu.Item className={menuItemLook} onClick={() => toggleOverlay('training')}>
           <GraduationCap size={16} aria-hidden className="absolute left-2" />
           {appText.menu.training}
+        </Menu.Item>
+      )}
+      {isDemo && isBarHidden && (
+        <Menu.Item className={menuItemLook} onClick={() => hideBar(false)}>
+          <PanelTop size={16} aria-hidden className="absolute left-2" />
+          {appText.menu.demonstrationBar}
         </Menu.Item>
       )}
     </>

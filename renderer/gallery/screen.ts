@@ -16,6 +16,8 @@ const { seated, standing, basket, answers } = recording
 const nowMs = Date.parse(answers['readiness.look'].at)
 Date.now = () => nowMs
 sessionStorage.clear()
+// The recording is of the demonstration, but most states show a screen as every house has it.
+sessionStorage.setItem('ticketcd.demonstration-bar', 'hidden')
 if (state.role !== 'nobody') sessionStorage.setItem('ticketcd.session', 'gallery')
 if (state.hasBasket)
   sessionStorage.setItem(

@@ -17,6 +17,8 @@ export const noEvents: EventsState<never> = { known: false, byId: new Map<string
 
 export const useEvents = create<EventsState>(() => noEvents)
 
+export const inOrder = <Row>({ ids, byId }: EventsState<Row>): Row[] => ids.flatMap(id => byId.get(id) ?? [])
+
 /** One event of the list, as a hook; undefined when it has ended or was never there. */
 export const useEvent = (eventId: string | undefined): EventSummary | undefined =>
   useEvents(state => (eventId === undefined ? undefined : state.byId.get(eventId)))

@@ -26,14 +26,15 @@ export function startStores(): void {
 
 /** Follows the feeds for the user's role while a user is signed in. */
 function followForUser() {
-  let role: Role | undefined
+  let who = ''
   let stops: (() => void)[] = []
   useSession.subscribe(state => {
-    const now = state.status === 'signed-in' ? state.user.role : undefined
-    if (now === role) return
-    role = now
+    const user = state.status === 'signed-in' ? state.user : undefined
+    const now = user ? `${user.role} ${user.username}` : ''
+    if (now === who) return
+    who = now
     for (const stop of stops) stop()
-    stops = feedsFor(role)
+    stops = feedsFor(user?.role)
   })
 }
 

@@ -1,52 +1,97 @@
-import { useState } from 'react'
-import type { Welcome } from '#shared/contract/system'
+import { ArrowRight } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { useLocation } from 'wouter'
 import { isRefusal } from '#shared/errors/refusals'
+import { inOrder, useProgramme } from '../../stores/events'
 import { signIn } from '../../stores/session'
 import { Callout } from '../../ui/banner'
 import { classes } from '../../ui/classes'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Spinner } from '../../ui/spinner'
 import { commonText, signInText as text } from '../../ui/text'
+import { type DemoUser, type Tour, toursOf } from '../../ui/tours'
 import { type ActionState, useAction } from '../../ui/use-action'
 
-type DemoUser = Welcome['demoUsers'][number]
-
-/** One sign-in button per demonstration user. Only a demonstration data folder has such users. */
+/** The demonstration's three cards, and a link for each other user. One press signs in. */
 export function DemoUsers({ users }: { users: readonly DemoUser[] }) {
-  const [chosen, setChosen] = useState<string>()
-  const action = useAction((user: DemoUser) => signIn(user.username, user.password))
+  const [, navigate] = useLocation()
+  const programme = useProgramme()
+  const [chosen, setChosen] = useState<DemoUser>()
+  const { state, busy, run } = useAction(async (user: DemoUser, path: string) => {
+    setChosen(user)
+    navigate(path)
+    await signIn(user.username, user.password)
+  })
+  const tours = toursOf(users)
+  const others = users.filter(user => !tours.some(tour => tour.user === user))
   return (
-    <section className="flex min-h-0 flex-col overflow-y-auto border-line border-l bg-surface px-6 pt-8 pb-6">
-      <h2 className="text-title">{text.who}</h2>
-      <p className="mt-0.5 text-ink-faint text-meta">{text.demo}</p>
-      <ul className="my-4 grid gap-2">
-        {users.map(user => (
-          <li key={user.username}>
-            <button
-              type="button"
-              disabled={action.busy}
-              aria-label={text.signInAs(user.name, commonText.roles[user.role])}
-              onClick={() => {
-                setChosen(user.username)
-                void action.run(user)
-              }}
-              className={classes(
-                'flex h-16 w-full items-center gap-3 rounded-card border border-line bg-surface px-3 text-left transition-colors',
-                'enabled:hover:border-accent-line enabled:hover:bg-accent-soft disabled:cursor-default',
-              )}
+    <section aria-label={text.who} className="mt-5 low:mt-3 grid shrink-0 gap-2">
+      <ul className="grid grid-cols-3 gap-3 narrow:gap-2">
+        {tours.map(tour => (
+          <li key={tour.role} className="grid">
+            <TourCard
+              tour={tour}
+              disabled={busy}
+              onPress={() => void run(tour.user, tour.path(inOrder(programme)))}
             >
-              <Initials name={user.name} />
-              <span className="min-w-0 grow">
-                <b className="block truncate text-panel">{user.name}</b>
-                <span className="block text-ink-faint text-meta">{commonText.roles[user.role]}</span>
-              </span>
-              {action.busy && chosen === user.username && <Spinner />}
-            </button>
+              {busy && chosen === tour.user ? <Spinner /> : <ArrowRight size={16} aria-hidden />}
+            </TourCard>
           </li>
         ))}
       </ul>
-      <Failure state={action.state} name={users.find(({ username }) => username === chosen)?.name ?? ''} />
+      <p className="flex flex-wrap justify-between gap-x-4 text-ink-faint text-meta">
+        {text.demo}
+        {others.map(user => (
+          <button
+            key={user.username}
+            type="button"
+            disabled={busy}
+            onClick={() => void run(user, '/')}
+            className="min-h-6 text-ink-soft underline enabled:hover:text-accent"
+          >
+            {text.signInAs(user.name)}, {commonText.roles[user.role]}
+          </button>
+        ))}
+      </p>
+      <Failure state={state} name={chosen?.name ?? ''} />
     </section>
+  )
+}
+
+const tints: Record<Tour['role'], string> = {
+  cashier: 'bg-accent-fill text-on-accent',
+  manager: 'bg-zone-a text-on-zone-a',
+  admin: 'bg-zone-b text-on-zone-b',
+}
+
+function TourCard(props: { tour: Tour; disabled: boolean; onPress(): void; children: ReactNode }) {
+  const { role, Icon, user } = props.tour
+  const { title, says } = text.tours[role]
+  return (
+    <button
+      type="button"
+      disabled={props.disabled}
+      onClick={props.onPress}
+      className={classes(
+        'group flex min-w-0 flex-col rounded-card border border-line bg-surface p-4 narrow:p-3 text-left shadow-raised transition',
+        'enabled:hover:border-accent-line enabled:hover:shadow-floating disabled:cursor-default',
+      )}
+    >
+      <span className={classes('grid low:size-8 size-10 place-items-center rounded-card', tints[role])}>
+        <Icon size={20} aria-hidden />
+      </span>
+      <b className="mt-3 low:mt-2 narrow:text-tender text-title">{title}</b>
+      <span className="mt-1 mb-3 low:mb-2 grow narrow:text-meta text-ink-soft">{says}</span>
+      <span className="flex w-full items-center gap-1 border-line border-t pt-3 low:pt-2 text-accent">
+        <span className="min-w-0 grow">
+          <span className="block narrow:text-meta text-label [overflow-wrap:anywhere]">
+            {text.signInAs(user.name)}
+          </span>
+          <span className="block text-ink-faint text-meta">{commonText.roles[role]}</span>
+        </span>
+        {props.children}
+      </span>
+    </button>
   )
 }
 
@@ -58,18 +103,5 @@ function Failure({ state, name }: { state: ActionState; name: string }) {
     <Callout tone="warn" title={text.typeIt(name)}>
       {text.typeItNext}
     </Callout>
-  )
-}
-
-function Initials({ name }: { name: string }) {
-  const words = name.split(/\s+/)
-  const letters = [words[0], words.length > 1 ? words.at(-1) : undefined].map(word => word?.charAt(0) ?? '')
-  return (
-    <span
-      aria-hidden
-      className="grid size-9 shrink-0 place-items-center rounded-full bg-hover font-[650] text-ink-soft"
-    >
-      {letters.join('').toUpperCase()}
-    </span>
   )
 }

@@ -1,6 +1,7 @@
+import type { ReactNode } from 'react'
 import type { AnnouncedEvent } from '#shared/contract/events'
 import type { Welcome } from '#shared/contract/system'
-import { useProgramme } from '../../stores/events'
+import { inOrder, useProgramme } from '../../stores/events'
 import { useTerminal } from '../../stores/terminal'
 import { Brand } from '../../ui/brand'
 import { Dot } from '../../ui/chip'
@@ -9,36 +10,38 @@ import { dayAndTime, dayKey, longDay, timeOfDay } from '../../ui/dates'
 import { commonText, named, signInText as text } from '../../ui/text'
 import { useNow } from '../../ui/use-now'
 
-const rowsShown = 6
-
-/** The house side of the sign-in screen: the evening at a glance, live, before anybody has signed in. */
-export function Tonight({ welcome }: { welcome: Welcome }) {
+/**
+ * The house side of the sign-in screen: the evening at a glance, live, before anybody has signed in. `children` stand
+ * above the events, and take half of their room.
+ */
+export function Tonight({ welcome, children }: { welcome: Welcome; children?: ReactNode }) {
   const now = useNow(60_000)
   const { timeZone } = welcome
   return (
-    <section className="flex min-w-0 flex-col bg-sunken px-10 pt-8 pb-6">
+    <section className="flex min-h-0 min-w-0 flex-col overflow-y-auto bg-sunken px-10 narrow:px-6 pt-8 low:pt-5 pb-6 low:pb-3">
       <Brand />
-      <h1 className="mt-10 font-bold text-[28px] leading-9 tracking-[-0.02em]">
+      <h1 className="mt-7 low:mt-3 font-bold text-[28px] leading-9 tracking-[-0.02em]">
         {welcome.venueName ? text.tonight(welcome.venueName) : commonText.productTail}
         <span className="block font-medium text-ink-faint">
           {longDay(now, timeZone)}, {timeOfDay(now, timeZone)}
         </span>
       </h1>
-      <Programme now={now} timeZone={timeZone} />
+      {children}
+      <Programme now={now} timeZone={timeZone} rowsShown={children ? 3 : 6} />
       <ReadyLine version={welcome.version} />
     </section>
   )
 }
 
-function Programme({ now, timeZone }: { now: number; timeZone: string }) {
-  const { known, byId, ids } = useProgramme()
-  if (!known) return <div className="grow" />
-  const events = ids.map(id => byId.get(id)).filter(event => event !== undefined)
+function Programme({ now, timeZone, rowsShown }: { now: number; timeZone: string; rowsShown: number }) {
+  const programme = useProgramme()
+  if (!programme.known) return <div className="grow" />
+  const events = inOrder(programme)
   const today = events.filter(event => dayKey(event.start, timeZone) === dayKey(now, timeZone))
   const shown = (today.length > 0 ? today : events).slice(0, rowsShown)
   const more = today.length - shown.length
   return (
-    <div className="mt-7 min-h-0 grow">
+    <div className="mt-4 low:mt-2 grow">
       {today.length === 0 && (
         <p className="pb-3 text-ink-soft">
           {text.nothingTonight} {shown.length > 0 && `${text.nextEvents}:`}
@@ -63,7 +66,7 @@ function Programme({ now, timeZone }: { now: number; timeZone: string }) {
 function EventRow({ event, when }: { event: AnnouncedEvent; when: string }) {
   const gone = event.status !== 'on-sale' || event.left === 0
   return (
-    <li className="flex h-14 items-center gap-4 border-line border-b">
+    <li className="flex h-14 low:h-11 items-center gap-4 border-line border-b">
       <time dateTime={event.start} className="min-w-11 shrink-0 text-tender">
         {when}
       </time>
@@ -87,7 +90,7 @@ function placesText({ status, left }: AnnouncedEvent): string {
 function ReadyLine({ version }: { version: string }) {
   const phase = useTerminal(state => state.status?.phase)
   return (
-    <p className="flex items-center gap-2 pt-4 text-ink-faint text-meta">
+    <p className="flex items-center gap-2 pt-4 low:pt-2 text-ink-faint text-meta">
       {phase && (
         <>
           <Dot tone={phase === 'selling' ? 'ok' : 'danger'} />

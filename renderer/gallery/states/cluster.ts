@@ -12,7 +12,7 @@ const notUp = { ...signedOut, answers: { 'system.welcome': new Refusal('STARTING
 const cause = { code: 'shut-out', detail: '' } as const
 
 export const clusterStates: Record<string, State> = {
-  'sign-in/full': { ...signedOut, shows: ({ signInText }) => signInText.who },
+  'sign-in/full': { ...signedOut, shows: ({ signInText }) => signInText.tours.cashier.title },
   'first-start/empty': {
     ...signedOut,
     change: ({ answers }) => Object.assign(answers['system.welcome'], { empty: true }),

@@ -3,6 +3,7 @@ import { cardTerminalStates } from './card-terminal'
 import { clusterStates } from './cluster'
 import { counterStates } from './counter'
 import { dayStates } from './day'
+import { demonstrationStates } from './demonstration'
 import { drawerStates } from './drawer'
 import { goodsStates } from './goods'
 import { hallStates } from './halls'
@@ -27,6 +28,7 @@ export const states = {
   ...peopleStates,
   ...hallStates,
   ...clusterStates,
+  ...demonstrationStates,
 }
 
 export const sizes = [

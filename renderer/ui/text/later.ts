@@ -14,6 +14,7 @@ export const {
   codesText,
   connectionText,
   dayPageText,
+  demonstrationText,
   documentsText,
   drawerPaperText,
   drawerText,

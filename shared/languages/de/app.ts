@@ -153,6 +153,7 @@ export const appText: Catalogue['appText'] = {
     password: 'Passwort ändern',
     pin: 'Ihre PIN',
     training: 'Übung (Training)',
+    demonstrationBar: 'Leiste des Beispielhauses zeigen',
     signOut: 'Abmelden',
   },
   crash: {

@@ -165,6 +165,7 @@ export const appText = {
     password: 'Change password',
     pin: 'Your PIN',
     training: 'Training',
+    demonstrationBar: 'Show the demonstration’s bar',
     signOut: 'Sign out',
   },
 

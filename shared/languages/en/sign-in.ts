@@ -9,12 +9,17 @@ export const signInText = {
   cancelled: 'Cancelled',
   notOnSale: 'Not on sale',
 
-  who: 'Who is at this till?',
-  demo: 'Demonstration house: click a name to sign in.',
+  who: 'What would you like to try?',
+  demo: 'This is a demonstration house. Nothing here is real.',
+  tours: {
+    cashier: { title: 'Sell tickets', says: 'Choose the places and take the money, in three clicks.' },
+    manager: { title: 'See revenue', says: 'What was sold today and this season, in live charts.' },
+    admin: { title: 'Check the cluster', says: 'Make a part of it fail, and see that selling goes on.' },
+  },
   /** For a demonstration user whose password was changed. */
   typeIt: (name: string) => `${name}’s password was changed.`,
   typeItNext: 'Type it on the right.',
-  signInAs: (name: string, role: string) => `Sign in as ${name}, ${role}`,
+  signInAs: (name: string) => `Sign in as ${name}`,
 
   title: 'Sign in',
   till: (terminalId: string) => `Till ${terminalId}`,

@@ -1,0 +1,18 @@
+import type { Catalogue } from '..'
+import { count, isOne } from './format'
+
+const tickets = (howMany: number) => `${count(howMany)} ${isOne(howMany) ? 'Karte' : 'Karten'}`
+
+export const demonstrationText: Catalogue['demonstrationText'] = {
+  name: 'Beispielhaus',
+  hide: 'Diese Leiste ausblenden',
+  secondCashier: 'Zweite Kassiererin',
+  begins: name => `${name} öffnet ihre Kasse.`,
+  sold: (name, till, howMany, event) => `${name} hat an ${till} ${tickets(howMany)} für ${event} verkauft.`,
+  soldInAll: (name, howMany) => `${name} hat in ihrer Schicht ${tickets(howMany)} verkauft.`,
+  stopped: {
+    enough: name => `${name} hat alle bedient und ihre Kasse geschlossen.`,
+    'few-left': name => `${name} überlässt Ihnen die letzten Plätze.`,
+    failed: name => `${name} konnte nicht weiterverkaufen. Schalten Sie sie wieder ein.`,
+  },
+}

@@ -1,0 +1,19 @@
+import type { StoppedBecause } from '../../contract/second-cashier'
+import { counted } from './format'
+
+const tickets = (howMany: number) => counted(howMany, 'ticket')
+
+export const demonstrationText = {
+  name: 'Demonstration',
+  hide: 'Hide this bar',
+  secondCashier: 'Second cashier',
+  begins: (name: string) => `${name} is opening her till.`,
+  sold: (name: string, till: string, howMany: number, event: string) =>
+    `${name} at ${till} sold ${tickets(howMany)} for ${event}.`,
+  soldInAll: (name: string, howMany: number) => `${name} sold ${tickets(howMany)} in her shift.`,
+  stopped: {
+    enough: name => `${name} has served her queue and closed her till.`,
+    'few-left': name => `${name} leaves the last places to you.`,
+    failed: name => `${name} could not go on selling. Switch her on to try again.`,
+  } satisfies Record<StoppedBecause, (name: string) => string>,
+}

@@ -3,6 +3,7 @@ import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'electron-vite'
 import { initialChunkOf, initialScriptLimit } from './resources/build/initial-script.mjs'
+import { leanHttp } from './resources/build/lean-http.mjs'
 import { secondPage } from './resources/build/second-page.mjs'
 import { wholeLanguages } from './resources/build/whole-languages.mjs'
 
@@ -15,6 +16,7 @@ const page = pageConfig()
 
 export default defineConfig({
   main: {
+    plugins: [leanHttp()],
     // fflate's build for Node declares `require`, which collides with the one that electron-vite adds to a chunk.
     resolve: { alias: [{ find: /^fflate$/, replacement: 'fflate/browser' }] },
     build: {

@@ -13,12 +13,11 @@ export interface FoundCluster {
   nameOf(endpoint: string): string
 }
 
-/** etcd's client takes 0.3 s to load, so it is loaded while the nodes start, not before. */
 export const loadClient = () => import('../cluster/connection')
 
 /** Returns the cluster at the given endpoints. Without endpoints, starts this computer's own cluster. */
 export async function findCluster(
-  { dataDir, endpoints, nodes: count = 3, log }: AppOptions,
+  { dataDir, endpoints, nodes: count = 3, log, onNode = () => {} }: AppOptions & { onNode?(): void },
   status: StatusBoard,
   running: Running,
 ): Promise<FoundCluster> {
@@ -33,7 +32,7 @@ export async function findCluster(
   )
   const usedBefore = hadHouse(dataDir)
   const nodes = await startRestartable(() =>
-    startLocalCluster({ dataDir, nodes: count, binary, findNewer, log, usedBefore, onNode: loadClient }),
+    startLocalCluster({ dataDir, nodes: count, binary, findNewer, log, usedBefore, onNode }),
   )
   running.atEnd(() => nodes.stop())
   return {

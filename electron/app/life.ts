@@ -6,11 +6,11 @@ import type { Rescue } from '../services/backups/rescue'
 import { systemClock } from '../services/clock'
 import { createStatusBoard, type StatusBoard } from '../services/terminal/status'
 import type { AppOptions } from '.'
-import { findCluster } from './find-cluster'
+import { findCluster, loadClient } from './find-cluster'
 import { openAccess } from './open-access'
 import { unlessAborted } from './patience'
 import { Running } from './running'
-import { startTerminal, type TerminalOptions } from './start-terminal'
+import type { TerminalOptions } from './start-terminal'
 import { createTraining } from './training'
 
 /** A terminal from its start until it ends, or is started again on another cluster. */
@@ -33,6 +33,14 @@ const needsDecision: readonly LocalClusterReason[] = ['not-started', 'data-lost'
 /** Advice for a headless start, where nobody sees the rescue page. */
 const whatToDo = `Start the application without --headless to decide what is done, or restore a backup: ${cliCommand()} restore FILE.`
 
+const loadTerminal = () => import('./start-terminal')
+
+/** The services and etcd's client take most of a second to load. That happens while the nodes elect a leader, not before. */
+function loadAhead(): void {
+  // Whoever needs them later gets the failure.
+  void Promise.allSettled([loadClient(), loadTerminal()])
+}
+
 export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>): Life {
   const { clock = systemClock, onCluster = () => {}, log } = options
   const running = new Running()
@@ -44,7 +52,7 @@ export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>
   const training = createTraining(options)
 
   access.onMoved(onCluster)
-  const cluster = findCluster(options, status, running).catch(async (failure: unknown) => {
+  const cluster = findCluster({ ...options, onNode: loadAhead }, status, running).catch(async (failure: unknown) => {
     const isForRescue = failure instanceof LocalClusterFailure && needsDecision.includes(failure.reason)
     if (!isForRescue) throw failure
     if (!options.isAttended)
@@ -61,6 +69,7 @@ export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>
   endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})
   const ready = cluster.then(async found => {
     const parts = { clock, status, access, cluster: found, signal: closing.signal }
+    const { startTerminal } = await loadTerminal()
     services = await startTerminal({ ...options, ...parts }, running)
   })
   ready.catch((error: unknown) => {

@@ -1,4 +1,4 @@
-import { certifyTill, type KeyPair, makeAuthority, makeNodeCertificate } from '../../cluster/certificates'
+import type { KeyPair } from '../../cluster/certificates'
 import type { InvitedRecord, InvitedTill } from '../../cluster/gateway/invited-record'
 import type { Clock } from '../clock'
 
@@ -11,6 +11,9 @@ const renewedAfterMs = 30 * dayMs
 /** A clock on another computer may be behind. */
 const behindMs = dayMs
 
+/** Loaded on demand: its library is large, and most starts issue no certificate. */
+const certificates = () => import('../../cluster/certificates')
+
 export type Vouching = ReturnType<typeof vouching>
 
 /** Issues all certificates for invitations, and sets their lifetimes. */
@@ -20,17 +23,20 @@ export function vouching(clock: Clock) {
     until: new Date(clock.now() + ms),
   })
   return {
-    newAuthority: (): Promise<KeyPair> => makeAuthority('TickETCD Box Office', validFor(lifelongMs)),
+    newAuthority: async (): Promise<KeyPair> =>
+      (await certificates()).makeAuthority('TickETCD Box Office', validFor(lifelongMs)),
 
     /** This computer's certificate for one of its addresses, followed by the authority's. */
     async forComputer({ authority }: InvitedRecord, address: string): Promise<KeyPair> {
+      const { makeNodeCertificate } = await certificates()
       const { certificate, key } = await makeNodeCertificate(authority, [address], validFor(lifelongMs))
       return { certificate: certificate + authority.certificate, key }
     },
 
     /** @param folder computer and data folder, as the till names them */
-    forTill({ authority }: InvitedRecord, publicKey: string, folder: string): Promise<string> {
+    async forTill({ authority }: InvitedRecord, publicKey: string, folder: string): Promise<string> {
       const [computer = ''] = folder.split(':')
+      const { certifyTill } = await certificates()
       return certifyTill(authority, publicKey, computer.slice(0, 64), validFor(tillValidMs))
     },
 

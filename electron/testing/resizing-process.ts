@@ -12,7 +12,7 @@ import { put } from '../cluster/txn'
 import { defaultCacheDir } from '../data-folder'
 import { quietLog } from './log'
 
-const [dataDir = '', size, step] = process.argv.slice(2)
+const [dataDir = '', size, step = ''] = process.argv.slice(2)
 
 /** Kills all processes at once, as a power cut does, so that none can clean up. */
 function killEverything() {
@@ -22,17 +22,25 @@ function killEverything() {
   process.kill(process.pid, 'SIGKILL')
 }
 
+/** A step whose answer is lost, as when a member removes itself, counts as done when the resize goes on to this one. */
+const following: Record<string, string> = {
+  addLearner: 'startNode',
+  promote: 'counts',
+  moveLeader: 'remove',
+  remove: 'dropNode',
+}
+let wasTried = false
+
 /** Wraps `target` so that it kills everything as soon as `step` is done. */
 const deadly = <T extends object>(target: T): T =>
   new Proxy(target, {
     get(_, name) {
+      if (wasTried && name === following[step]) killEverything()
       const value: unknown = Reflect.get(target, name)
       if (name !== step || typeof value !== 'function') return value
       return async (...args: unknown[]) => {
-        await value(...args).catch((error: unknown) => {
-          // A resize goes on without this step, which can time out on a busy computer. The kill must come all the same.
-          if (step !== 'moveLeader') throw error
-        })
+        wasTried = true
+        await value(...args)
         if (step === 'startNode') await untilAllHaveBegun()
         killEverything()
       }

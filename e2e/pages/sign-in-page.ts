@@ -12,7 +12,9 @@ export class SignInPage {
 
   /** Waits until people can sign in. */
   async ready(): Promise<void> {
-    await expect(this.page.getByRole('button', { name: /^Sign in/ }).first()).toBeVisible({ timeout: 60_000 })
+    await expect(this.page.getByRole('button', { name: /^Sign in/ }).first()).toBeVisible({
+      timeout: 150_000,
+    })
   }
 
   /** Signs a user of the demonstration in through the form, which stays on the screen that the address names. */

@@ -64,7 +64,7 @@ test(
       await expect(page.getByLabel('Reason')).toBeHidden()
     })
 
-    await test.step('a handover to a tray that the house never had takes two keys', async () => {
+    await test.step('a handover to the next tray takes two keys', async () => {
       await press('Shift+S', 'Enter')
       await expect(line).toContainText('Drawer 2')
     })
@@ -94,12 +94,12 @@ test(
       )
       await expect(page.getByText('The cash is right')).toBeVisible()
       expect(counted + (await press('Enter'))).toBeLessThanOrEqual(40)
-      await expect(page.getByText('Z report 1 is printed')).toBeVisible()
+      await expect(page.getByText('Z report 25 is printed')).toBeVisible()
     })
 
     await test.step('a manager approves it, and its rest is the next float', async () => {
       await office.getByRole('link', { name: 'Drawer', exact: true }).click()
-      await office.getByRole('link', { name: /Z 1/ }).click()
+      await office.getByRole('link', { name: /Z 25/ }).click()
       await office.getByRole('button', { name: 'Approve' }).click()
       await expect(office.getByText('Approved by')).toBeVisible()
       await page.getByRole('link', { name: 'Counter' }).click()
@@ -142,7 +142,7 @@ test(
       const counted = await press(...cash, ...column('1', '129.60'))
       await expect(page.getByText('The cash is right')).toBeVisible()
       expect(counted + (await press('Enter'))).toBeLessThanOrEqual(55)
-      await expect(page.getByText('Z report 2 is printed')).toBeVisible()
+      await expect(page.getByText('Z report 26 is printed')).toBeVisible()
     })
   },
 )

@@ -40,6 +40,11 @@ export function allotSeats(show: Show, random: Random): Allot {
     for (const number of seats) if (blocked) blocked.free[number - 1] = false
   }
 
+  const freeIn = new Map<string, number>()
+  const count = (zone: string, more: number) => freeIn.set(zone, (freeIn.get(zone) ?? 0) + more)
+  for (const { seats, free } of rows)
+    for (const [index, { zone }] of seats.entries()) if (free[index]) count(zone, 1)
+
   const take = (row: FillingRow, index: number): Allotted => {
     const seat = row.seats[index]
     const ticketType = show.ticketTypes.find(
@@ -48,6 +53,7 @@ export function allotSeats(show: Show, random: Random): Allot {
     if (!seat || !ticketType)
       throw new Error(`no ticket sells ${row.areaName}, row ${row.label}, ${index + 1}`)
     row.free[index] = false
+    count(seat.zone, -1)
     const { areaId, areaName, label } = row
     return { areaId, areaName, slot: seat.slot, placeLabel: seatLabel(label, seat.label), ticketType }
   }
@@ -79,7 +85,7 @@ export function allotSeats(show: Show, random: Random): Allot {
   }
 
   const seatTogether = (size: number): Allotted[] => {
-    for (const zone of zonesByDemand(rows, random)) {
+    for (const zone of zonesByDemand(freeIn, random)) {
       const found = together(size, zone)
       if (found) return found
     }
@@ -114,12 +120,8 @@ function costOf(row: FillingRow, start: number, size: number): number {
 }
 
 /** Every zone once, in random order, weighted towards better zones and those with more free seats. */
-function zonesByDemand(rows: readonly FillingRow[], random: Random): string[] {
-  const free = new Map<string, number>()
-  for (const row of rows)
-    for (const [index, seat] of row.seats.entries())
-      if (row.free[index]) free.set(seat.zone, (free.get(seat.zone) ?? 0) + 1)
-  const best = [...free.keys()].sort()
+function zonesByDemand(free: ReadonlyMap<string, number>, random: Random): string[] {
+  const best = [...free.keys()].filter(zone => free.get(zone)).sort()
   const left = best.map((zone, rank) => ({ zone, demand: (free.get(zone) ?? 0) * (best.length - rank) }))
   const order: string[] = []
   while (left.length > 0) {

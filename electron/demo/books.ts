@@ -1,5 +1,6 @@
 import type { Action } from '#shared/contract/actions'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/domain/order'
+import type { Posting } from '#shared/drawer/posting'
 import type { Entry } from '../cluster/bulk'
 import { claimsOf, keyspace, type Ledger, purchasesOf } from '../keyspace'
 import { auditPart, chainHash, chainStart, numbersOf } from '../keyspace/audit-chain'
@@ -7,12 +8,14 @@ import { auditPart, chainHash, chainStart, numbersOf } from '../keyspace/audit-c
 /** A till's numbers and its chain of audit records, as they would have grown sale by sale. */
 export interface TillBooks {
   readonly terminalId: string
+  /** The ledger as it stands. Whoever takes a number from it in another way writes that back. */
+  readonly state: Ledger
   /** The next order number, such as `F01-000123`: without gaps, from 1. */
   nextOrder(): string
   /** The next receipt number, such as `F01-R000123`: without gaps, from 1. */
   nextReceipt(): string
   /** The record that continues the chain. */
-  record(what: { at: string; actor: string; subject: string } & Action): Entry
+  record(what: { at: string; actor: string; subject: string; posting?: Posting } & Action): Entry
   /** The ledger with the current numbers. */
   ledger(): Entry
 }
@@ -23,6 +26,7 @@ export function openBooks(terminalId: string, ledger?: Ledger): TillBooks {
   const sixDigits = (n: number) => String(n).padStart(6, '0')
   return {
     terminalId,
+    state,
     nextOrder: () => `${terminalId}-${sixDigits(++state.lastOrder)}`,
     nextReceipt: () => `${terminalId}-R${sixDigits(++state.lastReceipt)}`,
     record(what) {
@@ -92,9 +96,7 @@ export function saleEntries(books: TillBooks, sale: PastSale): Entry[] {
     ...(sale.imported && { imported: sale.imported }),
   }
   return [
-    { key: keyspace.order.key(order.orderId), value: keyspace.order.encode(order) },
-    ...entries(claimsOf(order)),
-    ...entries(purchasesOf(order)),
+    ...orderEntries(order),
     books.record({
       at: sale.settledAt,
       actor: sale.seller,
@@ -104,6 +106,13 @@ export function saleEntries(books: TillBooks, sale: PastSale): Entry[] {
     }),
   ]
 }
+
+/** An order as it stands, with its claims and its buyer's index. */
+export const orderEntries = (order: Order): Entry[] => [
+  { key: keyspace.order.key(order.orderId), value: keyspace.order.encode(order) },
+  ...entries(claimsOf(order)),
+  ...entries(purchasesOf(order)),
+]
 
 const entries = (texts: ReadonlyMap<string, string>): Entry[] =>
   [...texts].map(([key, value]) => ({ key, value }))

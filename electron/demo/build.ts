@@ -4,37 +4,52 @@ import type { Section, Venue } from '#shared/domain/venue'
 import translatedNames from '../../resources/demo/names.json' with { type: 'json' }
 import type { Entry } from '../cluster/bulk'
 import { keyspace, releaseLevel, slotPart } from '../keyspace'
-import { openBooks, saleEntries, type TillBooks } from './books'
-import { demoHouse } from './content'
-import { pastSales } from './past-sales'
+import { demoCustomers, demoHouse, managersTill } from './content'
+import { customerEntry, drawCustomers } from './customers'
+import { mapInSlices } from './in-slices'
+import { type Happening, Office, occasionAt } from './office'
+import { audienceOf } from './past-sales'
 import { seededRandom } from './random'
+import { weekOfShifts } from './shifts'
 import { instantText, programmeAt, type Show } from './shows'
+import { sale } from './trade'
+import { lastWeeksTrade } from './week'
 
 const { venue } = demoHouse
 
 /**
- * The demonstration house as keys and values, its people left out: their passwords are hashed where they are stored.
- * The same `seed` (an integer) and `now` (an instant) give the same bytes; `now` decides the dates, `seed` who bought
- * what and when.
+ * The demonstration house as keys and values. Those who can sign in are left out: their passwords are hashed where they
+ * are stored. The same `seed` (an integer) and `now` (an instant) give the same bytes; `now` decides the dates, `seed`
+ * who bought what and when.
  */
-export function buildDemo(options: { seed: number; now: string }): Entry[] {
-  const now = Temporal.Instant.from(options.now)
-  const { calendar, sections, shows } = programmeAt(now)
-  const enrolledAt = instantText(calendar.boxOfficeOpens(-enrolledDaysAgo))
-  const books = new Map(demoHouse.tills.map(({ terminalId }) => [terminalId, openBooks(terminalId)]))
+export async function buildDemo({ seed, now }: { seed: number; now: string }): Promise<Entry[]> {
+  const nowMs = Date.parse(now)
+  const { calendar, sections, shows: coming, pastShows } = programmeAt(Temporal.Instant.from(now))
+  const shows = [...coming, ...pastShows]
+  const enrolled = calendar.boxOfficeOpens(-enrolledDaysAgo)
+  const enrolledAt = instantText(enrolled)
+  const random = seededRandom(seed, 'house')
+  const customers = drawCustomers(random)
+  const buyers = [...customers, ...regulars].map(({ username }) => username)
+  const audiences = new Map(
+    await mapInSlices(shows, show => {
+      const { eventId } = show.event
+      return [eventId, audienceOf(show, { calendar, nowMs, buyers }, seededRandom(seed, eventId))] as const
+    }),
+  )
+  const trade = lastWeeksTrade({ audiences, calendar, nowMs, random })
+  const visits = [...audiences.values()].flatMap(audience => audience.visits)
 
-  const past = shows
-    .flatMap(show => [
-      ...houseBlocks(show),
-      ...pastSales(show, calendar, now.epochMilliseconds, seededRandom(options.seed, show.event.eventId)).map(
-        sale => ({
-          at: sale.settledAt,
-          terminalId: sale.terminalId,
-          write: (books: TillBooks) => saleEntries(books, sale),
-        }),
-      ),
-    ])
-    .sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
+  const office = new Office()
+  const past = [
+    pinsSet(enrolled.epochMilliseconds),
+    ...shows.flatMap(houseBlocks),
+    ...visits.map(sale),
+    ...trade,
+    ...weekOfShifts(calendar, shows, nowMs),
+  ].sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
+  await mapInSlices(past, ({ happen }) => happen(office))
+  const firstCame = new Map([...office.orders.values()].reverse().map(own => [own.buyer, own.startedAt]))
 
   return [
     ...settings(shows),
@@ -54,19 +69,32 @@ export function buildDemo(options: { seed: number; now: string }): Entry[] {
       }),
     })),
     ...shows.flatMap(showEntries),
-    ...past.flatMap(({ terminalId, write }) => write(booksOf(books, terminalId))),
-    ...[...books.values()].map(till => till.ledger()),
+    ...(await office.entries()),
     ...wishes(shows, enrolledAt),
+    ...customers.map(own => customerEntry(own, firstCame.get(own.username) ?? enrolledAt, random)),
   ]
 }
 
 /** The tills of the demonstration were set up before any of its evenings was announced. */
-const enrolledDaysAgo = 120
+const enrolledDaysAgo = 372
 
-function booksOf(books: ReadonlyMap<string, TillBooks>, terminalId: string): TillBooks {
-  const found = books.get(terminalId)
-  if (!found) throw new Error(`resources/demo: there is no till ${terminalId}`)
-  return found
+/** The customers whom the demonstration names come more often than those who were drawn. */
+const regulars = [
+  ...demoHouse.users.filter(({ role }) => role === 'customer'),
+  ...demoHouse.customers,
+  ...demoCustomers.known.filter(({ address }) => address),
+].flatMap(person => [person, person])
+
+/** The supervisors chose their PINs on the first day. */
+function pinsSet(atMs: number): Happening {
+  const occasion = occasionAt(managersTill, atMs)
+  return {
+    at: occasion.at,
+    happen(office) {
+      for (const { username: by } of demoHouse.users.filter(({ pin }) => pin))
+        office.record({ ...occasion, by }, { subject: keyspace.user.key(by), action: 'pin-set', detail: {} })
+    },
+  }
 }
 
 function venueValue(sections: readonly Section[]): Venue {
@@ -122,15 +150,11 @@ function showEntries({ event, areas, ticketTypes }: Show): Entry[] {
 }
 
 /** Seats the house keeps, entered by the manager the moment the show was announced. */
-function houseBlocks({ event, performance, sections }: Show) {
-  const manager = demoHouse.users.find(({ role }) => role === 'manager')
-  const office = demoHouse.tills.find(({ seller }) => seller === manager?.username)
-  if (!manager || !office) throw new Error('resources/demo: no till is run by a manager')
-  const at = event.salesFrom ?? event.start
+function houseBlocks({ event, performance, sections }: Show): Happening[] {
+  const occasion = occasionAt(managersTill, Date.parse(event.salesFrom ?? event.start))
   return performance.blocks.map(({ section, row, seats, kind, reason }) => ({
-    at,
-    terminalId: office.terminalId,
-    write(books: TillBooks): Entry[] {
+    at: occasion.at,
+    happen(office) {
       const plan = sections
         .find(({ sectionId }) => sectionId === section)
         ?.rows.find(({ label }) => label === row)
@@ -139,12 +163,13 @@ function houseBlocks({ event, performance, sections }: Show) {
         if (slot === undefined) throw new Error(`resources/demo: ${section} has no such seat in row ${row}`)
         return {
           key: keyspace.claim.key(event.eventId, section, slotPart(slot)),
-          value: keyspace.claim.encode({ state: 'block', kind, reason, by: manager.username }),
+          value: keyspace.claim.encode({ state: 'block', kind, reason, by: occasion.by }),
         }
       })
       const detail = { areaId: section, row, seats: [...seats], kind, reason }
       const subject = keyspace.event.key(event.eventId)
-      return [...claims, books.record({ at, actor: manager.username, action: 'block', subject, detail })]
+      office.write(...claims)
+      office.record(occasion, { action: 'block', subject, detail })
     },
   }))
 }

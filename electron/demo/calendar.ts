@@ -13,6 +13,8 @@ export interface Calendar {
   instantOf(when: When): Temporal.Instant
   /** When the box office opens, `days` after the first day; negative is before it. */
   boxOfficeOpens(days: number): Temporal.Instant
+  /** When the box office opened so many days before today, in epoch milliseconds. For 0, that may be still to come. */
+  openedDaysAgo(days: number): number
 }
 
 /**
@@ -39,6 +41,14 @@ export function programmeCalendar(options: {
   const firstDay = Temporal.Instant.compare(now, lastSale) < 0 ? today : today.add({ days: 1 })
   const free = firstDay.add({ days: 2 })
 
+  // Every show asks for the same days, and a time zone's rules are slow to apply.
+  const openings = new Map<number, Temporal.Instant>()
+  const boxOfficeOpens = (days: number) => {
+    const opens = openings.get(days) ?? local(firstDay.add({ days }), opensAt)
+    openings.set(days, opens)
+    return opens
+  }
+
   return {
     firstDay,
     instantOf(when) {
@@ -46,6 +56,7 @@ export function programmeCalendar(options: {
       const ahead = (weekdays.indexOf(when.weekday) + 1 - free.dayOfWeek + 7) % 7
       return local(free.add({ days: ahead + 7 * (when.nth - 1) }), when.at)
     },
-    boxOfficeOpens: days => local(firstDay.add({ days }), opensAt),
+    boxOfficeOpens,
+    openedDaysAgo: days => local(today.subtract({ days }), opensAt).epochMilliseconds,
   }
 }

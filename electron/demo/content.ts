@@ -1,11 +1,17 @@
 import { z } from 'zod'
+import { pin } from '#shared/contract/approvals'
 import { article } from '#shared/contract/goods'
 import { id, nameId } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
+import { profile } from '#shared/domain/profile'
 import { role } from '#shared/domain/roles'
 import { stage } from '#shared/domain/venue'
+import { madeKind } from '#shared/drawer/movement'
+import customersFile from '../../resources/demo/customers.json' with { type: 'json' }
 import houseFile from '../../resources/demo/house.json' with { type: 'json' }
+import lastSeasonFile from '../../resources/demo/last-season.json' with { type: 'json' }
 import programmeFile from '../../resources/demo/programme.json' with { type: 'json' }
+import weekFile from '../../resources/demo/week.json' with { type: 'json' }
 
 /** Local wall-clock time of the venue, `19:30`. */
 const clockTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/)
@@ -13,13 +19,10 @@ const share = z.number().min(0).max(1)
 const count = z.number().int().min(1)
 const daysAgo = z.number().int().min(0).max(365)
 
-/** One price a price type, in the house's order of price types; written in euros, kept in cents. */
-const prices = z.array(
-  z
-    .number()
-    .transform(major => Math.round(major * 100))
-    .pipe(amountMinor),
-)
+/** Written in euros, kept in cents. */
+const euros = z.number().transform(major => Math.round(major * 100))
+/** One price a price type, in the house's order of price types. */
+const prices = z.array(euros.pipe(amountMinor))
 
 /** One row as an architect would count it: seats from the left of the plan, numbered from 1. */
 const rowPlan = z.strictObject({
@@ -95,6 +98,7 @@ const house = z.strictObject({
       email: z.string(),
       role,
       password: z.string().min(8),
+      pin: pin.optional(),
     }),
   ),
   customers: z.array(z.strictObject({ username: nameId, name: z.string() })),
@@ -104,14 +108,14 @@ const house = z.strictObject({
 })
 
 const when = z.union([
-  z.strictObject({ day: z.number().int().min(0).max(1), at: clockTime }),
+  z.strictObject({ day: z.number().int().max(1), at: clockTime }),
   z.strictObject({
     weekday: z.enum(['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday']),
     nth: count,
     at: clockTime,
   }),
 ])
-/** The first or second evening, or the nth such weekday after them; see `calendar.ts`. */
+/** A day counted from the first evening, or the nth such weekday after the second; see `calendar.ts`. */
 export type When = z.infer<typeof when>
 
 const block = z.strictObject({
@@ -154,10 +158,54 @@ const production = z.strictObject({
 })
 export type Production = z.infer<typeof production>
 
-/** The demonstration house and its programme, as written by hand in `resources/demo`. */
+const programme = z.strictObject({ productions: z.array(production) })
+const words = z.array(z.string()).min(1)
+
+/** `drawn` customers are put together from the lists. Among the `known` ones are a household and some doubles. */
+const customers = z.strictObject({
+  drawn: count,
+  firstNames: words,
+  surnames: words,
+  streets: words,
+  towns: words,
+  accessNeeds: words,
+  notes: words,
+  known: z.array(profile),
+})
+
+const atTill = z.strictObject({ daysAgo, till: id, amount: euros })
+
+/** The last `days` before today, on which the house has kept shifts. */
+const week = z.strictObject({
+  days: count,
+  float: euros,
+  safe: z.strictObject({ stock: euros, reason: z.string() }),
+  bankedDaysAgo: z.array(daysAgo),
+  movements: z.array(atTill.extend({ kind: madeKind, reason: z.string() })),
+  differences: z.array(atTill.extend({ note: z.string() })),
+  reservations: z.array(z.strictObject({ eventId: id, name: z.string(), phone: z.string() })),
+  refund: z.strictObject({ eventId: id, buyer: nameId, soldDaysAgo: daysAgo, daysAgo, reason: z.string() }),
+  exchange: z.strictObject({ from: id, to: id, buyer: nameId, daysAgo }),
+  voucher: z.strictObject({ code: id, name: z.string(), percent: count }),
+  giftCards: z.array(z.strictObject({ code: id, amount: euros })),
+})
+
+/** The demonstration house, its programme and its past, as written by hand in `resources/demo`. */
 export const demoHouse = house.parse(houseFile)
-export const demoProductions = z
-  .strictObject({ productions: z.array(production) })
-  .parse(programmeFile).productions
+export const demoProductions = programme.parse(programmeFile).productions
+export const lastSeason = programme.parse(lastSeasonFile).productions
+export const demoCustomers = customers.parse(customersFile)
+export const demoWeek = week.parse(weekFile)
 
 export type DemoHouse = typeof demoHouse
+export type Till = DemoHouse['tills'][number]
+
+/** The till at which the manager works, and does the office's work too. */
+export const managersTill = tillOfManager()
+
+function tillOfManager(): Till {
+  const manager = demoHouse.users.find(({ role }) => role === 'manager')
+  const till = demoHouse.tills.find(({ seller }) => seller === manager?.username)
+  if (!till) throw new Error('resources/demo: no till is run by a manager')
+  return till
+}

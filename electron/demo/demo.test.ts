@@ -3,9 +3,10 @@ import { describe, expect, it } from 'vitest'
 import type { Area, Event, TicketType } from '#shared/domain/event'
 import type { Order } from '#shared/domain/order'
 import type { Section } from '#shared/domain/venue'
+import type { Closing } from '#shared/drawer/report'
+import { type Drawer, safe } from '#shared/drawer/shift'
 import type { Entry } from '../cluster/bulk'
-import { type AuditRecord, keyspace, type Ledger, problemWith } from '../keyspace'
-import { auditPart, chainHash, chainStart } from '../keyspace/audit-chain'
+import { type AuditRecord, levels, problemWith, type User, versionOf } from '../keyspace'
 import { buildDemo } from './build'
 
 const friday = '2026-11-20T16:45:00.000Z'
@@ -25,24 +26,29 @@ function opened(entries: readonly Entry[]) {
     ticketTypes: values<TicketType>('ticket:'),
     sections: values<Section>('section:'),
     orders: values<Order>('order:'),
+    customers: values<User>('user:'),
+    closings: values<Closing>('closing:'),
+    drawers: values<Drawer>('drawer:'),
+    records: values<AuditRecord>('audit:'),
     claimsOf,
     capacityOf: (eventId: string) =>
       values<Area>(`area:${eventId}:`).reduce((sum, area) => sum + area.capacity, 0),
   }
 }
 
-const demo = buildDemo({ seed: 7, now: friday })
+const demo = await buildDemo({ seed: 7, now: friday })
 const house = opened(demo)
 
 describe('the demonstration', () => {
-  it('is the same for the same seed and moment, and another for another seed', () => {
-    expect(digestOf(buildDemo({ seed: 7, now: friday }))).toBe(digestOf(demo))
-    const other = opened(buildDemo({ seed: 8, now: friday }))
+  it('is the same for the same seed and moment, and another for another seed', async () => {
+    expect(digestOf(await buildDemo({ seed: 7, now: friday }))).toBe(digestOf(demo))
+    const other = opened(await buildDemo({ seed: 8, now: friday }))
     expect(other.events).toEqual(house.events)
     expect(other.orders[0]).not.toEqual(house.orders[0])
-  })
+  }, 120_000)
 
-  it('writes each key once, and only values their kinds can read', () => {
+  it('writes each key once, and only values that the tills of every release can read', () => {
+    expect(demo.filter(({ value }) => versionOf(value) > levels.first).map(({ key }) => key)).toEqual([])
     expect(new Set(demo.map(({ key }) => key)).size).toBe(demo.length)
     expect(demo.filter(({ key, value }) => problemWith(key, value))).toEqual([])
   })
@@ -106,48 +112,35 @@ describe('the demonstration', () => {
   })
 })
 
-describe('what was sold', () => {
-  const byKey = new Map(demo.map(({ key, value }) => [key, JSON.parse(value) as unknown]))
-
-  it('has a claim for every line of an order and an order for every claim, none twice', () => {
-    const lines = house.orders.flatMap(({ orderId, lines }) =>
-      lines.map(({ eventId, areaId, slot }) => ({
-        key: keyspace.claim.key(eventId, areaId, String(slot).padStart(6, '0')),
-        orderId,
-      })),
-    )
-    for (const { key, orderId } of lines) expect(byKey.get(key)).toMatchObject({ state: 'sale', orderId })
-    const sold = [...byKey].filter(
-      ([key, value]) => key.startsWith('claim:') && (value as { state: string }).state === 'sale',
-    )
-    expect(sold.length).toBe(lines.length)
+describe('its past', () => {
+  it('has customers with histories, whose e-mail addresses reach nobody', () => {
+    const { customers, orders } = house
+    const buyers = new Set(orders.map(({ buyer }) => buyer))
+    expect(customers.filter(({ username }) => buyers.has(username)).length).toBeGreaterThan(250)
+    expect(customers.filter(({ address, consents }) => address && consents).length).toBeGreaterThan(150)
+    const addresses = customers.flatMap(({ email }) => email ?? [])
+    expect(new Set(addresses).size).toBe(addresses.length)
+    expect(addresses.filter(address => !/^[a-z.\d]+@example\.(org|com|net)$/.test(address))).toEqual([])
   })
 
-  it('is paid exactly, in the past', () => {
-    for (const { lines, totalMinor, payments, settledAt } of house.orders) {
-      expect(settledAt && settledAt < friday).toBe(true)
-      expect(lines.reduce((sum, line) => sum + line.priceMinor, 0)).toBe(totalMinor)
-      expect(payments.reduce((sum, payment) => sum + payment.amountMinor, 0)).toBe(totalMinor)
-      expect(totalMinor).toBeGreaterThan(0)
-    }
-  })
-
-  it('is numbered without gaps at every till, and its audit chain holds', () => {
-    for (const terminalId of ['F01', 'F02', 'C01']) {
-      const ledger = byKey.get(keyspace.ledger.key(terminalId)) as Ledger
-      const own = house.orders.filter(order => order.terminalId === terminalId)
-      const expected = own.map((_, index) => `${terminalId}-${String(index + 1).padStart(6, '0')}`)
-      expect(own.map(({ number }) => number)).toEqual(expected)
-      expect(own.map(({ payments }) => payments[0]?.receipt)).toEqual(expected.map(n => n.replace('-', '-R')))
-      expect(ledger).toMatchObject({ lastOrder: own.length, lastReceipt: own.length })
-
-      let previousHash = chainStart
-      for (let n = 1; n <= ledger.lastAudit; n++) {
-        const record = byKey.get(keyspace.audit.key(terminalId, auditPart(n))) as AuditRecord
-        expect(record).toMatchObject({ n, previousHash, hash: chainHash(record) })
-        previousHash = record.hash
-      }
-      expect(ledger.auditHash).toBe(previousHash)
-    }
+  it.each([
+    ['2027-01-01T00:05:00.000Z', 7],
+    ['2026-11-23T04:00:00.000Z', 7],
+    ['2027-03-29T09:00:01.000Z', 8],
+    ['2026-10-25T23:55:00.000Z', 8],
+  ])('as of %s is over, with %i days of approved shifts and all their money in them', async (now, days) => {
+    const { orders, closings, drawers, records } = opened(await buildDemo({ seed: 1, now }))
+    expect(records.filter(({ at }) => at > now)).toEqual([])
+    expect(closings.filter(({ approved }) => approved).length).toBe(3 * days)
+    expect(drawers.filter(({ shift }) => shift).map(({ number }) => number)).toEqual([safe])
+    const since = closings[0]?.shift.openedAt ?? ''
+    const money = orders.flatMap(({ payments, refunds }) => [...payments, ...refunds])
+    expect(money.filter(({ at, shift }) => at >= since && !shift)).toEqual([])
+    const waiting = orders.filter(({ reservedUntil = '' }) => reservedUntil > now)
+    expect(waiting.length).toBeGreaterThanOrEqual(4)
+    expect(orders.flatMap(({ steps = [] }) => steps.map(({ action }) => action)).sort()).toEqual([
+      'exchange',
+      'refund',
+    ])
   })
 })

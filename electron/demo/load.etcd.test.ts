@@ -20,8 +20,8 @@ async function everything(connection: Connection): Promise<KeyValue[]> {
 const sorted = (entries: readonly { key: string; value: string }[]) =>
   entries.map(({ key, value }) => `${key} ${value}`).sort()
 
-const withoutPeople = (kvs: readonly KeyValue[]) =>
-  sorted(kvs.filter(({ key }) => !key.startsWith('user:') && key !== 'config:demo'))
+const hashed = ['config:demo', ...demoHouse.users.map(({ username }) => keyspace.user.key(username))]
+const withoutPeople = (kvs: readonly KeyValue[]) => sorted(kvs.filter(({ key }) => !hashed.includes(key)))
 
 describe('loading the demonstration', () => {
   it('fills an empty cluster with values that can be read, and people who can sign in', async () => {
@@ -33,7 +33,7 @@ describe('loading the demonstration', () => {
     const kvs = await everything(connection)
     expect(loaded).toEqual({ outcome: 'loaded', users: 4, keys: kvs.length })
     expect(kvs.filter(({ key, value }) => problemWith(key, value))).toEqual([])
-    expect(withoutPeople(kvs)).toEqual(sorted(buildDemo({ seed: 1, now: new Date(now).toISOString() })))
+    expect(withoutPeople(kvs)).toEqual(sorted(await buildDemo({ seed: 1, now: new Date(now).toISOString() })))
     expect(sentences.at(-1)).toBe('Moving into The Weighhouse: 100 %')
 
     for (const { username, role, password } of demoHouse.users) {
@@ -88,7 +88,7 @@ describe('loading the demonstration', () => {
       outcome: 'loaded',
     })
     const kvs = await everything(connection)
-    expect(withoutPeople(kvs)).toEqual(sorted(buildDemo({ seed: 1, now: new Date(now).toISOString() })))
+    expect(withoutPeople(kvs)).toEqual(sorted(await buildDemo({ seed: 1, now: new Date(now).toISOString() })))
     expect(kvs.filter(({ key, version }) => version > 1 && key !== 'config:demo')).toEqual([])
   })
 
@@ -103,6 +103,6 @@ describe('loading the demonstration', () => {
     expect(outcomes.map(({ outcome }) => outcome)).toEqual(['loaded', 'loaded'])
     const kvs = await everything(one)
     expect(kvs.filter(({ key, version }) => version > 1 && key !== 'config:demo')).toEqual([])
-    expect(kvs.filter(({ key }) => key.startsWith('user:')).length).toBe(20)
+    expect(kvs.filter(({ key }) => key.startsWith('user:')).length).toBe(307)
   })
 })

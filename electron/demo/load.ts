@@ -1,8 +1,7 @@
-import { randomBytes } from 'node:crypto'
-import { sendUntilAnswered, writeAll } from '../cluster/bulk'
+import { type Entry, sendUntilAnswered, writeAll } from '../cluster/bulk'
 import type { Compare, Connection } from '../cluster/model'
-import { get, put, unchanged, valueAt } from '../cluster/txn'
-import { keyspace, prefixEnd, type User } from '../keyspace'
+import { get, packed, put, unchanged, valueAt } from '../cluster/txn'
+import { keyspace, passwordMark, prefixEnd, type User } from '../keyspace'
 import type { Log } from '../logging/log'
 import { hashPassword } from '../services/users/passwords'
 import { buildDemo } from './build'
@@ -53,25 +52,36 @@ export async function loadDemo(options: {
   const { seed, asOf, modRevision } = begun
 
   const users = demoUsers()
-  const entries = buildDemo({ seed, now: asOf })
+  const built = await buildDemo({ seed, now: asOf })
+  const isCustomer = ({ key }: Entry) => key.startsWith(keyspace.user.prefix())
+  const [customers, entries] = [built.filter(isCustomer), built.filter(entry => !isCustomer(entry))]
   await writeAll({
     connection,
     entries,
     onProgress: keys => onProgress?.(`Moving into ${demoHouse.venue.name}: ${percent(keys, entries.length)}`),
   })
   const values = await users
-  const shown = demoHouse.users.map(({ username, password }) => ({ username, password }))
-  const { succeeded } = await sendUntilAnswered(connection, {
+  const shown = demoHouse.users.map(({ username, password, pin }, index) => {
+    const pinHash = values[index]?.pinHash
+    return {
+      username,
+      password,
+      ...(pin && pinHash && { pin: { digits: pin, mark: passwordMark(pinHash) } }),
+    }
+  })
+  const last = packed({
     compare: [unchanged(demoKey, modRevision), noneUnder(keyspace.user.prefix())],
     success: [
+      ...customers.map(({ key, value }) => put(key, value)),
       ...values.map(user => put(keyspace.user.key(user.username), keyspace.user.encode(user))),
       put(demoKey, config.demo.encode({ seed, asOf, users: shown })),
     ],
   })
+  const { succeeded } = await sendUntilAnswered(connection, last)
   // If the write failed, a copy of it was faster, or another terminal finished the load or set the cluster up.
   if (!succeeded && !(await isComplete(connection))) return { outcome: 'not-empty' }
   log.info({ 'event.action': 'demo-loaded', 'demo.keys': entries.length }, 'Loaded the demonstration')
-  return { outcome: 'loaded', users: shown.length, keys: entries.length + values.length + 1 }
+  return { outcome: 'loaded', users: shown.length, keys: built.length + values.length + 1 }
 }
 
 type DemoNote = { seed: number; asOf: string; users: { username: string; password: string }[] }
@@ -102,18 +112,13 @@ async function isComplete(connection: Connection): Promise<boolean> {
 
 const percent = (part: number, whole: number) => `${Math.floor((100 * part) / whole)} %`
 
-/** All users of the house. The customers share a random password, since they only buy at the counter. */
-async function demoUsers(): Promise<User[]> {
-  const hashes = demoHouse.users.map(
-    async ({ password, ...user }): Promise<User> => ({
+/** Those who can sign in. */
+const demoUsers = (): Promise<User[]> =>
+  Promise.all(
+    demoHouse.users.map(async ({ password, pin, ...user }) => ({
       ...user,
-      state: 'active',
+      state: 'active' as const,
       passwordHash: await hashPassword(password),
-    }),
+      ...(pin && { pinHash: await hashPassword(pin) }),
+    })),
   )
-  const passwordHash = await hashPassword(randomBytes(24).toString('base64url'))
-  const customers = demoHouse.customers.map(
-    (customer): User => ({ ...customer, role: 'customer', state: 'active', passwordHash }),
-  )
-  return [...(await Promise.all(hashes)), ...customers]
-}

@@ -1,17 +1,19 @@
 import { v7 } from 'uuid'
-import { likelyTenders } from '#shared/domain/money'
 import type { TicketLine } from '#shared/domain/order'
 import { allotNumbers } from './allot'
 import { allotSeats } from './allot-seats'
-import type { PastSale } from './books'
 import type { Calendar } from './calendar'
 import { demoHouse, type Party } from './content'
 import type { Random } from './random'
 import type { Show } from './shows'
+import type { Visit } from './trade'
 
-/** A sale, and the till it was made at. */
-export interface TillSale extends PastSale {
-  terminalId: string
+/** Who has bought for a show. */
+export interface Audience {
+  show: Show
+  visits: Visit[]
+  /** A further visit of a party, which gets places that nobody else has. It is not among `visits`. */
+  oneMore(party: readonly string[], atMs: number): Visit
 }
 
 const dayMs = 86_400_000
@@ -21,14 +23,20 @@ const rush = { firstDay: 8, secondDay: 4, lastWeek: 3, otherwise: 1 }
 const cashShare = 0.3
 const knownBuyerShare = 0.3
 
-/** The sales a show has made until `nowMs`, in the order of time, as many as its programme entry says. */
-export function pastSales(show: Show, calendar: Calendar, nowMs: number, random: Random): TillSale[] {
+/**
+ * The sales a show has made until `nowMs`, in the order of time, as many as its programme entry says.
+ * @param buyers usernames; one that stands there twice comes twice as often
+ */
+export function audienceOf(
+  show: Show,
+  { calendar, nowMs, buyers }: { calendar: Calendar; nowMs: number; buyers: readonly string[] },
+  random: Random,
+): Audience {
   const parties = drawParties(show, random)
   const drawTime = saleTimes(show, calendar, nowMs, random)
   const times = parties.map(drawTime).sort((a, b) => a - b)
   const allot = show.sections.length > 0 ? allotSeats(show, random) : allotNumbers(show, random)
-  return parties.map((party, index) => {
-    const atMs = times[index] as number
+  const oneMore: Audience['oneMore'] = (party, atMs) => {
     const places = allot(party, atMs)
     const lines = places.map(({ ticketType, ...place }, position): TicketLine => {
       const price = ticketType.prices.find(({ priceType }) => priceType === party[position])
@@ -48,8 +56,9 @@ export function pastSales(show: Show, calendar: Calendar, nowMs: number, random:
         priceMinor,
       }
     })
-    return soldAt(atMs, lines, random)
-  })
+    return visitAt(atMs, lines, buyers, random)
+  }
+  return { show, visits: parties.map((party, index) => oneMore(party, times[index] as number)), oneMore }
 }
 
 /** Parties that together take as many places as are to be sold. */
@@ -90,32 +99,20 @@ function saleTimes(show: Show, calendar: Calendar, nowMs: number, random: Random
   }
 }
 
-function soldAt(atMs: number, lines: TicketLine[], random: Random): TillSale {
-  const { currency } = demoHouse.venue
+function visitAt(atMs: number, lines: TicketLine[], buyers: readonly string[], random: Random): Visit {
   const till = random.weighted(demoHouse.tills, candidate => candidate.share)
-  const seller = demoHouse.users.find(({ username }) => username === till.seller)
   const startedMs = atMs - 15_000 - random.below(60_000)
   return {
-    terminalId: till.terminalId,
     orderId: v7({ msecs: startedMs, random: random.bytes(16) }),
-    startedAt: new Date(startedMs).toISOString(),
-    settledAt: new Date(atMs).toISOString(),
-    seller: till.seller,
-    sellerName: seller?.name ?? till.seller,
-    buyer: random.next() < knownBuyerShare ? random.pick(buyers).username : undefined,
-    currency,
+    till,
+    startedMs,
+    atMs,
+    buyer: random.next() < knownBuyerShare ? random.pick(buyers) : undefined,
     lines,
-    paid:
+    discounts: [],
+    pays:
       random.next() < cashShare
-        ? { method: 'cash', tenderedMinor: handedOver(lines, currency, random) }
+        ? { method: 'cash', notes: random.next() }
         : { method: 'card', cardLastFour: String(random.below(10_000)).padStart(4, '0') },
   }
-}
-
-const buyers = [...demoHouse.customers, ...demoHouse.users.filter(({ role }) => role === 'customer')]
-
-/** What somebody paying cash puts on the counter: the exact sum, or notes above it. */
-function handedOver(lines: readonly TicketLine[], currency: string, random: Random): number {
-  const totalMinor = lines.reduce((sum, line) => sum + line.priceMinor, 0)
-  return random.pick([totalMinor, ...likelyTenders(totalMinor, currency)])
 }

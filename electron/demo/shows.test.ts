@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill'
 import { describe, expect, it } from 'vitest'
 import { whyNotOnSale } from '#shared/domain/event'
-import { pastSales } from './past-sales'
+import { audienceOf } from './past-sales'
 import { seededRandom } from './random'
 import { programmeAt } from './shows'
 
@@ -61,11 +61,15 @@ describe('past sales', () => {
       const { shows, calendar } = at(now)
       const [show] = shows.filter(({ event }) => event.eventId === 'salt-road-3')
       if (!show) throw new Error('The Salt Road is not in the programme')
-      const sales = pastSales(show, calendar, Date.parse(now), seededRandom(1))
-      expect(sales.flatMap(({ lines }) => lines).length).toBe(492)
-      for (const { settledAt } of sales) {
-        expect(Date.parse(settledAt)).toBeLessThan(Date.parse(now))
-        const local = Temporal.Instant.from(settledAt).toZonedDateTimeISO('Europe/Dublin')
+      const { visits } = audienceOf(
+        show,
+        { calendar, nowMs: Date.parse(now), buyers: ['a'] },
+        seededRandom(1),
+      )
+      expect(visits.flatMap(({ lines }) => lines).length).toBe(492)
+      for (const { atMs } of visits) {
+        expect(atMs).toBeLessThan(Date.parse(now))
+        const local = Temporal.Instant.fromEpochMilliseconds(atMs).toZonedDateTimeISO('Europe/Dublin')
         expect(local.hour).toBeGreaterThanOrEqual(10)
         expect(local.hour).toBeLessThan(19)
       }

@@ -2,7 +2,14 @@ import type { Temporal } from 'temporal-polyfill'
 import type { Area, Event, Price, TicketType } from '#shared/domain/event'
 import type { Section } from '#shared/domain/venue'
 import { type Calendar, programmeCalendar } from './calendar'
-import { type DemoHouse, demoHouse, demoProductions, type Performance, type Production } from './content'
+import {
+  type DemoHouse,
+  demoHouse,
+  demoProductions,
+  lastSeason,
+  type Performance,
+  type Production,
+} from './content'
 import { hallSections } from './seating'
 
 /** One evening of the programme, with everything that is sold for it. */
@@ -16,22 +23,28 @@ export interface Show {
   sections: readonly Section[]
 }
 
-/** The programme of the weeks that begin at `now`, and the hall it plays in. */
+/** The programme of the weeks that begin at `now`, the shows before it, and the hall it plays in. */
 export function programmeAt(now: Temporal.Instant): {
   calendar: Calendar
   sections: Section[]
   shows: Show[]
+  pastShows: Show[]
 } {
   const { timeZone, boxOfficeOpensAt } = demoHouse.venue
   const whens = demoProductions.flatMap(({ performances }) => performances.map(({ when }) => when))
   const calendar = programmeCalendar({ now, timeZone, opensAt: boxOfficeOpensAt, whens })
   const sections = hallSections(demoHouse)
-  return { calendar, sections, shows: programmeShows(calendar, sections) }
+  const showsOf = (productions: readonly Production[]) => programmeShows(productions, calendar, sections)
+  return { calendar, sections, shows: showsOf(demoProductions), pastShows: showsOf(lastSeason) }
 }
 
-/** The programme as events of the coming weeks. A production that is shown once has its own id as the event's. */
-function programmeShows(calendar: Calendar, hall: readonly Section[]): Show[] {
-  return demoProductions.flatMap(production => {
+/** Productions as events. A production that is shown once has its own id as the event's. */
+function programmeShows(
+  productions: readonly Production[],
+  calendar: Calendar,
+  hall: readonly Section[],
+): Show[] {
+  return productions.flatMap(production => {
     const room = roomOf(production.room)
     return runOf(production, calendar).map(({ performance, start }, index): Show => {
       const eventId = production.performances.length === 1 ? production.id : `${production.id}-${index + 1}`

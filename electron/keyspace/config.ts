@@ -112,7 +112,14 @@ export const config = {
     z.looseObject({
       seed: z.number().int(),
       asOf: instant,
-      users: z.array(z.looseObject({ username: z.string(), password: z.string() })),
+      users: z.array(
+        z.looseObject({
+          username: z.string(),
+          password: z.string(),
+          /** Screens show the digits for as long as the user's PIN has this `passwordMark`. */
+          pin: z.looseObject({ digits: z.string(), mark: z.string() }).optional(),
+        }),
+      ),
     }),
   ),
   /** Present only in a training's throw-away cluster. Every paper is marked then, and no cash drawer opens. */

@@ -214,11 +214,13 @@ const projections: Partial<Record<string, Projection>> = {
       const presenter = user && presenterIn(user)
       if (!user || user.role === 'customer') forgetUser(state, username)
       if (user && (user.role !== 'customer' || presenter)) {
-        const { name, email, role, state: userState, passwordHash, language } = user
+        const { name, email, role, state: userState, passwordHash, pinHash, language } = user
         const summary = { username, name, email, role, state: userState, language }
         if (presenter) state.organisers.set(username, { ...summary, presenter })
         else state.staff.set(username, summary)
         state.passwords.set(username, passwordMark(passwordHash))
+        if (pinHash) state.pins.set(username, passwordMark(pinHash))
+        else state.pins.delete(username)
       }
       touched.welcome = true
     },
@@ -307,10 +309,11 @@ const shownAs: Record<Claim['state'], ClaimState> = {
   block: slotState.blocked,
 }
 
-function forgetUser({ staff, organisers, passwords }: ReplicaState, username: string): void {
+function forgetUser({ staff, organisers, passwords, pins }: ReplicaState, username: string): void {
   staff.delete(username)
   organisers.delete(username)
   passwords.delete(username)
+  pins.delete(username)
 }
 
 function touchEdited(touched: Touched, eventId: string): void {

@@ -64,6 +64,8 @@ export interface ReplicaState {
   organisers: Map<string, UserSummary & { presenter: string }>
   /** The `passwordMark` of each member of staff, and of each organiser. */
   passwords: Map<string, string>
+  /** The `passwordMark` of each PIN that is set, by its owner. */
+  pins: Map<string, string>
   /** By key. */
   baskets: Map<string, Versioned<StoredBasket>>
   /** Who moved or freed a basket since this terminal started to watch, by the basket's key. */
@@ -106,6 +108,7 @@ export function emptyState(): ReplicaState {
     staff: new Map(),
     organisers: new Map(),
     passwords: new Map(),
+    pins: new Map(),
     baskets: new Map(),
     basketEnds: new Map(),
     timedBlocks: new Map(),

@@ -1,9 +1,9 @@
-import { mayCall } from '#shared/domain/roles'
 import { Refusal } from '#shared/errors/refusals'
 import { found } from '../services/edit-record'
 import { eventChoices } from '../services/events/choices'
 import { listEvents } from '../services/events/listing'
 import { houseLists } from '../services/events/lists/entries'
+import { approversAmong } from '../services/users/approvers'
 import { sales, tables } from '../warehouse/schema/tables'
 import type { Passed } from './pass-on'
 import { statesOf } from './states'
@@ -36,12 +36,8 @@ export const users: Passed<'users'> = ({ users, pins }) => ({
   },
 })
 
-export const approvals: Passed<'approvals'> = ({ approvals, users, pins }) => ({
-  approvers: () =>
-    users
-      .list()
-      .filter(({ state, role }) => state === 'active' && mayCall('manager', role))
-      .map(({ username, name }) => ({ username, name })),
+export const approvals: Passed<'approvals'> = ({ approvals, users, pins, replica }) => ({
+  approvers: () => approversAmong(users.list(), replica.state),
   async give(asking, input) {
     const by = await pins.check(asking, input.username, input.pin)
     return { approval: approvals.grant(by, input.for, input.about), name: by.name }

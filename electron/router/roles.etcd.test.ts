@@ -110,8 +110,9 @@ describe('a supervisor’s yes', () => {
     expect(code((await safe(cashier.selling.reprice(comp)))[0])).toBe('APPROVAL_NEEDED')
     expect(code((await safe(manager.selling.reprice(comp)))[0])).toBe('HOLD_EXPIRED')
 
+    expect(await cashier.approvals.approvers()).toEqual([])
     await manager.approvals.setPin({ operationId: newId(), password, pin: '4711' })
-    expect(await cashier.approvals.approvers()).toMatchObject([{ username: 'ines' }, { username: 'manager' }])
+    await expect.poll(() => cashier.approvals.approvers()).toMatchObject([{ username: 'manager' }])
     const ask = { username: 'manager', for: 'price-changed' as const, about: 'b1' }
     const [wrong] = await safe(cashier.approvals.give({ ...ask, pin: '0000' }))
     expect(wrong).toMatchObject({ code: 'PIN_WRONG', data: { left: 4 } })

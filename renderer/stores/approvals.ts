@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { create } from 'zustand'
-import { pin } from '#shared/contract/approvals'
+import { type Approver, pin } from '#shared/contract/approvals'
 import { mayCall } from '#shared/domain/roles'
 import { type Given, type StepName, takesYes } from '#shared/domain/yes'
 import { terminal } from '../transport'
@@ -8,13 +8,8 @@ import { untilAnswered } from '../transport/until-answered'
 import { untilNextTry } from './next-try'
 import { useSession, useUser } from './session'
 
-interface Approver {
-  username: string
-  name: string
-}
-
 /** Caches the approvers, so that the next form has them at once. `last` approved last and is the default. */
-const useApprovers = create<{ approvers: readonly Approver[]; last?: string }>(() => ({ approvers: [] }))
+const useApprovers = create<{ approvers?: readonly Approver[]; last?: string }>(() => ({}))
 
 /** Whether the signed-in user needs a supervisor's approval for `step`. */
 export function needsYes(step: StepName, given?: Given): boolean {
@@ -35,7 +30,7 @@ export function useSupervisor(step: StepName, given?: Given) {
   const isNeeded = takesYes(step, given) && !mayCall('manager', user?.role)
   const { approvers, last } = useApprovers()
   const [typed, setTyped] = useState({ username: '', pin: '' })
-  const usual = approvers.find(({ username }) => username === last) ?? approvers[0]
+  const usual = approvers?.find(({ username }) => username === last) ?? approvers?.[0]
   const by = { ...typed, username: typed.username || (usual?.username ?? '') }
 
   useEffect(() => {

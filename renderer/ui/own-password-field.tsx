@@ -9,12 +9,14 @@ interface OwnPasswordFieldProps {
   value: string
   onValue(value: string): void
   error: string | undefined
+  /** A demonstration tells its passwords. */
+  demoPassword?: string | undefined
   state: ActionState
   ref?: Ref<HTMLInputElement>
 }
 
 /** Asks the signed-in user for their password. A wrong password is reported under the field. */
-export function OwnPasswordField({ value, onValue, error, state, ref }: OwnPasswordFieldProps) {
+export function OwnPasswordField({ value, onValue, error, demoPassword, state, ref }: OwnPasswordFieldProps) {
   const refused = isOwnPasswordWrong(state) ? failureSentence(state.failure).what : undefined
   return (
     <TextField
@@ -25,6 +27,7 @@ export function OwnPasswordField({ value, onValue, error, state, ref }: OwnPassw
       label={ownPasswordText.present}
       value={value}
       onValue={onValue}
+      hint={demoPassword && ownPasswordText.ofDemo(demoPassword)}
       error={error ?? refused}
       ref={ref}
     />

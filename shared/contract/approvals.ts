@@ -11,10 +11,14 @@ export const pin = z.string().regex(/^\d{4,8}$/)
 /** The token that a page gets for a PIN and sends with its request. Valid for that one step, for some minutes. */
 export const approval = z.string().min(1).max(80)
 
+/** A supervisor who has a PIN. Only a demonstration tells it. */
+const approver = z.looseObject({ username: z.string(), name: z.string(), demoPin: z.string().optional() })
+export type Approver = z.infer<typeof approver>
+
 /** A supervisor approves a step at another user's till with a PIN, without signing in. */
 export const approvalsContract = {
   /** The users who can give an approval. */
-  approvers: reads('cashier').output(z.array(z.looseObject({ username: z.string(), name: z.string() }))),
+  approvers: reads('cashier').output(z.array(approver)),
   /**
    * Five wrong PINs in a row, at any tills, lock the PIN.
    * @param about the id of the order that the step changes or creates; for a price change, the basket's id

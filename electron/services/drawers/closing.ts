@@ -97,7 +97,12 @@ export function createClosings(options: DrawerOptions): Closings {
 }
 
 /** Moves a tray's takings to the safe. @returns what stays in the drawer; in the safe, that is everything. */
-function handOver(cash: CashBook, shift: Shift, counted: CashSums, restMinor: number | undefined): CashSums {
+export function handOver(
+  cash: CashBook,
+  shift: Shift,
+  counted: CashSums,
+  restMinor: number | undefined,
+): CashSums {
   if (shift.drawer === safe) return counted
   const { drawer, day, float, currency: own } = shift
   const rest = { [own]: Math.min(restMinor ?? float[own] ?? 0, counted[own] ?? 0) }

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react'
+import { useDemoPassword } from '../../stores/demo-password'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { passwordProblem } from '../../ui/account'
@@ -16,6 +17,7 @@ type Draft = typeof emptyDraft
 /** Asks for the current password, and twice for the new one. */
 export function PasswordForm({ onDone }: { onDone(): void }) {
   const [tries] = useState(createTryIds)
+  const demoPassword = useDemoPassword()
   const presentInput = useRef<HTMLInputElement>(null)
   const { field, action, submit } = useForm({
     blank: () => emptyDraft,
@@ -32,7 +34,12 @@ export function PasswordForm({ onDone }: { onDone(): void }) {
   })
   return (
     <form onSubmit={submit} noValidate className="grid gap-3">
-      <OwnPasswordField {...field('present')} state={action.state} ref={presentInput} />
+      <OwnPasswordField
+        {...field('present')}
+        demoPassword={demoPassword}
+        state={action.state}
+        ref={presentInput}
+      />
       <TextField {...secret('password')} hint={text.passwordHint} />
       <TextField {...secret('repeat')} />
       {!isOwnPasswordWrong(action.state) && <FailureCallout state={action.state} />}

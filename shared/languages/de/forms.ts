@@ -23,6 +23,9 @@ export const approvalText: Catalogue['approvalText'] = {
   by: 'Aufsicht',
   pin: 'PIN',
   missing: 'Geben Sie vier bis acht Ziffern ein.',
+  ofDemo: pin => `In der Demonstration lautet die PIN ${pin}.`,
+  nobody:
+    'Niemand, der das freigeben könnte, hat eine PIN. Die Leitung meldet sich an und legt sie unter „Ihre PIN“ fest.',
 }
 
 export const cashText: Catalogue['cashText'] = {
@@ -35,6 +38,7 @@ export const cashText: Catalogue['cashText'] = {
 export const ownPasswordText: Catalogue['ownPasswordText'] = {
   present: 'Ihr aktuelles Passwort',
   missing: 'Geben Sie das Passwort ein, mit dem Sie sich anmelden.',
+  ofDemo: password => `In der Demonstration lautet es „${password}“, sofern Sie es nicht geändert haben.`,
 }
 
 export const pinText: Catalogue['pinText'] = {

@@ -26,6 +26,8 @@ export const approvalText = {
   by: 'Supervisor',
   pin: 'PIN',
   missing: 'Type four to eight digits.',
+  ofDemo: (pin: string) => `In the demonstration, the PIN is ${pin}.`,
+  nobody: 'Nobody who could approve this has a PIN yet. A manager signs in and sets one under “Your PIN”.',
 }
 
 /** The strings about cash handed over, for every form that takes cash. */
@@ -40,6 +42,7 @@ export const cashText = {
 export const ownPasswordText = {
   present: 'Your present password',
   missing: 'Type the password you sign in with.',
+  ofDemo: (password: string) => `In the demonstration it is “${password}”, unless you have changed it.`,
 }
 
 /** The strings for a new PIN, for every form that sets one. */

@@ -106,12 +106,14 @@ export function MovementForm(props: MovementProps) {
       {needsWitness(draft.amount) && (
         <>
           <p className="text-ink-soft">{witnesses.length > 0 ? text.witness : text.noWitness}</p>
-          <ApprovalFields
-            approvers={witnesses}
-            value={witnessOf(draft.witness)}
-            error={problems.witness}
-            onValue={witness => set({ witness })}
-          />
+          {witnesses.length > 0 && (
+            <ApprovalFields
+              approvers={witnesses}
+              value={witnessOf(draft.witness)}
+              error={problems.witness}
+              onValue={witness => set({ witness })}
+            />
+          )}
         </>
       )}
       <FormFoot

@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react'
 import { pin as pinRule } from '#shared/contract/approvals'
+import { useDemoPassword } from '../../../stores/demo-password'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -20,6 +21,7 @@ const isPin = (typed: string) => pinRule.safeParse(typed).success
 /** Sets the user's own PIN. It is typed twice, since it is masked. */
 export function PinForm() {
   const [tries] = useState(createTryIds)
+  const demoPassword = useDemoPassword()
   const presentInput = useRef<HTMLInputElement>(null)
   const {
     field,
@@ -41,7 +43,12 @@ export function PinForm() {
   })
   return (
     <form onSubmit={submit} noValidate className="grid gap-3 p-4">
-      <OwnPasswordField {...field('present')} state={action.state} ref={presentInput} />
+      <OwnPasswordField
+        {...field('present')}
+        demoPassword={demoPassword}
+        state={action.state}
+        ref={presentInput}
+      />
       <TextField {...secret('pin')} label={pinText.pin} hint={pinText.pinHint} />
       <TextField {...secret('repeat')} label={text.repeat} />
       {!isOwnPasswordWrong(action.state) && <FailureCallout state={action.state} />}

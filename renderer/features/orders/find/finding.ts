@@ -10,6 +10,8 @@ export interface Finding {
   text: string
   /** Without a text: the last orders of this till, or of all. */
   recent: Recent
+  /** The user has chosen `recent`. Until then, a till that has sold nothing shows the orders of all. */
+  isChosen: boolean
   rows: readonly OrderRow[]
   notSold: readonly SeatNotSold[]
   next: string | undefined
@@ -22,6 +24,7 @@ export interface Finding {
 export const useFinding = create<Finding>(() => ({
   text: '',
   recent: 'this-terminal',
+  isChosen: false,
   rows: [],
   notSold: [],
   next: undefined,
@@ -38,6 +41,16 @@ let asking = new AbortController()
 const ofState = ({ text, recent }: Finding): FindOrders['of'] =>
   text.trim() === '' ? { by: 'recent', at: recent } : { by: 'text', text: text.trim() }
 
+async function found(state: Finding) {
+  const from = async (recent: Recent) => ({
+    ...(await terminal.orders.find({ of: ofState({ ...state, recent }) })),
+    recent,
+  })
+  if (state.isChosen || state.text.trim() !== '') return from(state.recent)
+  const own = await from('this-terminal')
+  return own.rows.length > 0 ? own : from('all')
+}
+
 /** Runs the current search again. An answer that arrives after a newer search began is dropped. */
 async function ask(waitMs: number): Promise<void> {
   asking.abort()
@@ -48,8 +61,9 @@ async function ask(waitMs: number): Promise<void> {
   if (signal.aborted) return
   const state = useFinding.getState()
   try {
-    const { rows, notSold, next } = await terminal.orders.find({ of: ofState(state) })
-    if (!signal.aborted) useFinding.setState({ rows, notSold, next, shownFor: state.text, busy: false })
+    const { rows, notSold, next, recent } = await found(state)
+    if (!signal.aborted)
+      useFinding.setState({ rows, notSold, next, recent, shownFor: state.text, busy: false })
   } catch (failure) {
     if (!signal.aborted) useFinding.setState({ failure, busy: false })
   }
@@ -62,7 +76,7 @@ export function search(text: string): void {
 }
 
 export function showRecent(recent: Recent): void {
-  useFinding.setState({ recent, text: '' })
+  useFinding.setState({ recent, isChosen: true, text: '' })
   void ask(0)
 }
 

@@ -1,0 +1,66 @@
+import { folded } from '#shared/domain/folded'
+import { consentSources, type Profile, purposes } from '#shared/domain/profile'
+import type { Entry } from '../cluster/bulk'
+import { keyspace } from '../keyspace'
+import { demoCustomers, demoHouse } from './content'
+import type { Random } from './random'
+
+/** How many of the customers have told the house each of these. */
+const shareWith = {
+  email: 0.88,
+  phone: 0.7,
+  address: 0.8,
+  accessNeeds: 0.08,
+  notes: 0.1,
+  answer: 0.55,
+  yes: 0.7,
+}
+/** These domains are reserved for examples, so no mail to them reaches anybody. */
+const domains = ['example.org', 'example.com', 'example.net']
+
+/** The customers of the house who cannot sign in: those written by hand, and some hundred drawn from lists of names. */
+export function drawCustomers(random: Random): Profile[] {
+  const { drawn, firstNames, surnames, known } = demoCustomers
+  const names = random.shuffled(firstNames.flatMap(first => surnames.map(last => `${first} ${last}`)))
+  const others = names.slice(0, drawn).map(name => ({ username: handleOf(name), name }))
+  return [...known, ...[...demoHouse.customers, ...others].map(person => withDetails(person, random))]
+}
+
+const handleOf = (name: string) => folded(name.replaceAll("'", '')).replaceAll(' ', '.')
+
+function withDetails({ username, name }: Pick<Profile, 'username' | 'name'>, random: Random): Profile {
+  const { streets, towns, accessNeeds, notes } = demoCustomers
+  const has = (detail: keyof typeof shareWith) => random.next() < shareWith[detail]
+  return {
+    username,
+    name,
+    ...(has('email') && { email: `${username}@${random.pick(domains)}` }),
+    // Ireland gives no subscriber a number that begins with 020 91.
+    ...(has('phone') && { phone: `020 91${1 + random.below(9)} ${1_000 + random.below(9_000)}` }),
+    ...(has('address') && {
+      address: `${1 + random.below(60)} ${random.pick(streets)}\n${random.pick(towns)}`,
+    }),
+    ...(has('accessNeeds') && { accessNeeds: random.pick(accessNeeds) }),
+    ...(has('notes') && { notes: random.pick(notes) }),
+  }
+}
+
+/** The record of a customer who first came at `since`, and was asked then what the house may send them. */
+export function customerEntry(customer: Profile, since: string, random: Random): Entry {
+  const { email, address, phone } = customer
+  const reachedBy = { newsletter: email, post: address, telephone: phone, presenters: email }
+  const source = random.pick(consentSources.slice(0, 3))
+  const answers = purposes
+    .filter(purpose => reachedBy[purpose] && random.next() < shareWith.answer)
+    .map(purpose => [purpose, { isGiven: random.next() < shareWith.yes, at: since, source }] as const)
+  return {
+    key: keyspace.user.key(customer.username),
+    value: keyspace.user.encode({
+      ...customer,
+      role: 'customer',
+      state: 'active',
+      createdAt: since,
+      ...(answers.length > 0 && { consents: Object.fromEntries(answers) }),
+    }),
+  }
+}

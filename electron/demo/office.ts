@@ -1,0 +1,113 @@
+import type { Action } from '#shared/contract/actions'
+import { businessDays, dayText } from '#shared/domain/business-day'
+import type { Order } from '#shared/domain/order'
+import { turnoverMinor } from '#shared/drawer/figures'
+import type { Movement } from '#shared/drawer/movement'
+import { figuresOf, type OrderChange, withMoneyMarked } from '#shared/drawer/posted-step'
+import type { Posting } from '#shared/drawer/posting'
+import type { Closing, Posted } from '#shared/drawer/report'
+import type { Drawer } from '#shared/drawer/shift'
+import type { Entry } from '../cluster/bulk'
+import { closingKey, drawerKey, keyspace, movementKey, noSeries, seriesKey } from '../keyspace'
+import { CashBook } from '../services/drawers/cash-book'
+import { openBooks, orderEntries, type TillBooks } from './books'
+import { demoHouse, type Till } from './content'
+import { mapInSlices } from './in-slices'
+
+const { timeZone, businessDayStartsAt, currency } = demoHouse.venue
+const momentOf = businessDays(timeZone, businessDayStartsAt)
+
+/** The business day of an instant, such as `2026-11-20`. */
+export const dayOf = (at: string): string => dayText(momentOf(Date.parse(at)).day)
+
+/** Where, when and by whom something is done. */
+export interface Occasion {
+  terminalId: string
+  at: string
+  by: string
+}
+
+export const occasionAt = ({ terminalId, seller }: Till, atMs: number): Occasion => ({
+  terminalId,
+  at: new Date(atMs).toISOString(),
+  by: seller,
+})
+
+/** Something that was done in the house's past. */
+export interface Happening {
+  at: string
+  happen(office: Office): void
+}
+
+/** The box office on paper. Its past happens to it in the order of time, and `entries` is what that has left. */
+export class Office {
+  readonly orders = new Map<string, Order>()
+  readonly posted: Posted[] = []
+  readonly movements: Movement[] = []
+  readonly closings: Closing[] = []
+  readonly #written: Entry[] = []
+  readonly #books = new Map(demoHouse.tills.map(({ terminalId }) => [terminalId, openBooks(terminalId)]))
+  readonly #drawers = new Map<number, Drawer>()
+  readonly #series = { ...noSeries }
+
+  booksOf(terminalId: string): TillBooks {
+    const found = this.#books.get(terminalId)
+    if (!found) throw new Error(`resources/demo: there is no till ${terminalId}`)
+    return found
+  }
+
+  /** Adds keys that nothing changes later. */
+  write(...entries: Entry[]): void {
+    this.#written.push(...entries)
+  }
+
+  record({ terminalId, at, by }: Occasion, what: { subject: string; posting?: Posting } & Action): void {
+    this.write(this.booksOf(terminalId).record({ at, actor: by, ...what }))
+  }
+
+  /** Stores an order after its sale or a step. If a tray is in the till, the money goes into its shift. */
+  book(occasion: Occasion, change: OrderChange, action: Action): void {
+    const { terminalId, by: actor } = occasion
+    const { state: ledger } = this.booksOf(terminalId)
+    const { orderId, number: orderNumber, status } = change.after
+    const subject = keyspace.order.key(orderId)
+    const { shift } = ledger
+    if (!shift || status !== 'sold') {
+      this.orders.set(orderId, change.after)
+      this.record(occasion, { subject, ...action })
+      return
+    }
+    const { day } = shift
+    const figures = figuresOf(change, start => dayOf(start) > day)
+    const runningMinor = (ledger.running?.[currency] ?? 0) + turnoverMinor(figures)
+    const receipt = figures.money.length > 0 && { receipt: ledger.lastReceipt }
+    const posting = { day, shift, currency, ...receipt, ...figures, runningMinor }
+    ledger.running = { [currency]: runningMinor }
+    this.orders.set(orderId, withMoneyMarked(change, shift))
+    this.record(occasion, { subject, posting, ...action })
+    this.posted.push({ posting, terminalId, actor, orderId, orderNumber, hash: ledger.auditHash })
+  }
+
+  /** Carries out a step on the drawers, with the cash book that the tills use. */
+  withCash(occasion: Occasion, step: (cash: CashBook) => { drawer: number } & Action): void {
+    const ledgers = new Map([...this.#books].map(([terminalId, { state }]) => [terminalId, state]))
+    const now = { ...occasion, today: dayOf(occasion.at), currency, version: undefined }
+    const cash = new CashBook(now, this.#drawers, ledgers, this.#series)
+    const { drawer, ...action } = step(cash)
+    this.movements.push(...cash.movements)
+    this.record(occasion, { subject: drawerKey(drawer), ...action })
+  }
+
+  async entries(): Promise<Entry[]> {
+    const { movement, closing, drawer, series } = keyspace
+    return [
+      ...(await mapInSlices(this.orders.values(), orderEntries)).flat(),
+      ...this.#written,
+      ...this.movements.map(own => ({ key: movementKey(own), value: movement.encode(own) })),
+      ...this.closings.map(own => ({ key: closingKey(own.shift), value: closing.encode(own) })),
+      ...[...this.#drawers].map(([number, own]) => ({ key: drawerKey(number), value: drawer.encode(own) })),
+      { key: seriesKey, value: series.encode(this.#series) },
+      ...[...this.#books.values()].map(books => books.ledger()),
+    ]
+  }
+}

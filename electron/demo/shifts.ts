@@ -1,0 +1,179 @@
+import { amountOf } from '#shared/drawer/figures'
+import { type MadeKind, movedInto, movementWays } from '#shared/drawer/movement'
+import { type Closing, reportOf, type ShiftReport } from '#shared/drawer/report'
+import { markOf, type Shift, safe } from '#shared/drawer/shift'
+import { closingHash, closingKey } from '../keyspace'
+import type { CashBook } from '../services/drawers/cash-book'
+import { handOver } from '../services/drawers/closing'
+import { movementDetail } from '../services/drawers/movements'
+import type { Calendar } from './calendar'
+import { demoHouse, demoWeek, managersTill, type Till } from './content'
+import { type Happening, type Occasion, type Office, occasionAt } from './office'
+import type { Show } from './shows'
+
+const { currency, boxOfficeOpenHours } = demoHouse.venue
+const minuteMs = 60_000
+const openMs = boxOfficeOpenHours * 60 * minuteMs
+
+/**
+ * A shift at every till on each of the last days, with its movements, its count and its approved Z report. Today's
+ * shifts end at `nowMs` at the latest, so that every tray is free and no day is left unfinished.
+ */
+export function weekOfShifts(calendar: Calendar, shows: readonly Show[], nowMs: number): Happening[] {
+  const happenings: Happening[] = []
+  const plan = (till: Till, atMs: number, step: (office: Office, occasion: Occasion) => void) => {
+    const occasion = occasionAt(till, Math.min(atMs, nowMs))
+    happenings.push({ at: occasion.at, happen: office => step(office, occasion) })
+  }
+
+  const { stock: amountMinor, reason } = demoWeek.safe
+  plan(managersTill, calendar.openedDaysAgo(demoWeek.days) - 30 * minuteMs, (office, occasion) =>
+    move(office, occasion, safe, { kind: 'from-bank', amountMinor, reason }),
+  )
+  for (let daysAgo = demoWeek.days; daysAgo >= 0; daysAgo--) {
+    const opensMs = calendar.openedDaysAgo(daysAgo)
+    if (opensMs >= nowMs) break
+    const after = (minutes: number) => opensMs + openMs + minutes * minuteMs
+    for (const [index, till] of demoHouse.tills.entries()) {
+      const drawer = index + 1
+      const isOwn = (row: { daysAgo: number; till: string }) =>
+        row.daysAgo === daysAgo && row.till === till.terminalId
+      plan(till, opensMs - (15 - 3 * index) * minuteMs, (office, occasion) => open(office, occasion, drawer))
+      for (const { kind, amount, reason } of demoWeek.movements.filter(isOwn))
+        plan(till, after(-100), (office, occasion) =>
+          move(office, occasion, drawer, { kind, amountMinor: amount, reason }),
+        )
+      plan(till, after(8 + 6 * index), (office, occasion) => {
+        const difference = demoWeek.differences.find(isOwn)
+        count(office, occasion, drawer, difference?.amount ?? 0)
+        close(office, occasion, drawer, { shows, note: difference?.note })
+      })
+    }
+    plan(managersTill, after(30), approveAll)
+    if (demoWeek.bankedDaysAgo.includes(daysAgo)) plan(managersTill, after(35), bankTakings)
+  }
+  return happenings
+}
+
+function open(office: Office, occasion: Occasion, drawer: number): void {
+  office.withCash(occasion, cash => {
+    const floatMinor = demoWeek.float
+    const amountMinor = floatMinor - (cash.drawer(drawer).rest[currency] ?? 0)
+    const shift = cash.open(cash.drawer(drawer), { [currency]: floatMinor })
+    cash.putIn(shift, 'counting')
+    if (amountMinor > 0)
+      cash.move(
+        { kind: 'float', drawer, currency, amountMinor, reason: '' },
+        { from: cash.safeShift(), day: shift.day },
+      )
+    return { drawer, action: 'shift-opened', detail: { ...markOf(shift), floatMinor, currency } }
+  })
+}
+
+function move(
+  office: Office,
+  occasion: Occasion,
+  drawer: number,
+  moved: { kind: MadeKind; amountMinor: number; reason: string },
+): void {
+  office.withCash(occasion, cash => {
+    const way = movementWays[moved.kind]
+    const [from, to] = [way.from, way.to].map(end =>
+      end === 'outside' ? undefined : end === 'safe' ? cash.safeShift() : shiftIn(cash, drawer),
+    )
+    const movement = cash.move({ ...moved, drawer, currency }, { from, to, day: cash.now.today })
+    return { drawer, action: 'cash-moved', detail: movementDetail(movement) }
+  })
+}
+
+/** Everything above the safe's stock goes to the bank, in notes of fifty. */
+function bankTakings(office: Office, occasion: Occasion): void {
+  const ofSafe = office.movements[0]?.to?.number ?? 0
+  const heldMinor = office.movements.reduce((sum, own) => sum + movedInto(ofSafe, own), 0)
+  const amountMinor = Math.floor((heldMinor - demoWeek.safe.stock) / 50_00) * 50_00
+  const reason = `B-${office.closings.length}`
+  if (amountMinor > 0) move(office, occasion, safe, { kind: 'bank-bag', amountMinor, reason })
+}
+
+function count(office: Office, occasion: Occasion, drawer: number, differenceMinor: number): void {
+  const { terminalId, at, by } = occasion
+  office.withCash(occasion, cash => {
+    const shift = shiftIn(cash, drawer)
+    cash.takeOut(shift, 'counting')
+    const { expectedMinor = 0, money = [] } = reportOn(office, shift).sections[0] ?? {}
+    const amountMinor = amountOf(money.filter(({ method }) => method === 'card'))
+    const found = { [currency]: expectedMinor + differenceMinor }
+    const cards = {
+      cardMachines: [{ terminalId, amountMinor }],
+      cardsExpected: { [terminalId]: amountMinor },
+    }
+    shift.counts.push({ cash: found, ...cards, at, by })
+    return { drawer, action: 'drawer-counted', detail: { ...markOf(shift), cash: found } }
+  })
+}
+
+function close(
+  office: Office,
+  occasion: Occasion,
+  drawer: number,
+  { shows, note }: { shows: readonly Show[]; note: string | undefined },
+): void {
+  office.withCash(occasion, cash => {
+    const shift = shiftIn(cash, drawer)
+    const report = reportOn(office, shift)
+    const rest = handOver(cash, shift, shift.counts[0]?.cash ?? {}, undefined)
+    const z = ++cash.series.lastZ
+    const labels = labelsOf(shows, report)
+    const unsealed = {
+      z,
+      shift,
+      report,
+      revision: 0,
+      ...occasion,
+      rest,
+      previousHash: cash.series.zHash,
+      labels,
+    }
+    const hash = closingHash(unsealed)
+    cash.series.zHash = hash
+    cash.drawers.set(drawer, { number: drawer, rest })
+    office.closings.push({ ...unsealed, hash, ...(note && { note }) })
+    return { drawer, action: 'shift-closed', detail: { ...markOf(shift), z, hash } }
+  })
+}
+
+function approveAll(office: Office, occasion: Occasion): void {
+  for (const closing of office.closings.filter(({ approved }) => !approved)) {
+    const { shift, z } = closing
+    closing.approved = { at: occasion.at, by: occasion.by }
+    const detail = { ...markOf(shift), z }
+    office.record(occasion, { subject: closingKey(shift), action: 'shift-approved', detail })
+  }
+}
+
+function shiftIn(cash: CashBook, drawer: number): Shift {
+  const { shift } = cash.drawer(drawer)
+  if (!shift) throw new Error(`resources/demo: drawer ${drawer} has no shift at ${cash.now.at}`)
+  return shift
+}
+
+const reportOn = ({ posted, movements }: Office, shift: Shift): ShiftReport =>
+  reportOf(shift, {
+    posted: posted.filter(({ posting }) => posting.shift?.number === shift.number),
+    movements: movements.filter(own => movedInto(shift.number, own) !== 0),
+    openings: 0,
+  })
+
+function labelsOf(shows: readonly Show[], { sections }: ShiftReport): Closing['labels'] {
+  const tickets = sections.flatMap(section => section.tickets)
+  return Object.fromEntries(
+    shows.flatMap(({ event: { eventId, name, start } }) => {
+      const prices = demoHouse.priceTypes
+        .filter(({ priceType }) =>
+          tickets.some(row => row.eventId === eventId && row.priceType === priceType),
+        )
+        .map(own => [own.priceType, own.name])
+      return prices.length > 0 ? [[eventId, { name, start, prices: Object.fromEntries(prices) }]] : []
+    }),
+  )
+}

@@ -1,0 +1,117 @@
+import { v7 } from 'uuid'
+import type { Action } from '#shared/contract/actions'
+import { likelyTenders } from '#shared/domain/money'
+import type { Order, TicketLine } from '#shared/domain/order'
+import { owedMinor, withLinesInstead } from '#shared/domain/order-rules'
+import { placeOf } from '../services/selling/changes/refunds'
+import type { Tender } from '../services/selling/changes/tenders'
+import { actionOf, type Making, numbered } from '../services/selling/sales/order-transactions'
+import { demoHouse, type Till } from './content'
+import { type Happening, type Occasion, type Office, occasionAt } from './office'
+import type { Random } from './random'
+
+const { currency } = demoHouse.venue
+
+/** Somebody at a window of the box office, and what they take away. */
+export interface Visit {
+  orderId: string
+  till: Till
+  startedMs: number
+  atMs: number
+  buyer: string | undefined
+  lines: TicketLine[]
+  discounts: Order['discounts']
+  /** `notes` is which of the likely sums they hand over, from 0 to below 1. */
+  pays: { method: 'cash'; notes: number } | { method: 'card'; cardLastFour: string }
+  /** They pay nothing yet. */
+  reserves?: { until: string; customerName: string; customerPhone: string }
+}
+
+/** The visit as an order, made and numbered as a till makes it. */
+export function sale(visit: Visit): Happening {
+  const { orderId, till, startedMs, atMs, buyer, lines, discounts, reserves } = visit
+  const occasion = occasionAt(till, atMs)
+  const { terminalId, at, by: seller } = occasion
+  const sellerName = demoHouse.users.find(({ username }) => username === seller)?.name ?? seller
+  const making: Making = reserves
+    ? { status: 'reserved', ...reserves }
+    : { status: 'sold', payments: [tenderOf(visit)] }
+  const made = { orderId, terminalId, seller, sellerName, startedAt: new Date(startedMs).toISOString(), at }
+  const bought = { buyer, currency, lines, discounts, making, charges: {}, others: [] }
+  return {
+    at,
+    happen(office) {
+      const { state } = office.booksOf(terminalId)
+      const { order, ledger } = numbered({ ...made, ...bought }, state)
+      Object.assign(state, ledger)
+      const detail = { number: order.number, totalMinor: order.totalMinor, currency, tickets: lines.length }
+      const after = { ...order, ...(state.shift && { shift: state.shift }) }
+      office.book(occasion, { after }, { action: actionOf(making), detail })
+    },
+  }
+}
+
+function tenderOf({ pays, lines, discounts }: Visit): Tender {
+  const amountMinor = owedMinor({ lines, discounts, fees: [] })
+  if (pays.method === 'card') return { ...pays, amountMinor }
+  const sums = [amountMinor, ...likelyTenders(amountMinor, currency)]
+  const tenderedMinor = sums[Math.floor(pays.notes * sums.length)] ?? amountMinor
+  return { method: 'cash', amountMinor, tenderedMinor }
+}
+
+/** A later step on an order: where and when it is made. */
+interface Step {
+  orderId: string
+  till: Till
+  atMs: number
+  random: Random
+}
+
+/** All tickets of an order come back, and the money goes the way it came. */
+export const refund = (step: Step, reason: string): Happening =>
+  stepOn(step, (order, { operationId, at, by, terminalId }, office) => {
+    const { totalMinor: amountMinor, lines, payments } = order
+    const method = payments[0]?.method ?? 'cash'
+    const receipt = office.booksOf(terminalId).nextReceipt()
+    const back = { refundId: `${operationId}.1`, operationId, method, amountMinor, receipt, at, by, reason }
+    return {
+      order: { ...order, refunds: [{ ...back, lines: lines.map(placeOf) }] },
+      action: 'refund',
+      detail: { number: order.number, operationId, amountMinor, currency, method, tickets: lines.length },
+    }
+  })
+
+/** All tickets of an order are exchanged for others that cost the same. */
+export const exchange = (step: Step, instead: TicketLine[]): Happening =>
+  stepOn(step, (order, { operationId, at, by }) => {
+    const { number, lines: from } = order
+    const exchanges = [{ operationId, from, to: instead.map(placeOf), differenceMinor: 0, at, by }]
+    return {
+      order: { ...order, ...withLinesInstead(order, from, instead), exchanges },
+      action: 'exchange',
+      detail: { number, operationId, differenceMinor: 0, currency, from: from.length, to: instead.length },
+    }
+  })
+
+type Plan = (
+  order: Order,
+  occasion: Occasion & { operationId: string },
+  office: Office,
+) => { order: Order } & Action
+
+function stepOn({ orderId, till, atMs, random }: Step, plan: Plan): Happening {
+  const occasion = occasionAt(till, atMs)
+  const operationId = v7({ msecs: atMs, random: random.bytes(16) })
+  return {
+    at: occasion.at,
+    happen(office) {
+      const before = office.orders.get(orderId)
+      if (!before) throw new Error(`resources/demo: an order is changed at ${occasion.at}, before its sale`)
+      const { order, ...action } = plan(before, { ...occasion, operationId }, office)
+      const { lastAudit, shift } = office.booksOf(till.terminalId).state
+      const steps = [{ operationId, action: action.action, ...occasion, record: lastAudit + 1, shift }]
+      const after = { ...order, operations: [operationId], steps }
+      office.book(occasion, { before, after, operationId }, action)
+    },
+  }
+}

@@ -1,0 +1,114 @@
+import { discountMinor, type Voucher } from '#shared/domain/discount'
+import type { TicketLine } from '#shared/domain/order'
+import { keyspace } from '../keyspace'
+import type { Calendar } from './calendar'
+import { demoHouse, demoWeek, managersTill } from './content'
+import { type Happening, occasionAt } from './office'
+import type { Audience } from './past-sales'
+import type { Random } from './random'
+import { exchange, refund, type Visit } from './trade'
+
+const hourMs = 3_600_000
+/** Of the last week's sales, one in so many uses the voucher. */
+const oneInWithVoucher = 23
+
+interface Week {
+  audiences: ReadonlyMap<string, Audience>
+  calendar: Calendar
+  nowMs: number
+  random: Random
+}
+
+/**
+ * What the last week had beside plain sales: reservations, a refund, an exchange, a voucher and gift cards.
+ * It changes the audiences' visits. In the end the same places are taken as without it. Nobody buys goods: they would
+ * raise the house's level, and older tills could no longer join.
+ */
+export function lastWeeksTrade(week: Week): Happening[] {
+  const fromMs = week.calendar.openedDaysAgo(demoWeek.days)
+  const steps = [refunded(week), exchanged(week)]
+  reserve(week)
+  const plain = [...week.audiences.values()]
+    .flatMap(({ visits }) => visits)
+    .filter(({ atMs, buyer, reserves }) => atMs >= fromMs && !buyer && !reserves)
+  return [...steps, voucherGiven(week, plain, fromMs - hourMs), giftCardsIssued(fromMs - hourMs)]
+}
+
+function audienceOf({ audiences }: Week, eventId: string): Audience {
+  const found = audiences.get(eventId)
+  if (!found) throw new Error(`resources/demo: there is no performance ${eventId}`)
+  return found
+}
+
+/** The latest sale for each of these performances is a reservation instead, unless its time would be over. */
+function reserve(week: Week): void {
+  for (const { eventId, name: customerName, phone: customerPhone } of demoWeek.reservations) {
+    const { show, visits } = audienceOf(week, eventId)
+    const until = show.event.doors ?? show.event.start
+    const visit = visits.findLast(({ buyer }) => !buyer)
+    if (visit && Date.parse(until) > week.nowMs) visit.reserves = { until, customerName, customerPhone }
+  }
+}
+
+function refunded(week: Week): Happening {
+  const { calendar, random } = week
+  const { eventId, buyer, soldDaysAgo, daysAgo, reason } = demoWeek.refund
+  const audience = audienceOf(week, eventId)
+  const visit = {
+    ...audience.oneMore(['adult', 'adult'], calendar.openedDaysAgo(soldDaysAgo) + hourMs),
+    buyer,
+  }
+  audience.visits.push(visit)
+  const atMs = calendar.openedDaysAgo(daysAgo) + 2 * hourMs
+  return refund({ orderId: visit.orderId, till: managersTill, atMs, random }, reason)
+}
+
+/** A party of one night had first bought places for another night of the same production. */
+function exchanged(week: Week): Happening {
+  const { calendar, random } = week
+  const { from, to, buyer, daysAgo } = demoWeek.exchange
+  const atMs = calendar.openedDaysAgo(daysAgo) + 5 * hourMs
+  const [first, second] = [audienceOf(week, from), audienceOf(week, to)]
+  const { lines, ...made } = first.oneMore(['adult', 'adult'], calendar.openedDaysAgo(demoWeek.days) + hourMs)
+  const prices = (of: TicketLine[]) => of.map(({ priceMinor }) => priceMinor).join()
+  const index = second.visits.findLastIndex(visit => prices(visit.lines) === prices(lines))
+  const instead = second.visits[index]?.lines
+  if (!instead)
+    throw new Error(`resources/demo: nobody has tickets for ${to} at the price of those for ${from}`)
+  second.visits[index] = { ...made, lines, buyer }
+  return exchange({ orderId: made.orderId, till: made.till, atMs, random }, instead)
+}
+
+function voucherGiven({ random }: Week, visits: readonly Visit[], atMs: number): Happening {
+  const { code, name, percent } = demoWeek.voucher
+  const settings = { name, discount: { kind: 'percentage', basisPoints: percent * 100 } } as const
+  const users = visits.filter(() => random.below(oneInWithVoucher) === 0)
+  const voucher: Voucher = { ...settings, uses: users.length }
+  for (const visit of users)
+    visit.discounts = [{ name, code, amountMinor: discountMinor(voucher, visit.lines) }]
+  const occasion = occasionAt(managersTill, atMs)
+  const key = keyspace.voucher.key(code)
+  return {
+    at: occasion.at,
+    happen(office) {
+      office.write({ key, value: keyspace.voucher.encode(voucher) })
+      office.record(occasion, { subject: key, action: 'voucher-set', detail: settings })
+    },
+  }
+}
+
+function giftCardsIssued(atMs: number): Happening {
+  const { currency } = demoHouse.venue
+  const occasion = occasionAt(managersTill, atMs)
+  return {
+    at: occasion.at,
+    happen(office) {
+      for (const { code, amount: amountMinor } of demoWeek.giftCards) {
+        const key = keyspace.gift.key(code)
+        const card = { balanceMinor: amountMinor, issuedMinor: amountMinor, currency }
+        office.write({ key, value: keyspace.gift.encode(card) })
+        office.record(occasion, { subject: key, action: 'gift-issued', detail: { amountMinor, currency } })
+      }
+    },
+  }
+}

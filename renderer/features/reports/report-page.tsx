@@ -15,6 +15,7 @@ import { NothingToShow } from './nothing-to-show'
 import { type ReportPage as PageOfReport, usualPeriod } from './pages'
 import { ReportHead } from './report-head'
 import { filterOf } from './rules/asked'
+import type { Period } from './rules/days'
 import { comparedIn } from './rules/last-like'
 import { leadOf } from './rules/leads'
 import { narrowedTo } from './rules/narrowed'
@@ -35,8 +36,9 @@ function heightOf(chart: ChartData): number {
 }
 
 /** The page of any report: its question, a chart and the table. pages.ts has the specifics of each report. */
-export function ReportPage({ name, page }: { name: ReportName; page: PageOfReport }) {
-  const [asked, ask] = useAsked()
+export function ReportPage(props: { name: ReportName; page: PageOfReport; opening?: Period }) {
+  const { name, page, opening } = props
+  const [asked, ask] = useAsked(opening)
   const { day: today } = useHouseMoment()
   const choices = useChoices(today, asked.currency)
   const { event, other } = comparedIn(choices.events, page, asked)

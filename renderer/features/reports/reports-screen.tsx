@@ -6,6 +6,7 @@ import { BookingsPage } from './books/bookings-page'
 import { ChooseEvent } from './choose-event'
 import { CopyState } from './copy-state'
 import { DayPage } from './day/day-page'
+import { OnDayWithSales } from './on-day-with-sales'
 import { Overview } from './overview/overview'
 import { type ReportPage as PageOfReport, pathOf, reportPages } from './pages'
 import { ReportPage } from './report-page'
@@ -32,20 +33,28 @@ function Pages() {
   return (
     <Switch>
       <Route path={pathOf('overview')}>
-        <Overview />
+        <OnDayWithSales usual="today">{opening => <Overview opening={opening} />}</OnDayWithSales>
       </Route>
       <Route path={pathOf('day')}>
         <DayPage />
       </Route>
       <Route path={pathOf('bookings')}>
-        <BookingsPage />
+        <OnDayWithSales usual="yesterday">{opening => <BookingsPage opening={opening} />}</OnDayWithSales>
       </Route>
       <Route path={pathOf('statement')}>
         <StatementPage />
       </Route>
       {pages.map(([name, page]) => (
         <Route key={name} path={pathOf(name)}>
-          {page.needsEvent && !eventId ? <ChooseEvent name={name} /> : <ReportPage name={name} page={page} />}
+          {page.needsEvent && !eventId ? (
+            <ChooseEvent name={name} />
+          ) : page.period === 'today' ? (
+            <OnDayWithSales usual="today">
+              {opening => <ReportPage {...{ name, page, opening }} />}
+            </OnDayWithSales>
+          ) : (
+            <ReportPage name={name} page={page} />
+          )}
         </Route>
       ))}
       <Route>

@@ -1,11 +1,18 @@
 import { useMemo } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { type Asked, addressOf, readAsked } from './rules/asked'
+import type { Period } from './rules/days'
 
-/** The parameters in the address, and a setter that navigates to a new address. */
-export function useAsked(): [asked: Asked, ask: (asked: Asked) => void] {
+/**
+ * The parameters in the address, and a setter that navigates to a new address.
+ * @param opening the period, where the address names none
+ */
+export function useAsked(opening?: Period): [asked: Asked, ask: (asked: Asked) => void] {
   const search = useSearch()
   const [path, navigate] = useLocation()
-  const asked = useMemo(() => readAsked(search), [search])
+  const asked = useMemo(
+    () => ({ ...(opening && { period: opening }), ...readAsked(search) }),
+    [search, opening],
+  )
   return [asked, next => navigate(addressOf(path, next))]
 }

@@ -15,7 +15,7 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 import { CurrencyField } from '../filter/currency-field'
 import { PeriodField } from '../filter/filter-bar'
 import { ReportHead } from '../report-head'
-import { daysOf } from '../rules/days'
+import { daysOf, type Period } from '../rules/days'
 import { periodText } from '../rules/period-text'
 import { dayText } from '../rules/value-text'
 import { Stamp } from '../stamp'
@@ -30,10 +30,10 @@ import { OwedCard } from './owed-card'
 const mostShown = 300
 
 /** The booking lines of a day or a period, what was owed at its end, and the house's accounts. */
-export function BookingsPage() {
+export function BookingsPage({ opening }: { opening: Period }) {
   const [asked, ask] = useAsked()
   const { day: today } = useHouseMoment()
-  const period = asked.period ?? 'yesterday'
+  const period = asked.period ?? opening
   const days = daysOf(period, today)
   const filter = { ...days, ...(asked.currency && { currency: asked.currency }) }
   const { pages: [page] = [], state, again } = useReports([{ names: ['bookings', 'owed'], filter }])

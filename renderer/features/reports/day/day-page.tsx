@@ -1,6 +1,8 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { useState } from 'react'
 import { Link } from 'wouter'
 import type { DrawersState } from '#shared/contract/drawers'
+import { safe } from '#shared/drawer/shift'
 import { useDrawers } from '../../../stores/drawers'
 import { useTerminal } from '../../../stores/terminal'
 import { Button, IconButton } from '../../../ui/button'
@@ -11,10 +13,11 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 import { OwedCard } from '../books/owed-card'
 import { CurrencyField } from '../filter/currency-field'
 import { DayField } from '../filter/day-field'
+import { OnDayWithSales } from '../on-day-with-sales'
 import { pathOf } from '../pages'
 import { ReportHead } from '../report-head'
 import { addressOf } from '../rules/asked'
-import { daysOf, placeInDay, plusDays } from '../rules/days'
+import { daysOf, type Period, placeInDay, plusDays } from '../rules/days'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
 import { useHouseMoment, useTelling } from '../use-house'
@@ -30,11 +33,26 @@ const morningHours = 8
 
 /** One business day of the whole house: whether it was right, and everything that a manager signs for. */
 export function DayPage() {
+  const { day: today, hour } = useHouseMoment()
+  const usual = placeInDay(hour, useTelling()) < morningHours ? 'yesterday' : 'today'
+  const { until } = daysOf(usual, today)
+  const drawers = useDrawers()
+  // A day with a shift is worth showing without any sale, also once that shift is closed.
+  const [hasShift, setHasShift] = useState(false)
+  if (!hasShift && drawers?.drawers.some(({ number, shift }) => number !== safe && shift?.day === until))
+    setHasShift(true)
+  return (
+    <OnDayWithSales usual={usual}>
+      {opening => <ChosenDay opening={hasShift ? usual : opening} />}
+    </OnDayWithSales>
+  )
+}
+
+function ChosenDay({ opening }: { opening: Period }) {
   const [asked, ask] = useAsked()
   const drawers = useDrawers()
-  const { day: today, hour } = useHouseMoment()
-  const isMorning = placeInDay(hour, useTelling()) < morningHours
-  const day = daysOf(asked.period ?? (isMorning ? 'yesterday' : 'today'), today).until
+  const { day: today } = useHouseMoment()
+  const day = daysOf(asked.period ?? opening, today).until
   const show = (next: string) => next <= today && ask({ ...asked, period: { from: next, until: next } })
   const [earlier, later] = [() => show(plusDays(day, -1)), () => show(plusDays(day, 1))]
   usePageKeys({ 'Alt+PageUp': earlier, 'Alt+PageDown': later, P: () => window.print() })

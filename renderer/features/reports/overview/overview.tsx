@@ -11,7 +11,7 @@ import { pathOf, reportPages } from '../pages'
 import { ReportHead } from '../report-head'
 import { addressOf, filterOf } from '../rules/asked'
 import { comparisonOf } from '../rules/compare'
-import { daysOf } from '../rules/days'
+import { daysOf, type Period } from '../rules/days'
 import { leadOf } from '../rules/leads'
 import { daysText, nameOfComparison, nameOfPeriod, periodText } from '../rules/period-text'
 import { Stamp } from '../stamp'
@@ -26,10 +26,10 @@ const usual = 'today'
 const comparedReports: ReportName[] = ['overview', 'by-event-type', 'by-hour']
 
 /** The house at a glance. By default it compares today with the same weekday last week. */
-export function Overview() {
-  const [asked, ask] = useAsked()
+export function Overview({ opening }: { opening: Period }) {
+  const [asked, ask] = useAsked(opening)
   const moment = useHouseMoment()
-  const period = asked.period ?? usual
+  const period = asked.period ?? opening
   const choices = useChoices(moment.day, asked.currency)
   const filter = filterOf(asked, usual, moment.day)
   const before = comparisonOf(period, filter, moment)

@@ -1,0 +1,26 @@
+import { type ReactNode, useMemo } from 'react'
+import { daysOf, type Period } from './rules/days'
+import { openingPeriod } from './rules/opening'
+import { useAsked } from './use-asked'
+import { useHouseMoment } from './use-house'
+import { rowsOf, useReports } from './use-reports'
+
+/**
+ * Gives a page about one day the day to open on: the `usual` one or, while nothing was sold on it, the last one of four
+ * weeks with sales. A page whose address names a period does not wait for that.
+ */
+export function OnDayWithSales(props: {
+  usual: 'today' | 'yesterday'
+  children(opening: Period): ReactNode
+}) {
+  const { usual, children } = props
+  const [{ period, currency }] = useAsked()
+  const { day: today } = useHouseMoment()
+  const filter = { ...daysOf('28-days', today), ...(currency && { currency }) }
+  const { pages, state } = useReports([{ names: ['by-day'], filter }])
+  const opening = useMemo(() => {
+    const days = rowsOf(pages?.[0], 'by-day').map(([day]) => String(day))
+    return openingPeriod(usual, days, today)
+  }, [pages, usual, today])
+  return pages || period || state.status === 'failed' ? children(opening) : null
+}

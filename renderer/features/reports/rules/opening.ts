@@ -1,0 +1,16 @@
+import { daysOf, type Period, plusDays } from './days'
+
+/** The last day with sales up to the `usual` one, by its name if it has one. Without any, the `usual` one. */
+export function openingPeriod(
+  usual: 'today' | 'yesterday',
+  daysWithSales: readonly string[],
+  today: string,
+): Period {
+  const { until } = daysOf(usual, today)
+  const last = daysWithSales
+    .filter(day => day <= until)
+    .sort()
+    .at(-1)
+  if (last === undefined || last === until) return usual
+  return last === plusDays(today, -1) ? 'yesterday' : { from: last, until: last }
+}

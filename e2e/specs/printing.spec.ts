@@ -64,7 +64,7 @@ test('a printer that is off, garbled, out of paper or slow says so, holds no sal
 
   await printer.become('out-of-paper')
   await sell()
-  await expect(line).toContainText('The printer is out of paper. Put in a new roll: it continues by itself.')
+  await expect(line).toContainText('The printer is out of paper. Put paper in: it continues by itself.')
   await sell()
   await printer.become('well')
   await expect(line).toContainText('1 ticket printed')

@@ -26,7 +26,7 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
     await card.getByRole('button', { name: 'Save' }).click()
     await expect(card.getByText('From 1 to 65,535.')).toBeVisible()
   }
-  await card.getByLabel('Connection').selectOption('On this computer')
+  await card.getByLabel('Connection').selectOption('At a device file')
   for (const path of ['/etc/passwd', '/dev/sda', '']) {
     await card.getByLabel('Device file').fill(path)
     await card.getByRole('button', { name: 'Save' }).click()

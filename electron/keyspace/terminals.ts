@@ -8,6 +8,7 @@ import { id, nameId } from '#shared/domain/ids'
 import { lostSale } from '#shared/domain/lost-sale'
 import { printerSettings } from '#shared/domain/printer'
 import { summaryFolder } from '#shared/domain/summaries'
+import { systemPrinterSettings } from '#shared/domain/system-printer'
 import { posting } from '#shared/drawer/posting'
 import { aggregate } from './aggregate'
 import { shortOrder, storedOrder } from './inventory'
@@ -46,7 +47,10 @@ export const terminal = aggregate(
     cardDevice: answeredDeviceKind.optional(),
     /** The card terminal that the till drives. Read both fields with `cardDeviceOf`. */
     cardTerminal: cardTerminalSettings.optional(),
+    /** The roll printer that the till drives itself. */
     printer: printerSettings.optional(),
+    /** Takes over the tickets from `printer`, and perhaps the receipts. Releases before 0.11.0 ignore it. */
+    systemPrinter: systemPrinterSettings.optional(),
     /** Absent: the till writes no summaries. */
     summaryFolder: summaryFolder.optional(),
     /** Absent: an embedded cluster is backed up into the data folder. */

@@ -3,6 +3,13 @@ import { id } from '../domain/ids'
 import { order } from '../domain/order'
 import { printerAddress, printerSettings } from '../domain/printer'
 import { businessDay, shiftMark } from '../domain/shift-mark'
+import {
+  installedPrinter,
+  rollPaper,
+  sheetPaper,
+  stockPaper,
+  systemPrinterSettings,
+} from '../domain/system-printer'
 import { refusing } from '../errors/refusals'
 import { feedOf, reads, resume, writes, writesStep } from './procedure'
 
@@ -17,6 +24,10 @@ const problem = z.enum([
   'unconfirmed',
   'no-order',
   'key-revoked',
+  'gone',
+  'stopped',
+  'refused',
+  'needs-desktop',
 ])
 
 /** Names a paper of the drawer: a shift's Z report, X report or provisional count, or a movement's slip. */
@@ -55,6 +66,9 @@ const printerView = z.looseObject({
   /** As the printer has named itself. */
   model: z.string().optional(),
   settings: printerSettings.optional(),
+  systemPrinter: systemPrinterSettings.optional(),
+  /** The printer of the system whose problem `state` is. */
+  name: z.string().optional(),
 })
 export type PrinterView = z.infer<typeof printerView>
 
@@ -83,6 +97,20 @@ const printer = z.strictObject({
   printsReceipt: z.boolean(),
   opensDrawer: z.boolean(),
 })
+const { name } = installedPrinter.shape
+const forAnyPaper = [rollPaper.strict(), sheetPaper.strict()] as const
+const systemPrinter = z.strictObject({
+  tickets: z.strictObject({ name, paper: z.union([...forAnyPaper, stockPaper.strict()]) }),
+  receipts: z.strictObject({ name, paper: z.union(forAnyPaper) }).optional(),
+  printsTickets: z.boolean(),
+  printsReceipt: z.boolean(),
+})
+
+const listedPrinters = z.looseObject({
+  /** Absent where the host cannot print on the system's printers. */
+  printers: z.array(z.looseObject({ name: z.string(), label: z.string() })).optional(),
+})
+export type ListedPrinters = z.infer<typeof listedPrinters>
 
 const documentKind = z.enum(['tickets', 'sheets', 'receipt', 'invoice'])
 export type DocumentKind = z.infer<typeof documentKind>
@@ -110,7 +138,7 @@ export type TicketKeysOf = z.infer<typeof ticketKeysOf>
 export const revocationReason = z.string().trim().min(1).max(300)
 
 /**
- * Tickets, receipts and invoices: this terminal's roll printer, its drawer, and documents. The terminal that carries
+ * Tickets, receipts and invoices: this terminal's printers, its drawer, and documents. The terminal that carries
  * out a sale or a step prints its paper automatically, without a call from the page: the tickets of a collected
  * reservation, an exchange or a swap, or a refund's receipt.
  */
@@ -201,11 +229,12 @@ export const paperContract = {
     .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
     .errors(refusing('NOT_FOUND', 'SHIFT_IS', 'DISK_FAILED')),
 
+  /** Prints something on each printer of this terminal. */
   testPage: reads('cashier')
     .input(z.strictObject({}))
     .output(z.looseObject({}))
     .errors(refusing('NO_PRINTER')),
-  /** Prints a ticket that admits nobody. A till without a printer answers with it as a PDF. */
+  /** Prints a ticket that admits nobody. A till that cannot print answers with it as a PDF. */
   testTicket: reads('cashier')
     .input(z.strictObject({}))
     .output(z.looseObject({ base64: z.string().optional() })),
@@ -214,9 +243,17 @@ export const paperContract = {
     .input(z.strictObject({ operationId: id, reason: z.string().trim().min(1).max(300) }))
     .output(z.looseObject({ opened: z.boolean(), outcome: drawerOutcome }))
     .errors(refusing('NO_PRINTER')),
-  /** Sets this terminal's printer and what it prints automatically; `null` removes the printer. */
+  /** The printers that this computer's system lists. */
+  systemPrinters: reads('manager').input(z.strictObject({})).output(listedPrinters),
+  /** Sets all printers of this terminal, and what they print automatically. `null` removes its roll printer. */
   setPrinter: writes('manager')
-    .input(z.strictObject({ operationId: id, printer: printer.nullable() }))
+    .input(
+      z.strictObject({
+        operationId: id,
+        printer: printer.nullable(),
+        systemPrinter: systemPrinter.optional(),
+      }),
+    )
     .output(printerView)
     .errors(refusing('EDITED_MEANWHILE')),
 

@@ -28,7 +28,6 @@ export function listed({ name, displayName, description, options }: PrinterInfo)
     // On Linux, the name that people gave the printer is its description.
     label: (process.platform === 'linux' && description) || displayName || name,
     problem: told['printer-is-accepting-jobs'] === 'false' ? 'refused' : isStopped ? 'stopped' : why?.[1],
-    isStopped,
   }
 }
 

@@ -1,6 +1,7 @@
 import { cardDeviceOf } from '#shared/domain/card-device'
 import type { CardOutcome } from '#shared/domain/card-terminal'
 import type { Order, Payment } from '#shared/domain/order'
+import { hasTicketPrinter } from '#shared/domain/till-printers'
 import { Refusal } from '#shared/errors/refusals'
 import type { AudienceParts } from '../audience-parts'
 import type { Uses } from '../uses'
@@ -12,7 +13,7 @@ import type { Origin, Visit } from './visit'
  */
 export function devicesAt({ replica, terminalId }: Uses<'replica' | 'terminalId'>, { at }: Origin) {
   const till = at === 'foyer' ? replica.state.terminals.get(terminalId) : undefined
-  const prints = till?.printer !== undefined
+  const prints = hasTicketPrinter(till)
   const device = cardDeviceOf(till)
   return { prints, pays: device === 'simulated' || (device === 'driven' && prints) ? device : undefined }
 }

@@ -6,6 +6,7 @@ import { cardDeviceOf } from '#shared/domain/card-device'
 import type { CardOutcome, CardTerminalSettings } from '#shared/domain/card-terminal'
 import type { Order } from '#shared/domain/order'
 import { openCard } from '#shared/domain/order-rules'
+import { hasReceiptPrinter } from '#shared/domain/till-printers'
 import { Refusal } from '#shared/errors/refusals'
 import { Feed, houseCurrency } from '../../replica'
 import type { Actor } from '../book'
@@ -60,9 +61,11 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
 
   const till = () => replica.state.terminals.get(terminalId)
   const settings = () => (cardDeviceOf(till()) === 'driven' ? till()?.cardTerminal : undefined)
-  const hasPrinter = () => till()?.printer !== undefined
   const driverOf = (terminal: CardTerminalSettings) =>
-    zvtDriver({ ...terminal, printsAtTill: terminal.printsAtTill && hasPrinter() }, closing.signal)
+    zvtDriver(
+      { ...terminal, printsAtTill: terminal.printsAtTill && hasReceiptPrinter(till()) },
+      closing.signal,
+    )
   const failed = (err: unknown) =>
     log.error(
       { 'event.action': 'card-terminal-failed', err },

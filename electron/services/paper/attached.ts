@@ -1,88 +1,154 @@
 import type { DrawerOutcome, PrinterView } from '#shared/contract/paper'
 import type { PrinterSettings } from '#shared/domain/printer'
-import { createPrinter, type Printer, PrinterFailure, type PrintJob } from './printer'
-import { needsModel, type RollWidth, widthOf } from './roll/width'
+import type { InstalledPrinter } from '#shared/domain/system-printer'
+import type { TillPrinters } from '#shared/domain/till-printers'
+import type { Log } from '../../logging/log'
+import type { Outlet, Piece, PrintHooks } from './printable'
+import { createPrinter, type Printer, PrinterFailure } from './printer'
+import { rollBytes } from './roll/papers'
+import { needsModel, widthOf } from './roll/width'
+import type { SystemPrinters } from './system/host'
+import { systemOutlet } from './system/outlet'
 
-/** Renders one piece of paper for the printer's width. Empty if the piece should no longer be printed. */
-export type Piece = (width: RollWidth) => Promise<Uint8Array>
-
-/** The printer that the till's settings name now, and its last known state. A new address is a new printer. */
+/** The printers that the till's settings name now, and their last known states. A new address is a new printer. */
 export interface Attached {
   view(): PrinterView
-  /** @throws PrinterFailure, also if the till has no printer; the reason of the signal */
-  print(pieces: readonly Piece[], hooks: Omit<PrintJob, 'pieces' | 'needsModel'>): Promise<void>
+  /**
+   * Prints each piece on its printer, in order.
+   * @throws PrinterFailure, also if the till has no printer for a piece; the reason of the signal
+   */
+  print(pieces: readonly Piece[], hooks: PrintHooks): Promise<void>
   openDrawer(): Promise<DrawerOutcome>
-  /** Asks the printer for its state. Call it between two jobs. */
+  /** Asks the printers for their states. Call it between two jobs. */
   look(): Promise<void>
+  /** The settings have changed. What is printing on a printer that they no longer name fails. */
+  changed(): void
 }
 
-interface Watched {
-  address: string
-  printer: Printer
-  state: PrinterView['state']
+/** An outlet, and what tells its printer from others: the system's name of it, or else its address. */
+interface Known extends Outlet {
+  key: string
+  name?: string
 }
 
-export function attachPrinter(settings: () => PrinterSettings | undefined, onChange: () => void): Attached {
-  let last: Watched | undefined
+export function attachPrinters(options: {
+  settings(): TillPrinters | undefined
+  printers?: SystemPrinters | undefined
+  log: Log
+  onChange(): void
+}): Attached {
+  const { settings, printers, onChange } = options
+  const states = new Map<string, PrinterView['state']>()
+  let last: { key: string; printer: Printer } | undefined
+  let running: { key: string; dropped: AbortController } | undefined
 
-  const watched = (printing: PrinterSettings): Watched => {
-    const address = JSON.stringify(printing.address)
-    if (last?.address !== address)
-      last = { address, printer: createPrinter(printing.address), state: 'unknown' }
+  const rollPrinter = ({ address }: PrinterSettings) => {
+    const key = JSON.stringify(address)
+    if (last?.key !== key) {
+      last = { key, printer: createPrinter(address) }
+      states.delete(key)
+    }
     return last
   }
+  const ofRoll = (own: PrinterSettings): Known => {
+    const { key, printer } = rollPrinter(own)
+    const print: Outlet['print'] = (pieces, hooks) =>
+      printer.print({
+        ...hooks,
+        pieces: pieces.map(piece => async model => rollBytes(await piece.read(), widthOf(own, model))),
+        needsModel: needsModel(own),
+      })
+    return { key, print, look: printer.look }
+  }
+  const ofSystem = (own: InstalledPrinter): Known => ({
+    ...systemOutlet(own, options),
+    key: own.name,
+    name: own.name,
+  })
 
-  const became = (own: Watched, state: PrinterView['state']) => {
-    if (own.state === state) return
-    own.state = state
+  /** The same object for both, if one roll printer takes all. */
+  const outlets = (): Record<Piece['on'], Known | undefined> => {
+    const { printer, systemPrinter } = settings() ?? {}
+    const roll = printer && ofRoll(printer)
+    return {
+      tickets: systemPrinter ? ofSystem(systemPrinter.tickets) : roll,
+      receipts: systemPrinter?.receipts ? ofSystem(systemPrinter.receipts) : roll,
+    }
+  }
+  const all = () => [...new Set(Object.values(outlets()))].filter(own => own !== undefined)
+  const stateOf = ({ key, name }: Known) =>
+    name && !printers ? 'needs-desktop' : (states.get(key) ?? 'unknown')
+
+  const became = ({ key }: Known, state: PrinterView['state']) => {
+    if (states.get(key) === state) return
+    states.set(key, state)
     onChange()
+  }
+
+  /** Prints the pieces of a job that follow `from` earlier ones. */
+  async function printOn(outlet: Known, pieces: readonly Piece[], from: number, hooks: PrintHooks) {
+    const dropped = new AbortController()
+    running = { key: outlet.key, dropped }
+    try {
+      await outlet.print(pieces, {
+        signal: AbortSignal.any([hooks.signal, dropped.signal]),
+        sending: async piece => hooks.sending?.(from + piece),
+        printed: count => hooks.printed?.(from + count),
+        delayed(delay) {
+          hooks.delayed(delay)
+          became(outlet, delay ?? 'ready')
+        },
+      })
+    } catch (error) {
+      if (dropped.signal.aborted) throw new PrinterFailure('off')
+      if (error instanceof PrinterFailure) became(outlet, error.problem)
+      throw error
+    }
   }
 
   return {
     view() {
-      const printing = settings()
-      if (!printing) return { state: 'none', paperLow: false }
-      const { state, printer } = watched(printing)
+      const { printer: own, systemPrinter } = settings() ?? {}
+      const printer = own && rollPrinter(own).printer
+      const known = all()
+      const troubled = known.find(one => stateOf(one) !== 'ready' && stateOf(one) !== 'unknown')
+      const shown = troubled ?? known[0]
       return {
-        state,
-        paperLow: printer.paperLow,
-        settings: printing,
-        ...(printer.model && { model: printer.model }),
+        state: shown ? stateOf(shown) : 'none',
+        paperLow: printer?.paperLow ?? false,
+        ...(own && { settings: own }),
+        ...(systemPrinter && { systemPrinter }),
+        ...(troubled?.name && { name: troubled.name }),
+        ...(printer?.model && { model: printer.model }),
       }
     },
     async print(pieces, hooks) {
-      const printing = settings()
-      if (!printing) throw new PrinterFailure('off')
-      const own = watched(printing)
-      try {
-        await own.printer.print({
-          ...hooks,
-          pieces: pieces.map(piece => model => piece(widthOf(printing, model))),
-          needsModel: needsModel(printing),
-          delayed(delay) {
-            hooks.delayed(delay)
-            became(own, delay ?? 'ready')
-          },
-        })
-      } catch (error) {
-        if (error instanceof PrinterFailure) became(own, error.problem)
-        throw error
+      const now = outlets()
+      const targets = pieces.map(({ on }) => now[on])
+      for (let from = 0; from < pieces.length; ) {
+        const outlet = targets[from]
+        if (!outlet) throw new PrinterFailure('off')
+        const other = targets.findIndex((own, n) => n > from && own !== outlet)
+        const to = other < 0 ? pieces.length : other
+        await printOn(outlet, pieces.slice(from, to), from, hooks)
+        from = to
       }
+    },
+    changed() {
+      if (!all().some(({ key }) => key === running?.key)) running?.dropped.abort()
     },
     async openDrawer() {
-      const printing = settings()
-      return printing ? watched(printing).printer.openDrawer() : 'shut'
+      const own = settings()?.printer
+      return own ? rollPrinter(own).printer.openDrawer() : 'shut'
     },
     async look() {
-      const printing = settings()
-      if (!printing) return
-      const own = watched(printing)
-      try {
-        own.state = (await own.printer.look()) ?? 'ready'
-      } catch (error) {
-        if (!(error instanceof PrinterFailure)) throw error
-        own.state = error.problem
-      }
+      for (const outlet of all())
+        try {
+          states.set(outlet.key, (await outlet.look()) ?? 'ready')
+        } catch (error) {
+          if (!(error instanceof PrinterFailure)) throw error
+          states.set(outlet.key, error.problem)
+        }
       onChange()
     },
   }

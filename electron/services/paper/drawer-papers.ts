@@ -3,8 +3,8 @@ import type { DrawersState, Interim } from '#shared/contract/drawers'
 import type { DrawerPaperName } from '#shared/contract/paper'
 import type { Input, Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
-import type { PrinterSettings } from '#shared/domain/printer'
 import { shiftMark } from '#shared/domain/shift-mark'
+import { hasReceiptPrinter } from '#shared/domain/till-printers'
 import type { PaperSubject } from '#shared/drawer/paper/index'
 import { Refusal } from '#shared/errors/refusals'
 import { keyspace } from '../../keyspace'
@@ -19,6 +19,7 @@ import type { Signatures } from './documents/signatures'
 import { drawerJob } from './drawer-job'
 import { drawerPdf } from './drawing/pdf'
 import { isDone, type PrintJournal, type StoredJob } from './journal'
+import type { Printing } from './settings'
 import type { Spool } from './spool'
 
 /** X and Z reports, provisional counts and slips, and the cash drawer for trays and movements. */
@@ -40,7 +41,7 @@ interface Options extends TerminalParts {
   signing: Signatures
   journal: PrintJournal
   spool: Spool
-  settings(): PrinterSettings | undefined
+  settings(): Printing | undefined
 }
 
 /** A closing reaches the print journal within moments, so few audit records can have followed it. */
@@ -85,7 +86,7 @@ export function createDrawerPapers(options: Options): DrawerPapers {
       const printing = settings()
       if (!printing) return
       if ('isHere' in done && done.isHere && printing.opensDrawer) void spool.openDrawer()
-      const subject = printedBy(done)
+      const subject = hasReceiptPrinter(printing) && printedBy(done)
       const job = subject && jobFor(subject)
       if (!job || journal.jobs.has(job.jobId)) return
       spool
@@ -96,7 +97,7 @@ export function createDrawerPapers(options: Options): DrawerPapers {
     },
 
     async recoverClosings() {
-      if (!settings()) return
+      if (!hasReceiptPrinter(settings())) return
       for (const { action, detail } of await lastRecords(options, recordsRead)) {
         if (!isAction(action, 'shift-closed')) continue
         const shift = shiftMark.parse(detail)
@@ -106,7 +107,7 @@ export function createDrawerPapers(options: Options): DrawerPapers {
     },
 
     async printDrawerPaper(by, { operationId, paper }) {
-      if (!settings()) throw new Refusal('NO_PRINTER', {})
+      if (!hasReceiptPrinter(settings())) throw new Refusal('NO_PRINTER', {})
       const job = jobFor(await subjectOf(by, operationId, paper))
       await (isOpen(job) ? spool.retry(job.jobId) : spool.add(job, { kick: false }))
       return { jobId: job.jobId }

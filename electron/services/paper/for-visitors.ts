@@ -1,7 +1,7 @@
 import type { PaperDesk } from '#shared/contract/paper'
 import type { Feed } from '../../replica'
-import type { Piece } from './attached'
 import type { StoredJob } from './journal'
+import type { Piece } from './printable'
 import type { Spool } from './spool'
 
 /** Forty tickets come out well within this time. */

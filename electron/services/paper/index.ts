@@ -1,19 +1,19 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import type { DrawerOutcome, PaperDesk, PrinterView } from '#shared/contract/paper'
 import type { Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
 import { hasValidTickets } from '#shared/domain/order-states'
-import type { PrinterSettings } from '#shared/domain/printer'
+import { hasReceiptPrinter, hasTicketPrinter, type TillPrinters } from '#shared/domain/till-printers'
 import { Refusal } from '#shared/errors/refusals'
 import { Feed, settingOf } from '../../replica'
 import { instantOf } from '../clock'
 import type { DoneStep } from '../done-step'
 import type { Kept } from '../kept'
 import type { TerminalParts } from '../uses'
-import type { Piece } from './attached'
 import { openTerminalKey } from './code/terminal-key'
 import { revokeTicketKey, ticketKeysOf } from './code/ticket-keys'
 import { type Documents, documentsOf } from './documents'
@@ -23,21 +23,22 @@ import type { Signatures } from './documents/signatures'
 import { wasOut } from './drawer-job'
 import { createDrawerPapers, type DrawerPapers, type DrawerSources } from './drawer-papers'
 import { loadCanvas } from './drawing/canvas'
+import { ticketsPdf } from './drawing/pdf'
 import { printNow, printSlipNow } from './for-visitors'
 import { openPrintJournal, piecesOf } from './journal'
 import { jobOf } from './order-job'
+import { type Printable, pieceOf } from './printable'
 import { isReceiptCopy } from './receipt-copies'
-import { rollDrawerPaper } from './roll/drawer'
-import { rollLines } from './roll/papers'
-import { createSettings } from './settings'
+import { createSettings, type Printing } from './settings'
 import { createSpool } from './spool'
 import { linesAt, stepPaper } from './step-paper'
+import type { SystemPrinters } from './system/host'
 
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
 export interface Paper
   extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets'>,
     DrawerPapers,
-    Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket'>,
+    Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket' | 'systemPrinters'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PaperDesk, PaperDesk>
   /**
@@ -57,7 +58,7 @@ export interface Paper
   printLines(lines: readonly string[]): Promise<boolean>
   /** Queries the printer's status. */
   look(): Promise<PrinterView>
-  /** @throws Refusal `NO_PRINTER` */
+  /** Prints something on each printer. @throws Refusal `NO_PRINTER` */
   testPage(): void
   /** Lists this terminal's public key for the door. Call it before printing. @throws ClusterFailure */
   listTicketKey(): Promise<void>
@@ -71,6 +72,7 @@ export interface PaperOptions extends TerminalParts {
   readOrder(orderId: string): Promise<Order>
   drawers: DrawerSources
   signing: Signatures
+  printers?: SystemPrinters | undefined
 }
 
 /** How many requests to open the drawer are remembered, so that a repeated one gets the first one's answer. */
@@ -78,7 +80,7 @@ const rememberedDrawers = 100
 
 /** Opens the print journal and the printer's settings. The cashier is asked about an earlier run's unfinished jobs. */
 export async function createPaper(options: PaperOptions): Promise<Paper> {
-  const { replica, dataDir, clock, book, readOrder, log } = options
+  const { replica, dataDir, clock, book, readOrder, printers, log } = options
   const ticketKey = await openTerminalKey(options)
   const settings = await createSettings(options)
   const journal = await openPrintJournal(join(dataDir, 'paper.ndjson'), log, clock.now())
@@ -98,10 +100,11 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     onChange: publish,
     pretendsDrawer: settingOf(replica.state, 'training') !== undefined,
     settings: () => settings.current,
-    render: async (job, piece, width, order) =>
+    printers,
+    read: async (job, piece, order) =>
       job.drawer
-        ? rollDrawerPaper(await headedPaper(options, job.drawer.subject, wasOut(journal, job.jobId)), width)
-        : documents.piece(job, piece, order ?? (await readOrder(job.orderId)), width),
+        ? { is: 'drawer', paper: await headedPaper(options, job.drawer.subject, wasOut(journal, job.jobId)) }
+        : documents.piece(job, piece, order ?? (await readOrder(job.orderId))),
   })
   const now = (): PaperDesk => ({
     printer: spool.printer(),
@@ -111,9 +114,8 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   const desk = new Feed<PaperDesk, PaperDesk>(() => ({ epoch, revision: changes, value: now() }))
   const drawers = new Map<string, Promise<DrawerOutcome>>()
 
-  const requirePrinter = (): PrinterSettings => {
-    if (!settings.current) throw new Refusal('NO_PRINTER', {})
-    return settings.current
+  const requirePrinter = (has: (till: TillPrinters | undefined) => boolean = hasTicketPrinter) => {
+    if (!has(settings.current)) throw new Refusal('NO_PRINTER', {})
   }
   /** Whether this issue of the ticket was printed, may have been printed, or is queued. */
   const isPrinted = ({ orderId }: Order, line: TicketLine): boolean =>
@@ -124,15 +126,15 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       )
       return piece >= 0 && (piece < sent || !dismissed)
     })
-  const saleOf = (order: Order, { printsTickets, printsReceipt }: PrinterSettings) =>
+  const saleOf = (order: Order, { printsTickets, printsReceipt }: Printing) =>
     jobOf(options, order, printsTickets ? keptLines(order) : [], {
       jobId: `${order.orderId}.sale`,
       gifts: printsTickets ? giftsOf(order) : [],
       receipt: printsReceipt,
     })
-  const printSlip = (piece: Piece) =>
+  const printSlip = (printable: Printable) =>
     void spool
-      .slip(piece)
+      .slip(pieceOf(printable))
       .catch((error: unknown) =>
         log.error({ 'event.action': 'print-failed', err: error }, 'could not print a slip'),
       )
@@ -157,7 +159,8 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     const lines = printing.printsTickets ? papers.lines.filter(line => !isPrinted(order, line)) : []
     const gifts = printing.printsTickets ? papers.gifts : []
     // A deposit brings no tickets, so its receipt is all that the customer has.
-    const receipt = papers.isDeposit || (printing.printsReceipt && papers.receipt)
+    const receipt =
+      (papers.isDeposit && hasReceiptPrinter(printing)) || (printing.printsReceipt && papers.receipt)
     const job = jobOf(options, order, lines, { jobId, gifts, receipt })
     const kick = printing.opensDrawer && movesCash
     // A job without paper is recorded too, so that its drawer stays shut when the sale is repeated after a restart.
@@ -207,7 +210,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       if (piecesOf(job) > 0 && !journal.jobs.has(job.jobId)) await spool.ask(job)
     },
     async print({ orderId, what, places }) {
-      requirePrinter()
+      requirePrinter(what === 'tickets' ? hasTicketPrinter : hasReceiptPrinter)
       const order = await readOrder(orderId)
       const lines = what === 'receipt' ? [] : documents.ticketsOf(order, places)
       if (lines.some(line => isPrinted(order, line)))
@@ -233,29 +236,36 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       )
     },
     printReservation: (order, code) =>
-      printSlipNow(spool, width => documents.reservation(order, code, width)).catch((error: unknown) => {
-        notPrinted(order, error)
-        return false
-      }),
+      printSlipNow(spool, { on: 'receipts', read: async () => documents.reservation(order, code) }).catch(
+        (error: unknown) => {
+          notPrinted(order, error)
+          return false
+        },
+      ),
     retry: ({ jobId }) => spool.retry(jobId),
     dismiss: ({ jobId }) => spool.dismiss(jobId),
     async look() {
       await spool.look()
       return spool.printer()
     },
-    printLines: async lines => settings.current !== undefined && spool.slip(width => rollLines(lines, width)),
+    printLines: async lines =>
+      hasReceiptPrinter(settings.current) && spool.slip(pieceOf({ is: 'lines', paper: lines })),
     testPage() {
       requirePrinter()
-      printSlip(documents.testPage)
+      const { tickets, receipts } = settings.current?.systemPrinter ?? {}
+      if (tickets) printSlip({ is: 'ticket', paper: documents.testTicket(instantOf(clock)) })
+      if (hasReceiptPrinter(settings.current) && !(tickets && isDeepStrictEqual(tickets, receipts)))
+        printSlip(documents.testPage())
     },
     async testTicket() {
-      const at = instantOf(clock)
-      if (!settings.current) return { base64: Buffer.from(await documents.testTicket(at)).toString('base64') }
-      printSlip(width => documents.testTicket(at, width))
+      const paper = documents.testTicket(instantOf(clock))
+      if (['none', 'needs-desktop'].includes(spool.printer().state))
+        return { base64: (await ticketsPdf([paper])).toString('base64') }
+      printSlip({ is: 'ticket', paper })
       return {}
     },
     async openDrawer(by, { operationId, reason }) {
-      requirePrinter()
+      requirePrinter(till => till?.printer !== undefined)
       const { repeated } = await book.administer({
         operationId,
         compare: [],
@@ -275,8 +285,13 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     async setPrinter(by, step) {
       await settings.set(by, step)
       if (settings.current) void loadCanvas().catch(() => {})
+      spool.printersChanged()
       publish()
       return spool.printer()
+    },
+    async systemPrinters() {
+      const listed = await printers?.list()
+      return { printers: listed?.map(({ name, label }) => ({ name, label })) }
     },
     ticketKeys: async () => ({ terminals: ticketKeysOf(replica.state, options.terminalId) }),
     revokeTicketKey: (by, step) => revokeTicketKey(options, by, step),

@@ -1,16 +1,38 @@
+import type { Input } from '#shared/contract/service'
 import type { SessionUser } from '#shared/contract/session'
-import type { PrinterSettings } from '#shared/domain/printer'
+import { hasReceiptPrinter, type TillPrinters } from '#shared/domain/till-printers'
 import { keyspace } from '../../keyspace'
 import { editTill } from '../till-record'
 import type { Uses } from '../uses'
 
-/** A terminal's printer, as its permanent record has it. */
+/** A till's printers, and what it does with them by itself. */
+export interface Printing extends TillPrinters {
+  printsTickets: boolean
+  printsReceipt: boolean
+  opensDrawer: boolean
+}
+
+/** A terminal's printers, as its permanent record has them. */
 export interface Settings {
   /** The key of that record. */
   readonly key: string
-  readonly current: PrinterSettings | undefined
-  /** `null`: nothing is printed here any more. @throws Refusal `EDITED_MEANWHILE` */
-  set(by: SessionUser, step: { operationId: string; printer: PrinterSettings | null }): Promise<void>
+  /** Absent: nothing is printed here. */
+  readonly current: Printing | undefined
+  /** Replaces all printers. @throws Refusal `EDITED_MEANWHILE` */
+  set(by: SessionUser, step: Input<'paper', 'setPrinter'>): Promise<void>
+}
+
+function printingOf({ printer, systemPrinter }: TillPrinters): Printing | undefined {
+  const own = systemPrinter ?? printer
+  return (
+    own && {
+      printer,
+      systemPrinter,
+      printsTickets: own.printsTickets,
+      printsReceipt: own.printsReceipt && hasReceiptPrinter({ printer, systemPrinter }),
+      opensDrawer: printer?.opensDrawer ?? false,
+    }
+  )
 }
 
 export async function createSettings(options: Uses<'connection' | 'terminalId' | 'book'>): Promise<Settings> {
@@ -18,19 +40,19 @@ export async function createSettings(options: Uses<'connection' | 'terminalId' |
   const key = keyspace.terminal.key(terminalId)
   const kv = await connection.get(key)
   if (!kv) throw new Error(`terminal ${terminalId} is not enrolled`)
-  let current = keyspace.terminal.edit(kv).printer
+  let current = printingOf(keyspace.terminal.edit(kv))
   return {
     key,
     get current() {
       return current
     },
-    async set(by, { operationId, printer }) {
+    async set(by, { operationId, printer, systemPrinter }) {
       const till = await editTill(options, by, { operationId, terminalId }, till => ({
-        value: { ...till, printer: printer ?? undefined },
+        value: { ...till, printer: printer ?? undefined, systemPrinter },
         action: 'printer-set',
-        detail: { printer },
+        detail: { printer, ...(systemPrinter && { systemPrinter }) },
       }))
-      current = till.printer
+      current = printingOf(till)
     },
   }
 }

@@ -1,14 +1,15 @@
 import type { DrawerOutcome, PaperJob, PrinterView } from '#shared/contract/paper'
 import type { Order } from '#shared/domain/order'
-import type { PrinterSettings } from '#shared/domain/printer'
+import type { TillPrinters } from '#shared/domain/till-printers'
 import { isRefusal, Refusal } from '#shared/errors/refusals'
 import type { Log } from '../../logging/log'
 import { type Clock, instantOf } from '../clock'
-import { attachPrinter, type Piece } from './attached'
+import { attachPrinters } from './attached'
 import { nameOf } from './drawer-job'
 import { isDone, type JobRecord, type PrintJournal, piecesOf, type StoredJob } from './journal'
+import type { Piece, Printable } from './printable'
 import { PrinterFailure } from './printer'
-import type { RollWidth } from './roll/width'
+import type { SystemPrinters } from './system/host'
 
 /** What waits to be printed at this terminal, and what became of it. */
 export interface Spool {
@@ -30,6 +31,8 @@ export interface Spool {
   openDrawer(): Promise<DrawerOutcome>
   /** Queries the printer's status, unless a job is running and already reports it. */
   look(): Promise<void>
+  /** The till has other printers now. Nothing goes on waiting for one that it no longer has. */
+  printersChanged(): void
   /**
    * Prints a piece that belongs to no order, in its turn. The journal does not record it, so it is never offered again.
    * @param dropAt gives it up if it has not come out by then
@@ -54,18 +57,19 @@ interface Work {
 
 export function createSpool(options: {
   journal: PrintJournal
-  settings(): PrinterSettings | undefined
-  render(job: StoredJob, piece: number, width: RollWidth, order?: Order): Promise<Uint8Array>
+  settings(): TillPrinters | undefined
+  printers?: SystemPrinters | undefined
+  read(job: StoredJob, piece: number, order?: Order): Promise<Printable | undefined>
   /** The cash drawer stays shut, and is said to have opened. */
   pretendsDrawer?: boolean
   clock: Clock
   log: Log
   onChange(): void
 }): Spool {
-  const { journal, settings, render, clock, log, onChange } = options
+  const { journal, settings, read, clock, log, onChange } = options
   const works = new Map<string, Work>()
   const closing = new AbortController()
-  const printer = attachPrinter(settings, onChange)
+  const printer = attachPrinters(options)
   /** Jobs run one at a time. Given two at once, the printer would take only one, or mix them. */
   let last: Promise<unknown> = Promise.resolve()
   let queued = 0
@@ -97,9 +101,10 @@ export function createSpool(options: {
     const left = piecesOf(job) - from
     const pieces = Array.from(
       { length: left },
-      (_, n): Piece =>
-        width =>
-          render(job, from + n, width, order),
+      (_, n): Piece => ({
+        on: job.receipt && n === left - 1 ? 'receipts' : 'tickets',
+        read: () => read(job, from + n, order),
+      }),
     )
     try {
       await printer.print(pieces, {
@@ -203,6 +208,11 @@ export function createSpool(options: {
     },
     async look() {
       if (queued === 0) await inTurn(printer.look)
+    },
+    printersChanged() {
+      printer.changed()
+      // Asking the system costs no paper, and shows a wrong choice at once.
+      if (settings()?.systemPrinter) void inTurn(printer.look)
     },
     slip: (piece, dropAt) =>
       inTurn(async () => {

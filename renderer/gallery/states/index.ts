@@ -12,6 +12,7 @@ import { notificationStates } from './notifications'
 import { officeStates } from './office'
 import { organiserStates } from './organisers'
 import { peopleStates } from './people'
+import { printerStates } from './printers'
 
 /** Every state that the gallery shows and e2e/looks tests, as `screen/state`. */
 export const states = {
@@ -24,6 +25,7 @@ export const states = {
   ...dayStates,
   ...mailStates,
   ...officeStates,
+  ...printerStates,
   ...organiserStates,
   ...peopleStates,
   ...hallStates,

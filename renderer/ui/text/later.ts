@@ -46,6 +46,7 @@ export const {
   settingsText,
   setupText,
   signingText,
+  systemPrinterText,
   subscriptionsText,
   tillsText,
   trainingText,

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { audienceRules } from '../../domain/audience'
 import { printerSettings } from '../../domain/printer'
+import { systemPrinterSettings } from '../../domain/system-printer'
 import { voucherSettings } from '../codes'
 import { article } from '../goods'
 import { houseSettings, sellingSettings } from '../settings'
@@ -25,7 +26,10 @@ export const houseActions = {
   'article-removed': named,
   'voucher-set': z.object(voucherSettings.shape),
   'drawer-opened': z.object({ reason: text }),
-  'printer-set': z.object({ printer: printerSettings.nullable() }),
+  'printer-set': z.object({
+    printer: printerSettings.nullable(),
+    systemPrinter: systemPrinterSettings.optional(),
+  }),
   'signing-device-set': z.object({ device: text.nullable() }),
   'mail-server-set': z.object({ host: text.nullable() }),
   /** An order's documents were queued as an e-mail. The address stands only in the message. */

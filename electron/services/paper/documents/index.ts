@@ -13,8 +13,7 @@ import type { Book } from '../../book'
 import type { Signer } from '../code/signature'
 import { billPdf, ticketsPdf } from '../drawing/pdf'
 import type { StoredJob } from '../journal'
-import { rollBill, rollGift, rollTest, rollTicket } from '../roll/papers'
-import type { RollWidth } from '../roll/roll'
+import type { Printable } from '../printable'
 import { type BillPaper, invoicePaper, receiptPaper } from './bill'
 import { giftPaper, giftsOf } from './gift'
 import { type PaperHouse, paperHouse } from './house'
@@ -28,13 +27,13 @@ export interface Documents extends Service<'paper', 'sheets'> {
   ticketsOf(order: Order, places?: readonly Place[]): TicketLine[]
   /** The order's tickets, each with the text of its QR code. @throws Refusal as `ticketsOf` */
   codedTickets(order: Order): (TicketLine & { code: string })[]
-  /** Renders one piece of a job for the roll. Empty if the ticket has since been given back or reissued. */
-  piece(job: StoredJob, piece: number, order: Order, width: RollWidth): Promise<Uint8Array>
+  /** One piece of a job. Nothing if the ticket has since been given back or reissued. */
+  piece(job: StoredJob, piece: number, order: Order): Promise<Printable | undefined>
   /** A visitor's reservation, in their language, with the code that collects it. */
-  reservation(order: Order, code: string, width: RollWidth): Promise<Uint8Array>
-  testPage(width: RollWidth): Promise<Uint8Array>
-  /** A ticket that admits nobody, for a roll of this width or else as PDF. */
-  testTicket(now: string, width?: RollWidth): Promise<Uint8Array>
+  reservation(order: Order, code: string): Printable
+  testPage(): Printable
+  /** A ticket that admits nobody. */
+  testTicket(now: string): TicketPaper
   /** @throws Refusal `NOT_FOUND` for a missing invoice, and as `ticketsOf` */
   pdf(what: {
     orderId: string
@@ -112,29 +111,26 @@ export function documentsOf(options: {
       const lines = ticketsOf(withEventsNow(replica.state, order))
       return lines.map(line => ({ ...line, code: ticketOf(order, line, paid).code }))
     },
-    async piece({ places, gifts }, piece, order, width) {
+    async piece({ places, gifts }, piece, order) {
       const place = places[piece]
       const gift = gifts?.[piece - places.length]
       if (gift !== undefined)
-        return giftsOf(order).includes(gift) ? rollGift(giftOf(order, gift), width) : new Uint8Array()
-      if (!place) return rollBill(await receiptOf(withEventsNow(replica.state, order)), width)
+        return giftsOf(order).includes(gift) ? { is: 'gift', paper: giftOf(order, gift) } : undefined
+      if (!place) return { is: 'bill', paper: await receiptOf(withEventsNow(replica.state, order)) }
       const line = keptLines(order).find(
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
-      return line ? rollTicket(ticketOf(order, line), width) : new Uint8Array()
+      return line && { is: 'ticket', paper: ticketOf(order, line) }
     },
-    reservation(order, code, width) {
+    reservation(order, code) {
       const house = forGuest(order, houseOf(order))
       const { text, shortDate, timeOfDay } = wordingOf(house)
       const { reservedUntil: until = order.startedAt } = order
       const closing = text.keptUntil(`${shortDate(until)}, ${timeOfDay(until)}`)
-      return rollBill({ ...receiptPaper(order, house), closing, code }, width)
+      return { is: 'bill', paper: { ...receiptPaper(order, house), closing, code } }
     },
-    testTicket(now, width) {
-      const paper = testTicketPaper(paperHouse(replica.state), now)
-      return width ? rollTicket(paper, width) : ticketsPdf([paper])
-    },
-    testPage: width => rollTest(paperHouse(replica.state), width),
+    testTicket: now => testTicketPaper(paperHouse(replica.state), now),
+    testPage: () => ({ is: 'test', paper: paperHouse(replica.state) }),
     async sheets({ orders }) {
       const papers: TicketPaper[] = []
       for (const { orderId, places } of orders) {

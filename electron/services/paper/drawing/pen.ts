@@ -39,6 +39,12 @@ export interface Pen {
   code(text: string, x: number, y: number, size: number): void
 }
 
+/** The rows of a QR code. The library gives a border of at least one; the paper around the code is its quiet zone. */
+export const modulesOf = (text: string): boolean[][] =>
+  encodeQR(text, 'raw', { ecc: 'medium', border: 1 })
+    .slice(1, -1)
+    .map(row => row.slice(1, -1))
+
 /** On a page of a PDF, the lines that are not simple go to the document's `shaped` lines. */
 export function createPen(sheet: Sheet, shaped?: ShapedLines): Pen {
   const measuring = (style: Style) => (text: string) => widthOf(sheet, text, style)
@@ -74,12 +80,10 @@ export function createPen(sheet: Sheet, shaped?: ShapedLines): Pen {
       sheet.fillRect(x, y, width, 0.75)
     },
     code(text, x, y, size) {
-      // The library gives a border of at least one; the paper around the code is its quiet zone.
-      const rows = encodeQR(text, 'raw', { ecc: 'medium', border: 1 })
-        .slice(1, -1)
-        .map(row => row.slice(1, -1))
+      const rows = modulesOf(text)
       const module = size / rows.length
-      sheet.fillStyle = ink.strong
+      // A thermal printer would speckle any other colour.
+      sheet.fillStyle = '#000000'
       // Draw each run separately: a single path takes twice the time, and twice the space in a document.
       for (const [row, modules] of rows.entries())
         for (let from = 0; from < modules.length; from++) {

@@ -6,6 +6,7 @@ import { ink, type Pen } from './pen'
 
 /** A third of A4, in points: it goes into a long envelope, and onto a telephone. */
 export const ticketPage = { width: 595.28, height: 280.63 }
+export const ticketsOnSheet = 3
 
 /** The width of the band in the house's colour, which carries the house's name. */
 const band = 40

@@ -8,7 +8,6 @@ import { PrinterFailure } from './line'
 import { type PrintJob, printOn, usualPatience } from './print'
 
 export { PrinterFailure } from './line'
-export type { PrintJob } from './print'
 
 /**
  * The roll printer at one address. It serves one connection at a time, so whatever happens at the same time shares one.

@@ -22,11 +22,12 @@ export interface LineListener {
 
 /**
  * `off`: nobody is at the printer's address, or the printer hung up. `no-printer`: what answers there is no receipt
- * printer. `unconfirmed`: the printer got a whole job, and stopped confirming it.
+ * printer. `unconfirmed`: the printer got a whole job, and stopped confirming it. Of a printer of the system: it is
+ * `gone` from the system's list, the system has `refused` the job, or this host `needs-desktop` to reach it.
  */
 export class PrinterFailure extends Error {
   override readonly name = 'PrinterFailure'
-  readonly problem: 'off' | 'no-printer' | 'unconfirmed'
+  readonly problem: 'off' | 'no-printer' | 'unconfirmed' | 'gone' | 'refused' | 'needs-desktop'
 
   constructor(problem: PrinterFailure['problem'], cause?: unknown) {
     super(`the printer failed: ${problem}`, { cause })

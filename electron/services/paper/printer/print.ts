@@ -3,8 +3,8 @@ import { type Asking, askEveryMs } from './asking'
 import type { Conversation } from './conversation'
 import { PrinterFailure } from './line'
 
-/** Why a job waits. `slow`: the printer gives no reason, and confirms nothing. */
-export type Delay = NonNullable<PrinterStatus['problem']> | 'slow'
+/** Why a job waits. `slow`: the printer gives no reason, and confirms nothing. Only the system calls a printer `stopped` or `off`. */
+export type Delay = NonNullable<PrinterStatus['problem']> | 'slow' | 'stopped' | 'off'
 
 export interface PrintJob {
   /** Each renders one piece of paper, for the printer's model as far as it is known. */

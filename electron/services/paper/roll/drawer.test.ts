@@ -7,7 +7,7 @@ import type { Language } from '#shared/languages/index'
 import { createDecoder } from '../../../testing/fake-printer/decode'
 import { createPaper } from '../../../testing/fake-printer/paper'
 import type { HeadedPaper } from '../documents/drawer'
-import { rollDrawerPaper } from './drawer'
+import { rollBytes } from './papers'
 import { rollWidth } from './width'
 
 const at = '2026-11-20T22:40:00Z'
@@ -185,7 +185,7 @@ it.each([58, 80, '80/42'] as const)('fits every paper on a roll of %s and shorte
   for (const subject of [z, ...others])
     for (const language of ['en', 'de'] as const) {
       const roll = createPaper(rollWidth[width].dots)
-      const bytes = await rollDrawerPaper(paperOf(subject, language), width)
+      const bytes = await rollBytes({ is: 'drawer', paper: paperOf(subject, language) }, width)
       const sheets = createDecoder()
         .take(bytes)
         .flatMap(command => roll.take(command) ?? [])

@@ -1,17 +1,15 @@
 import type { PaperLine } from '#shared/drawer/paper/index'
 import type { HeadedPaper } from '../documents/drawer'
-import { rollOf } from './marked'
 import type { Roll } from './roll'
-import { type RollWidth, rollWidth } from './width'
+import { rollWidth } from './width'
 
 /** Half a hash, which fits the narrowest roll. */
 const codeLetters = /.{1,32}/g
 
 /** An X or Z report, a provisional count or a slip for the roll. A copy says so at both ends. */
-export async function rollDrawerPaper(paper: HeadedPaper, width: RollWidth): Promise<Uint8Array> {
-  const roll = await rollOf(paper.house, width)
+export async function rollDrawerPaper(roll: Roll, paper: HeadedPaper): Promise<void> {
   const { house, copy } = paper
-  const print = (line: PaperLine) => rollLine(roll, line, width)
+  const print = (line: PaperLine) => rollLine(roll, line)
   await roll.text(house.name, { bold: true, align: 'center' }, 3)
   for (const line of [house.address ?? '', ...paper.issuer]) await roll.text(line, { align: 'center' }, 3)
   roll.space()
@@ -29,22 +27,22 @@ export async function rollDrawerPaper(paper: HeadedPaper, width: RollWidth): Pro
   }
   for (const signer of paper.signers) {
     for (let lines = 0; lines < 3; lines++) roll.space()
-    await roll.text('_'.repeat(rollWidth[width].columns))
+    await roll.text('_'.repeat(rollWidth[roll.width].columns))
     await roll.text(signer, {}, 2)
   }
   if (copy) await roll.banner(copy)
-  return roll.cut()
 }
 
 /** Nothing is shortened: a label that leaves no room for its value gets lines of its own. */
-export async function rollLine(roll: Roll, { label, count, value = '', look }: PaperLine, width: RollWidth) {
+export async function rollLine(roll: Roll, { label, count, value = '', look }: PaperLine) {
   const style = { bold: look === 'head' || look === 'sum' }
   if (look === 'code') {
     for (const part of label.match(codeLetters) ?? []) await roll.text(part)
     return
   }
   const name = count ? `${count} × ${label}` : label
-  if (value && name.length + value.length < rollWidth[width].columns) return roll.pair(name, value, style)
+  if (value && name.length + value.length < rollWidth[roll.width].columns)
+    return roll.pair(name, value, style)
   await roll.text(name, style, 20)
   await roll.text(value, { ...style, align: 'right' }, 4)
 }

@@ -5,10 +5,12 @@ import { createDecoder, createRealTimeDecoder } from '../../../testing/fake-prin
 import { createPaper } from '../../../testing/fake-printer/paper'
 import { createSigner, newPrivateKey, verifyTicket } from '../code/signature'
 import { receiptPaper } from '../documents/bill'
-import { ticketPaper } from '../documents/ticket'
-import { rollBill, rollTest, rollTicket } from './papers'
+import { type TicketPaper, ticketPaper } from '../documents/ticket'
+import { rollBytes } from './papers'
 import { withoutRealTimeCommands } from './real-time'
 import { type RollWidth, rollWidth } from './width'
+
+const rollTicket = (paper: TicketPaper, width: RollWidth) => rollBytes({ is: 'ticket', paper }, width)
 
 const signer = createSigner('T03', newPrivateKey())
 const keysOf = () => [{ publicKey: signer.publicKey }]
@@ -127,13 +129,13 @@ describe.each([58, 80, '80/42'] as const)('on a roll of %s mm', width => {
   })
 
   it('a receipt has its sums at the end of their lines and the order’s number for a scanner', async () => {
-    const sheet = printed(await rollBill(receiptPaper(order, house), width), width)
+    const sheet = printed(await rollBytes({ is: 'bill', paper: receiptPaper(order, house) }, width), width)
     expect(sheet.code).toBe('T03-000123')
     expect(sheet.lines.find(text => text.startsWith('1 × Le nozze'))).toMatch(/€68\.00$/)
   })
 
   it('a test page shows letters, pictures and a code', async () => {
-    const sheet = printed(await rollTest(house, width), width)
+    const sheet = printed(await rollBytes({ is: 'test', paper: house }, width), width)
     expect(sheet.pictures).toBe(1)
     expect(sheet.code).toBe('Printer test')
   })

@@ -3,21 +3,44 @@ import type { GiftPaper } from '../documents/gift'
 import type { PaperHouse } from '../documents/house'
 import type { TicketPaper } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
-import { rollLine } from './drawer'
-import { rollOf } from './marked'
-import { createRoll } from './roll'
+import type { Printable } from '../printable'
+import { rollDrawerPaper, rollLine } from './drawer'
+import { createRoll, type Roll } from './roll'
 import { type RollWidth, rollWidth } from './width'
 
+/** A piece of paper in ESC/POS, up to its cut. Nothing gives no bytes. */
+export async function rollBytes(printable: Printable | undefined, width: RollWidth): Promise<Uint8Array> {
+  if (!printable) return new Uint8Array()
+  const roll = createRoll(width)
+  await layOut(roll, printable)
+  return roll.cut()
+}
+
+/** Puts a piece of paper on a roll. A training's begins with its mark. */
+export async function layOut(roll: Roll, { is, paper }: Printable): Promise<void> {
+  if (is === 'test') return rollTest(roll, paper)
+  if (is === 'lines') {
+    for (const line of paper) roll.laidOut(line)
+    return
+  }
+  if (paper.house.mark) {
+    await roll.text(paper.house.mark, { size: 2, bold: true, align: 'center', invert: true }, 2)
+    roll.space()
+  }
+  if (is === 'ticket') return rollTicket(roll, paper)
+  if (is === 'gift') return rollGift(roll, paper)
+  return is === 'bill' ? rollBill(roll, paper) : rollDrawerPaper(roll, paper)
+}
+
 /** A ticket for the roll, its seat in the largest letters. */
-export async function rollTicket(paper: TicketPaper, width: RollWidth): Promise<Uint8Array> {
+async function rollTicket(roll: Roll, paper: TicketPaper): Promise<void> {
   const { text, forDoor } = wordingOf(paper.house)
-  const roll = await rollOf(paper.house, width)
   const { house, seat, areaName, placeLabel, issue } = paper
   await roll.banner(house.name.toUpperCase())
   roll.space()
   if (paper.byline) await roll.text(paper.byline, { align: 'center' })
   roll.space()
-  const isLong = paper.eventName.length > rollWidth[width].columns
+  const isLong = paper.eventName.length > rollWidth[roll.width].columns
   await roll.text(paper.eventName, { size: isLong ? 1 : 2, bold: true, align: 'center' }, 6)
   roll.space()
   await roll.text(paper.date, { bold: true, align: 'center' })
@@ -31,7 +54,7 @@ export async function rollTicket(paper: TicketPaper, width: RollWidth): Promise<
     await roll.fields(
       { name: forDoor('row').toUpperCase(), value: seat.row },
       { name: forDoor('seat').toUpperCase(), value: seat.seat },
-      largest(seat, width),
+      largest(seat, roll.width),
     )
   }
   if (paper.door)
@@ -46,14 +69,6 @@ export async function rollTicket(paper: TicketPaper, width: RollWidth): Promise<
   roll.rule()
   if (house.address) await roll.text(house.address, { align: 'center' }, 2)
   await roll.text(house.note ?? text.admitsOne, { align: 'center' }, 3)
-  return roll.cut()
-}
-
-/** A receipt that another device has laid out. */
-export async function rollLines(lines: readonly string[], width: RollWidth): Promise<Uint8Array> {
-  const roll = createRoll(width)
-  for (const line of lines) roll.laidOut(line)
-  return roll.cut()
 }
 
 /** The largest size at which row and seat each fit half the width. A seat is never shortened. */
@@ -63,15 +78,14 @@ function largest({ row, seat }: { row: string; seat: string }, width: RollWidth)
 }
 
 /** A receipt or an invoice for the roll. */
-export async function rollBill(paper: BillPaper, width: RollWidth): Promise<Uint8Array> {
-  const roll = await rollOf(paper.house, width)
+async function rollBill(roll: Roll, paper: BillPaper): Promise<void> {
   const { house, title, number, facts, items } = paper
   await roll.text(house.name, { bold: true, size: 2, align: 'center' }, 2)
   if (house.address) await roll.text(house.address, { align: 'center' }, 2)
   for (const line of paper.issuer) await roll.text(line, { align: 'center' }, 5)
   roll.space()
   if (paper.copy) await roll.banner(paper.copy)
-  await rollLine(roll, { label: title, value: number, look: 'sum' }, width)
+  await rollLine(roll, { label: title, value: number, look: 'sum' })
   for (const { label, value } of facts) await roll.pair(label, value)
   for (const line of paper.billTo) await roll.text(line, {}, 5)
   roll.rule()
@@ -87,7 +101,7 @@ export async function rollBill(paper: BillPaper, width: RollWidth): Promise<Uint
   for (const sum of paper.settlement) await roll.pair(sum.name, sum.amount)
   for (const line of paper.signatures ?? []) {
     if (line.look === 'head') roll.space()
-    await rollLine(roll, line, width)
+    await rollLine(roll, line)
   }
   roll.space()
   await roll.text(paper.closing, { align: 'center' }, 4)
@@ -95,11 +109,9 @@ export async function rollBill(paper: BillPaper, width: RollWidth): Promise<Uint
   roll.code(paper.code, 5)
   await roll.text(paper.code, { align: 'center' })
   await roll.text(paper.madeWith ?? '', { align: 'center' })
-  return roll.cut()
 }
 
-export async function rollGift(paper: GiftPaper, width: RollWidth): Promise<Uint8Array> {
-  const roll = await rollOf(paper.house, width)
+async function rollGift(roll: Roll, paper: GiftPaper): Promise<void> {
   const { house, amount, code } = paper
   await roll.banner(house.name.toUpperCase())
   roll.space()
@@ -107,7 +119,7 @@ export async function rollGift(paper: GiftPaper, width: RollWidth): Promise<Uint
   roll.space()
   await roll.text(
     amount,
-    { size: amount.length * 3 > rollWidth[width].columns ? 2 : 3, bold: true, align: 'center' },
+    { size: amount.length * 3 > rollWidth[roll.width].columns ? 2 : 3, bold: true, align: 'center' },
     2,
   )
   roll.rule()
@@ -117,20 +129,18 @@ export async function rollGift(paper: GiftPaper, width: RollWidth): Promise<Uint
   await roll.text(paper.note, { align: 'center' }, 6)
   await roll.text(`${paper.issued} · ${paper.orderNumber}`, { align: 'center' }, 2)
   if (house.address) await roll.text(house.address, { align: 'center' }, 2)
-  return roll.cut()
 }
 
 /** The test page with which a manager checks a printer's setup. */
-export async function rollTest(house: PaperHouse, width: RollWidth): Promise<Uint8Array> {
+async function rollTest(roll: Roll, house: PaperHouse): Promise<void> {
   const { text } = wordingOf(house)
-  const roll = createRoll(width)
   await roll.text(house.name, { bold: true, align: 'center' })
   await roll.text(text.test.title, { size: 2, bold: true, align: 'center' }, 2)
   roll.rule()
-  await roll.text(text.test.width(rollWidth[width].paperMm, rollWidth[width].columns), {}, 2)
+  if (!roll.isDrawn)
+    await roll.text(text.test.width(rollWidth[roll.width].paperMm, rollWidth[roll.width].columns), {}, 2)
   await roll.text(text.test.letters, {}, 2)
   await roll.text(text.test.pictures)
   roll.code(text.test.title)
-  await roll.text(text.test.cut, { align: 'center' }, 2)
-  return roll.cut()
+  if (!roll.isDrawn) await roll.text(text.test.cut, { align: 'center' }, 2)
 }

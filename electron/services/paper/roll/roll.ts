@@ -5,8 +5,6 @@ import { fitted, plain, wrapped } from '../drawing/words'
 import { withoutRealTimeCommands } from './real-time'
 import { type RollWidth, rollWidth } from './width'
 
-export type { RollWidth }
-
 export interface RollStyle {
   /** How many times as large as the printer's own letters. */
   size?: 1 | 2 | 3 | 4 | 5 | 6
@@ -32,11 +30,11 @@ export interface Field {
   value: string
 }
 
-/**
- * What is printed on a roll, from its top to the cut. Texts that the printer has the letters for are sent as text; a
- * line with any other letter goes as a picture of itself.
- */
+/** What is printed on a roll, from its top to the cut. */
 export interface Roll {
+  readonly width: RollWidth
+  /** It has neither the printer's letters nor its cut. */
+  readonly isDrawn?: true
   /** Prints a text on at most `most` lines (default: one). */
   text(text: string, style?: RollStyle, most?: number): Promise<void>
   /** A line that is laid out with spaces, which it keeps. A letter that the printer lacks becomes `?`. */
@@ -50,11 +48,18 @@ export interface Roll {
   rule(): void
   space(): void
   code(text: string, module?: number): void
+}
+
+/**
+ * A roll in ESC/POS. Texts that the printer has the letters for are sent as text; a line with any other letter goes as a
+ * picture of itself.
+ */
+interface SpokenRoll extends Roll {
   /** Cuts. @returns everything, ready for the printer. */
   cut(): Uint8Array
 }
 
-export function createRoll(width: RollWidth): Roll {
+export function createRoll(width: RollWidth): SpokenRoll {
   const { columns, dots, codeModule } = rollWidth[width]
   const encoder = new ReceiptPrinterEncoder({
     language: 'esc-pos',
@@ -106,7 +111,8 @@ export function createRoll(width: RollWidth): Roll {
       1,
     )
 
-  const roll: Roll = {
+  const roll: SpokenRoll = {
+    width,
     async banner(text) {
       const whole = ownForm(text)
       if (!isOwn(whole)) return roll.text(whole, { bold: true, align: 'center' })

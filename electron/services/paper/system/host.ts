@@ -6,8 +6,6 @@ export interface ListedPrinter {
   label: string
   /** What the system has against printing there. Windows never tells. */
   problem?: 'stopped' | 'refused' | 'off' | 'out-of-paper' | 'cover-open' | 'fault' | undefined
-  /** The system keeps new jobs back until somebody resumes the printer. */
-  isStopped: boolean
 }
 
 /** Pages of one size, in the two forms that systems take. */

@@ -83,6 +83,8 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
   const others = jobs.filter(needsHelp).length - Math.max(1, together.length)
   const leaving = useAction(dismiss)
   const detail = printingText.detail(job)
+  // A till may have two printers.
+  const name = usePaper(paper => paper.known && paper.printer.state === job.problem && paper.printer.name)
   const documentName = job.drawerPaper ? undefined : printingText.ticketsOf(job.number)
   return (
     <section
@@ -100,7 +102,9 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
         {isSeveral && (
           <p className="truncate text-ink-soft">{together.map(({ number }) => number).join(', ')}</p>
         )}
-        {detail && <p className="whitespace-pre-line text-ink-soft">{detail}</p>}
+        {detail && (
+          <p className="whitespace-pre-line text-ink-soft">{name ? `${name}: ${detail}` : detail}</p>
+        )}
         {others > 0 && <p className="text-ink-soft">{printingText.others(others)}</p>}
       </div>
       <div className="flex w-full gap-2 pt-2 pl-6">

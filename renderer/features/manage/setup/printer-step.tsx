@@ -24,25 +24,30 @@ async function openDrawer(): Promise<string> {
 }
 
 export function PrinterStep() {
-  const hasPrinter = usePaper(paper => paper.known && paper.printer.settings !== undefined)
+  const hasPrinter = usePaper(
+    paper => paper.known && !['none', 'needs-desktop'].includes(paper.printer.state),
+  )
+  const hasDrawer = usePaper(paper => paper.known && paper.printer.settings !== undefined)
+  // The card above says what is wrong.
+  const isInTrouble = usePaper(paper => paper.known && paper.printer.name !== undefined)
   const [outcome, setOutcome] = useState<string>()
   const { state, busy, run } = useAction(async (test: () => Promise<string | undefined>) =>
     setOutcome(await test()),
   )
   return (
     <>
-      <PrinterCard />
+      <PrinterCard isAboveTestTicket />
       <Card title={text.title}>
         <div className="grid gap-3 p-4">
           <div className="flex flex-wrap gap-2">
             <Button disabled={busy} onClick={() => void run(printTicket)}>
               {hasPrinter ? text.ticket : text.ticketAsPdf}
             </Button>
-            <Button disabled={busy || !hasPrinter} onClick={() => void run(openDrawer)}>
+            <Button disabled={busy || !hasDrawer} onClick={() => void run(openDrawer)}>
               {text.drawer}
             </Button>
           </div>
-          {outcome && (
+          {outcome && !(isInTrouble && outcome === text.printed) && (
             <p role="status" className="text-ink-soft">
               {outcome}
             </p>

@@ -12,6 +12,10 @@ const printerStates: Record<string, string> = {
   'no-printer': 'Unter der Adresse des Druckers antwortet kein Bondrucker',
   'out-of-paper': 'Der Drucker hat kein Papier',
   'cover-open': 'Der Deckel des Druckers ist offen',
+  gone: 'Der Computer kennt den Drucker nicht mehr',
+  stopped: 'Der Drucker ist in den Einstellungen des Computers angehalten',
+  refused: 'Der Drucker nimmt nichts an',
+  'needs-desktop': 'Nur die Desktop-Anwendung druckt auf dem Drucker dieser Kasse',
   'paper-low': 'Das Papier des Druckers geht zur Neige',
 }
 

@@ -1,4 +1,4 @@
-import type { PaperJob } from '../../../contract/paper'
+import type { PaperJob, PrinterView } from '../../../contract/paper'
 import type { Catalogue } from '../..'
 import { count, counted, isOne, listOf, tickets } from '../format'
 
@@ -13,10 +13,11 @@ const papers = (job: PaperJob) =>
 
 const all = (job: PaperJob) => job.tickets + (job.gifts ?? 0) + (job.receipt ? 1 : 0)
 
-const problems = {
+const problems: Record<NonNullable<PaperJob['problem']>, string> &
+  Partial<Record<PrinterView['state'], string>> = {
   off: 'Der Drucker ist aus oder nicht angeschlossen.',
   slow: 'Der Drucker ist langsam.',
-  'out-of-paper': 'Der Drucker hat kein Papier. Legen Sie eine Rolle ein: Er druckt von selbst weiter.',
+  'out-of-paper': 'Der Drucker hat kein Papier. Legen Sie Papier ein: Er druckt von selbst weiter.',
   'cover-open': 'Der Deckel des Druckers ist offen. Schließen Sie ihn: Er druckt von selbst weiter.',
   fault: 'Der Drucker meldet eine Störung.',
   'no-printer': 'Unter der Adresse des Druckers antwortet kein Bondrucker. Lassen Sie die Adresse prüfen.',
@@ -24,6 +25,11 @@ const problems = {
   'no-order': 'Der Auftrag lässt sich gerade nicht lesen.',
   'key-revoked':
     'Der Ticketschlüssel dieser Kasse wurde widerrufen. Ein Admin erstellt in den Einstellungen einen neuen; drucken Sie dann.',
+  gone: 'Der Computer kennt den Drucker nicht mehr. Schließen Sie ihn an, oder lassen Sie in den Einstellungen einen anderen wählen.',
+  stopped:
+    'Der Drucker ist angehalten. Setzen Sie ihn in den Einstellungen des Computers fort: Er druckt von selbst weiter.',
+  refused: 'Der Drucker nimmt nichts an. Prüfen Sie ihn in den Einstellungen des Computers.',
+  'needs-desktop': 'Nur die Desktop-Anwendung druckt auf dem Drucker dieser Kasse.',
 }
 
 const drawerPapers = {
@@ -69,6 +75,7 @@ export const printingText: Catalogue['printingText'] = {
     if (state === 'failed') return `Nicht gedruckt: ${papers(job)} · ${number}`
     return `${counted(sent - printed, 'Ausdruck', 'Ausdrucke')} von ${number} vielleicht schon gedruckt`
   },
+  problem: state => problems[state],
   detail: ({ state, problem, sent, printed, drawerPaper }) => {
     const why = state === 'printed' || !problem ? undefined : problems[problem]
     if (state !== 'unsure') return why

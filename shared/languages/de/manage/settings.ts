@@ -70,7 +70,12 @@ export const settingsText: Catalogue['settingsText'] = {
   printer: {
     title: 'Drucker dieser Kasse',
     kind: 'Anschluss',
-    kinds: { none: 'Kein Drucker', network: 'Im Netzwerk', device: 'An diesem Computer' },
+    kinds: {
+      none: 'Kein Drucker',
+      system: 'Auf diesem Computer installiert',
+      network: 'Im Netzwerk',
+      device: 'An einer Gerätedatei',
+    },
     host: 'Adresse',
     hostHint: 'Hostname oder IP-Adresse',
     port: 'Port',
@@ -103,6 +108,10 @@ export const settingsText: Catalogue['settingsText'] = {
       unconfirmed: 'bestätigt nicht',
       'no-order': 'kein Auftrag',
       'key-revoked': 'Ticketschlüssel widerrufen',
+      gone: 'nicht installiert',
+      stopped: 'angehalten',
+      refused: 'nimmt nichts an',
+      'needs-desktop': 'braucht die Desktop-Anwendung',
     },
   },
   cardDevice: {

@@ -21,6 +21,10 @@ const printerStates: Record<string, string> = {
   'no-printer': 'What answers at the printer’s address is not a receipt printer',
   'out-of-paper': 'The printer has no paper',
   'cover-open': 'The printer’s cover is open',
+  gone: 'The computer no longer lists the printer',
+  stopped: 'The printer is paused in the computer’s settings',
+  refused: 'The printer takes no jobs',
+  'needs-desktop': 'Only the desktop application prints on this till’s printer',
   'paper-low': 'The printer is almost out of paper',
 }
 

@@ -1,4 +1,4 @@
-import type { PaperJob } from '../../../contract/paper'
+import type { PaperJob, PrinterView } from '../../../contract/paper'
 import { count, counted, isOne, listOf } from '../format'
 
 type LastDocument = 'tickets' | 'receipt' | 'invoice'
@@ -10,16 +10,21 @@ const papers = ({ tickets, gifts, receipt }: PaperJob) => {
   return pieces.length === 0 ? 'Receipt' : listOf(receipt ? [...pieces, 'receipt'] : pieces)
 }
 const all = (job: PaperJob) => job.tickets + (job.gifts ?? 0) + (job.receipt ? 1 : 0)
-const problems: Record<NonNullable<PaperJob['problem']>, string> = {
+const problems: Record<NonNullable<PaperJob['problem']>, string> &
+  Partial<Record<PrinterView['state'], string>> = {
   off: 'The printer is off or not connected.',
   slow: 'The printer is slow.',
-  'out-of-paper': 'The printer is out of paper. Put in a new roll: it continues by itself.',
+  'out-of-paper': 'The printer is out of paper. Put paper in: it continues by itself.',
   'cover-open': 'The printer’s cover is open. Close it: it continues by itself.',
   fault: 'The printer reports a fault.',
   'no-printer': 'What answers at the printer’s address is not a receipt printer. Have the address checked.',
   unconfirmed: 'The printer did not confirm what it printed.',
   'no-order': 'Its order cannot be read right now.',
   'key-revoked': 'This till’s ticket key was revoked. An admin creates a new one in Settings; then print.',
+  gone: 'The computer no longer lists the printer. Connect it, or have another chosen in Settings.',
+  stopped: 'The printer is paused. Resume it in the computer’s settings: it continues by itself.',
+  refused: 'The printer takes no jobs. Check it in the computer’s settings.',
+  'needs-desktop': 'Only the desktop application prints on this till’s printer.',
 }
 
 const drawerPapers = { z: 'Z report', x: 'X report of shift', provisional: 'Count of shift', slip: 'Slip' }
@@ -72,6 +77,7 @@ export const printingText = {
     const asked = isOne(sent - printed) ? 'One item' : `${sent - printed} items`
     return `${asked} of ${number} may already be printed`
   },
+  problem: (state: PrinterView['state']): string | undefined => problems[state],
   detail: ({ state, problem, sent, printed, drawerPaper }: PaperJob): string | undefined => {
     const why = state === 'printed' || !problem ? undefined : problems[problem]
     if (state !== 'unsure') return why

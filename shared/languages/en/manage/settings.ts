@@ -77,7 +77,12 @@ export const settingsText = {
   printer: {
     title: 'This till’s printer',
     kind: 'Connection',
-    kinds: { none: 'No printer', network: 'On the network', device: 'On this computer' },
+    kinds: {
+      none: 'No printer',
+      system: 'Installed on this computer',
+      network: 'On the network',
+      device: 'At a device file',
+    },
     host: 'Address',
     hostHint: 'Host name or IP address',
     port: 'Port',
@@ -110,6 +115,10 @@ export const settingsText = {
       unconfirmed: 'does not confirm',
       'no-order': 'no order',
       'key-revoked': 'ticket key revoked',
+      gone: 'not installed',
+      stopped: 'paused',
+      refused: 'takes no jobs',
+      'needs-desktop': 'needs the desktop application',
     },
   },
 

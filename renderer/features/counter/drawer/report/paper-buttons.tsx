@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { DrawerPaperName } from '#shared/contract/paper'
 import { newId } from '#shared/domain/ids'
+import { hasReceiptPrinter } from '#shared/domain/till-printers'
 import { usePaper } from '../../../../stores/paper'
 import { terminal } from '../../../../transport'
 import { Button } from '../../../../ui/button'
@@ -17,7 +18,9 @@ const numberOf = (paper: DrawerPaperName) => (paper.is === 'slip' ? paper.number
 /** Prints a paper of the drawer or opens it as a PDF, and says how its last print went. */
 export function PaperButtons({ paper, children }: { paper: DrawerPaperName; children?: ReactNode }) {
   const desk = usePaper()
-  const hasPrinter = desk.known && desk.printer.state !== 'none'
+  const hasPrinter =
+    desk.known &&
+    hasReceiptPrinter({ printer: desk.printer.settings, systemPrinter: desk.printer.systemPrinter })
   const job = (desk.known ? desk.jobs : []).find(
     ({ drawerPaper: own }) => own?.is === paper.is && numberOf(own) === numberOf(paper),
   )

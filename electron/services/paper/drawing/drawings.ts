@@ -1,0 +1,52 @@
+import { setImmediate as breathe } from 'node:timers/promises'
+import type { GiftPaper } from '../documents/gift'
+import type { TicketPaper } from '../documents/ticket'
+import type { Printable } from '../printable'
+import { billPage, drawBill } from './bill-page'
+import { drawDrawerPaper } from './drawer-page'
+import { drawMark } from './mark'
+import type { Drawing } from './pages'
+import type { Pen } from './pen'
+import { drawCut, drawGift, drawTicket, ticketPage } from './ticket-page'
+
+export const isGift = (paper: TicketPaper | GiftPaper): paper is GiftPaper => 'amount' in paper
+
+/** Tickets and gift cards, so many of them below each other on a page. */
+export const ticketsDrawing =
+  (papers: readonly (TicketPaper | GiftPaper)[], perPage: number): Drawing =>
+  async nextPage => {
+    const { width, height } = ticketPage
+    for (let at = 0; at < papers.length; at += perPage) {
+      const pen = nextPage()
+      for (const [n, paper] of papers.slice(at, at + perPage).entries()) {
+        pen.sheet.save()
+        pen.sheet.translate(0, n * height)
+        if (isGift(paper)) drawGift(pen, paper)
+        else drawTicket(pen, paper)
+        // The last quarter has the code, which a trainee's scanner must read.
+        drawMark(pen, { width: width * 0.75, height }, paper.house.mark)
+        if (n > 0) drawCut(pen.sheet)
+        pen.sheet.restore()
+        // A ticket is a few milliseconds' work. Sales go on between two.
+        await breathe()
+      }
+    }
+  }
+
+export type A4Paper = Extract<Printable, { is: 'bill' | 'drawer' }>
+
+/** A receipt, an invoice or a paper of the drawer, on pages of A4. */
+export const a4Drawing =
+  ({ is, paper }: A4Paper): Drawing =>
+  nextPage => {
+    let pen: Pen | undefined
+    const mark = () => pen && drawMark(pen, billPage, paper.house.mark)
+    const markedNext = () => {
+      mark()
+      pen = nextPage()
+      return pen
+    }
+    if (is === 'bill') drawBill(markedNext, paper)
+    else drawDrawerPaper(markedNext, paper)
+    mark()
+  }

@@ -1,0 +1,94 @@
+import type { SystemPaper } from '#shared/domain/system-printer'
+import { billPage } from '../drawing/bill-page'
+import { a4Drawing, ticketsDrawing } from '../drawing/drawings'
+import { drawnRoll } from '../drawing/drawn-roll'
+import { type Drawing, pointsInMm } from '../drawing/pages'
+import { drawOnStock } from '../drawing/stock-page'
+import { ticketsOnSheet } from '../drawing/ticket-page'
+import type { Printable } from '../printable'
+import { layOut } from '../roll/papers'
+import { rollWidth } from '../roll/width'
+
+type Paper<Kind> = Extract<SystemPaper, { kind: Kind }>
+
+/** What is drawn on pages of a size, in points. */
+interface Layout {
+  widthMm: number
+  heightMm: number
+  draw: Drawing
+}
+
+const sheetsMm = { A4: { widthMm: 210, heightMm: 297 }, Letter: { widthMm: 215.9, heightMm: 279.4 } }
+/** Office printers leave the edge of a sheet white. */
+const edgeMm = 5
+const dotsInMm = 8
+/** A longer paper goes on several pages, because many drivers of roll printers take none longer than A4. */
+const longestMm = 290
+
+const ticketsIn = (papers: readonly Printable[]) =>
+  papers.flatMap(one => (one.is === 'ticket' || one.is === 'gift' ? [one.paper] : []))
+
+/** Moves and scales each page of a drawing. */
+const placed =
+  (drawing: Drawing, x: number, y: number, scale: number): Drawing =>
+  nextPage =>
+    drawing(() => {
+      const pen = nextPage()
+      pen.sheet.translate(x, y)
+      pen.sheet.scale(scale, scale)
+      return pen
+    })
+
+/** The page is as wide as the printer's head: 72 mm on a roll of 80, and 48 mm on one of 58. */
+export async function onRoll(papers: readonly Printable[], { widthMm }: Paper<'roll'>): Promise<Layout> {
+  const roll = await drawnRoll(widthMm)
+  for (const paper of papers) await layOut(roll, paper)
+  const { heightDots, draw } = roll.pages(longestMm * dotsInMm)
+  const pageMm = rollWidth[widthMm].dots / dotsInMm
+  return {
+    widthMm: pageMm,
+    // A driver would turn a page that is wider than long.
+    heightMm: Math.max(pageMm + 1, Math.ceil(heightDots / dotsInMm)),
+    draw: placed(draw, 0, 0, pointsInMm / dotsInMm),
+  }
+}
+
+/** One ticket a page, along the longer side. */
+export async function onStock(
+  papers: readonly Printable[],
+  { widthMm, heightMm }: Paper<'stock'>,
+): Promise<Layout> {
+  const [width, height] = [widthMm * pointsInMm, heightMm * pointsInMm]
+  const draw: Drawing = async nextPage => {
+    for (const paper of ticketsIn(papers)) {
+      const pen = nextPage()
+      if (height > width) pen.sheet.transform(0, 1, -1, 0, width, 0)
+      drawOnStock(pen, paper, Math.max(width, height), Math.min(width, height))
+    }
+  }
+  return { widthMm, heightMm, draw }
+}
+
+/** The pages of the PDFs, a little smaller. What has no such page is printed as on a roll. */
+export async function onSheets(papers: readonly Printable[], { size }: Paper<'sheet'>): Promise<Layout> {
+  const { widthMm, heightMm } = sheetsMm[size]
+  const [first] = papers
+  if (first?.is === 'lines' || first?.is === 'test') {
+    const roll = await drawnRoll(80)
+    await layOut(roll, first)
+    const [margin, { draw }] = [20, roll.pages((heightMm - 40) * dotsInMm)]
+    return {
+      widthMm,
+      heightMm,
+      draw: placed(draw, margin * pointsInMm, margin * pointsInMm, pointsInMm / dotsInMm),
+    }
+  }
+  const a4 =
+    first?.is === 'bill' || first?.is === 'drawer'
+      ? a4Drawing(first)
+      : ticketsDrawing(ticketsIn(papers), ticketsOnSheet)
+  const room = (sideMm: number) => (sideMm - 2 * edgeMm) * pointsInMm
+  const scale = Math.min(room(widthMm) / billPage.width, room(heightMm) / billPage.height)
+  const x = (widthMm * pointsInMm - billPage.width * scale) / 2
+  return { widthMm, heightMm, draw: placed(a4, x, edgeMm * pointsInMm, scale) }
+}

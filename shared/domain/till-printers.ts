@@ -1,0 +1,15 @@
+import type { PrinterSettings } from './printer'
+import type { SystemPrinterSettings } from './system-printer'
+
+/** The two fields of a till's record that name its printers. */
+export interface TillPrinters {
+  printer?: PrinterSettings | undefined
+  systemPrinter?: SystemPrinterSettings | undefined
+}
+
+export const hasTicketPrinter = (till: TillPrinters | undefined): boolean =>
+  (till?.systemPrinter ?? till?.printer) !== undefined
+
+/** Whether the till can print receipts, slips and reports. They do not fit ticket stock. */
+export const hasReceiptPrinter = (till: TillPrinters | undefined): boolean =>
+  (till?.systemPrinter?.receipts ?? till?.printer) !== undefined

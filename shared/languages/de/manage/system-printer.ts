@@ -1,0 +1,47 @@
+import type { Catalogue } from '../..'
+
+export const systemPrinterText: Catalogue['systemPrinterText'] = {
+  name: 'Drucker für Tickets',
+  paper: 'Papier für Tickets',
+  papers: {
+    'roll-80': 'Rolle, 80 mm',
+    'roll-58': 'Rolle, 58 mm',
+    A4: 'A4',
+    Letter: 'US Letter',
+    '2x5.5': 'Ticketrohlinge, 2 × 5,5 Zoll',
+    '3.25x5.5': 'Ticketrohlinge, 3,25 × 5,5 Zoll',
+    '82x152': 'Ticketrohlinge, 82 × 152 mm',
+    '4x6': 'Ticketrohlinge, 4 × 6 Zoll',
+    card: 'Ticketrohlinge, 54 × 86 mm',
+    other: 'Ticketrohlinge anderer Größe',
+  },
+  stockWidth: 'Breite quer zum Drucker, mm',
+  stockHeight: 'Länge eines Tickets, mm',
+  side: (least, most) => `Von ${least} bis ${most} mm, höchstens eine Nachkommastelle.`,
+  longSide: least => `Eine Seite muss mindestens ${least} mm lang sein.`,
+  receiptsOn: 'Belege und Berichte',
+  destinations: {
+    same: 'Auf demselben Drucker',
+    system: 'Auf einem anderen installierten Drucker',
+    network: 'Auf einem Bondrucker im Netzwerk',
+    device: 'Auf einem Bondrucker an einer Gerätedatei',
+    none: 'Nur als PDF',
+  },
+  notOnStock: 'Sie passen nicht auf Ticketrohlinge.',
+  receiptsName: 'Drucker für Belege',
+  receiptsPaper: 'Papier für Belege',
+  unchosen: 'Bitte wählen …',
+  choose: 'Wählen Sie einen Drucker.',
+  gone: name => `${name} (nicht mehr installiert)`,
+  again: 'Drucker neu suchen',
+  none: 'Auf diesem Computer ist kein Drucker installiert',
+  install: 'Richten Sie ihn in den Einstellungen des Computers ein, und suchen Sie dann neu.',
+  needsDesktop: 'Nur die Desktop-Anwendung druckt auf installierten Druckern',
+  orRollPrinter:
+    'Diese Kasse läuft im Browser oder ohne Fenster. Starten Sie die Desktop-Anwendung, oder wählen Sie einen anderen Anschluss.',
+  waitsForDesktop: name =>
+    `Diese Kasse soll auf ${name} drucken, läuft jetzt aber im Browser oder ohne Fenster. Ihre Tickets warten auf die Desktop-Anwendung und lassen sich bis dahin als PDF öffnen.`,
+  chooseOther: 'Wählen Sie einen anderen Anschluss.',
+  test: 'Testticket drucken',
+  tested: 'Testticket gesendet.',
+}

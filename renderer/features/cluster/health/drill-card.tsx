@@ -23,7 +23,9 @@ export function DrillCard({ health }: { health: ClusterHealth }) {
   const drill = task?.task.task === 'drill' ? task : undefined
   const isAlone = nodes.length === 1
   const isSpared = leader !== undefined && mayFail.nodes > 0
-  const offer = isSpared ? text.says(leader.name) : isAlone ? text.alone : text.needed
+  // While something else has failed, the admin needs the room for what is to do.
+  if (!isSpared && !isAlone && drill?.phase !== 'running') return null
+  const offer = isAlone ? text.alone : text.says(leader?.name ?? '')
   return (
     <Card>
       <FailureCallout state={state} />

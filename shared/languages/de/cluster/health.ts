@@ -24,7 +24,6 @@ export const healthText: Catalogue['healthText'] = {
     says: leader =>
       `Zum Ausprobieren stoppt ${leader} für zehn Sekunden. Kunden warten vielleicht ein, zwei Sekunden.`,
     alone: 'Dann steht der Verkauf, denn es gibt nur einen. Von drei Knoten darf einer ausfallen.',
-    needed: 'Der Verkauf braucht jeden Knoten, der noch antwortet. Jetzt lässt sich keiner stoppen.',
     stop: 'Leitknoten stoppen',
     confirm: 'Jetzt stoppen',
   },

@@ -20,7 +20,6 @@ export const healthText = {
     title: 'What if a node fails?',
     says: (leader: string) => `Try it: ${leader} stops for ten seconds. Customers may wait a second or two.`,
     alone: 'Selling stops, because there is only one. With three nodes, one may fail.',
-    needed: 'Selling needs every node that still answers, so none can be stopped now.',
     stop: 'Stop the leader',
     confirm: 'Stop it now',
   },

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/errors/refusals'
 import { keyspace } from '../keyspace'
+import { settingOf } from '../replica'
 import type { StatusBoard } from '../services/terminal/status'
 import type { Enrolled } from './join-cluster'
 
@@ -14,6 +15,7 @@ export async function fillWithDemo(
   { connection, replica, clock, log }: Enrolled,
   status: StatusBoard,
 ): Promise<number> {
+  if (settingOf(replica.state, 'demo')?.users.length) return 0
   // Loaded on demand: a cluster needs the demo's texts and seat plans only once.
   const { loadDemo } = await import('../demo')
   const onProgress = (sentence: string) => status.starting(sentence)

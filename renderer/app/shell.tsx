@@ -10,6 +10,7 @@ import { KeysWait } from '../ui/next-screen'
 import { appText, commonText } from '../ui/text'
 import { Alerts } from './alerts/alerts'
 import { Banners } from './banners'
+import { BarSlot } from './demonstration/bar-slot'
 import { ErrorBoundary } from './error-boundary'
 import { Overlays } from './keys/overlays'
 import { useAppKeys } from './keys/use-app-keys'
@@ -19,9 +20,6 @@ import { screensFor } from './screens'
 import { TopBar } from './top-bar'
 
 const CardTerminalStrip = loadedLater(async () => (await import('./card-terminal-strip')).CardTerminalStrip)
-const DemonstrationBar = loadedLater(
-  async () => (await import('./demonstration/demonstration-bar')).DemonstrationBar,
-)
 const NotificationLine = loadedLater(
   async () => (await import('./notifications/notification-line')).NotificationLine,
 )
@@ -32,7 +30,6 @@ export function Shell({ user }: { user: SessionUser }) {
   const first = screens[0]
   const screenRef = useRef<HTMLElement>(null)
   const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
-  const demoUsers = useTerminal(state => state.welcome?.demoUsers)
   useAppKeys()
   return (
     <div className="flex h-full flex-col print:block print:h-auto">
@@ -43,7 +40,7 @@ export function Shell({ user }: { user: SessionUser }) {
       >
         {appText.skipToScreen}
       </button>
-      {!trainingId && demoUsers?.[0] && <DemonstrationBar user={user} users={demoUsers} />}
+      <BarSlot user={user} />
       <TopBar user={user} screens={screens} />
       {!trainingId && mayCall('cashier', user.role) && <NotificationLine key={user.username} />}
       <Banners />

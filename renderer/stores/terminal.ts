@@ -35,7 +35,8 @@ export async function refreshWelcome(): Promise<void> {
   useTerminal.setState({ welcome: await terminal.system.welcome() })
 }
 
-const retryMs = 250
+/** The sign-in waits for this at the end of every start. */
+const retryMs = 80
 
 /** Retries while the terminal is starting. Gives up when disconnected: the next connection fetches it again. */
 export async function refreshWelcomeUntilKnown(signal: AbortSignal): Promise<void> {

@@ -13,7 +13,7 @@ import { failureSentence } from '../../ui/text/failures'
 import { demonstrationText as text } from '../../ui/text/later'
 import { type DemoUser, type Tour, toursOf } from '../../ui/tours'
 import { useAction } from '../../ui/use-action'
-import { hideBar, useIsBarHidden } from './bar-memory'
+import { hideBar } from './bar-memory'
 import { SecondCashierSwitch } from './second-cashier-switch'
 
 /** After a mouse click, the next key goes to the screen. */
@@ -22,12 +22,11 @@ const dropFocus = ({ detail, target }: MouseEvent) =>
 
 /** Stands above every screen of the demonstration: one click changes the role, and a switch lets a second cashier sell. */
 export function DemonstrationBar({ user, users }: { user: SessionUser; users: readonly DemoUser[] }) {
-  if (useIsBarHidden()) return null
   return (
     <section
       aria-label={text.name}
       onClickCapture={dropFocus}
-      className="flex h-7 shrink-0 items-center gap-3 border-accent-line border-b bg-accent-soft pr-2 pl-4 text-meta print:hidden"
+      className="flex h-full items-center gap-3 pr-2 pl-4 text-meta"
     >
       <strong className="narrow:sr-only font-semibold text-accent">{text.name}</strong>
       <Roles user={user} tours={toursOf(users)} />

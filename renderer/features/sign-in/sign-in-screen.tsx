@@ -1,11 +1,11 @@
 import { useTerminal } from '../../stores/terminal'
 import { classes } from '../../ui/classes'
 import { ComputerLanguage } from '../../ui/language-select'
-import { loadedLater } from '../../ui/loaded-later'
+import { loadedBeside } from '../../ui/loaded-later'
 import { SignInForm } from './sign-in-form'
 import { Tonight } from './tonight'
 
-const DemoUsers = loadedLater(async () => (await import('./demo-users')).DemoUsers)
+const DemoUsers = loadedBeside(async () => (await import('./demo-users')).DemoUsers)
 
 /** Shows tonight's events and the sign-in form, and in the demonstration its three cards. */
 export function SignInScreen() {

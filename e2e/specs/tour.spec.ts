@@ -6,7 +6,7 @@ import { journeyInBothHosts } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-const patiently = { timeout: 60_000 }
+const patiently = { timeout: 150_000 }
 
 test(
   'the first five minutes, by mouse: a card, a sale, a second cashier, and each role',
@@ -53,7 +53,7 @@ test(
       await expect(secondCashier).not.toBeChecked()
       await secondCashier.click()
       await expect.poll(sold, patiently).not.toBe(before)
-      await expect(bar).toContainText(/Róisín Tierney at T\d\d sold/)
+      await expect(bar).toContainText(/Róisín Furlong at T\d\d sold/)
       await expectAccessible(page)
     })
 

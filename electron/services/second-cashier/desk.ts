@@ -1,7 +1,7 @@
 import type { Service } from '#shared/contract/service'
 import type { Unattended } from '../unattended'
 
-export const cashier = { username: 'second.cashier', name: 'Róisín Tierney', role: 'cashier' } as const
+export const cashier = { username: 'second.cashier', name: 'Róisín Furlong', role: 'cashier' } as const
 
 /** Her terminal. It runs in the till's process, with its own id, ledger, journal and tray. */
 export interface Desk extends Unattended {

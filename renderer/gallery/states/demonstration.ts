@@ -1,7 +1,7 @@
 import type { Recording } from '../recording'
 import type { State } from '../state'
 
-const name = 'Róisín Tierney'
+const name = 'Róisín Furlong'
 const last = { terminalId: 'T02', eventName: 'The Salt Road', tickets: 2 }
 const withBar = (cashier: object): Pick<State, 'remembers' | 'answers'> => ({
   remembers: { 'ticketcd.demonstration-bar': 'shown' },

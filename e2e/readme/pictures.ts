@@ -1,0 +1,52 @@
+import { join } from 'node:path'
+import { expect, type Page } from '@playwright/test'
+import { eveningShiftMs } from '../drivers/clock'
+import { startDesktopTill } from '../drivers/desktop'
+import { temporaryDataDir } from '../drivers/till'
+import { CounterPage } from '../pages/counter-page'
+
+/** `npm run pictures`: takes the pictures of resources/readme in the Electron window, in a new demonstration. */
+const folder = join(import.meta.dirname, '..', '..', 'resources', 'readme')
+/** A quarter to six in the house, when all of today's performances are still to come. */
+const clockShiftMs = eveningShiftMs - 165 * 60_000
+const patiently = { timeout: 180_000 }
+
+async function takeAll(page: Page): Promise<void> {
+  const button = (name: string) => page.getByRole('button', { name })
+  const take = async (name: string) => {
+    await page.mouse.move(0, 0)
+    await page.screenshot({ path: join(folder, `${name}.png`), animations: 'disabled' })
+    process.stdout.write(`resources/readme/${name}.png\n`)
+  }
+  await button('Sell tickets').waitFor()
+  await page.getByRole('main').locator('time').first().waitFor()
+  await take('cards')
+
+  await button('Sell tickets').click()
+  const counter = new CounterPage(page)
+  await counter.openEvent('The Salt Road')
+  for (const key of ['F1', 'F1', 'F2']) await page.locator(`button[aria-keyshortcuts="${key}"]`).click()
+  await expect.poll(() => counter.seatsHeld(), patiently).toHaveLength(3)
+  await page.getByRole('switch', { name: 'Second cashier' }).click()
+  await page.getByText(/ sold \d tickets? for The Salt Road/).waitFor()
+  await take('counter')
+  await counter.empty()
+
+  await button('Check the cluster').click()
+  await button('Stop the leader').click()
+  await page.getByText(/is now the leader/).first().waitFor()
+  await page.getByText(/^No answer since/).waitFor()
+  await take('cluster')
+}
+
+const { dataDir, remove } = await temporaryDataDir()
+const till = await startDesktopTill(dataDir, { demo: true, clockShiftMs })
+try {
+  const page = await till.openWindow()
+  page.setDefaultTimeout(patiently.timeout)
+  await page.emulateMedia({ colorScheme: 'light' })
+  await takeAll(page)
+} finally {
+  await till.stop()
+  await remove()
+}

@@ -42,7 +42,7 @@ const ticket: Printable = { is: 'ticket', paper }
 const print = async (papers: Printable[], on: SystemPaper) =>
   printedPages(await (await documentOf(papers, on)).pdf())
 
-describe.skipIf(spawnSync('pdftoppm', ['-v']).error)('a printer of the system (needs Poppler)', () => {
+describe.skipIf(spawnSync('pdftotext', ['-v']).error)('a printer of the system (needs Poppler)', () => {
   it.each<[SystemPaper, number]>([
     [{ kind: 'stock', widthMm: 50, heightMm: 85 }, 50],
     [{ kind: 'stock', widthMm: 152, heightMm: 82 }, 152],

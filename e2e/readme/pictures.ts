@@ -34,7 +34,10 @@ async function takeAll(page: Page): Promise<void> {
 
   await button('Check the cluster').click()
   await button('Stop the leader').click()
-  await page.getByText(/is now the leader/).first().waitFor()
+  await page
+    .getByText(/is now the leader/)
+    .first()
+    .waitFor()
   await page.getByText(/^No answer since/).waitFor()
   await take('cluster')
 }

@@ -52,18 +52,20 @@ export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>
   const training = createTraining(options)
 
   access.onMoved(onCluster)
-  const cluster = findCluster({ ...options, onNode: loadAhead }, status, running).catch(async (failure: unknown) => {
-    const isForRescue = failure instanceof LocalClusterFailure && needsDecision.includes(failure.reason)
-    if (!isForRescue) throw failure
-    if (!options.isAttended)
-      throw new LocalClusterFailure(failure.reason, `${failure.message} ${whatToDo}`, { cause: failure })
-    log.error({ 'event.action': 'nodes-not-started', err: failure }, 'somebody has to decide what is done')
-    const { openRescue } = await import('./open-rescue')
-    rescue = running.add(openRescue(options, clock))
-    status.notStarted(failure.message)
-    // Every rescue action restarts the terminal, so this life only waits to be closed.
-    return unlessAborted(new Promise<never>(() => {}), closing.signal)
-  })
+  const cluster = findCluster({ ...options, onNode: loadAhead }, status, running).catch(
+    async (failure: unknown) => {
+      const isForRescue = failure instanceof LocalClusterFailure && needsDecision.includes(failure.reason)
+      if (!isForRescue) throw failure
+      if (!options.isAttended)
+        throw new LocalClusterFailure(failure.reason, `${failure.message} ${whatToDo}`, { cause: failure })
+      log.error({ 'event.action': 'nodes-not-started', err: failure }, 'somebody has to decide what is done')
+      const { openRescue } = await import('./open-rescue')
+      rescue = running.add(openRescue(options, clock))
+      status.notStarted(failure.message)
+      // Every rescue action restarts the terminal, so this life only waits to be closed.
+      return unlessAborted(new Promise<never>(() => {}), closing.signal)
+    },
+  )
   const endpoints = cluster.then(found => found.endpoints)
   // Callers that await `endpoints` get the failure, so it is ignored here.
   endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})

@@ -4,7 +4,8 @@ const storageName = 'ticketcd.demonstration-bar'
 const useChanges = create(() => 0)
 
 /** Whether this window has the demonstration's bar hidden, to show the screens as a real house has them. */
-export const useIsBarHidden = (): boolean => useChanges(() => sessionStorage.getItem(storageName) === 'hidden')
+export const useIsBarHidden = (): boolean =>
+  useChanges(() => sessionStorage.getItem(storageName) === 'hidden')
 
 export function hideBar(isHidden: boolean): void {
   sessionStorage.setItem(storageName, isHidden ? 'hidden' : 'shown')

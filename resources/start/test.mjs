@@ -4,9 +4,9 @@ import { capture } from './child.mjs'
 import { ensureChromium, ensureDesktopPrograms, ensureHeadlessShell, ensurePdfReader } from './chromium.mjs'
 import { startVirtualDisplay } from './display.mjs'
 import { ensurePackages } from './install.mjs'
-import { ensureMailServers } from './mail-servers.mjs'
 import { inProject, runScript, StartFailure, say } from './project.mjs'
 import { hasDisplay, obtainElectron } from './runtime.mjs'
+import { ensureServers } from './servers.mjs'
 import { describe, runStep, total } from './steps.mjs'
 import { tiers } from './tiers.mjs'
 
@@ -63,7 +63,7 @@ async function attempt(name, action) {
 /** Finds or installs the programs that the tests start, and names the browser for them. */
 async function ensurePrograms({ needsServers }) {
   await ensurePdfReader()
-  if (needsServers) await ensureMailServers()
+  if (needsServers) await ensureServers()
   const chromium = await ensureChromium()
   const browser = (await ensureHeadlessShell()) ?? chromium
   if (browser) process.env.TICKETCD_BROWSER = browser

@@ -59,6 +59,10 @@ test(
     for (const key of ['s', 'c', 'h', 'x', 'Delete', 'u']) await window.touch(key)
     await expect(cards).toHaveText([new RegExp(seated)])
     await expectUsable(window)
+    // The page knows the names itself. A description is found only by the till.
+    await page.getByRole('searchbox').fill('slow disc')
+    await expect(cards.filter({ hasNotText: standing })).toHaveCount(0)
+    await expect(cards.first()).toContainText(standing)
     await window.touch('Hide the keyboard')
     await window.touch('Show the whole programme')
 

@@ -51,8 +51,7 @@ it('shows its certificate, and is the user that stands there', async () => {
 
 it('checks the certificate against the node’s IP address, also when it signs in', async () => {
   const authority = await makeAuthority('Orpheum', { until })
-  const certificateFor = (...names: [string, ...string[]]) =>
-    makeNodeCertificate(authority, names, { until })
+  const certificateFor = (...names: [string, ...string[]]) => makeNodeCertificate(authority, names, { until })
   await using node = await startSecuredNode({ certificate: await certificateFor('127.0.0.1') })
   await using _users = await demandSignIn(node, {}, authority.certificate)
   const writeAnew = () => {

@@ -3,7 +3,6 @@ import type { TestCluster } from '../../testing/cluster'
 import { startFaultProxy } from '../../testing/fault-proxy'
 import { eventually, promisedMs } from '../../testing/patience'
 import { freshPicture, recordMirror } from '../../testing/recorded-mirror'
-import { soaking } from '../../testing/seed'
 import { workerCluster } from '../../testing/worker-cluster'
 import type { Connection } from '../model'
 import { absent, nested, packed, put, remove, removePrefix } from '../txn'
@@ -66,11 +65,10 @@ describe('a mirror', () => {
     expect(mirror.state).toMatchObject({ revision, endpoint: connection.endpoints[0] })
   })
 
-  it('loses no event and repeats none when it is cut six times while it catches up on thousands', async () => {
+  it('loses no event and repeats none when it is cut six times while it catches up on 6,000', async () => {
     const { proxy, straight, through } = await beside()
     await using _ = proxy
-    const count = soaking ? 6_000 : 2_000
-    const cutAt = new Set([5, 20, 35, 55, 73, 92].map(percent => (count * percent) / 100))
+    const cutAt = new Set([300, 1_200, 2_100, 3_300, 4_400, 5_500])
     let delivered = 0
     using mirror = recordMirror(through, {
       onChanges() {
@@ -80,7 +78,7 @@ describe('a mirror', () => {
     await eventually(() => expect(mirror.state.phase).toBe('live'))
     proxy.refuse()
     proxy.cut()
-    const written = await writeRevisions(straight, count, 'x'.repeat(2_000))
+    const written = await writeRevisions(straight, 6_000, 'x'.repeat(2_000))
     await proxy.resume()
 
     await mirror.reached(written.at(-1) ?? Number.POSITIVE_INFINITY)

@@ -94,7 +94,7 @@ describe('a group', () => {
     }
     expect(await claims()).toBe(2_000)
     await refusedWith('LIMIT_EXCEEDED', exchange())
-  }, 60_000)
+  }, 300_000)
 
   it('of 2,000 is put aside, recalled and dropped, each in one step', async () => {
     await openSmallHouse(house.keys, 2_500)

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { desktopFolder, isPacked, noWindowStatus, programName } from '.'
@@ -11,24 +11,26 @@ export function ownDesktop(): string | undefined {
 }
 
 /**
- * Runs the desktop application to its end. Only a try shows whether its libraries, its sandbox and the display work. So
- * the application sends a message once it is up (electron/desktop/starter.ts), and an end without one is a failed start.
- * A second try does without the graphics card.
- *
+ * Runs the desktop application to its end. If it shows no window, it gets a second try without the graphics card.
  * @returns its exit status, or a sentence on how it ended without a window
  */
 export async function runDesktop(program: string, args: readonly string[]): Promise<number | string> {
-  const outcome = await tryDesktop(program, args)
-  return typeof outcome === 'number' ? outcome : tryDesktop(program, ['--disable-gpu', ...args])
+  const all = [...switches(), ...args]
+  const outcome = await tryDesktop(program, all)
+  if (typeof outcome === 'number' || all.includes('--disable-gpu')) return outcome
+  process.stderr.write(`${outcome} Trying again without the graphics card.\n`)
+  return tryDesktop(program, ['--disable-gpu', ...all])
 }
 
+/**
+ * Only a try shows whether libraries, sandbox and display work. So the application sends a message once it is up
+ * (electron/desktop/starter.ts), and an end without one is a failed start.
+ */
 async function tryDesktop(program: string, args: readonly string[]): Promise<number | string> {
-  // The terminals of some editors set this variable, which would turn Electron into a plain Node.
-  const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env
   let wasUp = false
   try {
-    const child = spawn(program, [...switches(), ...args], {
-      env,
+    const child = spawn(program, args, {
+      env: environmentFor(program),
       stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
     })
     child.once('message', () => {
@@ -46,4 +48,13 @@ function switches(): string[] {
   const given = process.env.TICKETCD_ELECTRON_FLAGS?.match(/\S+/g) ?? []
   // Chromium refuses to run as root with its sandbox.
   return process.getuid?.() === 0 ? ['--no-sandbox', ...given] : given
+}
+
+function environmentFor(program: string): NodeJS.ProcessEnv {
+  // The terminals of some editors set this variable, which would turn Electron into a plain Node.
+  const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env
+  if (/^[ -~]*$/.test(program) || String(spawnSync('locale', ['charmap']).stdout).trim() === 'UTF-8')
+    return env
+  // Electron reads its own path in the locale's encoding. Below a folder such as /home/jürgen, it would lose its preload script.
+  return { ...env, LC_ALL: 'C.UTF-8', LANGUAGE: env.LANGUAGE || env.LC_ALL || env.LC_MESSAGES || env.LANG }
 }

@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { UpdateProblem } from '#shared/contract/updates'
 import { runTool } from '../../cluster/local/obtain/run-tool'
@@ -15,6 +15,7 @@ export interface Update {
 
 /** The new version, and the one to go back to. */
 const versionsKept = 2
+const draftLastsMs = 24 * 3_600_000
 
 /**
  * Unpacks an update into a folder of its own below `versionsDir`. One rename makes it count, so a power cut leaves no half
@@ -40,10 +41,24 @@ export async function installUpdate(
     await rename(join(draft, programName), join(versionsDir, version))
     return undefined
   } finally {
-    const old = (await installedVersions(versionsDir))
-      .slice(versionsKept)
-      .map(each => join(versionsDir, each))
     // A virus scanner may hold a file. A folder that stays only costs space.
-    await Promise.allSettled([draft, ...old].map(folder => rm(folder, { recursive: true, force: true })))
+    await Promise.allSettled([draft, ...(await outdatedIn(versionsDir))].map(removeFolder))
   }
+}
+
+/** Older versions, and the drafts of tills that ended while they installed. A young draft may be another till's. */
+async function outdatedIn(versionsDir: string): Promise<string[]> {
+  const names = (await installedVersions(versionsDir)).slice(versionsKept)
+  for (const name of await readdir(versionsDir)) {
+    const draft = name.startsWith('draft-') && (await stat(join(versionsDir, name)).catch(() => undefined))
+    if (draft && Date.now() - draft.mtimeMs > draftLastsMs) names.push(name)
+  }
+  return names.map(name => join(versionsDir, name))
+}
+
+/** Electron's file functions take a package's `app.asar` for a folder, and cannot delete it. */
+function removeFolder(folder: string): Promise<unknown> {
+  return process.versions.electron
+    ? runTool('rm', ['-rf', '--', folder])
+    : rm(folder, { recursive: true, force: true })
 }

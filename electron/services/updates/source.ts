@@ -1,10 +1,8 @@
-import { createHash } from 'node:crypto'
-import { createReadStream } from 'node:fs'
 import { copyFile, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { pipeline } from 'node:stream/promises'
 import { setTimeout as delay } from 'node:timers/promises'
 import { download } from '../../cluster/local/obtain/download'
+import { sha256Of } from '../../files/sha256'
 import { type Release, release, releaseFileName } from '../../installation/release'
 
 const answerWithinMs = 10_000
@@ -58,7 +56,5 @@ async function readInFolder(folder: string): Promise<string> {
 export async function fetchFile(source: string, name: string, path: string): Promise<string> {
   if (isAddress(source)) return download(addressOf(source, name), path, () => {})
   await copyFile(join(source, name), path)
-  const hash = createHash('sha256')
-  await pipeline(createReadStream(path), hash)
-  return hash.digest('hex')
+  return sha256Of(path)
 }

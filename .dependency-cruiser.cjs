@@ -94,6 +94,7 @@ const mayImport = {
     'resources/start',
     'electron/cluster/local',
     'electron/data-folder',
+    'electron/files',
     'electron/installation',
     'electron/logging',
   ],

@@ -1,13 +1,13 @@
 import type { Configuration } from 'electron-builder'
 
 /**
- * Installers for Linux, Windows and macOS. The page and the main process are bundled, so only what the main process
- * loads at run time is packed beside them: package.json's `dependencies`.
+ * The desktop application, as `npm run package` has it packed (electron/packaging/desktop.ts). The page and the main
+ * process are bundled, so only what the main process loads at run time is packed beside them: package.json's
+ * `dependencies`.
  */
 const configuration: Configuration = {
   appId: 'org.ticketcd.box-office',
   directories: { output: 'dist', buildResources: 'resources/icons' },
-  // `out` also holds types and reports of the tests.
   files: ['package.json', 'out/main/**/*', 'out/preload/**/*', 'out/renderer/**/*', '!**/*.{map,ts,mts,cts}'],
   // The operating system loads native libraries, and cannot read them from an archive.
   asarUnpack: [
@@ -27,25 +27,14 @@ const configuration: Configuration = {
     enableEmbeddedAsarIntegrityValidation: true,
     onlyLoadAppFromAsar: true,
     grantFileProtocolExtraPrivileges: false,
+    // Setting fuses breaks the program's signature, and a Mac with Apple's processor runs nothing without one.
+    resetAdHocDarwinSignature: true,
   },
-  linux: {
-    target: ['AppImage', 'deb'],
-    category: 'Office',
-    executableName: 'ticketcd-box-office',
-    icon: 'png',
-    synopsis: 'Sells tickets at several counters at once',
-    vendor: 'TickETCD',
-    maintainer: 'The TickETCD Box Office authors <box-office@ticketcd.example>',
-  },
-  win: { target: ['nsis'], icon: 'icon.ico' },
+  // The .deb and the .tar.gz take this folder in.
+  linux: { target: 'dir', executableName: 'ticketcd-box-office' },
+  win: { target: 'nsis', icon: 'icon.ico' },
   nsis: { oneClick: false, perMachine: false, allowToChangeInstallationDirectory: true },
-  mac: {
-    target: [{ target: 'dmg', arch: ['x64', 'arm64'] }],
-    category: 'public.app-category.business',
-    icon: 'icon.icns',
-  },
-  // A Debian package needs a homepage. Replace this one when you publish the project.
-  extraMetadata: { homepage: 'https://ticketcd.example/box-office' },
+  mac: { target: 'dmg', category: 'public.app-category.business', icon: 'icon.icns' },
 }
 
 export default configuration

@@ -62,14 +62,11 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - run: npm ci
-      - run: npm run build
-      - run: npx electron-builder --publish never
+      # It fetches Node and the C runtime for Windows.
+      - uses: mamba-org/setup-micromamba@v2
+        if: runner.os != 'macOS'
+      - run: npm run package
       - uses: actions/upload-artifact@v4
         with:
           name: installers-${{ matrix.os }}
-          path: |
-            dist/*.AppImage
-            dist/*.deb
-            dist/*.exe
-            dist/*.dmg
+          path: dist

@@ -6,6 +6,7 @@ export const inProject = (...parts: string[]): string => join(import.meta.dirnam
 
 const copied = [
   'out/main',
+  'out/preload',
   'out/renderer',
   'docs',
   'README.md',
@@ -15,14 +16,22 @@ const copied = [
 ]
 
 /** Fills `folder` with the built application, and with the packages that it loads on this platform. */
-export async function copyApplication(folder: string, os: 'linux' | 'win32', cpu: string): Promise<void> {
+export async function copyApplication(folder: string, os: NodeJS.Platform, cpu: string): Promise<void> {
   for (const path of copied) await cp(inProject(path), join(folder, path), { recursive: true })
   const flags = ['--omit=dev', '--ignore-scripts', '--no-bin-links', '--prefer-offline', '--no-audit']
-  await runTool('npm', ['ci', ...flags, `--os=${os}`, `--cpu=${cpu}`, '--libc=glibc'], { cwd: folder })
+  await npm(['ci', ...flags, `--os=${os}`, `--cpu=${cpu}`, '--libc=glibc'], folder)
   const packages = join(folder, 'node_modules')
   const unused = (await readdir(packages, { recursive: true })).filter(path =>
     /\.(map|d\.ts)$|-musl$/.test(path),
   )
   for (const path of unused) await rm(join(packages, path), { recursive: true, force: true })
   await rm(join(folder, 'package-lock.json'))
+}
+
+/** On Windows, `npm` is a script that only a shell can start, so this prefers the one that runs `npm run package`. */
+function npm(args: string[], cwd: string): Promise<string> {
+  const script = process.env.npm_execpath
+  return script?.endsWith('npm-cli.js')
+    ? runTool(process.execPath, [script, ...args], { cwd })
+    : runTool('npm', args, { cwd })
 }

@@ -1,18 +1,21 @@
 import { existsSync } from 'node:fs'
-import { cp, mkdir, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises'
-import { basename, dirname, join } from 'node:path'
-import { author, description, version } from '../../package.json'
+import { cp, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises'
+import { basename, dirname, join, relative } from 'node:path'
 import { obtainEtcd } from '../cluster/local'
 import { runTool } from '../cluster/local/obtain/run-tool'
 import { defaultCacheDir } from '../data-folder'
-import { programName, runtimeFolder } from '../installation'
+import { desktopFolder, programName, runtimeFolder } from '../installation'
 import { noLog } from '../logging'
 import { copyApplication, inProject } from './application'
+import { isForTests, packDesktop, type Runtime, shippedElectron } from './desktop'
 
-export const debianArch = process.arch === 'x64' ? 'amd64' : process.arch
+export const sandboxHelper = join(desktopFolder, 'chrome-sandbox')
+
+/** The file that marks a package which no house may get. */
+export const testMark = 'FOR-TESTS-ONLY.txt'
 
 /** Fills `folder` with everything that a Linux computer needs. It gets the Node and the etcd that the tests run on. */
-export async function layOutLinux(folder: string): Promise<void> {
+export async function layOutLinux(folder: string, electron: Runtime | undefined): Promise<void> {
   const etcd = await obtainEtcd({ cacheDir: defaultCacheDir(), log: noLog })
   if (etcd.belowFloor)
     throw new Error(`etcd ${etcd.version} is too old to be packed. Name a newer one in ETCD_BIN.`)
@@ -28,11 +31,29 @@ export async function layOutLinux(folder: string): Promise<void> {
   for (const [name, path] of Object.entries(runtime))
     await cp(path, join(folder, runtimeFolder, name), { dereference: true })
   await copyApplication(folder, 'linux', process.arch)
+  await addDesktop(folder, electron)
   await cp(inProject('resources/package/linux'), folder, { recursive: true })
   for (const file of await readdir(inProject('resources/icons/png'))) {
     const icon = join(folder, 'share/icons/hicolor', basename(file, '.png'), 'apps', `${programName}.png`)
     await cp(inProject('resources/icons/png', file), icon)
   }
+}
+
+async function addDesktop(folder: string, runtime: Runtime | undefined): Promise<void> {
+  const output = await packDesktop({ application: folder, platform: 'linux', cpu: process.arch, runtime })
+  const desktop = join(folder, desktopFolder)
+  await rename(join(output, `linux${process.arch === 'x64' ? '' : `-${process.arch}`}-unpacked`), desktop)
+  // electron-builder leaves Electron's sample application in a runtime that it has not downloaded itself.
+  await rm(join(desktop, 'resources/default_app.asar'), { force: true })
+  // The native libraries take 100 MB, so Electron uses those of the package's Node.
+  const native = join(desktop, 'resources/app.asar.unpacked/node_modules')
+  await rm(native, { recursive: true })
+  await symlink(relative(dirname(native), join(folder, 'node_modules')), native)
+  if (isForTests(runtime))
+    await writeFile(
+      join(folder, testMark),
+      `This package has Electron ${runtime?.version} in place of ${shippedElectron}. Do not sell with it.\n`,
+    )
 }
 
 function ownNode() {
@@ -55,38 +76,8 @@ function firstFile(...paths: string[]): string {
   return found
 }
 
-export async function makeTarball(folder: string, file: string): Promise<void> {
-  await runTool('tar', ['-czf', file, '--owner=0', '--group=0', '-C', dirname(folder), basename(folder)])
+/** Leaves the sandbox's helper out: it is of use only if root owns it, and it would hide the one that a .deb has installed. */
+export async function makeTarball(folder: string, file: string, compression = ['--gzip']): Promise<void> {
+  const flags = [...compression, '--owner=0', '--group=0', `--exclude=${sandboxHelper}`]
+  await runTool('tar', ['-cf', file, ...flags, '-C', dirname(folder), basename(folder)])
 }
-
-/** Makes a Debian package of a laid-out folder, and uses the folder up. */
-export async function makeDeb(folder: string, file: string, compression = ['-Zxz', '-z2']): Promise<void> {
-  const root = `${folder}-deb`
-  for (const part of ['opt', 'usr/bin']) await mkdir(join(root, part), { recursive: true })
-  for (const part of ['share', 'lib']) await rename(join(folder, part), join(root, 'usr', part))
-  await rm(join(folder, 'add-to-menu'))
-  await rename(folder, join(root, 'opt', programName))
-  await symlink(`../../opt/${programName}/${programName}`, join(root, 'usr/bin', programName))
-  await cp(inProject('LICENSE'), join(root, 'usr/share/doc', programName, 'copyright'))
-  await cp(inProject('resources/package/debian'), join(root, 'DEBIAN'), { recursive: true })
-  await writeFile(
-    join(root, 'DEBIAN/control'),
-    control(Number.parseInt(await runTool('du', ['-sk', root]), 10)),
-  )
-  await runTool('chmod', ['-R', 'u=rwX,go=rX', root])
-  await runTool('dpkg-deb', ['--root-owner-group', ...compression, '--build', root, file])
-}
-
-const control = (sizeKiB: number) => `Package: ${programName}
-Version: ${version}
-Architecture: ${debianArch}
-Maintainer: ${author} <box-office@ticketcd.example>
-Installed-Size: ${sizeKiB}
-Depends: libc6 (>= 2.34), libstdc++6, passwd
-Recommends: chromium | chromium-browser | google-chrome-stable | microsoft-edge-stable, xdg-utils
-Suggests: fonts-noto-core, fonts-noto-cjk
-Section: misc
-Priority: optional
-Description: Sells tickets at several counters at once
- ${description}
-`

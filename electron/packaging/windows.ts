@@ -24,7 +24,9 @@ export async function layOutWindows(folder: string): Promise<void> {
   const source = ['--override-channels', '-c', 'conda-forge', '--platform', 'win-64', '--no-deps']
   const wanted = fetched.map(({ name, version }) => `${name}=${version}`)
   await runTool('micromamba', ['create', '-y', '-p', from, ...source, ...wanted]).catch(cause => {
-    throw new Error(`The zip needs micromamba, which fetches Node for Windows: ${cause.message}.`, { cause })
+    throw new Error(`micromamba is needed to fetch Node and the C runtime for Windows: ${cause.message}.`, {
+      cause,
+    })
   })
   await copyApplication(folder, 'win32', 'x64')
   for (const { name, files, licence, into } of fetched) {

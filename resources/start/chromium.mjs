@@ -36,13 +36,15 @@ export async function ensureHeadlessShell() {
   return findProgram([name])
 }
 
-/** As root on Debian, installs the virtual display for Electron's windows, and the library that draws their frames. */
+/** As root on Debian, installs a display for Electron's windows, the library of their frames, and keys for their dialogs. */
 export async function ensureDesktopPrograms() {
   if (process.platform !== 'linux') return
   const { output } = await capture('/sbin/ldconfig', ['--print-cache'])
-  const missing = [!findProgram(['Xvfb']) && 'xvfb', !output.includes('libgtk-3.so') && 'libgtk-3-0'].filter(
-    Boolean,
-  )
+  const missing = [
+    !findProgram(['Xvfb']) && 'xvfb',
+    !output.includes('libgtk-3.so') && 'libgtk-3-0',
+    !findProgram(['xdotool']) && 'xdotool',
+  ].filter(Boolean)
   if (missing.length > 0) await installDebian(...missing)
 }
 

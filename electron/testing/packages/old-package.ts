@@ -1,0 +1,42 @@
+import { execFile } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { mkdir, mkdtemp, rename, rm, symlink } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { promisify } from 'node:util'
+import { inProject } from '../../packaging/application'
+
+const run = promisify(execFile)
+
+/** Release 0.10.0, the last whose packages had no Electron. */
+const commit = '8eae4a00'
+const kept = inProject('node_modules/.cache/ticketcd', `package-${commit}`)
+
+/** A shallow clone and a source archive lack the commit. `git fetch --unshallow` gets it. */
+export const hasOldPackage =
+  existsSync(kept) ||
+  (await run('git', ['cat-file', '-e', commit], { cwd: inProject() }).then(Boolean, () => false))
+
+/** Copies the unpacked Linux package of 0.10.0 to `folder`. The first call builds it with that release's own scripts. */
+export async function copyOldPackage(folder: string): Promise<void> {
+  if (!existsSync(kept)) await buildOldPackage()
+  await run('cp', ['-R', kept, folder])
+}
+
+async function buildOldPackage(): Promise<void> {
+  await mkdir(dirname(kept), { recursive: true })
+  const draft = await mkdtemp(`${kept}-draft-`)
+  const source = await mkdtemp(join(tmpdir(), 'ticketcd-old-source-'))
+  const node = (...args: string[]) => run(process.execPath, args, { cwd: source })
+  try {
+    await run('git', ['archive', '--output', join(source, 'source.tar'), commit], { cwd: inProject() })
+    await run('tar', ['-xf', 'source.tar'], { cwd: source })
+    await symlink(inProject('node_modules'), join(source, 'node_modules'))
+    await node('node_modules/electron-vite/bin/electron-vite.js', 'build', '--logLevel=error')
+    const layOut = "await (await import('./electron/packaging/linux.ts')).layOutLinux(process.argv[1])"
+    await node('--import', 'tsx', '--input-type=module', '-e', layOut, join(draft, 'package'))
+    await rename(join(draft, 'package'), kept)
+  } finally {
+    for (const folder of [draft, source]) await rm(folder, { recursive: true, force: true })
+  }
+}

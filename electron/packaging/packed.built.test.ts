@@ -105,14 +105,12 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
       await follow('Reports')
       await follow('Payment methods')
       await page.getByRole('row', { name: /Cash.*€40.00/ }).waitFor()
-      const downloads = join(ada.home, 'Downloads')
-      await ownFolder(downloads)
       await page.getByRole('button', { name: 'Export' }).click()
       await page.getByRole('menuitem', { name: 'Table as CSV' }).click()
       const saved = await vi.waitFor(async () => {
-        const [name] = await readdir(downloads)
-        if (name !== undefined) return join(downloads, name)
-        await pressEnterInDialog(display)
+        const name = (await readdir(ada.home)).find(each => each.endsWith('.csv'))
+        if (name !== undefined) return join(ada.home, name)
+        await pressSave(display)
         throw new Error('The save dialog has saved nothing.')
       }, patiently)
       await expect.poll(() => readFile(saved, 'utf8'), patiently).toMatch(/^Cash,1,40\.00/m)
@@ -227,19 +225,9 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
 })
 
 /** Accepts the name that the system's save dialog proposes. Without a window manager, nothing gives it the keyboard. */
-async function pressEnterInDialog(display: Record<string, string>): Promise<void> {
-  const args = [
-    'search',
-    '--onlyvisible',
-    '--name',
-    '^Save',
-    'windowfocus',
-    '--sync',
-    'key',
-    '--window',
-    '0',
-    'Return',
-  ]
+async function pressSave(display: Record<string, string>): Promise<void> {
+  const focus = 'search --onlyvisible --name ^Save windowfocus --sync mousemove --window %1 300 26'
+  const args = `${focus} key --window 0 alt+s`.split(' ')
   await run('xdotool', args, { env: { ...process.env, ...display } })
 }
 

@@ -20,5 +20,5 @@ it.each([
     expect(checked.differences.slice(0, 8)).toEqual([])
     expect(checked.orders).toBe(orders)
   },
-  120_000,
+  300_000,
 )

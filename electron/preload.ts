@@ -12,7 +12,7 @@ ipcRenderer.on('ticketcd:port', ({ ports }) => {
   window.postMessage('ticketcd:port', window.location.origin, ports)
 })
 
-// Electron's own `print` does nothing, in silence, on a computer without a printer.
+// Electron's own `print` may do nothing and say nothing, even on a computer that has printers.
 contextBridge.executeInMainWorld({
   func: (print: () => void) => {
     window.print = print

@@ -49,6 +49,9 @@ export function endInOrder(): void {
   app.once('will-quit', () => void finish())
 }
 
+/** Whether a person or a script reads stderr: `npm start` or a typed command has started this process. */
+const isInTerminal = () => process.send !== undefined && !process.env.TICKETCD_FROM_MENU
+
 async function finish(): Promise<void> {
   try {
     for (const step of steps) await step()
@@ -57,8 +60,9 @@ async function finish(): Promise<void> {
     status = 1
   }
   // The box waits for a person, so the data folder has been given back before.
-  if (failure !== undefined && (app.isReady() || process.platform !== 'linux')) {
+  if (failure !== undefined && !isInTerminal()) {
     app.releaseSingleInstanceLock()
+    await app.whenReady()
     dialog.showErrorBox(applicationName, inSystemLanguage(failure))
   }
   app.exit(status)

@@ -23,7 +23,7 @@ export function printPages(isOurs: (url: string) => boolean, log: Log): void {
   answer('ticketcd:print', print)
 }
 
-/** Without a printer, Chromium shows no dialog and says nothing. */
+/** Opens the system's print dialog. Where that leads to no paper, it says so and offers a PDF. */
 async function print(page: WebContents, log: Log): Promise<void> {
   const hasPrinter = (await page.getPrintersAsync()).length > 0
   const problem = hasPrinter ? await printInDialog(page) : 'no printer'
@@ -38,7 +38,10 @@ async function print(page: WebContents, log: Log): Promise<void> {
 /** @returns what went wrong, unless the page was printed or the user cancelled */
 function printInDialog(page: WebContents): Promise<string | undefined> {
   return new Promise(resolve =>
-    page.print({}, (isTaken, why) => resolve(isTaken || /cancel/i.test(why) ? undefined : why)),
+    // Electron 41 shows no dialog unless it is told which size of paper to begin with.
+    page.print({ usePrinterDefaultPageSize: true, printBackground: true }, (isTaken, why) =>
+      resolve(isTaken || /cancel/i.test(why) ? undefined : why),
+    ),
   )
 }
 

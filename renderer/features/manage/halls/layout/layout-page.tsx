@@ -44,7 +44,7 @@ function Layout(found: FoundLayout) {
     return editing.publish()
   })
   const isTried = plan !== undefined && plan === tried
-  const view = other ? 'editor' : (chosen ?? (newest ? 'editor' : 'typing'))
+  const view = other ? 'editor' : (chosen ?? (newest || state.leftOver ? 'editor' : 'typing'))
   const isDrawing = view === 'editor' && !other
   const isPublished = newest?.state === 'published' && !isUnsaved(state)
   const isDraft = newest?.state === 'draft' || isUnsaved(state)

@@ -12,7 +12,6 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vite
 import type { TerminalStatus } from '#shared/contract/system'
 import { readRunning } from './data-folder'
 import { ensureBuilt, inBuild } from './testing/built'
-import { runOnStandIn } from './testing/electron-stand-in'
 import { listeningOf } from './testing/listening'
 import { eventually } from './testing/patience'
 import { openWindow, type Window } from './testing/window'
@@ -139,16 +138,6 @@ describe('the browser host', () => {
     expect(code).toBe(0)
     // One of them is still there, and it is the one that both have named.
     expect((await fetch(url)).status).toBe(200)
-  })
-
-  it('gives its page to a desktop that is started on its data folder', async () => {
-    const { url } = await announced(headless())
-    await using desktop = runOnStandIn(inBuild('main', 'main.js'), ['--data-dir', join(folder, 'till')])
-    await vi.waitFor(async () => expect((await desktop.do('windows'))[0]?.url).toBe(url), { timeout: 20_000 })
-    expect((await desktop.do('windows'))[0]?.options.webPreferences).not.toHaveProperty('preload')
-    const { origin } = new URL(url)
-    expect(await desktop.do('isHeldBack', 'will-navigate', `${origin}/`)).toBe(false)
-    expect(await desktop.do('isHeldBack', 'will-navigate', 'app://box-office/index.html')).toBe(true)
   })
 
   it('prints its address where there is no display', async () => {

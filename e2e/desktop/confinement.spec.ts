@@ -10,53 +10,63 @@ import { openCounter } from '../pages/counter-page'
 
 const preload = join(import.meta.dirname, '..', '..', 'out', 'preload', 'preload.cjs')
 
-test('the page reaches its own files and its till, and nothing else', onlyIn('desktop', 'these are Electron’s guards'), async ({ till, startTill }) => {
-  const own = await startTill({ endpoints: till.endpoints })
-  const counter = await openCounter(own)
-  const { page } = counter
-  const app = appOf(page)
-  const dialogs = await systemDialogs(app)
+test(
+  'the page reaches its own files and its till, and nothing else',
+  onlyIn('desktop', 'these are Electron’s guards'),
+  async ({ till, startTill }) => {
+    const own = await startTill({ endpoints: till.endpoints })
+    const counter = await openCounter(own)
+    const { page } = counter
+    const app = appOf(page)
+    const dialogs = await systemDialogs(app)
 
-  await test.step('it has no Node, and no permission but to copy and to notify', async () => {
-    const has = await page.evaluate(async () => {
-      const names = ['camera', 'geolocation', 'midi', 'clipboard-read', 'clipboard-write', 'notifications']
-      const states = await Promise.all(names.map(name => navigator.permissions.query({ name } as never)))
-      return {
-        node: ['require', 'process'].filter(name => name in window),
-        bridge: Object.keys(Reflect.get(window, 'ticketcd')),
-        granted: names.filter((_, n) => states[n]?.state === 'granted'),
-        reads: await navigator.clipboard.readText().then(() => true, () => false),
-      }
+    await test.step('it has no Node, and no permission but to copy and to notify', async () => {
+      const has = await page.evaluate(async () => {
+        const names = ['camera', 'geolocation', 'midi', 'clipboard-read', 'clipboard-write', 'notifications']
+        const states = await Promise.all(names.map(name => navigator.permissions.query({ name } as never)))
+        return {
+          node: ['require', 'process'].filter(name => name in window),
+          bridge: Object.keys(Reflect.get(window, 'ticketcd')),
+          granted: names.filter((_, n) => states[n]?.state === 'granted'),
+          reads: await navigator.clipboard.readText().then(
+            () => true,
+            () => false,
+          ),
+        }
+      })
+      expect(has).toEqual({
+        node: [],
+        bridge: ['requestPort', 'pageAsPdf'],
+        granted: ['clipboard-write', 'notifications'],
+        reads: false,
+      })
     })
-    expect(has).toEqual({
-      node: [],
-      bridge: ['requestPort', 'pageAsPdf'],
-      granted: ['clipboard-write', 'notifications'],
-      reads: false,
+
+    await test.step('its protocol serves the built page under the policy, and no other file', async () => {
+      const ask = (path: string, method = 'GET') =>
+        app.evaluate(
+          async ({ net }, { path, method }) => {
+            const { status, headers } = await net.fetch(`app://${path}`, { method })
+            return `${status} ${headers.get('content-security-policy')}`
+          },
+          { path, method },
+        )
+      expect(await ask('box-office/index.html')).toMatch(/^200 default-src 'none'; script-src 'self'/)
+      expect(await ask('box-office/index.html', 'POST')).toMatch(/^404/)
+      for (const path of [
+        'box-office/%2e%2e/main/main.js',
+        'box-office/..%2fmain%2fmain.js',
+        'other/index.html',
+      ])
+        expect(await ask(path), path).toMatch(/^404/)
     })
-  })
 
-  await test.step('its protocol serves the built page under the policy, and no other file', async () => {
-    const ask = (path: string, method = 'GET') =>
-      app.evaluate(
-        async ({ net }, { path, method }) => {
-          const { status, headers } = await net.fetch(`app://${path}`, { method })
-          return `${status} ${headers.get('content-security-policy')}`
-        },
-        { path, method },
-      )
-    expect(await ask('box-office/index.html')).toMatch(/^200 default-src 'none'; script-src 'self'/)
-    expect(await ask('box-office/index.html', 'POST')).toMatch(/^404/)
-    for (const path of ['box-office/%2e%2e/main/main.js', 'box-office/..%2fmain%2fmain.js', 'other/index.html'])
-      expect(await ask(path), path).toMatch(/^404/)
-  })
-
-  await test.step('a page of another origin gets neither a port nor a PDF', async () => {
-    const got = await app.evaluate(async ({ WebContentsView }, preload) => {
-      const { webContents: other } = new WebContentsView({ webPreferences: { preload, sandbox: true } })
-      await other.loadURL('app://other/').catch(() => {})
-      // The host answers in order, so a port would come before the PDF's answer.
-      const got = await other.executeJavaScript(`(async () => {
+    await test.step('a page of another origin gets neither a port nor a PDF', async () => {
+      const got = await app.evaluate(async ({ WebContentsView }, preload) => {
+        const { webContents: other } = new WebContentsView({ webPreferences: { preload, sandbox: true } })
+        await other.loadURL('app://other/').catch(() => {})
+        // The host answers in order, so a port would come before the PDF's answer.
+        const got = await other.executeJavaScript(`(async () => {
         let ports = 0
         addEventListener('message', () => ports++)
         ticketcd.requestPort()
@@ -64,42 +74,50 @@ test('the page reaches its own files and its till, and nothing else', onlyIn('de
         await new Promise(resolve => setTimeout(resolve, 100))
         return [ports, typeof pdf]
       })()`)
-      other.close()
-      return got
-    }, preload)
-    expect(got).toEqual([0, 'undefined'])
-  })
+        other.close()
+        return got
+      }, preload)
+      expect(got).toEqual([0, 'undefined'])
+    })
 
-  await test.step('the menu leaves F1 to F12 and Ctrl+Z to the counter, in a window of the application’s name', async () => {
-    const { keys, name } = await app.evaluate(({ app, Menu }) => ({
-      name: `${app.name} ${app.getVersion()}`,
-      keys: Menu.getApplicationMenu()?.items.flatMap(({ submenu }) => submenu?.items.map(item => item.accelerator)),
-    }))
-    expect(name).toBe(`TickETCD Box Office ${manifest.version}`)
-    expect(keys).toEqual(expect.arrayContaining(['CmdOrCtrl+N', 'CommandOrControl+C']))
-    if (process.platform !== 'darwin') expect(keys?.join(' ')).not.toMatch(/F\d|\+Z/)
-    expect(await (await app.browserWindow(page)).evaluate(window => window.getMinimumSize())).toEqual([960, 600])
-  })
+    await test.step('the menu leaves F1 to F12 and Ctrl+Z to the counter, in a window of the application’s name', async () => {
+      const { keys, name } = await app.evaluate(({ app, Menu }) => ({
+        name: `${app.name} ${app.getVersion()}`,
+        keys: Menu.getApplicationMenu()?.items.flatMap(({ submenu }) =>
+          submenu?.items.map(item => item.accelerator),
+        ),
+      }))
+      expect(name).toBe(`TickETCD Box Office ${manifest.version}`)
+      expect(keys).toEqual(expect.arrayContaining(['CmdOrCtrl+N', 'CommandOrControl+C']))
+      if (process.platform !== 'darwin') expect(keys?.join(' ')).not.toMatch(/F\d|\+Z/)
+      expect(await (await app.browserWindow(page)).evaluate(window => window.getMinimumSize())).toEqual([
+        960, 600,
+      ])
+    })
 
-  await counter.openEvent('Night Freight')
-  for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
-  await counter.orderNumber()
-  const { path } = await shownDocument(page, () => page.keyboard.press('d'))
+    await counter.openEvent('Night Freight')
+    for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+    await counter.orderNumber()
+    const { path } = await shownDocument(page, () => page.keyboard.press('d'))
 
-  await test.step('one of its own links opens a window, and any other address a dialog', async () => {
-    const opened = app.waitForEvent('window', one => one.url().includes('box-office'))
-    await page.getByRole('link', { name: 'Orders' }).click({ button: 'middle' })
-    await expect(await opened).toHaveURL(/#\/orders$/)
-    for (const leave of ['open("https://other.example/")', 'location.assign("app://box-office.example/")']) {
-      await page.evaluate(`void ${leave}`)
-      await dialogs.answer(/^The box office opens no other addresses\..*\.example\/$/, 'OK')
-    }
-    expect(await page.evaluate('location.origin')).toBe('app://box-office')
-  })
+    await test.step('one of its own links opens a window, and any other address a dialog', async () => {
+      const opened = app.waitForEvent('window', one => one.url().includes('box-office'))
+      await page.getByRole('link', { name: 'Orders' }).click({ button: 'middle' })
+      await expect(await opened).toHaveURL(/#\/orders$/)
+      for (const leave of [
+        'open("https://other.example/")',
+        'location.assign("app://box-office.example/")',
+      ]) {
+        await page.evaluate(`void ${leave}`)
+        await dialogs.answer(/^The box office opens no other addresses\..*\.example\/$/, 'OK')
+      }
+      expect(await page.evaluate('location.origin')).toBe('app://box-office')
+    })
 
-  await test.step('a ticket is for this user alone, and goes with the application', async () => {
-    if (process.platform !== 'win32') expect((await stat(dirname(path))).mode & 0o077).toBe(0)
-    await own.stop()
-    expect(existsSync(path)).toBe(false)
-  })
-})
+    await test.step('a ticket is for this user alone, and goes with the application', async () => {
+      if (process.platform !== 'win32') expect((await stat(dirname(path))).mode & 0o077).toBe(0)
+      await own.stop()
+      expect(existsSync(path)).toBe(false)
+    })
+  },
+)

@@ -13,82 +13,93 @@ import { openCounter } from '../pages/counter-page'
 const reason = 'a browser saves, shows and prints by itself'
 const goTo = (page: Page, path: string) => page.evaluate(path => void (location.hash = path), path)
 
-test('a German manager opens a ticket, and saves a report in every form', onlyIn('desktop', reason, journey), async ({ till }) => {
-  const counter = await openCounter(till, 'manager')
-  const { page } = counter
-  await counter.openEvent('Night Freight')
-  for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
-  const number = await counter.orderNumber()
-  expect((await shownDocument(page, () => page.keyboard.press('d'))).name).toBe(`tickets-${number}.pdf`)
+test(
+  'a German manager opens a ticket, and saves a report in every form',
+  onlyIn('desktop', reason, journey),
+  async ({ till }) => {
+    const counter = await openCounter(till, 'manager')
+    const { page } = counter
+    await counter.openEvent('Night Freight')
+    for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+    const number = await counter.orderNumber()
+    expect((await shownDocument(page, () => page.keyboard.press('d'))).name).toBe(`tickets-${number}.pdf`)
 
-  await page.goto('app://box-office/index.html?language=de#/reports/by-event')
-  await expect(page.getByRole('row', { name: /Night Freight/ }).first()).toBeVisible({ timeout: 45_000 })
-  const { out } = catalogues.de.reportsText
-  for (const [item, ending, content] of [
-    [out.workbook, 'xlsx', /^PK/],
-    [out.table, 'csv', /Night Freight/],
-    [out.parquet, 'parquet', /^PAR1/],
-    [out.chart, 'png', /^.PNG/],
-    [out.page, 'pdf', /^%PDF-/],
-  ] as const) {
-    await page.getByRole('button', { name: out.label }).click()
-    const { name, bytes } = await savedFile(page, () => page.getByRole('menuitem', { name: item }).click())
-    expect(name).toMatch(new RegExp(`^bericht-.+\\.${ending}$`))
-    expect(bytes.toString('latin1')).toMatch(content)
-  }
-})
+    await page.goto('app://box-office/index.html?language=de#/reports/by-event')
+    await expect(page.getByRole('row', { name: /Night Freight/ }).first()).toBeVisible()
+    const { out } = catalogues.de.reportsText
+    for (const [item, ending, content] of [
+      [out.workbook, 'xlsx', /^PK/],
+      [out.table, 'csv', /Night Freight/],
+      [out.parquet, 'parquet', /^PAR1/],
+      [out.chart, 'png', /^.PNG/],
+      [out.page, 'pdf', /^%PDF-/],
+    ] as const) {
+      await page.getByRole('button', { name: out.label }).click()
+      const { name, bytes } = await savedFile(page, () => page.getByRole('menuitem', { name: item }).click())
+      expect(name).toMatch(new RegExp(`^bericht-.+\\.${ending}$`))
+      expect(bytes.toString('latin1')).toMatch(content)
+    }
+  },
+)
 
-test('whatever cannot leave the page, a dialog says why', onlyIn('desktop', reason), async ({ till, startTill }) => {
-  const folder = await testFolder('files-')
-  // Chromium cannot name a Greek file in this locale, and finds no printer at this address.
-  const env = { LC_ALL: 'C', CUPS_SERVER: join(folder, 'no-printers.sock') }
-  const { page } = await openCounter(await startTill({ endpoints: till.endpoints, env }), 'manager')
-  const app = appOf(page)
-  const dialogs = await systemDialogs(app)
-  const content = (name: string) => () => readFile(join(folder, name), 'latin1').catch(() => '')
-  const download = (type: string, purpose: string, name: string) =>
-    page.evaluate(
-      ([type = '', asked, name]) => {
-        const href = `${URL.createObjectURL(new Blob(['%PDF-'], { type }))}#${asked}`
-        Object.assign(document.createElement('a'), { href, download: name }).click()
-      },
-      [type, `${new URLSearchParams({ purpose, name })}`, name],
-    )
-  await goTo(page, `${personPath('maura')}/export`)
-  const save = page.getByRole('button', { name: 'Save as JSON' })
+test(
+  'whatever cannot leave the page, a dialog says why',
+  onlyIn('desktop', reason),
+  async ({ till, startTill }) => {
+    const folder = await testFolder('files-')
+    // Chromium cannot name a Greek file in this locale, and finds no printer at this address.
+    const env = { LC_ALL: 'C', CUPS_SERVER: join(folder, 'no-printers.sock') }
+    const { page } = await openCounter(await startTill({ endpoints: till.endpoints, env }), 'manager')
+    const app = appOf(page)
+    const dialogs = await systemDialogs(app)
+    const content = (name: string) => () => readFile(join(folder, name), 'latin1').catch(() => '')
+    const download = (type: string, purpose: string, name: string) =>
+      page.evaluate(
+        ([type = '', asked, name]) => {
+          const href = `${URL.createObjectURL(new Blob(['%PDF-'], { type }))}#${asked}`
+          Object.assign(document.createElement('a'), { href, download: name }).click()
+        },
+        [type, `${new URLSearchParams({ purpose, name })}`, name],
+      )
+    await goTo(page, `${personPath('maura')}/export`)
+    const save = page.getByRole('button', { name: 'Save as JSON' })
 
-  await test.step('a cancelled dialog, and a folder that cannot be written', async () => {
-    await save.click()
-    await dialogs.answer(/^Save .*person-.*\.json$/)
-    await save.click()
-    await dialogs.answer(/^Save /, join(folder, 'unplugged', 'maura.json'))
-    await dialogs.answer(/json was not saved\. Nothing can be written to .*unplugged\.$/, 'Choose another place…')
-    await dialogs.answer(/^Save /, join(folder, 'Μάουρα.json'))
-    await expect.poll(content('Μάουρα.json')).toContain('Maura Cotter')
-  })
+    await test.step('a cancelled dialog, and a folder that cannot be written', async () => {
+      await save.click()
+      await dialogs.answer(/^Save .*person-.*\.json$/)
+      await save.click()
+      await dialogs.answer(/^Save /, join(folder, 'unplugged', 'maura.json'))
+      await dialogs.answer(
+        /json was not saved\. Nothing can be written to .*unplugged\.$/,
+        'Choose another place…',
+      )
+      await dialogs.answer(/^Save /, join(folder, 'Μάουρα.json'))
+      await expect.poll(content('Μάουρα.json')).toContain('Maura Cotter')
+    })
 
-  await test.step('a Greek name in the folder of the last file, and a file that is refused', async () => {
-    await download('text/csv', 'saved', 'αναφορά.csv')
-    await dialogs.answer(/files-\w+.αναφορά\.csv$/)
-    await download('application/x-sh', 'saved', 'report.sh')
-    await dialogs.answer(/^report\.sh was not saved\. The box office saves only its own/, 'OK')
-  })
+    await test.step('a Greek name in the folder of the last file, and a file that is refused', async () => {
+      await download('text/csv', 'saved', 'αναφορά.csv')
+      await dialogs.answer(/files-\w+.αναφορά\.csv$/)
+      await download('application/x-sh', 'saved', 'report.sh')
+      await dialogs.answer(/^report\.sh was not saved\. The box office saves only its own/, 'OK')
+    })
 
-  if (process.platform !== 'linux') return
-  await test.step('no printer', async () => {
-    await page.keyboard.press('Alt+p')
-    await dialogs.answer(/^The page was not printed\. No printer is set up/, 'Save as PDF…')
-    await dialogs.answer(/\.pdf$/, join(folder, 'page.pdf'))
-    await expect.poll(content('page.pdf')).toMatch(/^%PDF-/)
-  })
+    if (process.platform !== 'linux') return
+    await test.step('no printer', async () => {
+      await page.keyboard.press('Alt+p')
+      await dialogs.answer(/^The page was not printed\. No printer is set up/, 'Save as PDF…')
+      await dialogs.answer(/\.pdf$/, join(folder, 'page.pdf'))
+      await expect.poll(content('page.pdf')).toMatch(/^%PDF-/)
+    })
 
-  await test.step('no program for documents or folders', async () => {
-    await app.evaluate((_, folder) => void (process.env.PATH = folder), folder)
-    await download('application/pdf', 'shown', 'tickets.pdf')
-    await dialogs.answer(/^tickets\.pdf was not opened\. .* no program that opens PDF/, 'Save it…')
-    await dialogs.answer(/tickets\.pdf$/, join(folder, 'tickets.pdf'))
-    await expect.poll(content('tickets.pdf')).toBe('%PDF-')
-    await chooseInMenu(app, 'Open data folder')
-    await dialogs.answer(/no program that shows folders\. .*box-office-e2e-/, 'OK')
-  })
-})
+    await test.step('no program for documents or folders', async () => {
+      await app.evaluate((_, folder) => void (process.env.PATH = folder), folder)
+      await download('application/pdf', 'shown', 'tickets.pdf')
+      await dialogs.answer(/^tickets\.pdf was not opened\. .* no program that opens PDF/, 'Save it…')
+      await dialogs.answer(/tickets\.pdf$/, join(folder, 'tickets.pdf'))
+      await expect.poll(content('tickets.pdf')).toBe('%PDF-')
+      await chooseInMenu(app, 'Open data folder')
+      await dialogs.answer(/no program that shows folders\. .*box-office-e2e-/, 'OK')
+    })
+  },
+)

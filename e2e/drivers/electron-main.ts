@@ -32,7 +32,10 @@ export async function systemDialogs(app: ElectronApplication) {
     /** Waits for a dialog that says this, and presses a button or names a path. Without a choice, it cancels saving. */
     async answer(says: RegExp, choice?: string) {
       await expect.poll(saying).toEqual([expect.stringMatching(says)])
-      await open.evaluate((open, choice) => void setTimeout(open.splice(0)[0]?.answer ?? String, 0, choice), choice)
+      await open.evaluate(
+        (open, choice) => void setTimeout(open.splice(0)[0]?.answer ?? String, 0, choice),
+        choice,
+      )
     },
   }
 }

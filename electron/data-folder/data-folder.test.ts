@@ -74,11 +74,14 @@ describe('a claim on a data folder', () => {
     expect(await second.found(5_000)).toMatchObject({ host: 'desktop' })
   })
 
-  it.each(['browser', 'desktop'] as const)('does not send a start to a %s host that is ending', async host => {
-    const folder = await owned(claimDataFolder(dataDir, host))
-    await folder.publish({ address: 'http://127.0.0.1:4711/?token=x', isEnding: true })
-    expect(await (await taken(claimDataFolder(dataDir, 'browser'))).found(200)).toBe('silent')
-  })
+  it.each(['browser', 'desktop'] as const)(
+    'does not send a start to a %s host that is ending',
+    async host => {
+      const folder = await owned(claimDataFolder(dataDir, host))
+      await folder.publish({ address: 'http://127.0.0.1:4711/?token=x', isEnding: true })
+      expect(await (await taken(claimDataFolder(dataDir, 'browser'))).found(200)).toBe('silent')
+    },
+  )
 
   it('gives up waiting for a start that hangs', async () => {
     await owned(claimDataFolder(dataDir, 'browser'))

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { MessageChannel } from 'node:worker_threads'
+import { MessageChannel, type MessagePort } from 'node:worker_threads'
 import { type ClientLink, createORPCClient } from '@orpc/client'
 import { RPCLink as PortLink } from '@orpc/client/message-port'
 import { RPCLink as SocketLink } from '@orpc/client/websocket'
@@ -10,9 +10,8 @@ import pino from 'pino'
 import { WebSocket, WebSocketServer } from 'ws'
 import { ecsOptions } from '../logging/ecs'
 import { MESSAGE_BYTES_MAX, type Pages, servePages } from '../router/serve'
-import { overMessagePort } from '../router/serve-message-port'
+import { type MainPort, overMessagePort } from '../router/serve-message-port'
 import { overWebSocket } from '../router/serve-web-socket'
-import { asMainPort } from './electron-stand-in/message-channel'
 
 /** One page's connection to a router. Without a transport it has no `wire`. */
 export interface PageConnection<Client> {
@@ -45,6 +44,16 @@ const memory: Connect = async <Client>(pages: Pages) => {
   const client = createRouterClient(pages.router, { context }) as Client
   return { client, close: async () => context.close() }
 }
+
+/** Node's port with the events of Electron's MessagePortMain. */
+const asMainPort = (port: MessagePort): MainPort => ({
+  on(event: 'message' | 'close', listener: (event: { data: unknown }) => void) {
+    port.on(event, (data: unknown) => listener({ data }))
+  },
+  postMessage: message => port.postMessage(message),
+  start: () => port.start(),
+  close: () => port.close(),
+})
 
 const messagePort: Connect = async <Client>(pages: Pages) => {
   const { serve, logged } = serving(pages)

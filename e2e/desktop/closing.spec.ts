@@ -1,0 +1,157 @@
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { Page } from '@playwright/test'
+import { readRunning } from '../../electron/data-folder/index'
+import { brokenLine } from '../drivers/broken-line'
+import { appOf, chooseInMenu, closeWindow, exitOf, systemDialogs } from '../drivers/electron-main'
+import { npmStart } from '../drivers/npm-start'
+import { testFolder } from '../drivers/saved-file'
+import { expect, test } from '../fixtures'
+import { onlyIn } from '../hosts'
+import { openCounter } from '../pages/counter-page'
+import { SignInPage } from '../pages/sign-in-page'
+
+const desktop = onlyIn('desktop', 'a browser closes and reloads its own windows')
+
+test(
+  'the till that runs the nodes asks after its last window, whose place it remembers',
+  desktop,
+  async ({ startTill }) => {
+    const till = await startTill({ nodes: 1, endsWithLastWindow: true })
+    const page = await till.openWindow()
+    await expect(page.getByRole('combobox', { name: 'Language' })).toBeVisible()
+    const app = appOf(page)
+    const exit = exitOf(app)
+    const next = async (act: () => Promise<unknown>) =>
+      (await Promise.all([app.waitForEvent('window'), act()]))[0]
+    const place = { x: 40, y: 30, width: 1_000, height: 700 }
+    await (await app.browserWindow(page)).evaluate((window, place) => window.setBounds(place), place)
+
+    const asking = await next(() => chooseInMenu(app, 'Quit'))
+    await expect(asking.getByRole('alertdialog')).toContainText('Closing this window stops every till')
+    expect(await (await app.browserWindow(asking)).evaluate(window => window.getBounds())).toEqual(place)
+    const press = (on: Page, name: string) =>
+      Promise.all([on.waitForEvent('close'), on.getByRole('button', { name }).dispatchEvent('click')])
+    await press(asking, 'Run in the background')
+
+    const back = await next(() => chooseInMenu(app, 'New window'))
+    await expect(back.getByRole('combobox', { name: 'Language' })).toBeVisible()
+    const again = await next(() => chooseInMenu(app, 'Quit'))
+    await again.getByRole('button', { name: 'Keep it open' }).click()
+    await expect(again.getByRole('combobox', { name: 'Language' })).toBeVisible()
+    await press(await next(() => chooseInMenu(app, 'Quit')), 'Stop every till')
+    expect(await exit).toBe(0)
+    expect(await readRunning(till.dataDir)).toBeUndefined()
+  },
+)
+
+test(
+  'the audience’s window ends with its window, and asks first if other tills sell through it',
+  desktop,
+  async ({ startTill }) => {
+    const foyer = await startTill({ nodes: 1, demo: true, isWindow: true, endsWithLastWindow: true })
+    const page = await foyer.openWindow()
+    const app = appOf(page)
+    const exit = exitOf(app)
+    const dialogs = await systemDialogs(app)
+    expect(await app.evaluate(({ Menu }) => Menu.getApplicationMenu())).toBeNull()
+    const counter = await startTill({ endpoints: foyer.endpoints })
+    await new SignInPage(await counter.openWindow()).ready()
+
+    await using staff = npmStart(['--data-dir', foyer.dataDir])
+    await staff.says(/is using .* with --window: end it, then start again/)
+    expect(await staff.ended).toBe(1)
+
+    await closeWindow(page)
+    const reopened = app.waitForEvent('window')
+    await dialogs.answer(/^Closing this window stops every till\./, 'Cancel')
+    await expect((await reopened).getByText('Night Freight').first()).toBeVisible()
+    await counter.stop()
+    await app.evaluate(
+      ({ BrowserWindow }) => void setTimeout(() => BrowserWindow.getAllWindows()[0]?.close()),
+    )
+    expect(await exit).toBe(0)
+  },
+)
+
+test(
+  'an unsaved hall plan asks before its window closes, and outlasts a shutdown',
+  desktop,
+  async ({ till, startTill }) => {
+    await using line = await brokenLine(till.endpoints)
+    const options = { endpoints: [line.proxy.address], dataDir: await testFolder('till-') }
+    const first = await startTill(options)
+    const { page } = await openCounter(first, 'manager')
+    const dialogs = await systemDialogs(appOf(page))
+    const exit = exitOf(appOf(page))
+    await page.evaluate('location.hash = "/manage/halls"')
+    const name = page.getByRole('textbox', { name: 'Name of the hall' })
+    const newHall = page.getByRole('button', { name: 'New hall' })
+    await expect(name.or(newHall).first()).toBeVisible()
+    if (!(await name.isVisible())) await newHall.click()
+    await name.fill('Boathouse')
+    await page.keyboard.press('Enter')
+    await page.locator('textarea').fill('A-C 1-7')
+    await expect(page.getByText('21 places. Nothing is wrong.')).toBeVisible()
+    const plan = new URL(page.url()).hash
+    line.proxy.stall()
+    await page.keyboard.press('Control+Enter')
+    await expect(page.getByText(/^(Saving…|Not saved)$/)).toBeVisible()
+
+    await closeWindow(page)
+    await dialogs.answer(/^The hall plan is not saved yet\./, 'Cancel')
+    expect(page.isClosed()).toBe(false)
+    process.kill(first.pid, 'SIGTERM')
+    // Without its cluster it takes seconds to end, and the next start has to wait for it.
+    await expect
+      .poll(async () => (await readRunning(options.dataDir))?.isEnding ?? page.isClosed())
+      .toBe(true)
+    const { page: later } = await openCounter(
+      await startTill({ ...options, endpoints: till.endpoints }),
+      'manager',
+    )
+    expect(await exit).toBe(0)
+    await later.evaluate(plan => void (location.hash = plan), plan)
+    await expect(later.getByText('Your unsaved changes are back.')).toBeVisible()
+    await expect(later.getByText('21 places. Nothing is wrong.')).toBeVisible()
+  },
+)
+
+test(
+  'a page that is killed in the middle of a sale comes back, and says that the sale was made',
+  desktop,
+  async ({ till, startTill }) => {
+    await using line = await brokenLine(till.endpoints)
+    const own = await startTill({ endpoints: [line.proxy.address] })
+    const counter = await openCounter(own)
+    // Playwright gives up a page whose process has died, so the window is read and typed into from the main process.
+    const window = await appOf(counter.page).browserWindow(counter.page)
+    const shown = () =>
+      window.evaluate(({ webContents }) =>
+        webContents.isCrashed() ? '' : webContents.executeJavaScript('document.body.innerText'),
+      )
+    const kill = async () => {
+      await window.evaluate(({ webContents }) => {
+        const loaded = new Promise(resolve => webContents.once('did-finish-load', () => resolve(undefined)))
+        process.kill(webContents.getOSProcessId(), 'SIGKILL')
+        return loaded
+      })
+    }
+    await counter.openEvent('The Big Céilí')
+    line.proxy.stall('requests')
+    for (const key of ['F1', 'F1', '3', '0', 'Enter']) await counter.page.keyboard.press(key)
+    await expect.poll(() => readFile(join(own.dataDir, 'journal.ndjson'), 'utf8')).toContain('"t":"begin"')
+    const killed = kill()
+    await line.proxy.resume()
+    await killed
+    await expect.poll(shown).toMatch(/It was sold.*T\d\d-\d{6}/s)
+
+    await kill()
+    await expect.poll(shown).toContain('The Big Céilí')
+    await window.evaluate(({ webContents }) => {
+      for (const keyCode of ['F1', 'Enter'])
+        for (const type of ['keyDown', 'keyUp'] as const) webContents.sendInputEvent({ type, keyCode })
+    })
+    await expect.poll(shown).toMatch(/T\d\d-000002/)
+  },
+)

@@ -1,0 +1,127 @@
+import { spawnSync } from 'node:child_process'
+import { readFile, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { chromium } from '@playwright/test'
+import { kill } from '../../electron/cluster/local/processes'
+import { readRunning } from '../../electron/data-folder/index'
+import { installedElectron } from '../../resources/start/runtime.mjs'
+import { shownDocument } from '../drivers/document-tab'
+import { atHandSpeed } from '../drivers/hand-speed'
+import { npmStart } from '../drivers/npm-start'
+import { testFolder } from '../drivers/saved-file'
+import { expect, test } from '../fixtures'
+import { onlyIn } from '../hosts'
+import { CounterPage, openCounter } from '../pages/counter-page'
+import { SignInPage } from '../pages/sign-in-page'
+
+const desktop = onlyIn('desktop', 'it starts Electron')
+const debugging = '--remote-debugging-port=0'
+
+async function windowsOf(start: ReturnType<typeof npmStart>) {
+  const browser = await chromium.connectOverCDP(await start.says(/DevTools listening on (\S+)\n/))
+  const pages = () => browser.contexts()[0]?.pages() ?? []
+  await expect.poll(() => pages()[0]?.url(), { timeout: 60_000 }).toMatch(/^app:/)
+  return pages
+}
+
+test('npm start opens a window in which a cashier sells, and which contacts no server', desktop, async () => {
+  const dataDir = await testFolder('till-')
+  const netLog = join(dataDir, 'net-log.json')
+  const flags = ['--data-dir', dataDir, '--demo', '--nodes', '1']
+  await using first = npmStart([...flags, debugging, `--log-net-log=${netLog}`])
+  const pages = await windowsOf(first)
+  const [page] = pages()
+  if (!page) throw new Error('The window is gone')
+  await new SignInPage(page).signInAs('cashier')
+  const counter = new CounterPage(atHandSpeed(page))
+  // This till runs on the real clock, so it sells for the run's last night, which is ahead at any hour.
+  await page
+    .getByRole('option', { name: /, The Salt Road,/ })
+    .last()
+    .click()
+  await expect(page.getByLabel('Go to section')).toBeVisible()
+  for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+  await counter.orderNumber()
+
+  await test.step('a wrong flag gets a sentence', async () => {
+    await using wrong = npmStart([...flags, '--nodes', '2'])
+    await wrong.says(/--nodes takes 1, 3 or 5, not "2"\./)
+    expect(await wrong.ended).toBe(1)
+  })
+
+  await test.step('a second start opens a second window of the first', async () => {
+    await using second = npmStart(flags)
+    expect(await second.ended).toBe(0)
+    await expect.poll(() => pages().length).toBe(2)
+  })
+
+  expect(await first.stop()).toBe(0)
+  expect(await readRunning(dataDir)).toBeUndefined()
+  const { events } = JSON.parse(await readFile(netLog, 'utf8'))
+  expect(JSON.stringify(events).match(/(https?|wss?):\/\/[^"]+|wpad/g)).toBeNull()
+})
+
+test('where no window can be drawn, npm start says so and runs the browser host', desktop, async () => {
+  test.skip(process.platform !== 'linux', 'it breaks the display and the page’s process as only Linux allows')
+  const folder = await testFolder('broken-')
+  const browser = join(folder, 'browser')
+  await writeFile(browser, '#!/bin/sh\necho "$@" > "$0.args"\n', { mode: 0o755 })
+  // A runtime that is named gets its first try with the graphics card.
+  const env = {
+    ELECTRON_OVERRIDE_DIST_PATH: dirname(installedElectron()?.command ?? ''),
+    TICKETCD_BROWSER: browser,
+  }
+  const flags = (dataDir: string) => ['--data-dir', dataDir, '--endpoints', 'http://127.0.0.1:1']
+  async function expectBrowser(start: ReturnType<typeof npmStart>, dataDir: string) {
+    await start.says(
+      /without the graphics card.*no window here \(status \d+\), so the application opens in a browser/s,
+    )
+    await expect.poll(() => readFile(`${browser}.args`, 'utf8').catch(String)).toContain(dataDir)
+    expect(await readRunning(dataDir)).toMatchObject({ host: 'browser' })
+  }
+
+  await test.step('a display that is gone', async () => {
+    const dataDir = join(folder, 'no-display')
+    await using start = npmStart(flags(dataDir), { ...env, DISPLAY: ':4711', WAYLAND_DISPLAY: '' })
+    await expectBrowser(start, dataDir)
+  })
+
+  await test.step('a page that keeps dying', async () => {
+    const dataDir = join(folder, 'dying')
+    await using start = npmStart(flags(dataDir), env)
+    const killing = setInterval(() => killPagesOf(dataDir), 500)
+    await expectBrowser(start, dataDir).finally(() => clearInterval(killing))
+    await start.says(/The page keeps breaking down.*status 69/s)
+  })
+})
+
+/** Kills the page processes of the one application that has this data folder. */
+function killPagesOf(dataDir: string): void {
+  const lines = spawnSync('ps', ['-eww', '-o', 'pid,args'], { encoding: 'utf8' }).stdout.split('\n')
+  for (const line of lines)
+    if (line.includes('--type=renderer') && line.includes(`--user-data-dir=${dataDir}`))
+      kill(Number.parseInt(line, 10), 'SIGKILL')
+}
+
+test(
+  'a desktop that is started beside a headless till shows that till’s page',
+  desktop,
+  async ({ till, startTill }) => {
+    const options = { endpoints: till.endpoints, dataDir: await testFolder('till-') }
+    await using headless = npmStart([
+      '--headless',
+      '--data-dir',
+      options.dataDir,
+      '--endpoints',
+      till.endpoints.join(','),
+    ])
+    const origin = await headless.says(/"url":"(http:[^?]+)/)
+    const counter = await openCounter(await startTill(options))
+    const { page } = counter
+    expect(page.url()).toContain(origin)
+    await counter.openEvent('Night Freight')
+    for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+    const number = await counter.orderNumber()
+    expect((await shownDocument(page, () => page.keyboard.press('d'))).name).toBe(`tickets-${number}.pdf`)
+  },
+)

@@ -111,7 +111,7 @@ test(
       'manager',
     )
     expect(await exit).toBe(0)
-    await later.evaluate(plan => void (location.hash = plan), plan)
+    await later.evaluate(plan => location.assign(plan), plan)
     await expect(later.getByText('Your unsaved changes are back.')).toBeVisible()
     await expect(later.getByText('21 places. Nothing is wrong.')).toBeVisible()
   },

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { personPath } from '../../renderer/ui/paths'
 import { catalogues } from '#shared/languages/all'
+import { personPath } from '../../renderer/ui/paths'
 import { shownDocument } from '../drivers/document-tab'
 import { appOf, chooseInMenu, systemDialogs } from '../drivers/electron-main'
 import { savedFile, testFolder } from '../drivers/saved-file'
@@ -11,7 +11,7 @@ import { journey, onlyIn } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 const reason = 'a browser saves, shows and prints by itself'
-const goTo = (page: Page, path: string) => page.evaluate(path => void (location.hash = path), path)
+const goTo = (page: Page, path: string) => page.evaluate(path => location.assign(`#${path}`), path)
 
 test(
   'a German manager opens a ticket, and saves a report in every form',
@@ -93,7 +93,7 @@ test(
     })
 
     await test.step('no program for documents or folders', async () => {
-      await app.evaluate((_, folder) => void (process.env.PATH = folder), folder)
+      await app.evaluate((_, folder) => Reflect.set(process.env, 'PATH', folder), folder)
       await download('application/pdf', 'shown', 'tickets.pdf')
       await dialogs.answer(/^tickets\.pdf was not opened\. .* no program that opens PDF/, 'Save it…')
       await dialogs.answer(/tickets\.pdf$/, join(folder, 'tickets.pdf'))

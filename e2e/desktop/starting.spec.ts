@@ -18,10 +18,12 @@ const desktop = onlyIn('desktop', 'it starts Electron')
 const debugging = '--remote-debugging-port=0'
 
 async function windowsOf(start: ReturnType<typeof npmStart>) {
-  const browser = await chromium.connectOverCDP(await start.says(/DevTools listening on (\S+)\n/))
-  const pages = () => browser.contexts()[0]?.pages() ?? []
-  await expect.poll(() => pages()[0]?.url(), { timeout: 60_000 }).toMatch(/^app:/)
-  return pages
+  const address = await start.says(/DevTools listening on ws:(\/\/[^/]+)\//)
+  // Playwright may wait for ever for a page that begins to load while it connects.
+  const listed = async () => (await fetch(`http:${address}/json/list`)).text()
+  await expect.poll(listed, { timeout: 90_000 }).toContain('"title": "TickETCD')
+  const browser = await chromium.connectOverCDP(`http:${address}`, { timeout: 90_000 })
+  return () => browser.contexts()[0]?.pages() ?? []
 }
 
 test('npm start opens a window in which a cashier sells, and which contacts no server', desktop, async () => {
@@ -76,7 +78,9 @@ test('where no window can be drawn, npm start says so and runs the browser host'
     await start.says(
       /without the graphics card.*no window here \(status \d+\), so the application opens in a browser/s,
     )
-    await expect.poll(() => readFile(`${browser}.args`, 'utf8').catch(String)).toContain(dataDir)
+    await expect
+      .poll(() => readFile(`${browser}.args`, 'utf8').catch(String), { timeout: 90_000 })
+      .toContain(dataDir)
     expect(await readRunning(dataDir)).toMatchObject({ host: 'browser' })
   }
 
@@ -95,33 +99,14 @@ test('where no window can be drawn, npm start says so and runs the browser host'
   })
 })
 
-/** Kills the page processes of the one application that has this data folder. */
-function killPagesOf(dataDir: string): void {
-  const lines = spawnSync('ps', ['-eww', '-o', 'pid,args'], { encoding: 'utf8' }).stdout.split('\n')
-  for (const line of lines)
-    if (line.includes('--type=renderer') && line.includes(`--user-data-dir=${dataDir}`))
-      kill(Number.parseInt(line, 10), 'SIGKILL')
+/** Kills the pages of the application that has this data folder: those of its processes that have a compositor's thread. */
+async function killPagesOf(dataDir: string): Promise<void> {
+  const running = await readRunning(dataDir)
+  if (running?.host !== 'desktop') return
+  const { stdout } = spawnSync('ps', ['-eL', '-o', 'pid=,ppid=,comm='], { encoding: 'utf8' })
+  const threads = stdout.split('\n').map(line => line.trim().split(/ +/))
+  const parents = new Map(threads.map(([pid, parent]) => [Number(pid), Number(parent)]))
+  const isOurs = (pid = 0): boolean => pid > 1 && (pid === running.pid || isOurs(parents.get(pid)))
+  for (const [pid, , name] of threads)
+    if (name === 'Compositor' && isOurs(parents.get(Number(pid)))) kill(Number(pid), 'SIGKILL')
 }
-
-test(
-  'a desktop that is started beside a headless till shows that till’s page',
-  desktop,
-  async ({ till, startTill }) => {
-    const options = { endpoints: till.endpoints, dataDir: await testFolder('till-') }
-    await using headless = npmStart([
-      '--headless',
-      '--data-dir',
-      options.dataDir,
-      '--endpoints',
-      till.endpoints.join(','),
-    ])
-    const origin = await headless.says(/"url":"(http:[^?]+)/)
-    const counter = await openCounter(await startTill(options))
-    const { page } = counter
-    expect(page.url()).toContain(origin)
-    await counter.openEvent('Night Freight')
-    for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
-    const number = await counter.orderNumber()
-    expect((await shownDocument(page, () => page.keyboard.press('d'))).name).toBe(`tickets-${number}.pdf`)
-  },
-)

@@ -5,6 +5,7 @@ import type { Log } from '../logging/log'
 const drawnWithinMs = 60_000
 /** A page that breaks down more often than this is given up. */
 const breakdowns = { atMost: 3, withinMs: 60_000 }
+const pauseMs = 250
 
 /**
  * Loads the page, shows the window when the page is drawn, and loads the page again when its process dies. The window keeps
@@ -20,27 +21,48 @@ export function keepDrawn(
   log: Log,
 ): void {
   const page = window.webContents
-  const late = setTimeout(giveUp, drawnWithinMs, 'The page was not drawn within a minute.')
-  window.once('closed', () => clearTimeout(late))
-  window.once('ready-to-show', () => {
-    clearTimeout(late)
-    show()
-  })
-  // `did-fail-load` and `render-process-gone` tell what went wrong.
-  const load = () => void page.loadURL(url).catch(() => {})
+  const deadline = () => setTimeout(giveUp, drawnWithinMs, 'The page was not drawn within a minute.')
+  let late = deadline()
+  let nextTry: NodeJS.Timeout | undefined
+  let isShown = false
   let recent: number[] = []
-  const brokeDown = (reason: string, again: () => void) => {
+
+  // The events below tell what went wrong.
+  const load = () => (page.getURL() ? page.reload() : void page.loadURL(url).catch(() => {}))
+
+  /** One breakdown may cause several events, and counts once. */
+  function brokeDown(reason: string): void {
+    if (nextTry || window.isDestroyed()) return
     log.error({ 'event.action': 'page-broke-down', 'event.reason': reason }, 'a page broke down')
     const now = performance.now()
     recent = [...recent.filter(at => now - at < breakdowns.withinMs), now]
-    if (recent.length > breakdowns.atMost) giveUp(`The page keeps breaking down (${reason}).`)
-    else setTimeout(() => window.isDestroyed() || again(), 100)
+    clearTimeout(late)
+    late = deadline()
+    nextTry = setTimeout(() => {
+      nextTry = undefined
+      if (recent.length > breakdowns.atMost) giveUp(`The page keeps breaking down (${reason}).`)
+      else load()
+    }, pauseMs)
   }
-  page.on('render-process-gone', (_event, { reason }) => {
-    brokeDown(reason, () => (page.getURL() ? page.reload() : load()))
+
+  page.on('render-process-gone', (_event, { reason }) => brokeDown(reason))
+  page.on('did-fail-load', (_event, code, reason, _url, isMainFrame) => {
+    if (isMainFrame && reason !== 'ERR_ABORTED') brokeDown(reason || `error ${code}`)
   })
-  page.on('did-fail-load', (_event, _code, reason, _url, isMainFrame) => {
-    if (isMainFrame && reason !== 'ERR_ABORTED') brokeDown(reason, () => page.reload())
+  // A process that dies before it has taken the page over may cause neither of those events.
+  page.on('did-stop-loading', () => {
+    if (page.isDestroyed()) return
+    if (page.isCrashed() || !page.getURL()) brokeDown('not started')
+    else if (isShown && !nextTry) clearTimeout(late)
+  })
+  window.once('ready-to-show', () => {
+    isShown = true
+    clearTimeout(late)
+    show()
+  })
+  window.once('closed', () => {
+    clearTimeout(late)
+    clearTimeout(nextTry)
   })
   load()
 }

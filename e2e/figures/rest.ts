@@ -13,8 +13,7 @@ const parts = [
   ['three etcd nodes', /--listen-client-urls/],
   ['their supervisor', /supervisor\.js/],
   ['the reporting copy', /warehouse\.js/],
-  ['the window', /--type=renderer/],
-  ['Chromium’s other processes', /--type=/],
+  ['the window, with Chromium’s other processes', /--type=/],
   ['the till', /./],
 ] as const
 

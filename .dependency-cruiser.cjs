@@ -80,7 +80,14 @@ const mayImport = {
     'electron/hosting',
     'electron/router',
   ],
-  'electron/desktop': ['electron/app', 'electron/data-folder', 'electron/hosting', 'electron/router'],
+  'electron/desktop': [
+    'electron/app',
+    'electron/data-folder',
+    'electron/hosting',
+    // For the exit status that tells the installed command to open the browser.
+    'electron/installation',
+    'electron/router',
+  ],
   'electron/host.ts': ['electron/browser-host'],
   'electron/command.ts': [
     'electron/browser-host',

@@ -136,7 +136,8 @@ const mayImport = {
   ],
   // The laboratory measures and breaks the product, so it may import all of it.
   'electron/lab': ['electron/'],
-  'electron/testing': ['electron/'],
+  // The tests of the packages start the Electron that `npm start` runs.
+  'electron/testing': ['electron/', 'resources/start'],
   'renderer/transport': [],
   'renderer/ui': ['renderer/transport'],
   'renderer/seat-plan': [],

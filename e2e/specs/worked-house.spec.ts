@@ -1,0 +1,35 @@
+import { setPin } from '../drivers/supervisor'
+import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
+import { OrdersPage } from '../pages/orders-page'
+
+test('the demonstration opens on its past, and tells its PIN until that is changed', async ({
+  startTill,
+}) => {
+  const till = await startTill({ demo: true, nodes: 1 })
+  const { page } = await openCounter(till)
+  const orders = new OrdersPage(page)
+  await orders.open()
+  await expect(page.getByRole('button', { name: 'All tills' })).toHaveAttribute('aria-pressed', 'true')
+  await orders.list.getByRole('row').filter({ hasText: 'Sold' }).getByRole('link').first().click()
+
+  const hint = orders.acts.getByText('In the demonstration, the PIN is 1234.')
+  const supervisors = orders.acts.getByLabel('Supervisor').getByRole('option')
+  await orders.act(/^Refund/).click()
+  await expect(hint).toBeVisible()
+  await expect(supervisors).toHaveText(['Aoife Sexton'])
+  await page
+    .getByRole('checkbox', { name: /^Choose / })
+    .first()
+    .check()
+  await orders.acts.getByLabel('PIN').fill('1234')
+  await orders.confirm.click()
+  await expect(orders.timeline).toContainText('Refunded')
+
+  await setPin(till, '4711')
+  await orders.open()
+  await orders.list.getByRole('row').filter({ hasText: 'Sold' }).getByRole('link').first().click()
+  await orders.act(/^Refund/).click()
+  await expect(supervisors).toHaveText(['Aoife Sexton'])
+  await expect(hint).toBeHidden()
+})

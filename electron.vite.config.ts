@@ -27,6 +27,7 @@ export default defineConfig({
           main: resolve(root, 'electron/main.ts'),
           host: resolve(root, 'electron/host.ts'),
           command: resolve(root, 'electron/command.ts'),
+          'run-desktop': resolve(root, 'electron/installation/desktop.ts'),
           supervisor: resolve(root, 'electron/cluster/local/supervisor.ts'),
           warehouse: resolve(root, 'electron/warehouse/warehouse.ts'),
           prover: resolve(root, 'electron/audit/prover.ts'),

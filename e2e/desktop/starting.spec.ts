@@ -75,9 +75,7 @@ test('where no window can be drawn, npm start says so and runs the browser host'
   }
   const flags = (dataDir: string) => ['--data-dir', dataDir, '--endpoints', 'http://127.0.0.1:1']
   async function expectBrowser(start: ReturnType<typeof npmStart>, dataDir: string) {
-    await start.says(
-      /without the graphics card.*no window here \(status \d+\), so the application opens in a browser/s,
-    )
+    await start.says(/without the graphics card.*Electron ended with .*The application opens in a browser/s)
     await expect
       .poll(() => readFile(`${browser}.args`, 'utf8').catch(String), { timeout: 90_000 })
       .toContain(dataDir)

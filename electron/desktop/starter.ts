@@ -1,7 +1,7 @@
 import { app } from 'electron'
 
 /**
- * Keeps in touch with the installed command, if that started this process (electron/installation/desktop.ts). The command
+ * Keeps in touch with the installed command or `npm start`, if that started this process (electron/installation/desktop.ts). The command
  * opens the browser when Electron ends before it has shown a window or begun an orderly end.
  */
 export function answerStarter(): void {

@@ -11,7 +11,8 @@ export function ownDesktop(): string | undefined {
 }
 
 /**
- * Runs the desktop application to its end. If it shows no window, it gets a second try without the graphics card.
+ * Runs the desktop application to its end, for the installed command and for `npm start`. If it shows no window, it gets
+ * a second try without the graphics card.
  * @returns its exit status, or a sentence on how it ended without a window
  */
 export async function runDesktop(program: string, args: readonly string[]): Promise<number | string> {
@@ -30,7 +31,7 @@ async function tryDesktop(program: string, args: readonly string[]): Promise<num
   let wasUp = false
   try {
     const child = spawn(program, args, {
-      env: environmentFor(program),
+      env: environmentFor([program, ...args]),
       stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
     })
     child.once('message', () => {
@@ -50,11 +51,11 @@ function switches(): string[] {
   return process.getuid?.() === 0 ? ['--no-sandbox', ...given] : given
 }
 
-function environmentFor(program: string): NodeJS.ProcessEnv {
+function environmentFor(line: readonly string[]): NodeJS.ProcessEnv {
   // The terminals of some editors set this variable, which would turn Electron into a plain Node.
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env
-  if (/^[ -~]*$/.test(program) || String(spawnSync('locale', ['charmap']).stdout).trim() === 'UTF-8')
+  if (/^[ -~]*$/.test(line.join(' ')) || String(spawnSync('locale', ['charmap']).stdout).trim() === 'UTF-8')
     return env
-  // Electron reads its own path in the locale's encoding. Below a folder such as /home/jürgen, it would lose its preload script.
+  // Electron reads its paths in the locale's encoding. Below a folder such as /home/jürgen, it would lose its preload script.
   return { ...env, LC_ALL: 'C.UTF-8', LANGUAGE: env.LANGUAGE || env.LC_ALL || env.LC_MESSAGES || env.LANG }
 }

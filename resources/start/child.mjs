@@ -47,9 +47,9 @@ export async function capture(command, args, { onLine, ...options } = {}) {
   return { status, output: Buffer.concat(output).toString(), stdout: Buffer.concat(stdout).toString() }
 }
 
-/** Hands our terminal and our signals to a command for as long as it runs. `onMessage` hears its IPC channel. */
-export async function handOver(command, args, options = {}, onMessage = () => {}) {
-  const child = spawn(command, args, { cwd: root, stdio: 'inherit', ...options }).on('message', onMessage)
+/** Hands our terminal and our signals to a command for as long as it runs. */
+export async function handOver(command, args, options = {}) {
+  const child = spawn(command, args, { cwd: root, stdio: 'inherit', ...options })
   const forward = signal => {
     // A terminal already sends Ctrl-C directly to the child.
     if (signal !== 'SIGINT' || !process.stdin.isTTY) child.kill(signal)

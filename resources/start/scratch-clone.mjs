@@ -102,6 +102,15 @@ console.log(JSON.stringify(process.argv.slice(2)))
 process.exitCode = Number(process.env.HOST_STATUS ?? 0)
 `
 
+/** Prints how Electron would be started. With `NO_WINDOW` set, it answers as if no window had come. */
+const standInDesktop = `
+export async function runDesktop(program, args) {
+  if (process.env.NO_WINDOW) return 'Electron ended with status 127.'
+  console.log([program, ...args].join(' '))
+  return 5
+}
+`
+
 const standInBuilder = `
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs'
 appendFileSync('calls', 'build\\n')
@@ -109,6 +118,7 @@ console.log('the builder talks')
 if (process.env.BUILD_FAILS) process.exit(1)
 mkdirSync('out/main', { recursive: true })
 writeFileSync('out/main/host.js', ${JSON.stringify(standInHost)})
+writeFileSync('out/main/run-desktop.js', ${JSON.stringify(standInDesktop)})
 `
 
 const standInElectronInstaller = `

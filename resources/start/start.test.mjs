@@ -118,38 +118,40 @@ describe('npm start', () => {
   )
 })
 
-// Electron is a shell script here.
+// e2e/desktop starts the real Electron through this script.
 describe.skipIf(process.platform !== 'linux')('the runtime (only Linux starts without a display)', () => {
   const withDisplay = { DISPLAY: ':99' }
   const withoutMicromamba = { ...withDisplay, PATH: '' }
 
-  function putElectron(script) {
-    clone.write('electron-dist/electron', `#!/bin/sh\n${script}\n`, 0o755)
+  function putElectron() {
+    clone.write('electron-dist/electron', '')
     return { ...withDisplay, ELECTRON_OVERRIDE_DIST_PATH: clone.path('electron-dist') }
   }
 
   it('is Electron where it is, with the arguments and its status', async () => {
-    const env = putElectron('echo "electron $*"; exit 5')
+    const env = putElectron()
     const { status, stdout } = await clone.start(['--demo'], env)
     const sandbox = process.getuid() === 0 ? '--no-sandbox ' : ''
-    expect(stdout).toBe(`electron ${sandbox}${clone.folder} --demo\n`)
+    expect(stdout).toBe(`${clone.path('electron-dist/electron')} ${sandbox}${clone.folder} --demo\n`)
     expect(status).toBe(5)
   })
 
   it('is the browser host without a window, wherever Electron is', async () => {
-    const { stdout } = await clone.start(['--headless'], putElectron('echo electron'))
+    const { stdout } = await clone.start(['--headless'], putElectron())
     expect(stdout).toBe('["--headless"]\n')
   })
 
   it('is the browser host where there is no display', async () => {
-    const { DISPLAY: _, ...env } = putElectron('echo electron')
+    const { DISPLAY: _, ...env } = putElectron()
     expect((await clone.start([], env)).stdout).toBe('[]\n')
   })
 
-  it('is the browser host when Electron lacks a library', async () => {
-    const { stdout, stderr } = await clone.start([], putElectron('exit 127'))
+  it('is the browser host when Electron shows no window', async () => {
+    const { stdout, stderr } = await clone.start([], { ...putElectron(), NO_WINDOW: '1' })
     expect(stdout).toBe('[]\n')
-    expect(stderr).toContain('Electron cannot be loaded on this system')
+    expect(stderr).toBe(
+      'Electron ended with status 127. The application opens in a browser window instead.\n',
+    )
   })
 
   it('is asked for once a day where its source cannot be reached, and then says so', async () => {

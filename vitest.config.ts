@@ -37,7 +37,7 @@ const withEtcd = (name: string, groupOrder: number) => ({
   },
 })
 
-/** A test file's suffix or folder decides its project. No test gets a second try. */
+/** A test file's suffix or folder decides its project. resources/start/tiers.mjs says when each project runs. */
 export default defineConfig({
   test: {
     sequence: { sequencer: SlowestFirst },

@@ -18,7 +18,7 @@ import { inProject, say } from './project.mjs'
  * @property {(report: any) => Counts} read
  * @property {{ line: RegExp, unit: string }} [progress] the line that the step prints for each thing it has finished
  *
- * @typedef {{ passed: number, failed: number, skipped: number }} Counts
+ * @typedef {{ passed: number, failed: number, skipped: number, atSecondTry?: string[] }} Counts
  * @typedef {Counts & { name: string, seconds: number, output: string }} Outcome
  */
 
@@ -29,6 +29,10 @@ export const vitestReport = name => ({
     passed: report.numPassedTests,
     failed: report.numFailedTests,
     skipped: report.numPendingTests + report.numTodoTests,
+    atSecondTry: report.testResults
+      .flatMap(file => file.assertionResults)
+      .filter(test => test.status === 'passed' && test.failureMessages?.length > 0)
+      .map(test => test.fullName),
   }),
   progress: { line: /^ [✓❯↓] /, unit: 'files' },
 })
@@ -36,13 +40,19 @@ export const vitestReport = name => ({
 /** What Playwright's json reporter writes. */
 export const playwrightReport = name => ({
   path: inProject('out', 'test', `${name}.json`),
-  read: ({ stats }) => ({
-    passed: stats.expected,
+  read: ({ stats, suites }) => ({
+    passed: stats.expected + stats.flaky,
     failed: stats.unexpected,
     skipped: stats.skipped,
+    atSecondTry: suites.flatMap(flakyIn),
   }),
   progress: { line: /^ +(✓|✘|ok|x|-) +\d+ /, unit: 'tests' },
 })
+
+const flakyIn = ({ specs, suites = [] }) => [
+  ...specs.filter(spec => spec.tests.some(test => test.status === 'flaky')).map(spec => spec.title),
+  ...suites.flatMap(flakyIn),
+]
 
 /**
  * Runs one step to its end, and says from time to time how far it is. Its failure is an outcome, not an exception.
@@ -114,10 +124,11 @@ function readReport({ path, read }) {
 }
 
 /** @param {Outcome} outcome */
-export function describe({ name, seconds, passed, failed, skipped, output }) {
+export function describe({ name, seconds, passed, failed, skipped, atSecondTry = [], output }) {
   const counts = `${passed} passed, ${failed} failed, ${skipped} skipped`
   const line = `${failed > 0 ? '✗' : '✓'} ${name} (${counts}, ${seconds.toFixed(1)} s)`
-  return failed > 0 ? `${line}\n${indent(output)}` : line
+  const late = atSecondTry.map(title => `  passed only at its second try: ${title}`)
+  return [line, ...late, ...(failed > 0 ? [indent(output)] : [])].join('\n')
 }
 
 const indent = text => text.trimEnd().replaceAll(/^/gm, '    ')

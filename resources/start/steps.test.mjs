@@ -31,6 +31,7 @@ const vitest = (passed, failed, pending = 0) => ({
   numFailedTests: failed,
   numPendingTests: pending,
   numTodoTests: 0,
+  testResults: [],
 })
 
 describe('a step', () => {
@@ -94,7 +95,18 @@ describe('many steps', () => {
   })
 })
 
-it("reads Playwright's counts", () => {
-  const stats = { expected: 7, unexpected: 2, skipped: 3 }
-  expect(playwrightReport('any').read({ stats })).toEqual({ passed: 7, failed: 2, skipped: 3 })
+it('names the tests that passed only at their second try', () => {
+  const spec = (title, status) => ({ title, tests: [{ status }] })
+  const suites = [{ specs: [spec('steady', 'expected')], suites: [{ specs: [spec('shaky', 'flaky')] }] }]
+  const stats = { expected: 7, flaky: 1, unexpected: 0, skipped: 3 }
+  const counts = playwrightReport('any').read({ stats, suites })
+  expect(describeOutcome({ name: 'specs', seconds: 1, ...counts })).toBe(
+    '✓ specs (8 passed, 0 failed, 3 skipped, 1.0 s)\n  passed only at its second try: shaky',
+  )
+  const assertionResults = [
+    { fullName: 'steady', status: 'passed', failureMessages: [] },
+    { fullName: 'shaky', status: 'passed', failureMessages: ['timed out'] },
+  ]
+  const report = { ...vitest(2, 0), testResults: [{ assertionResults }] }
+  expect(vitestReport('any').read(report).atSecondTry).toEqual(['shaky'])
 })

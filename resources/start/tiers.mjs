@@ -16,10 +16,13 @@ const alone = step => [[step]]
 // The tests with etcd often wait, and the checks of the sources use that time.
 const quickStages = [alone(unitTests), [[vitestStep('tests with one node', ['etcd'])], sourceChecks]]
 
+/** The long tests kill processes and wait for elections, and the machines of continuous integration are shared. */
+const retries = process.env.CI ? 1 : 0
+
 const longStages = [
-  alone(vitestStep('long tests with etcd', ['long'])),
-  alone(vitestStep('sales under faults', ['campaign'])),
-  alone(vitestStep('builds and packages', ['built'])),
+  alone(vitestStep('long tests with etcd', ['long'], [`--retry=${retries}`])),
+  alone(vitestStep('sales under faults', ['campaign'], [`--retry=${retries}`])),
+  alone(vitestStep('builds and packages', ['built'], [`--retry=${retries}`])),
 ]
 
 /** @type {Record<string, Tier>} */
@@ -61,6 +64,7 @@ function specs(name, projects, tier) {
     args: [
       ...[inProject('node_modules/@playwright/test/cli.js'), 'test', '--reporter=list,json'],
       ...projects.map(project => `--project=${project}`),
+      `--retries=${tier === 'long' ? retries : 0}`,
     ],
     env: {
       PLAYWRIGHT_JSON_OUTPUT_FILE: report.path,

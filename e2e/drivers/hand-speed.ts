@@ -15,3 +15,18 @@ export function atHandSpeed(page: Page): Page {
   keyboard.type = (text, options) => type(text, { delay: betweenKeysMs, ...options })
   return page
 }
+
+/** A finger that bounces. Each press carries its own time, so a busy computer cannot make two separate presses of it. */
+export async function pressTwice(page: Page, key: string): Promise<void> {
+  const session = await page.context().newCDPSession(page)
+  const begun = Date.now()
+  for (const afterMs of [0, betweenKeysMs])
+    for (const type of ['rawKeyDown', 'keyUp'] as const)
+      await session.send('Input.dispatchKeyEvent', {
+        type,
+        key,
+        code: key,
+        timestamp: (begun + afterMs) / 1_000,
+      })
+  await session.detach()
+}

@@ -1,3 +1,4 @@
+import { pressTwice } from '../drivers/hand-speed'
 import { expect, test } from '../fixtures'
 import type { CounterPage } from '../pages/counter-page'
 
@@ -186,7 +187,7 @@ test.describe('numbered seats, by keys alone', () => {
     expect(await counter.seatsHeld()).toEqual(before)
 
     // Esc can be undone, even when pressed twice.
-    await press(counter, 'Escape', 'Escape')
+    await pressTwice(counter.page, 'Escape')
     await expect(counter.notice).toContainText('Hold 2 again')
     await expect(counter.basket).toContainText('Nothing chosen yet')
     await press(counter, 'Enter')

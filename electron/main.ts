@@ -1,12 +1,11 @@
 import { join } from 'node:path'
 import { app, protocol, session } from 'electron'
 import { version } from '../package.json'
-import type { App } from './app'
 import { type RunRecord, startFailure } from './data-folder'
-import { offer } from './desktop/dialogs'
 import { openDocuments } from './desktop/documents'
 import { atEnd, end, endInOrder, fail, isEnding } from './desktop/ending'
 import { guardPages } from './desktop/guard'
+import { afterLastWindow, askInLastWindow } from './desktop/last-window'
 import { giveUpWindows } from './desktop/no-window'
 import { keepChromiumOffline } from './desktop/offline'
 import { isOnlyInstance } from './desktop/only-instance'
@@ -49,23 +48,11 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
   await app.whenReady()
   servePageFiles(flags.window ? forAudience(files) : files)
   handOutPorts(servePages(terminal, log), log)
+  if (!flags.window) askInLastWindow(terminal)
   const open = showPage(PAGE_URL, isOfPage, flags, log)
-  lastWindowClosed = () => afterLastWindow(terminal, flags, open)
+  lastWindowClosed = () => afterLastWindow(terminal, flags.window, open)
   void terminal.endWanted.then(wish => end(wish === 'restart' ? restartStatus : 0))
   await terminal.ready
-}
-
-async function afterLastWindow(terminal: App, { window: isKiosk }: Flags, open: () => void): Promise<void> {
-  const next = terminal.afterLastWindow()
-  if (next === 'end') end()
-  if (next !== 'ask') return
-  // The staff's page asks by itself. The audience's may not end a till.
-  const question = {
-    message: 'Closing this window stops every till.',
-    detail: 'Other tills are selling through this computer.',
-  }
-  if (isKiosk && (await offer(undefined, question, 'Stop every till', { isRisky: true }))) end()
-  else open()
 }
 
 /** A browser host already runs the application, so this process only opens a window on it. */

@@ -14,32 +14,38 @@ import { SignInPage } from '../pages/sign-in-page'
 const desktop = onlyIn('desktop', 'a browser closes and reloads its own windows')
 
 test(
-  'the till that runs the nodes asks after its last window, whose place it remembers',
+  'the till that runs the nodes asks before its last window closes, and remembers the window’s place',
   desktop,
   async ({ startTill }) => {
-    const till = await startTill({ nodes: 1, endsWithLastWindow: true })
-    const page = await till.openWindow()
-    await expect(page.getByRole('combobox', { name: 'Language' })).toBeVisible()
+    const till = await startTill({ demo: true, nodes: 1, endsWithLastWindow: true })
+    const counter = await openCounter(till)
+    const { page } = counter
     const app = appOf(page)
     const exit = exitOf(app)
-    const next = async (act: () => Promise<unknown>) =>
-      (await Promise.all([app.waitForEvent('window'), act()]))[0]
     const place = { x: 40, y: 30, width: 1_000, height: 700 }
     await (await app.browserWindow(page)).evaluate((window, place) => window.setBounds(place), place)
+    await counter.openEvent('The Salt Road')
+    await page.keyboard.press('F1')
+    await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
+    const held = await counter.seatsHeld()
 
-    const asking = await next(() => chooseInMenu(app, 'Quit'))
-    await expect(asking.getByRole('alertdialog')).toContainText('Closing this window stops every till')
-    expect(await (await app.browserWindow(asking)).evaluate(window => window.getBounds())).toEqual(place)
-    const press = (on: Page, name: string) =>
-      Promise.all([on.waitForEvent('close'), on.getByRole('button', { name }).dispatchEvent('click')])
-    await press(asking, 'Run in the background')
+    // Enter answers the question, and does not sell the basket behind it.
+    await chooseInMenu(app, 'Quit')
+    await expect(page.getByRole('button', { name: 'Keep it open' })).toBeFocused()
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('alertdialog')).toBeHidden()
+    expect(await counter.seatsHeld()).toEqual(held)
+    await expect(counter.lastSale).toBeHidden()
 
-    const back = await next(() => chooseInMenu(app, 'New window'))
-    await expect(back.getByRole('combobox', { name: 'Language' })).toBeVisible()
-    const again = await next(() => chooseInMenu(app, 'Quit'))
-    await again.getByRole('button', { name: 'Keep it open' }).click()
-    await expect(again.getByRole('combobox', { name: 'Language' })).toBeVisible()
-    await press(await next(() => chooseInMenu(app, 'Quit')), 'Stop every till')
+    async function quit(on: Page, name: string) {
+      await chooseInMenu(app, 'Quit')
+      await Promise.all([on.waitForEvent('close'), on.getByRole('button', { name }).dispatchEvent('click')])
+    }
+    await quit(page, 'Run in the background')
+    const [back] = await Promise.all([app.waitForEvent('window'), chooseInMenu(app, 'New window')])
+    await new SignInPage(back).ready()
+    expect(await (await app.browserWindow(back)).evaluate(window => window.getBounds())).toEqual(place)
+    await quit(back, 'Stop every till')
     expect(await exit).toBe(0)
     expect(await readRunning(till.dataDir)).toBeUndefined()
   },

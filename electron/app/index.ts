@@ -43,6 +43,7 @@ export interface App {
   /** @param drop closes the page's connection when the terminal restarts; the page then reconnects */
   openPage(drop?: () => void): Page
   afterLastWindow: StatusBoard['afterLastWindow']
+  askBeforeClosing: StatusBoard['askBeforeClosing']
   /** Resolves when a person has confirmed that the application must end, or an update needs a restart. */
   readonly endWanted: Promise<'end' | 'restart'>
   /** The cluster's endpoints, as soon as they are known. */
@@ -125,6 +126,7 @@ export function createApp(options: AppOptions): App {
       return openPage(() => pages.delete(drop), options.isWindow ? { at: 'foyer' } : undefined)
     },
     afterLastWindow: () => life.status.afterLastWindow(options.isWindow),
+    askBeforeClosing: () => life.status.askBeforeClosing(),
     endWanted,
     endpoints,
     ready,

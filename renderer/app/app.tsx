@@ -57,15 +57,20 @@ function Gate() {
   const welcome = useTerminal(state => state.welcome)
 
   if (isForeign) return <WrongAddress why="foreignKey" />
-  // It stands alone, so that no field behind it takes the focus.
-  if (status?.closing)
-    return (
-      <Suspense>
-        <ClosingQuestion tills={status.closing} />
-      </Suspense>
-    )
+  const question = status?.closing && (
+    <Suspense>
+      <ClosingQuestion tills={status.closing} />
+    </Suspense>
+  )
   if (session.status === 'signed-in' && welcome)
-    return <Shell key={session.user.username} user={session.user} />
+    return (
+      <>
+        <Shell key={session.user.username} user={session.user} />
+        {question}
+      </>
+    )
+  // Here it stands alone, so that no field of the sign-in takes the focus.
+  if (question) return question
   if (!welcome || session.status === 'unknown') {
     if (connecting && !status) return <Connecting />
     if (status?.notStarted !== undefined)

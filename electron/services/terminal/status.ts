@@ -31,6 +31,8 @@ export interface StatusBoard {
    * question: it ends unless other tills sell through it, and never stays unseen.
    */
   afterLastWindow(isForAudience?: boolean): 'end' | 'ask' | 'stay'
+  /** For a host that can keep its last window open: puts the question to that window, if one is due. @returns whether it did */
+  askBeforeClosing(): boolean
   stayOpen(): void
   newerVersion(version: string | undefined): void
   readonly confirmations: Confirmations
@@ -113,6 +115,11 @@ export function createStatusBoard(clock: Clock): StatusBoard {
       if (isForAudience) return others.length > 0 ? 'ask' : 'end'
       set({ closing: status.closing ? undefined : others })
       return status.closing ? 'ask' : 'stay'
+    },
+    askBeforeClosing() {
+      const others = status.closing ? undefined : sellingByUs()
+      if (others) set({ closing: others })
+      return others !== undefined
     },
     newerVersion: newerVersion => set({ newerVersion }),
     stayOpen: () => set({ closing: undefined }),

@@ -13,7 +13,7 @@ async function end() {
   window.close()
 }
 
-/** Shown after the last window was closed on the till that runs the nodes. */
+/** Shown when somebody closes the last window of the till that runs the nodes. */
 export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
   const { state, busy, run } = useAction((answer: () => Promise<void>) => answer())
   return (

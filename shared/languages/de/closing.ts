@@ -2,8 +2,8 @@ import type { Catalogue } from '..'
 import { listOf } from './format'
 
 export const closingText: Catalogue['closingText'] = {
-  title: 'Wenn Sie dieses Fenster schließen, stoppt jede Kasse',
-  body: 'Dieser Computer betreibt die Knoten des Clusters. Das Programm läuft im Hintergrund weiter, bis Sie es hier beenden.',
+  title: 'Kassen stoppen oder weiterlaufen lassen?',
+  body: 'Dieser Computer speichert die Verkäufe aller Kassen. Sie verkaufen nur, solange das Programm hier läuft: mit diesem Fenster oder im Hintergrund.',
   selling: tills => `Gerade mit ihm verbunden: ${listOf(tills)}.`,
   stay: 'Offen lassen',
   hide: 'Im Hintergrund laufen',

@@ -1,8 +1,8 @@
 import { listOf } from './format'
 
 export const closingText = {
-  title: 'Closing this window stops every till',
-  body: 'This computer runs the cluster’s nodes. The application goes on in the background until you stop it here.',
+  title: 'Stop the box office, or leave it running?',
+  body: 'This computer keeps the sales of all tills. They can sell only while it runs, with this window or in the background.',
   selling: (tills: readonly string[]) => `Selling through it now: ${listOf(tills)}.`,
   stay: 'Keep it open',
   hide: 'Run in the background',

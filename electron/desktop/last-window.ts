@@ -1,0 +1,28 @@
+import { app, BaseWindow } from 'electron'
+import type { App } from '../app'
+import { offer } from './dialogs'
+import { end, isEnding } from './ending'
+
+/** The till that runs the nodes asks in its last window, before that closes, so that keeping it open loses nothing. */
+export function askInLastWindow(terminal: App): void {
+  app.on('browser-window-created', (_event, window) =>
+    window.on('close', event => {
+      const isLast = BaseWindow.getAllWindows().length === 1
+      if (isLast && !isEnding() && terminal.askBeforeClosing()) event.preventDefault()
+    }),
+  )
+}
+
+/** Ends the application or leaves it in the background. If nobody has been asked yet, it opens a window that asks. */
+export async function afterLastWindow(terminal: App, isKiosk: boolean, open: () => void): Promise<void> {
+  const next = terminal.afterLastWindow()
+  if (next === 'end') end()
+  if (next !== 'ask') return
+  // The staff's page asks by itself. The audience's may not end a till.
+  const question = {
+    message: 'Closing this window stops every till.',
+    detail: 'Other tills are selling through this computer.',
+  }
+  if (isKiosk && (await offer(undefined, question, 'Stop every till', { isRisky: true }))) end()
+  else open()
+}

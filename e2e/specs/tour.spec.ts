@@ -1,3 +1,4 @@
+import { catalogues } from '#shared/languages/all'
 import { auditKeyspace } from '../../electron/audit/audit-keyspace'
 import { expectAccessible } from '../drivers/accessible'
 import { connectTo } from '../drivers/cluster'
@@ -12,7 +13,6 @@ test(
   'the first five minutes, by mouse: a card, a sale, a second cashier, and each role',
   journeyInBothHosts,
   async ({ startTill }) => {
-    test.slow()
     // A till of its own, because the second cashier leaves a terminal, a user and a Z report in the house.
     const till = await startTill({ demo: true, nodes: 1 })
     const page = await till.openWindow()
@@ -73,6 +73,7 @@ test(
     await test.step('the basket has waited, and the bar can be hidden and shown', async () => {
       await bar.getByRole('button', { name: 'Sell tickets' }).click()
       await expect.poll(() => counter.seatsHeld()).toEqual(held)
+      await expect(heading).toHaveText('The Salt Road')
       await bar.getByRole('button', { name: 'Hide this bar' }).click()
       await expect(bar).toBeHidden()
       await page.getByRole('button', { name: 'appearance and sign-out' }).click()
@@ -81,6 +82,15 @@ test(
       await new SignInPage(page).signOut()
       await page.getByRole('button', { name: /^See revenue.*Sign in as Aoife Sexton/ }).click()
       await expect(page).toHaveURL(/#\/reports\/overview/)
+    })
+
+    await test.step('a language that the visitor chooses goes with her to the next role', async () => {
+      await page.getByRole('button', { name: 'appearance and sign-out' }).click()
+      await page.getByRole('menuitemradio', { name: 'Deutsch' }).click()
+      await page.getByRole('button', { name: catalogues.de.signInText.tours.admin.title }).click()
+      await expect(page.getByRole('banner')).toContainText('Fergal Dunne')
+      await expect(page).toHaveURL(/#\/cluster\/health/)
+      await expect(page.locator('html')).toHaveAttribute('lang', 'de')
     })
 
     const keys = connectTo(till.endpoints)

@@ -10,14 +10,18 @@ export interface Tour {
   role: 'cashier' | 'manager' | 'admin'
   Icon: LucideIcon
   user: DemoUser
-  /** @param events sorted by their start */
-  path(events: readonly AnnouncedEvent[]): string
+  /**
+   * @param events sorted by their start
+   * @param waiting the performance of a basket that is open
+   */
+  path(events: readonly AnnouncedEvent[], waiting?: string): string
 }
 
 /** Enough for a visitor's trials and for the second cashier, who leaves the last places alone. */
 const roomyPlaces = 200
 
-function roomyCounter(events: readonly AnnouncedEvent[]): string {
+function roomyCounter(events: readonly AnnouncedEvent[], waiting?: string): string {
+  if (waiting) return counterPath(waiting)
   const roomy = events.find(
     ({ status, left, start }) =>
       status === 'on-sale' && left >= roomyPlaces && Date.parse(start) > Date.now(),

@@ -4,12 +4,14 @@ import { useLocation } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
 import { mayCall } from '#shared/domain/roles'
 import { isRefusal } from '#shared/errors/refusals'
+import { useBaskets } from '../../stores/baskets'
 import { inOrder, useEvents } from '../../stores/events'
 import { signIn } from '../../stores/session'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { signInText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
+import { chooseForComputer, computerLanguage, language } from '../../ui/text/language'
 import { demonstrationText as text } from '../../ui/text/later'
 import { type DemoUser, type Tour, toursOf } from '../../ui/tours'
 import { useAction } from '../../ui/use-action'
@@ -45,8 +47,13 @@ function Roles({ user, tours }: { user: SessionUser; tours: readonly Tour[] }) {
   const [name, setName] = useState('')
   const { state, run } = useAction(async ({ user: next, path }: Tour) => {
     setName(next.name)
+    // A sign-in empties the stores, so the destination is chosen before it.
+    const [line] = [...useBaskets.getState().byId.values()].flatMap(basket => basket.lines)
+    const destination = path(inOrder(useEvents.getState()), line?.eventId)
+    // One visitor plays all roles, so those without a language of their own get the one on the screen.
+    if (language !== computerLanguage()) chooseForComputer(language)
     if (next.username !== user.username) await signIn(next.username, next.password)
-    navigate(path(inOrder(useEvents.getState())))
+    navigate(destination)
   })
   return (
     <>

@@ -48,7 +48,8 @@ export async function speak(wanted: Language): Promise<void> {
 /** Reloads the page in another language. Session and basket survive a reload. */
 export function showIn(wanted: Language): void {
   sessionStorage.setItem(storageName, wanted)
-  if (wanted !== language && !forced()) location.reload()
+  // Whoever has just signed in may be about to open another screen, and the reload must lead there.
+  if (wanted !== language && !forced()) setTimeout(() => location.reload())
 }
 
 export function chooseForComputer(wanted: Language): void {

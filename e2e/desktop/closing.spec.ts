@@ -120,6 +120,8 @@ test(
     await later.evaluate(plan => location.assign(plan), plan)
     await expect(later.getByText('Your unsaved changes are back.')).toBeVisible()
     await expect(later.getByText('21 places. Nothing is wrong.')).toBeVisible()
+    await later.keyboard.press('Alt+t')
+    await expect(later.locator('textarea')).toHaveValue('A-C 1-7')
   },
 )
 

@@ -16,7 +16,7 @@ interface TypingViewProps {
   /** The plan that the lines are drawn into. */
   plan: HallPlan
   licensedCapacity: number | undefined
-  /** The tab keeps the lines under this name, so that they outlast a reload and can be corrected later. */
+  /** The computer keeps the lines under this name, so that they outlast the window and can be corrected later. */
   keptAs: string
   onDone(plan: HallPlan): void
   onCancel(): void
@@ -25,8 +25,11 @@ interface TypingViewProps {
 /** Lines of text beside the plan that they draw. */
 export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }: TypingViewProps) {
   const storageName = `ticketcd.lines.${keptAs}`
-  const [lines, setLines] = useState(() => sessionStorage.getItem(storageName) ?? '')
-  useEffect(() => sessionStorage.setItem(storageName, lines), [storageName, lines])
+  const [lines, setLines] = useState(() => localStorage.getItem(storageName) ?? '')
+  useEffect(() => {
+    if (lines === '') localStorage.removeItem(storageName)
+    else localStorage.setItem(storageName, lines)
+  }, [storageName, lines])
   const drawnLines = useDeferredValue(lines)
   const typed = useMemo(() => typeHall(drawnLines, plan), [drawnLines, plan])
   const fieldId = useId()

@@ -60,7 +60,7 @@ function NotSold({ attempt, canSellAgain }: { attempt: Attempt; canSellAgain: bo
         </strong>
         {canSellAgain && isCash && counterText.orSellAgain}
       </p>
-      <div className="grid grid-flow-col gap-1.5 bg-sunken p-2">
+      <div className="flex flex-wrap gap-1.5 bg-sunken p-2 *:grow">
         <Button kind="primary" size="touch" keys={counterText.keys.enter} onClick={payments.moneyReturned}>
           {counterText.moneyReturned}
         </Button>

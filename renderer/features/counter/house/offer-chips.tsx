@@ -78,7 +78,11 @@ function SeatsChip(props: {
     return { capacity: sum('capacity'), left: sum('left') }
   }, [board, zones])
   const standing = useBoard(board, () => placesStanding(now()))
-  const text = useCallback(() => counterText.left(now().left), [now])
+  // Until the board has its seats, it counts none as left.
+  const text = useCallback(
+    () => (board.views.some(Boolean) ? counterText.left(now().left) : ''),
+    [board, now],
+  )
   return (
     <OfferChip
       {...own}

@@ -107,7 +107,7 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
         )}
         {others > 0 && <p className="text-ink-soft">{printingText.others(others)}</p>}
       </div>
-      <div className="flex w-full gap-2 pt-2 pl-6">
+      <div className="flex w-full flex-wrap gap-2 pt-2 pl-6">
         {mayPrint(job) && (
           <Button
             size="touch"

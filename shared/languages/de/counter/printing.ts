@@ -25,7 +25,7 @@ const problems: Record<NonNullable<PaperJob['problem']>, string> &
   'no-order': 'Der Auftrag lässt sich gerade nicht lesen.',
   'key-revoked':
     'Der Ticketschlüssel dieser Kasse wurde widerrufen. Ein Admin erstellt in den Einstellungen einen neuen; drucken Sie dann.',
-  gone: 'Der Computer kennt den Drucker nicht mehr. Schließen Sie ihn an, oder lassen Sie in den Einstellungen einen anderen wählen.',
+  gone: 'Der Computer kennt den Drucker nicht mehr. Prüfen Sie das Kabel und den Druckdienst des Computers, oder lassen Sie in den Einstellungen einen anderen wählen.',
   stopped:
     'Der Drucker ist angehalten. Setzen Sie ihn in den Einstellungen des Computers fort: Er druckt von selbst weiter.',
   refused: 'Der Drucker nimmt nichts an. Prüfen Sie ihn in den Einstellungen des Computers.',

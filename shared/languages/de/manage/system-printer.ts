@@ -34,7 +34,7 @@ export const systemPrinterText: Catalogue['systemPrinterText'] = {
   choose: 'Wählen Sie einen Drucker.',
   gone: name => `${name} (nicht mehr installiert)`,
   again: 'Drucker neu suchen',
-  none: 'Auf diesem Computer ist kein Drucker installiert',
+  none: 'Kein Drucker installiert, oder der Druckdienst ist aus',
   install: 'Richten Sie ihn in den Einstellungen des Computers ein, und suchen Sie dann neu.',
   needsDesktop: 'Nur die Desktop-Anwendung druckt auf installierten Druckern',
   orRollPrinter:

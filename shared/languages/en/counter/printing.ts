@@ -21,7 +21,7 @@ const problems: Record<NonNullable<PaperJob['problem']>, string> &
   unconfirmed: 'The printer did not confirm what it printed.',
   'no-order': 'Its order cannot be read right now.',
   'key-revoked': 'This till’s ticket key was revoked. An admin creates a new one in Settings; then print.',
-  gone: 'The computer no longer lists the printer. Connect it, or have another chosen in Settings.',
+  gone: 'The computer no longer lists the printer. Check its cable and the computer’s print service, or have another chosen in Settings.',
   stopped: 'The printer is paused. Resume it in the computer’s settings: it continues by itself.',
   refused: 'The printer takes no jobs. Check it in the computer’s settings.',
   'needs-desktop': 'Only the desktop application prints on this till’s printer.',

@@ -33,7 +33,7 @@ export const systemPrinterText = {
   choose: 'Choose a printer.',
   gone: (name: string) => `${name} (no longer installed)`,
   again: 'Look for printers again',
-  none: 'No printer is installed on this computer',
+  none: 'No printer is installed, or the print service is off',
   install: 'Add it in the computer’s own settings, then look again.',
   needsDesktop: 'Only the desktop application prints on installed printers',
   orRollPrinter:

@@ -1,3 +1,4 @@
+import { execFileSync, spawnSync } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
@@ -11,6 +12,7 @@ import { journey, onlyIn } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 const reason = 'a browser saves, shows and prints by itself'
+const hasPdfReader = !spawnSync('pdftotext', ['-v']).error
 const goTo = (page: Page, path: string) => page.evaluate(path => location.assign(`#${path}`), path)
 
 test(
@@ -35,9 +37,13 @@ test(
       [out.page, 'pdf', /^%PDF-/],
     ] as const) {
       await page.getByRole('button', { name: out.label }).click()
-      const { name, bytes } = await savedFile(page, () => page.getByRole('menuitem', { name: item }).click())
+      const { name, bytes, path } = await savedFile(page, () =>
+        page.getByRole('menuitem', { name: item }).click(),
+      )
       expect(name).toMatch(new RegExp(`^bericht-.+\\.${ending}$`))
       expect(bytes.toString('latin1')).toMatch(content)
+      if (ending === 'pdf' && hasPdfReader)
+        expect(String(execFileSync('pdftotext', [path, '-']))).toMatch(/The Weighhouse · .*20\d\d/)
     }
   },
 )

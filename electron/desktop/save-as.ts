@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { dirname, extname, join } from 'node:path'
 import { app, dialog, type WebContents } from 'electron'
@@ -33,7 +34,10 @@ async function askWhere(page: WebContents, name: string): Promise<string | undef
   }
   const window = windowOf(page)
   const answer = await (window ? dialog.showSaveDialog(window, options) : dialog.showSaveDialog(options))
-  return answer.canceled ? undefined : answer.filePath
+  if (answer.canceled) return undefined
+  // Linux's dialog adds no ending. It has not asked about a file that has one, so such a file must not be replaced.
+  const withEnding = `${answer.filePath}.${ending}`
+  return extname(answer.filePath) === '' && !existsSync(withEnding) ? withEnding : answer.filePath
 }
 
 function whyNot(error: unknown, folder: string): string {

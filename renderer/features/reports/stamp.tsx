@@ -1,22 +1,26 @@
 import { RefreshCw } from 'lucide-react'
 import type { ReportPage } from '#shared/contract/reports'
-import { useTimeZone } from '../../stores/terminal'
+import { useTerminal, useTimeZone } from '../../stores/terminal'
 import { Button, IconButton } from '../../ui/button'
 import { Dot } from '../../ui/chip'
-import { clockTime } from '../../ui/dates'
+import { clockTime, dayAndYear } from '../../ui/dates'
 import { reportsText } from '../../ui/text/later'
 import { useLive } from './use-reports'
 
 const text = reportsText.stamp
 
-/** Shows the cluster revision of the page's figures, and whether they update automatically. */
+/** Shows the cluster revision of the page's figures, and whether they update automatically. Paper also gets the house and the date. */
 export function Stamp({ page, onAgain }: { page: ReportPage | undefined; onAgain: () => void }) {
   const timeZone = useTimeZone()
+  const house = useTerminal(state => state.welcome?.venueName)
   const isLive = useLive(state => state.isLive)
   return (
     <div className="flex shrink-0 items-center gap-2">
       {page && (
         <p title={text.hint} className="figures whitespace-nowrap text-ink-faint text-meta">
+          <span className="hidden print:block">
+            {[house, dayAndYear(page.at, timeZone)].filter(Boolean).join(' · ')}
+          </span>
           {text.revision(page.revision)} · <time dateTime={page.at}>{clockTime(page.at, timeZone)}</time>
         </p>
       )}

@@ -37,11 +37,21 @@ export function createFinishing(options: FinishingOptions): Finishing {
     }
   }
 
-  const finish = (eventId: string) =>
-    untilDone(eventId).catch((error: unknown) => {
-      if (!(error instanceof ClusterFailure) && !isRefusal(error)) throw error
-      log.info({ 'event.action': 'move-stopped', err: error }, 'stopped moving guests; will continue')
-    })
+  /** A `look` may find the move that a manager is waiting for. Both then share one run, and do not race. */
+  const running = new Map<string, Promise<void>>()
+
+  function finish(eventId: string): Promise<void> {
+    const run =
+      running.get(eventId) ??
+      untilDone(eventId)
+        .catch((error: unknown) => {
+          if (!(error instanceof ClusterFailure) && !isRefusal(error)) throw error
+          log.info({ 'event.action': 'move-stopped', err: error }, 'stopped moving guests; will continue')
+        })
+        .finally(() => running.delete(eventId))
+    running.set(eventId, run)
+    return run
+  }
 
   async function look(): Promise<void> {
     for (const [eventId, { event }] of replica.state.houses) {

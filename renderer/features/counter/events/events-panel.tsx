@@ -51,7 +51,7 @@ export function EventsPanel({
           cursor.reset()
           early.forget()
         }}
-        listId={listId}
+        listId={rows.length > 0 ? listId : undefined}
         activeId={cursor.activeId}
         onKeyDown={event => {
           if (event.key === 'Enter' && !isSettled) {

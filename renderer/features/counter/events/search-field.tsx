@@ -11,7 +11,8 @@ export const searchFieldId = 'counter-search'
 export interface SearchFieldProps {
   text: string
   onText: (text: string) => void
-  listId: string
+  /** Undefined while no event is listed. */
+  listId: string | undefined
   /** The event the arrow keys are on. */
   activeId: string | undefined
   onKeyDown: (event: KeyboardEvent) => void
@@ -33,7 +34,7 @@ export function SearchField({ text, onText, listId, activeId, ...on }: SearchFie
         type="text"
         role="combobox"
         aria-label={counterText.searchEvents}
-        aria-expanded="true"
+        aria-expanded={listId !== undefined}
         aria-autocomplete="list"
         aria-controls={listId}
         aria-activedescendant={activeId && optionId(activeId)}

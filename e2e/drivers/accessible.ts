@@ -1,19 +1,18 @@
 import { AxeBuilder } from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
+import { soaking } from '../../electron/testing/seed'
 
 /** The rules whose outcome depends on colours. A theme changes nothing else. */
 const colourRules = ['color-contrast', 'link-in-text-block']
 
 /**
- * Expects the page to pass all axe rules. The gallery asks for both themes, and so does every spec in the soak.
+ * Expects the page to pass all axe rules. The dark theme is checked too for a main screen, and for all in the soak.
  *
  * The page has no frames, so axe runs in the page alone (its other mode opens a second page for each run). It reports
  * violations only, because describing the passes takes longer than finding the violations.
  */
-export async function expectAccessible(
-  page: Page,
-  { inBothThemes = Boolean(process.env.TICKETCD_SOAK) } = {},
-): Promise<void> {
+export async function expectAccessible(page: Page, { isMain = false } = {}): Promise<void> {
+  const inBothThemes = isMain || soaking
   for (const colorScheme of inBothThemes ? (['light', 'dark'] as const) : (['light'] as const)) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
     // The page's script applies the theme a moment after the system's theme changes.

@@ -65,7 +65,7 @@ for (const [name, { shows }] of Object.entries(states).filter(([name]) => pictur
 for (const [name, { shows }] of Object.entries(states)) {
   test(`${name} is whole in German, fits, and passes axe`, async ({ gallery: { page, open, errors } }) => {
     await open(name, 'de', shows(catalogues.de))
-    await expectAccessible(page, { inBothThemes: true })
+    await expectAccessible(page, { isMain: inBothThemes.includes(name) })
     for (const size of sizes) {
       await page.setViewportSize(size)
       await expect.poll(async () => (await cutOff(page)).spilled, `at ${size.width}`).toEqual([])

@@ -28,14 +28,14 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
   }
   await card.getByLabel('Connection').selectOption('At a device file')
   for (const path of ['/etc/passwd', '/dev/sda', '']) {
-    await card.getByLabel('Device file').fill(path)
+    await card.getByRole('textbox', { name: 'Device file' }).fill(path)
     await card.getByRole('button', { name: 'Save' }).click()
     await expect(
       card.getByText('Type the path of a printer or serial port, such as /dev/usb/lp0.'),
     ).toBeVisible()
   }
   // A valid device path that does not exist is reported when a page is printed.
-  await card.getByLabel('Device file').fill('/dev/usb/lp97')
+  await card.getByRole('textbox', { name: 'Device file' }).fill('/dev/usb/lp97')
   await settings.save(card)
   await card.getByRole('button', { name: 'Print a test page' }).click()
   await expect(card.getByText('does not answer')).toBeVisible()

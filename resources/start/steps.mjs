@@ -128,8 +128,11 @@ export function describe({ name, seconds, passed, failed, skipped, atSecondTry =
   const counts = `${passed} passed, ${failed} failed, ${skipped} skipped`
   const line = `${failed > 0 ? '✗' : '✓'} ${name} (${counts}, ${seconds.toFixed(1)} s)`
   const late = atSecondTry.map(title => `  passed only at its second try: ${title}`)
-  return [line, ...late, ...(failed > 0 ? [indent(output)] : [])].join('\n')
+  return [line, ...late, ...(failed > 0 ? [indent(withoutPassed(output))] : [])].join('\n')
 }
+
+/** The lines of a thousand passed tests would bury the one that failed. */
+const withoutPassed = output => output.replaceAll(/^ *✓ .*\n/gm, '')
 
 const indent = text => text.trimEnd().replaceAll(/^/gm, '    ')
 

@@ -15,7 +15,7 @@ const { seated, standing, basket, answers } = recording
 
 const nowMs = Date.parse(answers['readiness.look'].at)
 Date.now = () => nowMs
-sessionStorage.clear()
+for (const storage of [sessionStorage, localStorage]) storage.clear()
 // The recording is of the demonstration, but most states show a screen as every house has it.
 sessionStorage.setItem('ticketcd.demonstration-bar', 'hidden')
 if (state.role !== 'nobody') sessionStorage.setItem('ticketcd.session', 'gallery')
@@ -25,6 +25,7 @@ if (state.hasBasket)
     JSON.stringify({ basketId: basket.basketId, orderId: basket.orderId, picks: [] }),
   )
 for (const [name, text] of Object.entries(state.remembers ?? {})) sessionStorage.setItem(name, text)
+for (const [name, text] of Object.entries(state.keeps ?? {})) localStorage.setItem(name, text)
 localStorage.setItem('ticketcd.theme', asked.get('theme') ?? 'system')
 const path = state.path
   .replace(':seated', seated.value.event.eventId)

@@ -22,6 +22,8 @@ export interface State {
   answers?: Record<string, object | Refusal>
   /** What the tab has in its session storage. */
   remembers?: Record<string, string>
+  /** What the computer has in its local storage. */
+  keeps?: Record<string, string>
   /** Pressed once the screen is there. */
   keys?: string[]
   /** Text that the screen must show in this state. */

@@ -62,7 +62,7 @@ function Said({ icon, title, isLate = false, children }: SaidProps) {
     <div className={`grid h-full place-content-center p-6 ${isLate ? 'animate-appear' : ''}`}>
       <div role="status" className="w-110 text-center">
         <span className="mb-1.5 grid justify-items-center text-ink-off">{icon}</span>
-        <p className="text-label">{title}</p>
+        <h1 className="text-label">{title}</h1>
         <div className="text-ink-faint text-meta">{children}</div>
       </div>
     </div>

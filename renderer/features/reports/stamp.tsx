@@ -17,10 +17,12 @@ export function Stamp({ page, onAgain }: { page: ReportPage | undefined; onAgain
   return (
     <div className="flex shrink-0 items-center gap-2">
       {page && (
+        <p className="hidden text-meta print:block">
+          {[house, dayAndYear(page.at, timeZone)].filter(Boolean).join(' · ')}
+        </p>
+      )}
+      {page && (
         <p title={text.hint} className="figures whitespace-nowrap text-ink-faint text-meta">
-          <span className="hidden print:block">
-            {[house, dayAndYear(page.at, timeZone)].filter(Boolean).join(' · ')}
-          </span>
           {text.revision(page.revision)} · <time dateTime={page.at}>{clockTime(page.at, timeZone)}</time>
         </p>
       )}

@@ -51,7 +51,7 @@ export const hallStates: Record<string, State> = {
   'typing/full': {
     path,
     change: drawNothing,
-    remembers: typed('A-O 1-16 odd left, aisle in the middle\nBalcony: A-C 24 curved\nF-D 4'),
+    keeps: typed('A-O 1-16 odd left, aisle in the middle\nBalcony: A-C 24 curved\nF-D 4'),
     shows: ({ planText }) => planText.isFine(312),
   },
   'import/empty': { path, keys: ['Alt+i'], shows: ({ planFilesText }) => planFilesText.invitation },

@@ -40,6 +40,7 @@ export const programsText: Catalogue['programsText'] = {
 
   keys: {
     title: 'Schlüssel',
+    list: 'Alle Schlüssel',
     name: 'Name',
     nameHint: 'Er steht in Aufträgen und im Prüfprotokoll.',
     nameMissing: 'Geben Sie einen Namen ein, etwa „Webshop“.',

@@ -41,6 +41,7 @@ export const programsText = {
 
   keys: {
     title: 'Keys',
+    list: 'All keys',
     name: 'Name',
     nameHint: 'Orders and the audit trail show it.',
     nameMissing: 'Type a name, such as “Web shop”.',

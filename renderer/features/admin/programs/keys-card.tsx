@@ -42,7 +42,7 @@ export function KeysCard({ keys, reading, onRevoked }: KeysCardProps) {
     <Card title={text.title} className="overflow-hidden">
       {keys && (
         <Table<ApiKey>
-          caption={text.title}
+          caption={text.list}
           rows={keys}
           rowKey={key => key.keyId}
           empty={text.none}

@@ -47,6 +47,7 @@ export function OrderPage({ orderId, code }: { orderId: string; code: string | u
       </header>
       {state.is === 'loading' && <KeysWait />}
       {state.is === 'shown' && <Shown view={state.view} code={code} />}
+      {state.is === 'not-found' && <h1 className="sr-only">{ordersText.title}</h1>}
       {state.is === 'not-found' && (
         <Empty icon={<FileQuestion size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.notThere}>
           {ordersText.notThereHint}

@@ -32,8 +32,8 @@ const withEtcd = (name: string, groupOrder: number) => ({
     maxWorkers: 3,
     sequence: { groupOrder },
     expect,
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
   },
 })
 

@@ -83,9 +83,10 @@ describe('the browser host', () => {
     expect(await page.text()).toBe(await readFile(inBuild('renderer', 'index.html'), 'utf8'))
   })
 
-  it('does not wait for etcd’s client, which is loaded when there is a node to ask', async () => {
+  it('does not wait for etcd’s client or for the services, which are loaded when there is a node to ask', async () => {
     const { stderr } = await host({ NODE_DEBUG: 'module' }, '--help').ended
-    expect(stderr).toContain('node_modules/@node-rs/argon2')
+    expect(stderr).toContain('Module._load REQUEST')
+    expect(stderr).not.toContain('node_modules/@node-rs/argon2')
     expect(stderr).not.toContain('node_modules/etcd3')
   })
 

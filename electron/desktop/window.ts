@@ -15,7 +15,7 @@ export interface WindowOptions {
   log: Log
 }
 
-/** The page's own colours (renderer/ui/tokens.css), so that nothing flashes before it is drawn; if it cannot be, `giveUp` is told why. */
+/** The page's own colours (renderer/ui/tokens.css), so that nothing flashes before it is drawn. */
 const BACKGROUND = { light: '#f1f3f6', dark: '#0c0f14' }
 
 /** Opens a window of this terminal. The window stays hidden until its page is drawn; if it cannot be, `giveUp` is told why. */

@@ -43,7 +43,7 @@ export function Button({ kind = 'plain', size = 'medium', icon, keys, busy = fal
       disabled={disabled || busy}
       aria-busy={busy || undefined}
       className={classes(
-        'inline-flex items-center justify-center whitespace-nowrap rounded-control border transition-colors',
+        'inline-flex items-center justify-center whitespace-nowrap rounded-control border',
         'disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off',
         kinds[kind],
         sizes[size],
@@ -71,7 +71,7 @@ export function IconButton({
       aria-label={label}
       title={label}
       className={classes(
-        'inline-grid shrink-0 place-items-center rounded-control text-ink-soft transition-colors',
+        'inline-grid shrink-0 place-items-center rounded-control text-ink-soft',
         'enabled:hover:bg-hover enabled:hover:text-ink disabled:cursor-not-allowed disabled:text-ink-off',
         size === 'small' ? 'size-7' : size === 'medium' ? 'size-8' : 'size-11',
         className,

@@ -19,7 +19,7 @@ export interface Group {
   seating: Seating
 }
 
-/** Price key presses not yet sent to the terminal. Quick presses are sent as one hold. */
+/** Price key presses not yet sent to the terminal. Presses during a hold are sent together after it. */
 export interface Gathering {
   eventId: string
   ticketType: string

@@ -136,7 +136,7 @@ function OfferChip({
         if (zones) toggleFilter({ by: 'zones', zones })
       }}
       className={classes(
-        'inline-flex h-7 any-pointer-coarse:h-11 items-center gap-1.5 whitespace-nowrap rounded-control border bg-surface px-2 text-meta -outline-offset-2 transition-colors hover:bg-hover',
+        'inline-flex h-7 any-pointer-coarse:h-11 items-center gap-1.5 whitespace-nowrap rounded-control border bg-surface px-2 text-meta -outline-offset-2 hover:bg-hover',
         isPressed ? 'border-ink outline outline-ink' : 'border-line-strong',
       )}
     >

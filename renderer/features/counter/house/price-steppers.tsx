@@ -10,7 +10,7 @@ import { priceInWords } from '../prices/price-words'
 import { useSelling } from '../use-selling'
 
 const buttonLook =
-  'grid size-11 place-items-center text-ink-soft transition-colors enabled:hover:bg-hover disabled:cursor-not-allowed disabled:text-ink-off -outline-offset-2'
+  'grid size-11 place-items-center text-ink-soft enabled:hover:bg-hover disabled:cursor-not-allowed disabled:text-ink-off -outline-offset-2'
 
 /** The count for each price, with touch-sized plus and minus buttons. */
 export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer: Offer; left: number }) {

@@ -44,7 +44,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
             disabled={!price || !canSell || !isOpen || choice.chosen?.whyNot !== undefined}
             onClick={({ shiftKey }) => behindKeys(() => pressPrice(index, shiftKey))}
             className={classes(
-              'relative flex min-h-12.5 min-w-12 max-w-32 flex-auto flex-col justify-between rounded-control border bg-surface px-1.5 narrow:px-1 py-1.5 text-left transition-colors',
+              'relative flex min-h-12.5 min-w-12 max-w-32 flex-auto flex-col justify-between rounded-control border bg-surface px-1.5 narrow:px-1 py-1.5 text-left',
               'enabled:hover:bg-hover disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off disabled:outline-none',
               isMarked
                 ? 'border-accent-fill outline outline-accent-fill -outline-offset-2'
@@ -84,7 +84,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
           aria-expanded={isMorePrices}
           disabled={!canSell || !isOpen}
           onClick={toggleMorePrices}
-          className="flex min-h-12.5 min-w-14 shrink-0 flex-col items-start justify-between rounded-control border border-line-strong bg-surface px-1.5 py-1.5 text-left text-meta transition-colors enabled:hover:bg-hover disabled:text-ink-off"
+          className="flex min-h-12.5 min-w-14 shrink-0 flex-col items-start justify-between rounded-control border border-line-strong bg-surface px-1.5 py-1.5 text-left text-meta enabled:hover:bg-hover disabled:text-ink-off"
         >
           <span className="truncate font-semibold">{counterText.morePrices(more.length)}</span>
           <Kbd>M</Kbd>

@@ -21,14 +21,10 @@ import { warnOfNoOther, warnOfSeats } from './seat-warnings'
 import { sharedOut } from './shared-out'
 
 /*
- * The price keys in a house with numbered seats. Quick presses are batched, so F1 F1 F2 is one hold. Each hold swaps
- * the customer's seats for the best seats together, so the customer is never without seats.
+ * The price keys in a house with numbered seats. A key is sent at once, and those that follow before its answer go as
+ * one hold. Each hold swaps the customer's seats for the best seats together, so the customer is never without seats.
  */
 
-/** Keys that follow one another within this time are batched. */
-const gatherMs = 80
-
-let timer: ReturnType<typeof setTimeout> | undefined
 let queue = Promise.resolve()
 /** The group that the keys chose last, even if its event is no longer on the screen. */
 let lastGroup: Group | undefined
@@ -63,11 +59,7 @@ export function addSeats({ house, chosen }: Choice, priceType: string, count: nu
       lacking: lacking ?? own?.lacking,
     },
   }))
-  clearTimeout(timer)
-  timer = setTimeout(() => {
-    // Keys pressed during a hold are batched into the next hold.
-    queue = queue.then(holdNow)
-  }, gatherMs)
+  queue = queue.then(holdNow)
 }
 
 /** Gives one seat with a ticket of that price back, or one party; the others stay together. */
@@ -168,7 +160,6 @@ export async function seatsHeld(): Promise<void> {
 
 /** Queues a hold for the gathered keys. */
 function holdNow() {
-  clearTimeout(timer)
   const { gathering } = useDesk.getState()
   if (!gathering) return
   useDesk.setState(({ asking }) => ({ gathering: undefined, asking: [...asking, gathering] }))

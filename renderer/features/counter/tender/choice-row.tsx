@@ -17,7 +17,7 @@ export function ChoiceRow(props: {
           aria-pressed={value === chosen}
           onClick={() => onChoose(value)}
           className={classes(
-            'h-11 rounded-control border px-1 text-label transition-colors',
+            'h-11 rounded-control border px-1 text-label',
             value === chosen
               ? 'border-ink bg-ink text-surface'
               : 'border-line-strong bg-surface hover:bg-hover',

@@ -52,7 +52,7 @@ function WayButton(props: {
       aria-pressed={isOn}
       onClick={onPress}
       className={classes(
-        'grid h-11 min-w-11 grow place-content-center rounded-control border text-center transition-colors disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off',
+        'grid h-11 min-w-11 grow place-content-center rounded-control border text-center disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off',
         isOn
           ? 'border-accent-fill bg-accent-soft text-accent'
           : 'border-line-strong bg-surface enabled:hover:bg-hover',

@@ -85,7 +85,7 @@ export const backupsContract = {
   setFolder: writes('admin')
     .input(z.strictObject({ operationId: id, folder: backupFolder.nullable() }))
     .output(z.looseObject({}))
-    .errors(refusing('EDITED_MEANWHILE')),
+    .errors(refusing('EDITED_MEANWHILE', 'FOLDER_UNWRITABLE')),
   /** What a restore of this backup would lose. */
   lossOf: reads('admin').input(named).output(backupLoss).errors(refusing('NOT_FOUND')),
   /** The restore command for each node's machine, for a cluster that no till runs. */

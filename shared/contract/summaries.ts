@@ -30,5 +30,5 @@ export const summariesContract = {
   setFolder: writes('manager')
     .input(z.strictObject({ operationId: id, folder: summaryFolder.nullable() }))
     .output(z.looseObject({}))
-    .errors(refusing('EDITED_MEANWHILE')),
+    .errors(refusing('EDITED_MEANWHILE', 'FOLDER_UNWRITABLE')),
 }

@@ -24,6 +24,8 @@ export const clusterRefusals = {
   NODE_SILENT: { status: 409, data: z.looseObject({ node: z.string() }) },
   /** A voting node already has this address. */
   NODE_EXISTS: { status: 409, data: z.looseObject({ node: z.string(), peerUrl: z.string() }) },
+  /** This computer cannot write to a folder that was named for its backups or summaries. */
+  FOLDER_UNWRITABLE: { status: 409, data: z.looseObject({ folder: z.string() }) },
   /** This computer cannot listen for other tills at this address. */
   ADDRESS_UNUSABLE: { status: 409, data: z.looseObject({ address: z.string() }) },
   /**

@@ -5,6 +5,7 @@ import { allEnglish } from '#shared/domain/house-languages'
 import type { Venue } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
 import { put, unchanged } from '../../cluster/txn'
+import { requireWritable } from '../../files/writable-folder'
 import { keyspace } from '../../keyspace'
 import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
 import type { Actor } from '../book'
@@ -53,6 +54,7 @@ export function createSettings(options: SettingsOptions): Settings {
       }))
     },
     async setSummaryFolder(by, { operationId, folder }) {
+      if (folder) await requireWritable(folder)
       await editTill(options, by, { operationId, terminalId }, till => ({
         value: { ...till, summaryFolder: folder ?? undefined },
         action: 'summary-folder-set',
@@ -60,6 +62,7 @@ export function createSettings(options: SettingsOptions): Settings {
       }))
     },
     async setBackupFolder(by, { operationId, folder }) {
+      if (folder) await requireWritable(folder)
       await editTill(options, by, { operationId, terminalId }, till => ({
         value: { ...till, backupFolder: folder ?? undefined },
         action: 'backup-folder-set',

@@ -1,4 +1,7 @@
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/domain/ids'
 import { startApp, type TestApp } from '../../testing/app'
@@ -110,4 +113,20 @@ describe('the settings of the house', () => {
     const actions = rows.map(row => (row.value as { action: string }).action)
     expect(actions.filter(action => action === 'selling-set')).toHaveLength(2)
   })
+})
+
+it.each(['backups', 'summaries'] as const)('refuses a folder for %s that cannot be written', async part => {
+  await using app = await start()
+  const page = app.page()
+  await page.session.setUp({ ...admin, operationId: newId() })
+  const parent = await mkdtemp(join(tmpdir(), 'box-office-folder-'))
+  onTestFinished(() => rm(parent, { recursive: true }))
+  await writeFile(join(parent, 'file'), '')
+  const name = (folder: string) => page[part].setFolder({ operationId: newId(), folder })
+
+  const folder = join(parent, 'file', 'below')
+  await expect(name(folder)).rejects.toMatchObject({ code: 'FOLDER_UNWRITABLE', data: { folder } })
+  expect((await (await page[part].state()).next()).value?.folder).not.toBe(folder)
+  await name(join(parent, 'new', 'below'))
+  expect(await readdir(join(parent, 'new'))).toEqual(['below'])
 })

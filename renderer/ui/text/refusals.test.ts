@@ -100,6 +100,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   CLUSTER_BUSY: { other: { username: 'ines', terminalId: 'T02', task: 'resize' } },
   NODE_SILENT: { node: 'node-2' },
   NODE_EXISTS: { node: 'node-2', peerUrl: 'http://10.0.0.7:2380' },
+  FOLDER_UNWRITABLE: { folder: '/media/stick' },
   ADDRESS_UNUSABLE: { address: '10.0.0.7' },
   INVITATION_UNUSABLE: { reason: 'over' },
   QUORUM_AT_RISK: { answering: 1, needed: 2 },

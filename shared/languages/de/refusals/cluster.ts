@@ -88,6 +88,11 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
       `${node} gehört schon zum Cluster, unter ${peerUrl}.`,
       `${unchanged} Prüfen Sie die Adresse des neuen Computers; ersetzt er ${node}, entfernen Sie diesen zuerst.`,
     ),
+  FOLDER_UNWRITABLE: ({ folder }) =>
+    says(
+      `Dieser Computer kann nicht in ${folder} schreiben.`,
+      `${unchanged} Verbinden Sie das Laufwerk, oder nennen Sie einen anderen Ordner.`,
+    ),
   ADDRESS_UNUSABLE: ({ address }) =>
     says(
       `Dieser Computer kann unter ${address} keine Verbindungen annehmen: Er hat die Adresse nicht, oder ein anderes Programm nutzt den Port.`,

@@ -108,6 +108,10 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
     what: `${node} already belongs to the cluster, at ${peerUrl}.`,
     next: `Nothing was changed. Check the address of the new computer; if it replaces ${node}, remove that one first.`,
   }),
+  FOLDER_UNWRITABLE: ({ folder }) => ({
+    what: `This computer cannot write to ${folder}.`,
+    next: 'Nothing was changed. Connect the drive, or name another folder.',
+  }),
   ADDRESS_UNUSABLE: ({ address }) => ({
     what: `This computer cannot accept connections at ${address}: it does not have that address now, or another program is using the port.`,
     next: 'Check its network connection, or choose another address.',

@@ -35,7 +35,7 @@ it.each([
   [-33_99, []],
   [0, []],
 ])('explains a difference of %i', (differenceMinor, causes) => {
-  expect(causesOf({ differenceMinor, currency: 'EUR', shift: 7 }, records)).toMatchObject(causes)
+  expect(causesOf({ differenceMinor, currency: 'EUR', shift: 7 }, records, [])).toMatchObject(causes)
 })
 
 it('knows notes and coins in each currency’s own unit', () => {

@@ -1,12 +1,15 @@
 import { z } from 'zod'
+import { amountOf } from './figures'
 import { movedInto } from './movement'
 import { piecesOf } from './pieces'
-import type { ShiftRecords } from './report'
+import type { Posted, ShiftRecords } from './report'
 
 const ofOrder = { orderId: z.string(), orderNumber: z.string() }
 
-/** Something whose amount equals a difference. */
+/** Something that may explain a difference. */
 export const cause = z.discriminatedUnion('is', [
+  /** The till took this much cash on that day, or paid it out, while no drawer was in it. */
+  z.looseObject({ is: z.literal('outside-shift'), amountMinor: z.number() }),
   /** Cash is missing: perhaps this cash sale was paid by card, or not at all. */
   z.looseObject({ is: z.literal('cash-sale'), ...ofOrder }),
   /** There is too much: perhaps this card sale was paid in cash. */
@@ -23,10 +26,14 @@ export type Cause = z.infer<typeof cause>
 /** Many sales cost the same. More than these few would help nobody. */
 const ordersAtMost = 3
 
-/** The likely causes of a difference in a shift's cash. Of several orders, the latest come first. */
+/**
+ * The likely causes of a difference in a shift's cash. Of several orders, the latest come first.
+ * @param outside what the shift's tills posted on its day without a shift
+ */
 export function causesOf(
   { differenceMinor, currency, shift }: { differenceMinor: number; currency: string; shift: number },
   { posted, movements }: ShiftRecords,
+  outside: readonly Posted[],
 ): Cause[] {
   if (differenceMinor === 0) return []
   const valueMinor = Math.abs(differenceMinor)
@@ -37,7 +44,15 @@ export function causesOf(
       return is ? [{ is, orderId, orderNumber }] : []
     }),
   )
+  const outsideMinor = amountOf(
+    outside.flatMap(({ posting }) =>
+      posting.currency === currency ? posting.money.filter(({ method }) => method === 'cash') : [],
+    ),
+  )
   return [
+    ...(outsideMinor * differenceMinor > 0
+      ? [{ is: 'outside-shift' as const, amountMinor: outsideMinor }]
+      : []),
     ...movements
       .filter(own => own.currency === currency && movedInto(shift, own) === -differenceMinor)
       .map(({ number }): Cause => ({ is: 'movement', number })),

@@ -22,6 +22,25 @@ const refundOf = ({ orderId, lines }: Order, method: 'cash' | 'card') => ({
   to: { method },
 })
 
+it('names the cash that a till took before its drawer was put in, when there is too much', async () => {
+  await using house = await startDrawerHouse()
+  const { manager, cashier } = await house.start()
+  const { rules } = await drawersWhen(manager, () => true)
+  await manager.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: false } })
+  await drawersWhen(cashier, now => !now.rules.isRequired)
+  await sellFor(cashier, 'cash', 2)
+  await sellFor(cashier, 'card')
+  const shift = await openShift(cashier, 1, 100_00)
+  await sellFor(cashier, 'cash')
+
+  expect(await cashier.drawers.count({ ...step(), shift, ...euros(145_00) })).toMatchObject({
+    causes: { EUR: [{ is: 'outside-shift', amountMinor: 30_00 }] },
+  })
+  expect(await manager.drawers.count({ ...step(), shift, ...euros(112_00) })).toMatchObject({
+    causes: { EUR: [] },
+  })
+})
+
 it('counts blind, names the sale that explains a difference, and takes its correction in the office', async () => {
   await using house = await startDrawerHouse()
   const [window, office] = [await house.start(), await house.start()]

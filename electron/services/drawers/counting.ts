@@ -133,6 +133,10 @@ export function createCounting(options: DrawerOptions): Counting {
 
     async compare(mark) {
       const { records, interim } = await added(mark)
+      const { day } = interim.shift
+      const outside = (await readSince(connection, tillsOf(interim.shift), day)).filter(
+        ({ posting }) => !posting.shift && posting.day === day,
+      )
       const causes = interim.report.sections.map(section => {
         const { currency } = section
         const found = {
@@ -140,7 +144,7 @@ export function createCounting(options: DrawerOptions): Counting {
           currency,
           shift: mark.number,
         }
-        return [currency, causesOf(found, records)]
+        return [currency, causesOf(found, records, outside)]
       })
       return { ...interim, is: 'counted', causes: Object.fromEntries(causes) }
     },

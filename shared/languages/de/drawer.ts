@@ -120,6 +120,10 @@ export const drawerText: Catalogue['drawerText'] = {
     short: sum => `${sum} fehlen`,
     over: sum => `${sum} zu viel`,
     noCause: 'Kein einzelner Verkauf, keine Erstattung und kein Schein hat diesen Betrag.',
+    takenOutside: sum =>
+      `Diese Kasse hat ${sum} bar eingenommen, als keine Lade eingesetzt war. Wurde das mitgezählt?`,
+    paidOutside: sum =>
+      `Diese Kasse hat ${sum} ausgezahlt, als keine Lade eingesetzt war. Kam das Geld aus dieser Lade?`,
     piece: value => `Wurden einmal ${value} verzählt oder falsch herausgegeben?`,
     movement: number => `Wurde das Geld der Bewegung ${number} wirklich bewegt?`,
     orders: {

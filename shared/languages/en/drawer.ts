@@ -118,6 +118,10 @@ export const drawerText = {
     short: (sum: string) => `${sum} is missing`,
     over: (sum: string) => `${sum} too much`,
     noCause: 'No single sale, refund or note has this amount.',
+    takenOutside: (sum: string) =>
+      `This till took ${sum} in cash while no drawer was in it. Did you count that too?`,
+    paidOutside: (sum: string) =>
+      `This till paid out ${sum} while no drawer was in it. Did that come from this drawer?`,
     piece: (value: string) => `Was one ${value} miscounted, or given as wrong change?`,
     movement: (number: number) => `Was the cash of movement ${number} really moved?`,
     orders: {

@@ -32,6 +32,10 @@ export function CashVerdict(props: { shift: Shift; section: Section; causes?: re
 
 function Likely({ cause, currency }: { cause: Cause; currency: string }) {
   if (cause.is === 'piece') return text.piece(formatMoney(cause.valueMinor, currency, 'short'))
+  if (cause.is === 'outside-shift')
+    return text[cause.amountMinor > 0 ? 'takenOutside' : 'paidOutside'](
+      formatMoney(Math.abs(cause.amountMinor), currency),
+    )
   if (cause.is === 'movement') return text.movement(cause.number)
   return (
     <>

@@ -97,7 +97,7 @@ test(
 
     const troubles: [string, () => Promise<void>, () => Promise<void>][] = [
       [
-        'Stock: The printer is paused.',
+        'Ticket printer: The printer is paused.',
         () => cups.admin('cupsdisable', 'Stock'),
         () => cups.admin('cupsenable', 'Stock'),
       ],

@@ -143,5 +143,11 @@ export function scannedTicket(text: string): { orderId: string; place: Place; is
   return { orderId, place: { eventId, areaId, slot }, issue }
 }
 
-/** The test ticket's code. Its end has the characters that a scanner with a wrong keyboard layout gets wrong. */
-export const testTicketCode = 'TESTTICKET-YZ-AQ-0123'
+/** Its end has the characters that a scanner with a wrong keyboard layout gets wrong. Older tills print only this. */
+const testWords = 'TESTTICKET-YZ-AQ-0123'
+
+/** The test ticket's code. It is as long as a real one, so that it is printed as finely. */
+export const testTicketCode = `${testWords}-`.padEnd(200, alphabet)
+
+export const isTestTicket = (text: string): boolean =>
+  [testTicketCode, testWords].includes(text.toUpperCase())

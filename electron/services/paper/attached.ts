@@ -39,6 +39,8 @@ export function attachPrinters(options: {
 }): Attached {
   const { settings, printers, onChange } = options
   const states = new Map<string, PrinterView['state']>()
+  /** What the system calls each printer for people, once it has listed it. */
+  const labels = new Map<string, string>()
   let last: { key: string; printer: Printer } | undefined
   let running: { key: string; dropped: AbortController } | undefined
 
@@ -61,7 +63,7 @@ export function attachPrinters(options: {
     return { key, print, look: printer.look }
   }
   const ofSystem = (own: InstalledPrinter): Known => ({
-    ...systemOutlet(own, options),
+    ...systemOutlet(own, options, label => labels.set(own.name, label)),
     key: own.name,
     name: own.name,
   })
@@ -118,7 +120,7 @@ export function attachPrinters(options: {
         paperLow: printer?.paperLow ?? false,
         ...(own && { settings: own }),
         ...(systemPrinter && { systemPrinter }),
-        ...(troubled?.name && { name: troubled.name }),
+        ...(troubled?.name && { name: labels.get(troubled.name) ?? troubled.name }),
         ...(printer?.model && { model: printer.model }),
       }
     },

@@ -1,5 +1,5 @@
 import { id } from '#shared/domain/ids'
-import { scannedTicket, testTicketCode } from '#shared/domain/ticket-code'
+import { isTestTicket, scannedTicket } from '#shared/domain/ticket-code'
 import type { Reading } from '../../ui/scanner/strokes'
 
 /** `T01`; the demonstration has `F01`, and `populate` makes `P1-3`. */
@@ -15,7 +15,7 @@ export const longestCode = 400
 const shapes = {
   /** A visitor's code is the number with eight more characters. */
   order: (text: string) => matches(`^${number}(-[A-Z2-7]{8})?$`)(text) || scannedTicket(text) !== undefined,
-  test: (text: string) => text.toUpperCase() === testTicketCode,
+  test: isTestTicket,
   several: (text: string) =>
     matches(`^${number}[\\]A-Z]|\\w{8}${number}$`)(text) ||
     [...text.slice(0, longestCode)].some((_, end) => scannedTicket(text.slice(0, end))),

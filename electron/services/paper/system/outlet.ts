@@ -17,6 +17,7 @@ const slowMs = 20_000
 export function systemOutlet(
   { name, paper }: InstalledPrinter,
   { printers: host, log }: { printers?: SystemPrinters | undefined; log: Log },
+  onLabel: (label: string) => void,
 ): Outlet {
   const printers = () => {
     if (!host) throw new PrinterFailure('needs-desktop')
@@ -29,6 +30,7 @@ export function systemOutlet(
   async function look() {
     const printer = await listed()
     if (!printer) throw new PrinterFailure('gone')
+    onLabel(printer.label)
     if (printer.problem === 'refused') throw new PrinterFailure('refused')
     return printer.problem
   }

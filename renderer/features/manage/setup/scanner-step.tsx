@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { testTicketCode } from '#shared/domain/ticket-code'
+import { isTestTicket, testTicketCode } from '#shared/domain/ticket-code'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
@@ -10,7 +10,7 @@ type Heard = keyof typeof text.heard
 
 /** The code's first word is the same on every Latin keyboard. */
 function verdictOn(code: string): Heard {
-  if (code.toUpperCase() === testTicketCode) return 'right'
+  if (isTestTicket(code)) return 'right'
   return code.toUpperCase().includes(testTicketCode.split('-')[0] ?? '') ? 'layout' : 'other'
 }
 

@@ -9,8 +9,9 @@ const configuration: Configuration = {
   appId: 'org.ticketcd.box-office',
   directories: { output: 'dist', buildResources: 'resources/icons' },
   files: ['package.json', 'out/main/**/*', 'out/preload/**/*', 'out/renderer/**/*', '!**/*.{map,ts,mts,cts}'],
-  // The operating system loads native libraries, and cannot read them from an archive.
+  // The operating system loads native libraries and the icon, and cannot read them from an archive.
   asarUnpack: [
+    'out/main/**/*.png',
     'node_modules/@duckdb/node-bindings*/**/*',
     'node_modules/@node-rs/**/*',
     'node_modules/@napi-rs/**/*',

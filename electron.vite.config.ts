@@ -17,6 +17,8 @@ const page = pageConfig()
 export default defineConfig({
   main: {
     plugins: [leanHttp()],
+    // electron-vite copies no file from this folder. The default is resources/, whose icon the packages need.
+    publicDir: 'out/unused',
     // fflate's build for Node declares `require`, which collides with the one that electron-vite adds to a chunk.
     resolve: { alias: [{ find: /^fflate$/, replacement: 'fflate/browser' }] },
     build: {

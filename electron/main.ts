@@ -13,9 +13,10 @@ import { isOfPage, PAGE_SCHEME, PAGE_URL, servePageFiles } from './desktop/page-
 import { handOutPorts } from './desktop/page-ports'
 import { printPages } from './desktop/page-printing'
 import { systemPrinters } from './desktop/printers'
-import { systemSecrets } from './desktop/secrets'
+import { keepKeyringEntry, systemSecrets } from './desktop/secrets'
 import { answerStarter } from './desktop/starter'
 import { keepUserDataIn } from './desktop/user-data'
+import { followUsersChoice } from './desktop/users-choice'
 import { openWindows } from './desktop/windows'
 import { answerTo, type Flags, ownArguments, parseFlags } from './hosting/flags'
 import { type Launch, launch } from './hosting/launch'
@@ -70,6 +71,7 @@ function showPage(url: string, isOurs: (url: string) => boolean, flags: Flags, l
   const { defaultSession } = session
   guardPages(defaultSession, isOurs, link => isKiosk || open(url + new URL(link).hash), log)
   printPages(isOurs, log)
+  followUsersChoice()
   atEnd(openDocuments(defaultSession, dataDir, isOurs, log))
   app.once('will-quit', () => defaultSession.flushStorageData())
   const preload = join(bundle, '..', 'preload', 'preload.cjs')
@@ -84,6 +86,7 @@ function showPage(url: string, isOurs: (url: string) => boolean, flags: Flags, l
 if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox()
 answerStarter()
 keepChromiumOffline()
+keepKeyringEntry()
 endInOrder()
 protocol.registerSchemesAsPrivileged([PAGE_SCHEME])
 app.on('window-all-closed', () => isEnding() || lastWindowClosed())

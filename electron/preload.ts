@@ -3,6 +3,7 @@ import { contextBridge, ipcRenderer } from 'electron'
 /** The page's window, as far as it is used here; the rest of this project's Electron side has no DOM. */
 declare const window: {
   location: { origin: string; protocol: string }
+  document: { querySelector(selector: string): { textContent: string | null } | null }
   print(): void
   postMessage(message: string, targetOrigin: string, transfer: readonly unknown[]): void
 }
@@ -17,7 +18,9 @@ contextBridge.executeInMainWorld({
   func: (print: () => void) => {
     window.print = print
   },
-  args: [() => void ipcRenderer.invoke('ticketcd:print')],
+  args: [
+    () => void ipcRenderer.invoke('ticketcd:print', window.document.querySelector('main h1')?.textContent),
+  ],
 })
 
 // A window on a running browser host reaches its terminal as a browser does.
@@ -27,4 +30,6 @@ if (window.location.protocol === 'app:')
     requestPort: () => ipcRenderer.send('ticketcd:request-port'),
     /** Returns the page as a PDF, as it would be printed. Undefined on failure, which the user has already been shown. */
     pageAsPdf: () => ipcRenderer.invoke('ticketcd:page-as-pdf'),
+    /** Names the page's language and theme, for menus and dialogs. */
+    showsAs: (choice: unknown) => ipcRenderer.send('ticketcd:shows-as', choice),
   })

@@ -29,8 +29,15 @@ test(
     await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
     const held = await counter.seatsHeld()
 
-    // Enter answers the question, and does not sell the basket behind it.
-    await chooseInMenu(app, 'Quit')
+    // Quit closes the other window first. Enter answers the question, and does not sell the basket behind it.
+    const other = await till.openWindow()
+    await (await app.browserWindow(page)).evaluate(window =>
+      Object.assign(window, { isFocused: () => true }).focus(),
+    )
+    await (await app.browserWindow(other)).evaluate(
+      window => void Object.assign(window, { isFocused: () => false }),
+    )
+    await Promise.all([other.waitForEvent('close'), chooseInMenu(app, 'Quit')])
     await expect(page.getByRole('button', { name: 'Keep it open' })).toBeFocused()
     await page.keyboard.press('Enter')
     await expect(page.getByRole('alertdialog')).toBeHidden()

@@ -28,6 +28,8 @@ test(
 
     await page.goto('app://box-office/index.html?language=de#/reports/by-event')
     await expect(page.getByRole('row', { name: /Night Freight/ }).first()).toBeVisible()
+    const app = appOf(page)
+    expect(await app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.at(-1)?.label)).toBe('Hilfe')
     const { out } = catalogues.de.reportsText
     for (const [item, ending, content] of [
       [out.workbook, 'xlsx', /^PK/],
@@ -94,7 +96,7 @@ test(
     await test.step('no printer', async () => {
       await page.keyboard.press('Alt+p')
       await dialogs.answer(/^The page was not printed\. No printer is set up/, 'Save as PDF…')
-      await dialogs.answer(/\.pdf$/, join(folder, 'page.pdf'))
+      await dialogs.answer(/export\.pdf$/, join(folder, 'page.pdf'))
       await expect.poll(content('page.pdf')).toMatch(/^%PDF-/)
     })
 

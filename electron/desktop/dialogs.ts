@@ -1,9 +1,9 @@
 import { BrowserWindow, dialog, type WebContents } from 'electron'
-import { inSystemLanguage } from '#shared/languages/all'
+import { inUsersLanguage } from './users-choice'
 
 export const applicationName = 'TickETCD Box Office'
 
-/** What a dialog says, in English. It is shown in the language of this computer. */
+/** What a dialog says, in English. It is shown in the user's language. */
 export interface Saying {
   message: string
   detail: string
@@ -43,9 +43,9 @@ async function show(
   const options = {
     type: 'warning' as const,
     title: applicationName,
-    message: inSystemLanguage(message),
-    detail: inSystemLanguage(detail),
-    buttons: buttons.map(inSystemLanguage),
+    message: inUsersLanguage(message),
+    detail: inUsersLanguage(detail),
+    buttons: buttons.map(inUsersLanguage),
     defaultId,
     cancelId: 0,
     noLink: true,

@@ -1,8 +1,10 @@
+import { once } from 'node:events'
 import { app, BrowserWindow, Menu, type MenuItemConstructorOptions } from 'electron'
-import { inSystemLanguage } from '#shared/languages/all'
 import { version } from '../../package.json'
 import { applicationName, tell } from './dialogs'
+import { icon } from './icon'
 import { openPath } from './open-path'
+import { inUsersLanguage, usersChoice } from './users-choice'
 
 export interface MenuOptions {
   platform: NodeJS.Platform
@@ -17,8 +19,10 @@ export interface MenuOptions {
  * defaults to one of these keys gets another shortcut or none.
  */
 export function setMenu(options: MenuOptions): void {
-  app.setAboutPanelOptions({ applicationName, applicationVersion: version })
-  Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(options)))
+  app.setAboutPanelOptions({ applicationName, applicationVersion: version, iconPath: icon })
+  const build = () => Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(options)))
+  usersChoice.on('language', build)
+  build()
 }
 
 /** Gives fields and selected text the menu of the right mouse button that a browser has, and Electron lacks. */
@@ -30,10 +34,10 @@ export function offerEditing(window: BrowserWindow): void {
 }
 
 const editItems = (): MenuItemConstructorOptions[] => [
-  { role: 'cut', label: inSystemLanguage('Cut') },
-  { role: 'copy', label: inSystemLanguage('Copy') },
-  { role: 'paste', label: inSystemLanguage('Paste') },
-  { role: 'selectAll', label: inSystemLanguage('Select all') },
+  { role: 'cut', label: inUsersLanguage('Cut') },
+  { role: 'copy', label: inUsersLanguage('Copy') },
+  { role: 'paste', label: inUsersLanguage('Paste') },
+  { role: 'selectAll', label: inUsersLanguage('Select all') },
 ]
 
 function menuTemplate({
@@ -46,36 +50,36 @@ function menuTemplate({
   return [
     ...(onMac ? [{ role: 'appMenu' } as const] : []),
     {
-      label: inSystemLanguage('File'),
+      label: inUsersLanguage('File'),
       submenu: [
         {
           id: 'new-window',
-          label: inSystemLanguage('New window'),
+          label: inUsersLanguage('New window'),
           accelerator: 'CmdOrCtrl+N',
           click: openWindow,
         },
         { type: 'separator' },
-        { role: 'close', label: inSystemLanguage('Close window') },
+        { role: 'close', label: inUsersLanguage('Close window') },
         ...(onMac
           ? []
-          : [{ label: inSystemLanguage('Quit'), accelerator: 'CmdOrCtrl+Q', click: closeWindows }]),
+          : [{ label: inUsersLanguage('Quit'), accelerator: 'CmdOrCtrl+Q', click: closeWindows }]),
       ],
     },
     {
-      label: inSystemLanguage('Edit'),
+      label: inUsersLanguage('Edit'),
       submenu: [...undoItems(onMac), { type: 'separator' }, ...editItems()],
     },
     {
-      label: inSystemLanguage('View'),
+      label: inUsersLanguage('View'),
       submenu: [
-        { role: 'resetZoom', label: inSystemLanguage('Actual size') },
-        { role: 'zoomIn', label: inSystemLanguage('Larger') },
-        { role: 'zoomOut', label: inSystemLanguage('Smaller') },
+        { role: 'resetZoom', label: inUsersLanguage('Actual size') },
+        { role: 'zoomIn', label: inUsersLanguage('Larger') },
+        { role: 'zoomOut', label: inUsersLanguage('Smaller') },
         { type: 'separator' },
         // This role's default shortcut is F11 on Linux and Windows.
         {
           role: 'togglefullscreen',
-          label: inSystemLanguage('Full screen'),
+          label: inUsersLanguage('Full screen'),
           accelerator: onMac ? 'Ctrl+Cmd+F' : 'Alt+Enter',
         },
         ...(developing ? [{ type: 'separator' } as const, { role: 'toggleDevTools' } as const] : []),
@@ -84,15 +88,15 @@ function menuTemplate({
     ...(onMac ? [{ role: 'windowMenu' } as const] : []),
     {
       role: 'help',
-      label: inSystemLanguage('Help'),
+      label: inUsersLanguage('Help'),
       submenu: [
         {
-          label: inSystemLanguage('Open data folder'),
+          label: inUsersLanguage('Open data folder'),
           click: (_item, window) => void showFolder(dataDir, contentsOf(window)),
         },
         ...(onMac
           ? []
-          : [{ type: 'separator' } as const, { role: 'about', label: inSystemLanguage('About') } as const]),
+          : [{ type: 'separator' } as const, { role: 'about', label: inUsersLanguage('About') } as const]),
       ],
     },
   ]
@@ -103,17 +107,28 @@ async function showFolder(dataDir: string, page: Electron.WebContents | undefine
   await tell(page, { message: 'This computer has no program that shows folders.', detail: dataDir })
 }
 
-/** Quits by closing all windows, so that the last one can ask for confirmation. The role `quit` would skip that. */
-function closeWindows(): void {
-  for (const window of BrowserWindow.getAllWindows()) window.close()
+/** A window that has not closed after this long is asking something, and the others stay open. */
+const closingMs = 5_000
+
+/** Quits by closing the windows in turn, so that the last one can ask for confirmation. The role `quit` would skip that. */
+async function closeWindows(): Promise<void> {
+  const inFrontLast = BrowserWindow.getAllWindows().sort(
+    (a, b) => Number(a.isFocused()) - Number(b.isFocused()),
+  )
+  for (const window of inFrontLast) {
+    if (window.isDestroyed()) continue
+    const closed = once(window, 'closed', { signal: AbortSignal.timeout(closingMs) })
+    window.close()
+    if (!(await closed.catch(() => undefined))) return
+  }
 }
 
 /** The browser handles undo in text fields itself, except on a Mac, where Cmd+Z works only through the menu's role. */
 function undoItems(onMac: boolean): MenuItemConstructorOptions[] {
   if (onMac) return [{ role: 'undo' }, { role: 'redo' }]
   return [
-    { label: inSystemLanguage('Undo'), click: (_item, window) => contentsOf(window)?.undo() },
-    { label: inSystemLanguage('Redo'), click: (_item, window) => contentsOf(window)?.redo() },
+    { label: inUsersLanguage('Undo'), click: (_item, window) => contentsOf(window)?.undo() },
+    { label: inUsersLanguage('Redo'), click: (_item, window) => contentsOf(window)?.redo() },
   ]
 }
 

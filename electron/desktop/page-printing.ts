@@ -10,9 +10,9 @@ const pageNumber = `<p style="width: 100%; margin: 0 12mm; text-align: right; fo
 
 /** Prints a page at its request, or renders it as a PDF that the page then hands over (documents.ts). */
 export function printPages(isOurs: (url: string) => boolean, log: Log): void {
-  const answer = (channel: string, work: (page: WebContents, log: Log) => unknown) =>
-    ipcMain.handle(channel, event => {
-      if (isFromOurPage(event, isOurs)) return work(event.sender, log)
+  const answer = (channel: string, work: (page: WebContents, log: Log, heading: unknown) => unknown) =>
+    ipcMain.handle(channel, (event, heading) => {
+      if (isFromOurPage(event, isOurs)) return work(event.sender, log, heading)
       log.warn(
         { 'event.action': 'pdf-denied', 'url.full': event.senderFrame?.url },
         'refused to print for a page that is not ours',
@@ -24,7 +24,7 @@ export function printPages(isOurs: (url: string) => boolean, log: Log): void {
 }
 
 /** Opens the system's print dialog. Where that leads to no paper, it says so and offers a PDF. */
-async function print(page: WebContents, log: Log): Promise<void> {
+async function print(page: WebContents, log: Log, heading: unknown): Promise<void> {
   const hasPrinter = (await page.getPrintersAsync()).length > 0
   const problem = hasPrinter ? await printInDialog(page) : 'no printer'
   if (problem === undefined) return
@@ -32,7 +32,12 @@ async function print(page: WebContents, log: Log): Promise<void> {
   const detail = hasPrinter ? 'The printer did not take it.' : 'No printer is set up on this computer.'
   if (!(await offer(page, { message: 'The page was not printed.', detail }, 'Save as PDF…'))) return
   const pdf = await pdfOf(page, log)
-  if (pdf) await saveAs(page, 'box-office.pdf', pdf, log)
+  if (pdf) await saveAs(page, `${nameFrom(heading)}.pdf`, pdf, log)
+}
+
+function nameFrom(heading: unknown): string {
+  const words = typeof heading === 'string' ? heading.slice(0, 80).match(/[\p{L}\p{N}]+/gu) : null
+  return words?.join('-').toLowerCase() ?? 'box-office'
 }
 
 /** @returns what went wrong, unless the page was printed or the user cancelled */

@@ -45,3 +45,14 @@ async function isKeyKnown({ encrypt }: Keyring): Promise<boolean> {
   if (safeStorage.getSelectedStorageBackend() === 'basic_text') return true
   return (await encrypt('probe')).toString('latin1').startsWith('v10')
 }
+
+/**
+ * Chromium names its entry in the keyring after the application, shortly before it is ready. Up to 0.10.0, a checkout
+ * ran under the name "Electron", and its secrets open only with that entry.
+ */
+export function keepKeyringEntry(): void {
+  if (app.isPackaged) return
+  const name = app.getName()
+  app.setName('Electron')
+  app.once('ready', () => app.setName(name))
+}

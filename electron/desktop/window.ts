@@ -2,6 +2,7 @@ import { app, BrowserWindow, nativeTheme } from 'electron'
 import type { Log } from '../logging/log'
 import { applicationName } from './dialogs'
 import { keepDrawn } from './drawing'
+import { icon } from './icon'
 import { offerEditing } from './menu'
 import { askAboutUnsaved } from './unsaved'
 import { nextPlace, rememberPlace, SMALLEST } from './window-place'
@@ -31,6 +32,7 @@ export function openWindow(
     ...(isKiosk && { kiosk: true }),
     show: false,
     title: applicationName,
+    ...(process.platform === 'linux' && { icon }),
     backgroundColor: nativeTheme.shouldUseDarkColors ? BACKGROUND.dark : BACKGROUND.light,
     webPreferences: {
       preload,

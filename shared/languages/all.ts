@@ -7,9 +7,11 @@ import { toEnglishFrom } from './typed'
 /** Every language at once, for the core. A page loads only the languages that it shows. */
 export const catalogues: Record<Language, Catalogue> = { en, de }
 
-/** Translates the core's own menus and dialogs into the language of this computer. */
-export const inSystemLanguage = translatorOf(
-  catalogues[knownLanguage(Intl.DateTimeFormat().resolvedOptions().locale) ?? 'en'].coreText.sentences,
+/** Makes a function that translates the core's own menus and dialogs. */
+export const translatorInto = (language: Language) => translatorOf(catalogues[language].coreText.sentences)
+
+export const inSystemLanguage = translatorInto(
+  knownLanguage(Intl.DateTimeFormat().resolvedOptions().locale) ?? 'en',
 )
 
 let readers: ((typed: string) => string)[] | undefined

@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo } from 'react'
+import { CopyState } from './copy-state'
 import { daysOf, type Period } from './rules/days'
 import { openingPeriod } from './rules/opening'
 import { useAsked } from './use-asked'
@@ -22,5 +23,9 @@ export function OnDayWithSales(props: {
     const days = rowsOf(pages?.[0], 'by-day').map(([day]) => String(day))
     return openingPeriod(usual, days, today)
   }, [pages, usual, today])
-  return pages || period || state.status === 'failed' ? children(opening) : null
+  return pages || period || state.status === 'failed' ? (
+    children(opening)
+  ) : (
+    <CopyState state={{ phase: 'opening' }} />
+  )
 }

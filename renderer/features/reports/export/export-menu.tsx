@@ -56,6 +56,7 @@ export function ExportMenu({ page, name, when, event, days, chart, told }: Expor
   const [asked] = useAsked()
   const { revision, at } = page
   const rows = rowsOf(page, name)
+  const house = useTerminal(state => state.welcome?.venueName)
   const booksLanguage = useTerminal(state => languageFor('books', state.welcome?.languages))
   /** Tables are in the language of the house's books, whatever the screen shows. */
   const report = async () => {
@@ -75,7 +76,11 @@ export function ExportMenu({ page, name, when, event, days, chart, told }: Expor
   const csv = async () => csvOf(name, rows, await report())
   const parquet = async () => parquetOf(await report())
   const picture = (data: ChartData) =>
-    pictureOf(data, booksText.reports[name].question, `${when} · ${reportsText.stamp.revision(revision)}`)
+    pictureOf(
+      data,
+      booksText.reports[name].question,
+      [house, when, reportsText.stamp.revision(revision)].filter(Boolean).join(' · '),
+    )
   const { ticketcd: desktop } = window
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {
     await menuClosed()

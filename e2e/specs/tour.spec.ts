@@ -3,7 +3,7 @@ import { auditKeyspace } from '../../electron/audit/audit-keyspace'
 import { expectAccessible } from '../drivers/accessible'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
-import { journeyInBothHosts } from '../hosts'
+import { journey } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -11,7 +11,7 @@ const patiently = { timeout: 150_000 }
 
 test(
   'the first five minutes, by mouse: a card, a sale, a second cashier, and each role',
-  journeyInBothHosts,
+  journey,
   async ({ startTill }) => {
     // A till of its own, because the second cashier leaves a terminal, a user and a Z report in the house.
     const till = await startTill({ demo: true, nodes: 1 })

@@ -2,14 +2,17 @@ import { expect, it } from 'vitest'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import { checkFigures } from '../book-keeper'
 import { quietLog as log } from '../testing/log'
+import { soaking } from '../testing/seed'
 import { workerCluster } from '../testing/worker-cluster'
 import { loadDemo } from '.'
 
-it.each([
-  ['five past midnight on New Year’s Day', '2027-01-01T00:05:00.000Z'],
+const moments = [
   ['a Monday just after the doors open, the day after the clocks went forward', '2027-03-29T09:02:00.000Z'],
+  ['five past midnight on New Year’s Day', '2027-01-01T00:05:00.000Z'],
   ['a Friday afternoon', '2026-11-20T16:45:00.000Z'],
-])(
+]
+
+it.each(soaking ? moments : moments.slice(0, 1))(
   'the audit and the book-keeper find nothing wrong in a demonstration of %s',
   async (_, now) => {
     const connection = (await workerCluster()).connection()

@@ -6,6 +6,7 @@ import type { Entry } from '../cluster/bulk'
 import { keyspace, releaseLevel, slotPart } from '../keyspace'
 import { demoCustomers, demoHouse, managersTill } from './content'
 import { customerEntry, drawCustomers } from './customers'
+import { hallEntries } from './halls'
 import { mapInSlices } from './in-slices'
 import { type Happening, Office, occasionAt } from './office'
 import { audienceOf } from './past-sales'
@@ -58,6 +59,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
       key: keyspace.section.key(section.venueId, section.sectionId),
       value: keyspace.section.encode(section),
     })),
+    ...hallEntries(sections, enrolledAt),
     ...demoHouse.tills.map(({ terminalId, name }) => ({
       key: keyspace.terminal.key(terminalId),
       value: keyspace.terminal.encode({

@@ -72,6 +72,8 @@ const house = z.strictObject({
     boxOfficeOpenHours: count,
   }),
   hall: z.strictObject({
+    layoutName: z.string(),
+    licensedCapacity: count,
     stage,
     seatPitch: z.number(),
     nearestRadius: z.number(),

@@ -24,7 +24,7 @@ const hashed = ['config:demo', ...demoHouse.users.map(({ username }) => keyspace
 const withoutPeople = (kvs: readonly KeyValue[]) => sorted(kvs.filter(({ key }) => !hashed.includes(key)))
 
 describe('loading the demonstration', () => {
-  it('fills an empty cluster with values that can be read, and people who can sign in', async () => {
+  it('fills an empty cluster with values that can be read, and people who can sign in, once', async () => {
     const connection = (await workerCluster()).connection()
     const sentences: string[] = []
     const options = { connection, now, seed: 1, log, onProgress: (text: string) => sentences.push(text) }
@@ -42,11 +42,7 @@ describe('loading the demonstration', () => {
       expect(user).toMatchObject({ role, state: 'active' })
       expect(await passwordFits(user?.passwordHash, password)).toBe(true)
     }
-  })
 
-  it('leaves a loaded demonstration alone', async () => {
-    const connection = (await workerCluster()).connection()
-    await loadDemo({ connection, now, seed: 1, log })
     const { revision } = await connection.range('a', 'b')
     expect(await loadDemo({ connection, now: now + 1, seed: 2, log })).toEqual({ outcome: 'already-loaded' })
     expect((await connection.range('a', 'b')).revision).toBe(revision)
@@ -103,6 +99,6 @@ describe('loading the demonstration', () => {
     expect(outcomes.map(({ outcome }) => outcome)).toEqual(['loaded', 'loaded'])
     const kvs = await everything(one)
     expect(kvs.filter(({ key, version }) => version > 1 && key !== 'config:demo')).toEqual([])
-    expect(kvs.filter(({ key }) => key.startsWith('user:')).length).toBe(307)
+    expect(kvs.filter(({ key }) => key.startsWith('user:')).length).toBe(309)
   })
 })

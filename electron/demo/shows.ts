@@ -10,6 +10,7 @@ import {
   type Performance,
   type Production,
 } from './content'
+import { planOfRoom } from './halls'
 import { hallSections } from './seating'
 
 /** One evening of the programme, with everything that is sold for it. */
@@ -60,6 +61,7 @@ function programmeShows(
         start: instantText(start),
         doors: instantText(start.subtract({ minutes: room.doorsMinutesBefore })),
         venueId: demoHouse.venue.venueId,
+        ...(room.areas === 'hall' && { plan: planOfRoom(room.room) }),
         status: 'on-sale',
         currency: demoHouse.venue.currency,
         salesFrom: instantText(calendar.boxOfficeOpens(-production.announcedDaysAgo)),

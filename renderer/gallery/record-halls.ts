@@ -7,7 +7,7 @@ import { first } from './first'
 
 export const recordedLayout = { hallId: 'market-hall', layoutId: 'usual' }
 
-/** Makes a hall of the demonstration's seats, takes its first row out in a second version, and moves a performance. */
+/** Takes the first row out of the demonstration's hall in a second version, and moves a performance to it. */
 export async function recordHalls(till: TerminalClient, eventId: string) {
   const { halls, moves } = till
   const editor = { hallId: recordedLayout.hallId, editorId: 'gallery' }
@@ -16,15 +16,8 @@ export async function recordHalls(till: TerminalClient, eventId: string) {
     const { textId } = await savePlan(halls, to, drawn)
     return { ...recordedLayout, ...(await halls.publish({ ...to, textId })) }
   }
-  const whole = unpackPlan((await halls.readLoose()).pieces)
-  await halls.create({
-    ...recordedLayout,
-    name: 'Market Hall',
-    layoutName: 'Proscenium',
-    licensedCapacity: 900,
-  })
+  const whole = unpackPlan((await halls.readNewest(recordedLayout)).pieces)
   await halls.open({ ...editor, takeOver: false })
-  await moves.move({ operationId: newId(), eventId, plan: await publish(whole), choices: [] })
   const sections = whole.sections.map((one, n) => (n === 0 ? { ...one, rows: one.rows.slice(1) } : one))
   const plan = await publish({ ...whole, sections })
   await halls.close(editor)

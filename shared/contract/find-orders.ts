@@ -36,7 +36,7 @@ export const orderRow = z.looseObject({
   status: orderState,
   isInvoiced: z.boolean(),
   matched,
-  startedAt: z.string(),
+  madeAt: z.string(),
   terminalId: z.string(),
   sellerName: z.string(),
   buyer: buyerName.optional(),

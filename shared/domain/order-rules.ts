@@ -295,3 +295,17 @@ export const nameOn = ({
   erasedAt,
 }: Pick<Order, 'customerName' | 'invoice' | 'erasedAt'>): string | undefined =>
   erasedAt ? undefined : (customerName ?? invoice?.buyer.name)
+
+/** When an order was made, as its first receipt or its invoice says. A reservation knows only when its sale began. */
+export function madeAt({
+  orderId,
+  payments,
+  invoice,
+  startedAt,
+}: Pick<Order, 'orderId' | 'payments' | 'invoice' | 'startedAt'>): string {
+  return (
+    invoice?.issuedAt ??
+    payments.find(({ paymentId }) => paymentId.startsWith(`${orderId}.`))?.at ??
+    startedAt
+  )
+}

@@ -2,7 +2,7 @@ import type { VisitorOrder } from '#shared/contract/audience'
 import { readCollectCode } from '#shared/domain/collect-code'
 import { depositedMinor } from '#shared/domain/deposits'
 import type { Order } from '#shared/domain/order'
-import { keptLines } from '#shared/domain/order-rules'
+import { keptLines, madeAt } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
 import { withEventsNow } from '../../replica'
 import type { AudienceParts } from '../audience-parts'
@@ -24,7 +24,7 @@ export function shownOrder(parts: Uses<'replica'>, stored: Order): VisitorOrder 
   return {
     ...order,
     code: collectCode(parts, order),
-    at: order.startedAt,
+    at: madeAt(order),
     lines: shownTickets(order, order.status === 'sold' ? keptLines(order) : order.lines),
     mayCancel: mayCancel(parts, order),
   }

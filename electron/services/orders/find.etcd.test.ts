@@ -214,6 +214,25 @@ describe('an order is found', () => {
     expect(own.rows.map(({ number }) => number)).toEqual(made.filter(n => n.startsWith('T01')).slice(0, 20))
   })
 
+  it('at the till where it was paid too, once, and with the time of its receipt', async () => {
+    const collectedHere = async (till: TestTerminal, slot: number) => {
+      const sale = newSale()
+      await till.selling.hold(till.seller, { ...sale, wanted: seats(slot) })
+      const { order } = await till.selling.reserve(till.seller, { ...sale, until: '2999-01-01T00:00:00Z' })
+      const payments = cash(hall.adultMinor)
+      await north.selling.collect(north.seller, { operationId: newId(), orderId: order.orderId, payments })
+    }
+    await collectedHere(north, 0)
+    await collectedHere(south, 1)
+    const sold = await sellSeats(north, [2])
+    for (const at of ['this-terminal', 'all'] as const)
+      expect((await recent(at)).rows).toMatchObject([
+        { number: 'T01-000002', madeAt: sold.settledAt },
+        { number: 'T02-000001' },
+        { number: 'T01-000001' },
+      ])
+  })
+
   it('in no way when nothing is meant', async () => {
     expect(await orders.find({ of: { by: 'text', text: '!!' } })).toEqual({ rows: [], notSold: [] })
     expect((await recent('all')).rows).toEqual([])

@@ -123,7 +123,7 @@ async function recent(
     [...ends]
       .filter(([id]) => at === 'all' || id === terminalId)
       .map(async ([id, last]) => {
-        const made = ordersMadeBefore(connection, id, after === undefined ? last + 1 : last)
+        const made = ordersMadeBefore(connection, id, after === undefined ? last + 1 : last, at !== 'all')
         return { id, made, next: (await made.next()).value as Made | undefined }
       }),
   )

@@ -1,21 +1,21 @@
 import type { BuyerName, OrderRow } from '#shared/contract/find-orders'
 import { keptGoods } from '#shared/domain/goods'
 import type { Order } from '#shared/domain/order'
-import { dueBackMinor, keptLines, nameOn, returnedMinor } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, madeAt, nameOn, returnedMinor } from '#shared/domain/order-rules'
 
 /** How many places of an event a list names. */
 const namedPlaces = 8
 
 /** An order as it stands in a list. */
 export function orderRow(order: Order, matched: OrderRow['matched'], buyer: BuyerName | undefined): OrderRow {
-  const { orderId, number, status, startedAt, terminalId, sellerName, totalMinor, currency } = order
+  const { orderId, number, status, terminalId, sellerName, totalMinor, currency } = order
   return {
     orderId,
     number,
     status,
     isInvoiced: order.invoice !== undefined,
     matched,
-    startedAt,
+    madeAt: madeAt(order),
     terminalId,
     sellerName,
     totalMinor,

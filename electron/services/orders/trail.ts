@@ -98,11 +98,15 @@ export interface Made {
   n: number
 }
 
-/** Lazily reads the orders that a terminal made before record `n`, the newest first. */
+/**
+ * Lazily reads the orders that a terminal made before record `n`, the newest first.
+ * @param withCollected also those of other terminals that were paid at this one
+ */
 export async function* ordersMadeBefore(
   connection: Connection,
   terminalId: string,
   n: number,
+  withCollected: boolean,
 ): AsyncGenerator<Made, void> {
   for (let to = n; to > 1; to -= readAtOnce) {
     const from = Math.max(1, to - readAtOnce)
@@ -112,7 +116,7 @@ export async function* ordersMadeBefore(
     )
     for (const kv of kvs.reverse()) {
       const record = keyspace.audit.decode(kv.value)
-      if (record.ok && isCreation(record.value))
+      if (record.ok && (isCreation(record.value) || (withCollected && isCollectedFromOther(record.value))))
         yield { orderKey: record.value.subject, at: record.value.at, n: record.value.n }
     }
   }
@@ -154,3 +158,6 @@ function isCreation({ action, detail, subject }: AuditRecord): boolean {
   const isMaking = creations.has(action) && detail.operationId === undefined
   return (isMaking || isAction(action, 'brought-back')) && subject.startsWith(keyspace.order.prefix())
 }
+
+const isCollectedFromOther = ({ action, detail, terminalId }: AuditRecord): boolean =>
+  isAction(action, 'sale') && !String(detail.number).startsWith(`${terminalId}-`)

@@ -1,11 +1,13 @@
 import type { Wanted } from '#shared/contract/selling'
-import { whyNotOnSale } from '#shared/domain/event'
+import { type TicketType, whyNotOnSale } from '#shared/domain/event'
 import { isForOne } from '#shared/domain/price-terms'
-import { type HouseState, type ReplicaState, summarise, venueOf } from '../../replica'
+import { freeSlots, type HouseState, type ReplicaState, summarise, venueOf } from '../../replica'
 
 const partySizes = [1, 2, 2, 2, 3, 4]
 /** She leaves a tenth of each house, and at least this many places, to the person at the counter. */
 const leftAtLeast = 20
+/** She also leaves this many seats of each ticket type that sells zones. */
+const leftOfZones = 10
 /** How many of her customers want the event that is in view. */
 const shareInView = 0.8
 /** The others want one of this many next events. */
@@ -47,9 +49,18 @@ function wishesFor(house: HouseState, count: number, nowMs: number, timeZone?: s
   return [...house.ticketTypes.values()].flatMap(({ value: type }) => {
     const price = type.prices.find(own => own.priceMinor > 0 && isForOne(own))
     if (!event || !price || whyNotOnSale(event, type, nowMs, timeZone)) return []
+    if (type.sells.by === 'zones' && freeIn(house, type.sells) - count < leftOfZones) return []
     const isStanding =
       type.sells.by === 'area' && house.areas.get(type.sells.areaId)?.area?.value.kind !== 'seated'
     const wish = { eventId: event.eventId, ticketType: type.type, priceType: price.priceType, count }
     return { ...wish, pick: isStanding ? 'any' : 'best' }
   })
+}
+
+function freeIn(house: HouseState, { zones }: TicketType['sells'] & { by: 'zones' }): number {
+  return [...house.areas.values()].flatMap(({ area, claims, section }) => {
+    const free = new Set(freeSlots(claims, area?.value.capacity ?? 0))
+    const seats = section?.rows.flatMap(row => row.seats) ?? []
+    return seats.filter(({ slot, zone }) => free.has(slot) && zones.includes(zone))
+  }).length
 }

@@ -65,6 +65,8 @@ it('sells beside an open basket and tray, leaves the last places, and closes her
   await eventually(closings).toHaveLength(1)
   await eventually(row).toMatchObject({ sold: cashier.state().tickets, held: 2 })
   expect(row()?.left).toBe(20)
+  const seatsTaken = await house.all(keyspace.claim.prefix(smallHouse.eventId, smallHouse.hall.areaId))
+  expect(seatsTaken.length).toBeLessThanOrEqual(10)
   const [closing] = await closings()
   expect(closing?.shift).toMatchObject({ drawer: 10, cashier: 'second.cashier' })
   const orders = (await house.all(keyspace.order.prefix())).map(keyspace.order.read)

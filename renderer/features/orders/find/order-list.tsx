@@ -98,7 +98,7 @@ const cell = 'border-line border-b px-4 py-1.5 align-middle narrow:px-2.5'
 function Row({ row }: { row: OrderRow }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
-  const { orderId, number, status, startedAt, sellerName, terminalId, buyer, currency } = row
+  const { orderId, number, status, madeAt, sellerName, terminalId, buyer, currency } = row
   const [event, ...others] = row.events
   return (
     <tr className="relative h-12 transition-colors focus-within:bg-accent-soft hover:bg-hover/60">
@@ -112,7 +112,7 @@ function Row({ row }: { row: OrderRow }) {
         </Link>
       </td>
       <td className={classes(cell, 'whitespace-nowrap text-ink-soft')}>
-        <time dateTime={startedAt}>{dayAndTime(startedAt, now, timeZone)}</time>
+        <time dateTime={madeAt}>{dayAndTime(madeAt, now, timeZone)}</time>
       </td>
       <td className={cell}>
         <StatusTag

@@ -4,7 +4,7 @@ import { Link } from 'wouter'
 import type { OrderView } from '#shared/contract/find-orders'
 import { depositedMinor } from '#shared/domain/deposits'
 import { keptGoods } from '#shared/domain/goods'
-import { dueBackMinor, keptLines, nameOn, returnedMinor } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, madeAt, nameOn, returnedMinor } from '#shared/domain/order-rules'
 import { useOrderMail } from '../../../stores/mail'
 import { useTimeZone } from '../../../stores/terminal'
 import { dayAndTime, shortDay } from '../../../ui/dates'
@@ -102,7 +102,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
 function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
-  const { number, status, startedAt, sellerName, terminalId, invoice, reservedUntil, currency } = order
+  const { number, status, sellerName, terminalId, invoice, reservedUntil, currency } = order
   const due = dueBackMinor(order)
   const back = returnedMinor({ refunds: order.refunds.filter(({ isDeposit }) => !isDeposit) })
   const refunded =
@@ -138,7 +138,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
           {buyer?.email && ` · ${buyer.email}`}
           {buyer?.phone && ` · ${buyer.phone}`}
           {' · '}
-          <time dateTime={startedAt}>{dayAndTime(startedAt, now, timeZone)}</time>
+          <time dateTime={madeAt(order)}>{dayAndTime(madeAt(order), now, timeZone)}</time>
           {' · '}
           {ordersText.by(sellerName, terminalId)}
         </p>

@@ -1,6 +1,7 @@
 import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
 import type { OrderView } from '#shared/contract/find-orders'
 import type { MovedSeat, Order, OrderStep, Payment, Refund } from '#shared/domain/order'
+import { madeAt } from '#shared/domain/order-rules'
 
 /** How an order began. */
 export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'payment-begun'
@@ -41,11 +42,11 @@ export function timelineOf({
 }
 
 function beginningOf(order: Order): Happening {
-  const { orderId, startedAt, sellerName, terminalId, payments, lines } = order
+  const { orderId, sellerName, terminalId, payments, lines } = order
   const what = howItBegan(order)
   return {
     id: orderId,
-    at: startedAt,
+    at: madeAt(order),
     what,
     who: sellerName,
     terminalId,

@@ -51,7 +51,7 @@ export function HistoryCard({ username }: { username: string }) {
 
 function Row({ row }: { row: OrderRow }) {
   const timeZone = useTimeZone()
-  const { orderId, number, status, startedAt, events, totalMinor, currency } = row
+  const { orderId, number, status, madeAt, events, totalMinor, currency } = row
   const what = events.map(({ eventName, eventStart, tickets }) =>
     text.bought(tickets, named(eventName), dayAndYear(eventStart, timeZone)),
   )
@@ -66,7 +66,7 @@ function Row({ row }: { row: OrderRow }) {
           <span className="block truncate text-label">
             {what.join(' · ') || basketText.goods.count(row.goods ?? 0)}
           </span>
-          <span className="block text-ink-faint text-meta">{`${number} · ${dayAndYear(startedAt, timeZone)}`}</span>
+          <span className="block text-ink-faint text-meta">{`${number} · ${dayAndYear(madeAt, timeZone)}`}</span>
         </span>
         <StatusTag
           status={status}

@@ -1,0 +1,50 @@
+import type { PlanVersionId } from '#shared/domain/event'
+import type { Section } from '#shared/domain/venue'
+import { packPlan } from '#shared/hall/packed'
+import { placesOf, seatCountOf } from '#shared/hall/plan'
+import { planFromSections } from '#shared/hall/sections'
+import type { Entry } from '../cluster/bulk'
+import { keyspace, planKey } from '../keyspace'
+import { demoHouse, managersTill } from './content'
+
+/** The plan on which the seated room's performances are sold. */
+export const planOfRoom = (hallId: string): PlanVersionId => ({ hallId, layoutId: 'usual', version: 1 })
+
+/** The room with numbered seats as a hall, with the plan that the manager published at `savedAt`. */
+export function hallEntries(sections: readonly Section[], savedAt: string): Entry[] {
+  const { hall, plan, planText } = keyspace
+  const { layoutName, licensedCapacity, stage } = demoHouse.hall
+  const drawn = planFromSections(sections, [stage])
+  const pieces = packPlan(drawn)
+  const textId = 'first'
+  return demoHouse.rooms
+    .filter(({ areas }) => areas === 'hall')
+    .flatMap(({ room: hallId, name }) => {
+      const id = planOfRoom(hallId)
+      const layouts = [{ layoutId: id.layoutId, name: layoutName }]
+      const published = plan.encode({
+        ...id,
+        state: 'published',
+        savedAt,
+        savedBy: managersTill.seller,
+        textId,
+        pieces: pieces.length,
+        places: placesOf(drawn),
+        sections: sections.map(one => {
+          const { sectionId } = one
+          return { areaId: sectionId, sectionId, name: one.name, seats: seatCountOf(one) }
+        }),
+        standing: drawn.standing,
+        zones: drawn.zones,
+        fixtures: drawn.fixtures,
+      })
+      return [
+        { key: hall.key(hallId), value: hall.encode({ hallId, name, licensedCapacity, layouts }) },
+        { key: planKey(id), value: published },
+        ...pieces.map((text, n) => ({
+          key: planText.key(hallId, textId, String(n)),
+          value: planText.encode({ text }),
+        })),
+      ]
+    })
+}

@@ -27,7 +27,9 @@ if (state.hasBasket)
 for (const [name, text] of Object.entries(state.remembers ?? {})) sessionStorage.setItem(name, text)
 for (const [name, text] of Object.entries(state.keeps ?? {})) localStorage.setItem(name, text)
 localStorage.setItem('ticketcd.theme', asked.get('theme') ?? 'system')
+const { day, number, drawer } = recording.drawers['drawers.interim'].shift
 const path = state.path
+  .replace(':shift', `${day}/${number}/${drawer}`)
   .replace(':seated', seated.value.event.eventId)
   .replace(':standing', standing.value.event.eventId)
   .replace(':order', answers['orders.view'].value.order.orderId)

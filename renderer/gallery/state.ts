@@ -6,7 +6,7 @@ import type { Recording } from './recording'
 
 /** One state of one screen: the recording, with what is different. */
 export interface State {
-  /** The screen's address. `:seated` and `:standing` are the recorded events, `:order` the recorded order. */
+  /** The screen's address. `:seated` and `:standing` are the recorded events, `:order` and `:shift` its order and shift. */
   path: string
   /** Shows the audience's page in place of the staff's, with this visitor at it. */
   visitor?(recording: Recording): Partial<Visitor>

@@ -2,8 +2,6 @@ import type { Recording } from '../recording'
 import type { State } from '../state'
 import { refused } from './troubles'
 
-/** The first tray's shift. The safe's is the second. */
-const shift = '2026-03-12/1/1'
 const inUse = ({ answers, drawers }: Recording) => Object.assign(answers, drawers)
 
 export const drawerStates: Record<string, State> = {
@@ -27,17 +25,17 @@ export const drawerStates: Record<string, State> = {
     shows: ({ drawerText }) => drawerText.facts.unclosed(7),
   },
   'drawer/count': {
-    path: `/drawer/count/${shift}`,
+    path: '/drawer/count/:shift',
     change: inUse,
     shows: ({ drawerText }) => drawerText.counting.how,
   },
   'drawer/closed': {
-    path: `/drawer/closed/${shift}`,
+    path: '/drawer/closed/:shift',
     change: inUse,
     shows: ({ drawerText }) => drawerText.notApproved,
   },
   'drawer/failing': {
-    path: `/drawer/closed/${shift}`,
+    path: '/drawer/closed/:shift',
     change: inUse,
     answers: { 'drawers.closing': refused },
     shows: ({ drawerPaperText }) => drawerPaperText.titles.z,

@@ -126,7 +126,7 @@ it.each(['backups', 'summaries'] as const)('refuses a folder for %s that cannot 
 
   const folder = join(parent, 'file', 'below')
   await expect(name(folder)).rejects.toMatchObject({ code: 'FOLDER_UNWRITABLE', data: { folder } })
-  expect((await (await page[part].state()).next()).value?.folder).not.toBe(folder)
+  expect((await (await page[part].state()).next()).value).not.toHaveProperty('folder', folder)
   await name(join(parent, 'new', 'below'))
   expect(await readdir(join(parent, 'new'))).toEqual(['below'])
 })

@@ -26,6 +26,7 @@ test(
     const number = await counter.orderNumber()
     expect((await shownDocument(page, () => page.keyboard.press('d'))).name).toBe(`tickets-${number}.pdf`)
 
+    await page.evaluate(() => localStorage.setItem('ticketcd.theme', 'dark'))
     await page.goto('app://box-office/index.html?language=de#/reports/by-event')
     await expect(page.getByRole('row', { name: /Night Freight/ }).first()).toBeVisible()
     const app = appOf(page)
@@ -44,8 +45,13 @@ test(
       )
       expect(name).toMatch(new RegExp(`^bericht-.+\\.${ending}$`))
       expect(bytes.toString('latin1')).toMatch(content)
-      if (ending === 'pdf' && hasPdfReader)
-        expect(String(execFileSync('pdftotext', [path, '-']))).toMatch(/The Weighhouse · .*20\d\d/)
+      if (ending !== 'pdf' || !hasPdfReader) continue
+      expect(String(execFileSync('pdftotext', [path, '-']))).toMatch(/The Weighhouse · .*20\d\d/)
+      const greys = execFileSync('pdftoppm', ['-gray', '-r', '10', '-singlefile', path]).subarray(20)
+      expect(
+        [greys[0], greys.filter(grey => grey < 100).length / greys.length < 0.05],
+        'white paper',
+      ).toEqual([255, true])
     }
   },
 )

@@ -13,17 +13,20 @@ export const useTheme = create<{ theme: Theme }>(() => ({ theme: storedTheme() }
  * always light.
  */
 export function applyTheme(): void {
+  // Printing changes the computer's theme for the page, which must not bring the dark one back.
+  let isPrinting = false
   const apply = () => {
     const { theme } = useTheme.getState()
     const dark = theme === 'dark' || (theme === 'system' && systemIsDark.matches)
-    document.documentElement.dataset.theme = dark ? 'dark' : 'light'
+    document.documentElement.dataset.theme = dark && !isPrinting ? 'dark' : 'light'
   }
   apply()
   useTheme.subscribe(apply)
-  window.addEventListener('beforeprint', () => {
-    document.documentElement.dataset.theme = 'light'
-  })
-  window.addEventListener('afterprint', apply)
+  for (const type of ['beforeprint', 'afterprint'])
+    window.addEventListener(type, () => {
+      isPrinting = type === 'beforeprint'
+      apply()
+    })
   systemIsDark.addEventListener('change', apply)
 }
 

@@ -94,6 +94,7 @@ export const reportsText: Catalogue['reportsText'] = {
     chart: 'Diagramm als PNG',
     page: 'Seite als PDF',
     print: 'Drucken…',
+    makingPdf: 'PDF wird erstellt…',
     printOrKeep: 'Drucken oder als PDF speichern…',
   },
   chart: {
@@ -185,6 +186,7 @@ export const reportsText: Catalogue['reportsText'] = {
     inAll: sum => `Alles Geld, vor Barrundung: ${sum}.`,
     against: (days, hour) =>
       `Verglichen mit ${days}${hour === undefined ? '' : `, jeweils bis ${String(hour).padStart(2, '0')}:00`}`,
+    until: hour => `Bis ${String(hour).padStart(2, '0')}:00:`,
     from: value => `zuvor ${value}`,
     ofTaken: share => `${share} der Einnahmen`,
     perTicket: amount => `${amount} je Ticket`,

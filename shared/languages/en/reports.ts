@@ -104,6 +104,7 @@ export const reportsText = {
     page: 'Page as PDF',
     print: 'Print…',
     /** In a browser, whose own dialog does both. */
+    makingPdf: 'Making the PDF…',
     printOrKeep: 'Print, or save as PDF…',
   },
 
@@ -209,6 +210,7 @@ export const reportsText = {
     /** For an unfinished day, only the completed hours are compared. */
     against: (days: string, hour: number | undefined) =>
       `Compared with ${days}${hour === undefined ? '' : `, both until ${String(hour).padStart(2, '0')}:00`}`,
+    until: (hour: number) => `Until ${String(hour).padStart(2, '0')}:00:`,
     from: (value: string) => `from ${value}`,
     ofTaken: (share: string) => `${share} of the amount taken`,
     perTicket: (amount: string) => `${amount} per ticket`,

@@ -9,6 +9,7 @@ import {
   Sheet,
   Table2,
 } from 'lucide-react'
+import { useState } from 'react'
 import type { ReportPage } from '#shared/contract/reports'
 import { languageFor } from '#shared/domain/house-languages'
 import { parquetOf } from '#shared/domain/report-parquet'
@@ -38,6 +39,8 @@ export interface ExportMenuProps {
   page: ReportPage
   /** Which of the page’s reports. */
   name: ReportName
+  /** The report that names the whole page, where the page shows more than one. */
+  pageName?: ReportName
   /** What the report covers, in words. */
   when: string
   /** Absent if the report shows the current state instead of a period. */
@@ -52,8 +55,9 @@ const text = reportsText.out
 const menuClosed = () => new Promise(resolve => setTimeout(resolve, 100))
 
 /** Exports the page's report as a table, as a picture, or on paper. */
-export function ExportMenu({ page, name, when, event, days, chart, told }: ExportMenuProps) {
+export function ExportMenu({ page, name, pageName = name, when, event, days, chart, told }: ExportMenuProps) {
   const [asked] = useAsked()
+  const [isMaking, setMaking] = useState(false)
   const { revision, at } = page
   const rows = rowsOf(page, name)
   const house = useTerminal(state => state.welcome?.venueName)
@@ -83,15 +87,17 @@ export function ExportMenu({ page, name, when, event, days, chart, told }: Expor
     )
   const { ticketcd: desktop } = window
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {
+    // A long report keeps the window busy for many seconds.
+    setMaking(true)
     await menuClosed()
-    const pdf = await pageAsPdf()
-    if (pdf) await save('pdf', pdf)
+    const pdf = await pageAsPdf().finally(() => setMaking(false))
+    if (pdf) saveFile(pdf, fileNameOf({ name: pageName, event, days, revision }, 'pdf'))
   }
   return (
     <Menu.Root>
       <Menu.Trigger className="inline-flex h-8 items-center gap-1.5 rounded-control border border-line-strong bg-surface px-3 text-label transition-colors hover:bg-hover print:hidden">
         <Download size={15} aria-hidden />
-        {text.label}
+        {isMaking ? text.makingPdf : text.label}
       </Menu.Trigger>
       <MenuPanel>
         <Item icon={Sheet} label={text.workbook} onPick={() => save('xlsx', report().then(workbookOf))} />

@@ -41,7 +41,7 @@ export function Figures({ now, earlier, upTo, told }: FiguresProps) {
       className="grid shrink-0 grid-cols-[repeat(3,1.25fr)_repeat(3,1fr)] narrow:grid-cols-3 overflow-hidden rounded-card border border-line bg-surface shadow-raised print:mb-4 print:shadow-none"
     >
       <Figure name={text.gross} {...amount(gross)}>
-        <Change now={sold.grossMinor} before={before?.grossMinor} text={money} />
+        <Change now={sold.grossMinor} before={before?.grossMinor} text={money} upTo={upTo} />
       </Figure>
       <Figure name={text.refunds} {...amount(refunds)}>
         {due === 0 ? (
@@ -56,7 +56,7 @@ export function Figures({ now, earlier, upTo, told }: FiguresProps) {
         {tickets > 0 && text.perTicket(money(Math.round(net / tickets)))}
       </Figure>
       <Figure name={text.tickets} value={count(tickets)}>
-        <Change now={sold.tickets} before={before?.tickets} text={count} />
+        <Change now={sold.tickets} before={before?.tickets} text={count} upTo={upTo} />
       </Figure>
       <Figure name={text.orders} value={count(orders)}>
         {orders > 0 && text.perOrder(decimal(tickets / orders, 1))}
@@ -119,19 +119,28 @@ function Figure({ name, value, exact, children }: FigureProps) {
   )
 }
 
-/** The change from the earlier period: an arrow, a percentage and the earlier figure. */
-function Change(props: { now: number; before: number | undefined; text(value: number): string }) {
-  const { now, before = 0 } = props
+/**
+ * The change from the earlier period: an arrow, a percentage and the earlier figure. While the period goes on, the
+ * percentage is not about the large figure, so it names its hour instead.
+ */
+function Change(props: {
+  now: number
+  before: number | undefined
+  upTo: HouseMoment | undefined
+  text(value: number): string
+}) {
+  const { now, before = 0, upTo } = props
   const share = changeOf(now, before)
   if (share === undefined) return null
   const Arrow = share < 0 ? ArrowDown : ArrowUp
   return (
     <>
+      {upTo && `${text.until(upTo.hour)} `}
       <span className={classes('font-[550]', share < 0 ? 'text-danger' : 'text-ok')}>
         <Arrow size={12} aria-hidden className="mr-0.5 -mt-0.5 inline" />
         {shareText(share)}
       </span>{' '}
-      {text.from(props.text(before))}
+      {!upTo && text.from(props.text(before))}
     </>
   )
 }

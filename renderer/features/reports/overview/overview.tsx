@@ -53,7 +53,14 @@ export function Overview({ opening }: { opening: Period }) {
       >
         <Stamp page={now} onAgain={again} />
         {now && rows.length > 0 && (
-          <ExportMenu page={now} name="by-event" days={filter} chart={undefined} {...{ when, told }} />
+          <ExportMenu
+            page={now}
+            name="by-event"
+            pageName="overview"
+            days={filter}
+            chart={undefined}
+            {...{ when, told }}
+          />
         )}
       </ReportHead>
       <div className="flex items-center justify-between gap-3">

@@ -9,14 +9,14 @@ const figure = 7.5
 const around = 30
 
 /** The widths of fixed-length columns, in pixels. */
-const fixed = { share: 140, day: 128, instant: 148, weekday: 96, hour: 96 }
+const fixed = { share: 140, day: 128, instant: 176, weekday: 96, hour: 96 }
 /** Texts that are never long. */
 const shortTexts: Record<string, number | undefined> = {
   type: 108,
   area: 152,
   heldFor: 132,
   price: 116,
-  terminal: 68,
+  terminal: 92,
 }
 
 /** How wide a column is, in pixels; undefined for names, which share the room that is left. */

@@ -87,6 +87,7 @@ const mayImport = {
     // For the exit status that tells the installed command to open the browser.
     'electron/installation',
     'electron/router',
+    'resources/icons',
   ],
   'electron/host.ts': ['electron/browser-host'],
   'electron/command.ts': [

@@ -50,7 +50,7 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
   servePageFiles(flags.window ? forAudience(files) : files)
   handOutPorts(servePages(terminal, log), log)
   if (!flags.window) askInLastWindow(terminal)
-  const open = showPage(PAGE_URL, isOfPage, flags, log)
+  const open = showPage(PAGE_URL, isOfPage, flags, log, terminal.askBeforeClosing)
   lastWindowClosed = () => afterLastWindow(terminal, flags.window, open)
   void terminal.endWanted.then(wish => end(wish === 'restart' ? restartStatus : 0))
   await terminal.ready
@@ -66,7 +66,13 @@ async function showRunning(flags: Flags, { address, pid }: RunRecord): Promise<v
 }
 
 /** Opens the first window, and takes care of all that leaves a page. @returns a function that opens another window */
-function showPage(url: string, isOurs: (url: string) => boolean, flags: Flags, log: Log): () => void {
+function showPage(
+  url: string,
+  isOurs: (url: string) => boolean,
+  flags: Flags,
+  log: Log,
+  asksFirst = () => false,
+): () => void {
   const { dataDir, window: isKiosk } = flags
   const { defaultSession } = session
   guardPages(defaultSession, isOurs, link => isKiosk || open(url + new URL(link).hash), log)
@@ -76,7 +82,7 @@ function showPage(url: string, isOurs: (url: string) => boolean, flags: Flags, l
   app.once('will-quit', () => defaultSession.flushStorageData())
   const preload = join(bundle, '..', 'preload', 'preload.cjs')
   const browserHost = [join(bundle, 'host.js'), ...ownArguments(args)]
-  const open = openWindows({ url, preload, dataDir, isKiosk, log }, why =>
+  const open = openWindows({ url, preload, dataDir, isKiosk, log, asksFirst }, why =>
     giveUpWindows(why, browserHost, log),
   )
   return open

@@ -29,20 +29,26 @@ test(
     await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
     const held = await counter.seatsHeld()
 
-    // Quit closes the other window first. Enter answers the question, and does not sell the basket behind it.
+    await test.step('a window that is closed leaves its seats where another finds them', async () => {
+      const second = await openCounter(till)
+      await second.openEvent('The Salt Road')
+      await second.page.keyboard.press('F1')
+      await expect.poll(() => second.seatsHeld()).toHaveLength(1)
+      await Promise.all([second.page.waitForEvent('close'), closeWindow(second.page)])
+    })
+
+    // Quit asks before it closes anything. Enter answers the question, and does not sell the basket behind it.
     const other = await till.openWindow()
-    await (await app.browserWindow(page)).evaluate(window =>
-      Object.assign(window, { isFocused: () => true }).focus(),
-    )
-    await (await app.browserWindow(other)).evaluate(
-      window => void Object.assign(window, { isFocused: () => false }),
-    )
-    await Promise.all([other.waitForEvent('close'), chooseInMenu(app, 'Quit')])
+    await new SignInPage(other).ready()
+    // Either of the two may be the last to close.
+    await (await app.browserWindow(other)).evaluate((window, place) => window.setBounds(place), place)
+    await chooseInMenu(app, 'Quit')
     await expect(page.getByRole('button', { name: 'Keep it open' })).toBeFocused()
     await page.keyboard.press('Enter')
     await expect(page.getByRole('alertdialog')).toBeHidden()
     expect(await counter.seatsHeld()).toEqual(held)
     await expect(counter.lastSale).toBeHidden()
+    expect(other.isClosed()).toBe(false)
 
     async function quit(on: Page, name: string) {
       await chooseInMenu(app, 'Quit')
@@ -50,7 +56,12 @@ test(
     }
     await quit(page, 'Run in the background')
     const [back] = await Promise.all([app.waitForEvent('window'), chooseInMenu(app, 'New window')])
-    await new SignInPage(back).ready()
+    await new SignInPage(back).signInAs('cashier')
+    await expect.poll(() => other.isClosed()).toBe(true)
+    await back.getByRole('button', { name: /Ctrl ↑/ }).click()
+    await expect(back.getByRole('button', { name: 'Recall the basket of From a closed window' })).toHaveCount(
+      2,
+    )
     expect(await (await app.browserWindow(back)).evaluate(window => window.getBounds())).toEqual(place)
     await quit(back, 'Stop every till')
     expect(await exit).toBe(0)

@@ -1,4 +1,3 @@
-import { once } from 'node:events'
 import { app, BrowserWindow, Menu, type MenuItemConstructorOptions } from 'electron'
 import { version } from '../../package.json'
 import { applicationName, tell } from './dialogs'
@@ -10,6 +9,8 @@ export interface MenuOptions {
   platform: NodeJS.Platform
   dataDir: string
   openWindow(): void
+  /** @returns whether the windows now ask what is to become of the other tills */
+  asksFirst(): boolean
   /** Adds the menu items for developers. */
   developing: boolean
 }
@@ -44,6 +45,7 @@ function menuTemplate({
   platform,
   dataDir,
   openWindow,
+  asksFirst,
   developing,
 }: MenuOptions): MenuItemConstructorOptions[] {
   const onMac = platform === 'darwin'
@@ -62,7 +64,13 @@ function menuTemplate({
         { role: 'close', label: inUsersLanguage('Close window') },
         ...(onMac
           ? []
-          : [{ label: inUsersLanguage('Quit'), accelerator: 'CmdOrCtrl+Q', click: closeWindows }]),
+          : [
+              {
+                label: inUsersLanguage('Quit'),
+                accelerator: 'CmdOrCtrl+Q',
+                click: () => closeWindows(asksFirst),
+              },
+            ]),
       ],
     },
     {
@@ -107,20 +115,9 @@ async function showFolder(dataDir: string, page: Electron.WebContents | undefine
   await tell(page, { message: 'This computer has no program that shows folders.', detail: dataDir })
 }
 
-/** A window that has not closed after this long is asking something, and the others stay open. */
-const closingMs = 5_000
-
-/** Quits by closing the windows in turn, so that the last one can ask for confirmation. The role `quit` would skip that. */
-async function closeWindows(): Promise<void> {
-  const inFrontLast = BrowserWindow.getAllWindows().sort(
-    (a, b) => Number(a.isFocused()) - Number(b.isFocused()),
-  )
-  for (const window of inFrontLast) {
-    if (window.isDestroyed()) continue
-    const closed = once(window, 'closed', { signal: AbortSignal.timeout(closingMs) })
-    window.close()
-    if (!(await closed.catch(() => undefined))) return
-  }
+/** Quits by closing all windows, unless the till has a question first. The role `quit` would skip that. */
+function closeWindows(asksFirst: () => boolean): void {
+  if (!asksFirst()) for (const window of BrowserWindow.getAllWindows()) window.close()
 }
 
 /** The browser handles undo in text fields itself, except on a Mac, where Cmd+Z works only through the menu's role. */

@@ -3,6 +3,7 @@ import type { Log } from '../logging/log'
 import { applicationName } from './dialogs'
 import { keepDrawn } from './drawing'
 import { icon } from './icon'
+import { letPageLeave } from './leaving'
 import { offerEditing } from './menu'
 import { askAboutUnsaved } from './unsaved'
 import { nextPlace, rememberPlace, SMALLEST } from './window-place'
@@ -51,6 +52,7 @@ export function openWindow(
   if (!isKiosk) {
     rememberPlace(window, dataDir, log)
     offerEditing(window)
+    letPageLeave(window)
   }
   askAboutUnsaved(window)
   const show = () => {

@@ -1,7 +1,7 @@
 import { app, BrowserWindow, Menu } from 'electron'
 import { tell } from './dialogs'
 import { isEnding } from './ending'
-import { setMenu } from './menu'
+import { type MenuOptions, setMenu } from './menu'
 import { openWindow, type WindowOptions } from './window'
 
 /**
@@ -10,8 +10,11 @@ import { openWindow, type WindowOptions } from './window'
  * @param giveUp is told why no window can be drawn any more
  * @returns a function that opens another window
  */
-export function openWindows(options: WindowOptions, giveUp: (why: string) => void): (url?: string) => void {
-  const { dataDir, isKiosk } = options
+export function openWindows(
+  options: WindowOptions & Pick<MenuOptions, 'asksFirst'>,
+  giveUp: (why: string) => void,
+): (url?: string) => void {
+  const { dataDir, isKiosk, asksFirst } = options
   function open(url = options.url): void {
     if (isEnding()) return
     const window = openWindow({ ...options, url }, why => {
@@ -26,7 +29,14 @@ export function openWindows(options: WindowOptions, giveUp: (why: string) => voi
   }
   // The menu would let a visitor open the data folder.
   if (isKiosk) Menu.setApplicationMenu(null)
-  else setMenu({ platform: process.platform, dataDir, openWindow: () => open(), developing: !app.isPackaged })
+  else
+    setMenu({
+      platform: process.platform,
+      dataDir,
+      openWindow: () => open(),
+      asksFirst,
+      developing: !app.isPackaged,
+    })
   // A start with --window never opens a window of the staff's. That start says why.
   app.on('second-instance', (_event, args = []) => args.includes('--window') === isKiosk && open())
   // On a Mac, a click on the Dock starts no second process.

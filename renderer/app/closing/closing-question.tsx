@@ -1,10 +1,12 @@
 import { AlertDialog } from '@base-ui/react/alert-dialog'
+import { leavingMs } from '#shared/domain/leaving'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { floatingLook } from '../../ui/floating-look'
 import { closingText as text } from '../../ui/text'
 import { useAction } from '../../ui/use-action'
+import { leaveBasket } from './leave-basket'
 
 const stayOpen = async () => void (await terminal.system.stayOpen({}))
 
@@ -13,11 +15,25 @@ async function end() {
   window.close()
 }
 
-/** Shown when somebody closes the last window of the till that runs the nodes. */
+/** Every window shows the question, and one answer closes them all. */
+const windows = new BroadcastChannel('ticketcd.closing')
+windows.onmessage = close
+
+async function close() {
+  await Promise.race([leaveBasket(), new Promise(resolve => setTimeout(resolve, leavingMs))])
+  window.close()
+}
+
+function hide() {
+  windows.postMessage('close')
+  void close()
+}
+
+/** Shown when somebody quits, or closes the last window of the till that runs the nodes. */
 export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
   const { state, busy, run } = useAction((answer: () => Promise<void>) => answer())
   return (
-    <AlertDialog.Root open>
+    <AlertDialog.Root open onOpenChange={isOpen => isOpen || void run(stayOpen)}>
       <AlertDialog.Portal>
         <AlertDialog.Backdrop className="fixed inset-0 z-30 bg-veil" />
         <AlertDialog.Popup
@@ -33,7 +49,7 @@ export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
             <Button kind="danger" onClick={() => void run(end)}>
               {text.end}
             </Button>
-            <Button onClick={() => window.close()}>{text.hide}</Button>
+            <Button onClick={hide}>{text.hide}</Button>
             <Button kind="primary" busy={busy} autoFocus onClick={() => void run(stayOpen)}>
               {text.stay}
             </Button>

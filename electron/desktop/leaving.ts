@@ -1,0 +1,18 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import type { BrowserWindow } from 'electron'
+import { leavingMs } from '#shared/domain/leaving'
+import { isEnding } from './ending'
+
+/** Lets the page put its basket aside before its window closes. A page cannot tell that from a reload by itself. */
+export function letPageLeave(window: BrowserWindow): void {
+  let hasLeft = false
+  window.on('close', async event => {
+    if (event.defaultPrevented || hasLeft || isEnding()) return
+    event.preventDefault()
+    const left = window.webContents.executeJavaScript('window.beforeClosing?.()').catch(() => {})
+    await Promise.race([left, delay(leavingMs)])
+    hasLeft = true
+    if (!window.isDestroyed()) window.close()
+    hasLeft = false
+  })
+}

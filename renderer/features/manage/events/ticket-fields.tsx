@@ -66,7 +66,8 @@ export function TicketFields(props: TicketFieldsProps) {
         />
       }
     >
-      <div ref={body} className="@container grid grid-cols-1 gap-3 p-4">
+      {/* No CSS container: inside the form's fieldset, Electron 41 draws none of it once the hall has changed. */}
+      <div ref={body} className="grid grid-cols-1 gap-3 p-4">
         {isNaming && <NewPriceKind known={[...columns, ...others]} onDone={addColumn} />}
         <PriceGrid {...props} />
         <p className="text-ink-faint text-meta">{text.intro}</p>

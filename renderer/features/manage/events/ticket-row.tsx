@@ -90,7 +90,7 @@ function TicketDetails({
   onRemove,
 }: TicketRowProps) {
   return (
-    <div className="sticky left-1 mb-1.5 ml-1 grid w-[100cqw] gap-2 rounded-control bg-sunken p-3">
+    <div className="sticky left-1 mb-1.5 ml-1 grid w-170 narrow:w-110 max-w-full gap-2 rounded-control bg-sunken p-3">
       <div className="grid grid-cols-[minmax(0,1fr)_--spacing(22)_--spacing(8)_--spacing(8)] items-start gap-2">
         <TextField
           label={text.note}

@@ -44,7 +44,8 @@ test.describe('standing places, by keys alone', () => {
     await counter.openEvent(standing)
     expect(await press(counter, 'F1', 'F1', '5', '0', 'Enter')).toBe(5)
     await expect(counter.lastSale).toContainText('€18.00')
-    await press(counter, 'F1')
+    // A correction that was opened by a slip gives way to the next customer.
+    await press(counter, 'c', 'F1')
     await counter.expectTotal('€16.00')
     await expect(counter.lastSale).toContainText('€18.00')
   })

@@ -71,7 +71,7 @@ export function BasketPanel() {
   return (
     <aside
       aria-label={counterText.basket}
-      className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface"
+      className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface contain-strict"
     >
       <CutShortStrips isBrief={whole.itemCount > 0} />
       <LeftOrderStrips />

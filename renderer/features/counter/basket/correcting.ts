@@ -1,4 +1,6 @@
 import { create } from 'zustand'
+import { useTill } from '../../../till/page-till'
+import { isTillInUse } from '../../../till/till-store'
 
 /** The last sale, while its cash is being corrected. The correction form replaces the sale's strip. */
 export const useCorrecting = create<{ orderId: string | undefined }>(() => ({ orderId: undefined }))
@@ -7,3 +9,8 @@ export const useCorrecting = create<{ orderId: string | undefined }>(() => ({ or
 export function correctCash(orderId: string | undefined): void {
   useCorrecting.setState({ orderId })
 }
+
+// The next customer's Enter is for her sale.
+useTill.subscribe((now, before) => {
+  if (isTillInUse(now) && !isTillInUse(before)) correctCash(undefined)
+})

@@ -1,7 +1,9 @@
 import { Inbox, ScanSearch } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { Chip } from '../../../ui/chip'
+import { dayAndTime } from '../../../ui/dates'
 import { Spinner } from '../../../ui/spinner'
 import { named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
@@ -66,13 +68,14 @@ function Failure({ failure }: { failure: unknown }) {
 /** Lists the seats that match the search but were not sold. */
 function NotSold() {
   const notSold = useFinding(state => state.notSold)
+  const timeZone = useTimeZone()
   if (notSold.length === 0) return null
   return (
     <ul className="grid shrink-0 gap-0.5 border-line border-b bg-sunken px-4 py-2 text-ink-soft">
-      {notSold.map(({ eventId, eventName, placeLabel, state }) => (
+      {notSold.map(({ eventId, eventName, eventStart, placeLabel, state }) => (
         <li key={`${eventId} ${placeLabel}`}>
           <span className="font-[550]">{named(eventName)}</span>
-          {': '}
+          {`, ${dayAndTime(eventStart, Date.now(), timeZone)}: `}
           {ordersText.notSold[state](named(placeLabel))}
         </li>
       ))}

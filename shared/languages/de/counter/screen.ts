@@ -255,7 +255,7 @@ export const counterText: Catalogue['counterText'] = {
   foundSoldExact: 'Verkauft, bar passend',
   foundPaid: 'Verkauft und bezahlt',
   noChangeToGive: 'Passend',
-  paid: (tenderedMinor, currency) => `${formatMoney(tenderedMinor, currency, 'short')} gegeben`,
+  paid: (tenderedMinor, currency) => `${formatMoney(tenderedMinor, currency, 'short')} bezahlt`,
   checkingTitle: 'Der letzte Verkauf wird geprüft',
   checkingWhy: 'Die Antwort ging verloren. Der Verkauf kann nicht doppelt geschehen.',
   checkingSteps: { sent: 'Von dieser Kasse gesendet', waiting: 'Warten auf die Antwort' },

@@ -65,7 +65,10 @@ it('moves at its next start to a cluster that lets it in, is somebody else there
     expect(till.terminalId).toBe('T02')
     expect(await till.page.access.state()).toMatchObject({ now: { ...there, username: 'till' } })
     // The reports' process, too, is let in.
-    for await (const { phase } of await till.page.reports.state()) if (phase === 'live') break
+    for await (const state of await till.page.reports.state()) {
+      if (state.phase === 'failed') expect.fail(state.problem)
+      if (state.phase === 'live') break
+    }
     await till.page.access.forget()
     expect(await till.page.access.state()).not.toHaveProperty('next')
   }

@@ -1,7 +1,6 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/app'
-import { leaveBasket } from './app/closing/leave-basket'
 import { followLanguage } from './app/language'
 import { tellDesktop } from './app/tell-desktop'
 import { startStores } from './stores/start'
@@ -11,8 +10,6 @@ import { hasAccess, terminal } from './transport'
 
 followLanguage()
 tellDesktop()
-// The desktop calls this (electron/desktop/leaving.ts).
-Object.assign(window, { beforeClosing: leaveBasket })
 followTerminal(pageTill, terminal)
 if (hasAccess()) startStores()
 

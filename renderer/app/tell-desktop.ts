@@ -1,11 +1,14 @@
+import { leaveBasket } from '../features/counter/leave-basket'
 import { language } from '../ui/text/language'
 import { useTheme } from './theme'
 
-/** Keeps the desktop's menus and dialogs in this page's language and theme. */
+/** Keeps the desktop's menus and dialogs in this page's language and theme, and tells it what to do before closing. */
 export function tellDesktop(): void {
   const tell = () => window.ticketcd?.showsAs({ language, theme: useTheme.getState().theme })
   tell()
   useTheme.subscribe(tell)
   // Two users may have a window each.
   window.addEventListener('focus', tell)
+  // electron/desktop/leaving.ts calls this.
+  Object.assign(window, { beforeClosing: leaveBasket })
 }

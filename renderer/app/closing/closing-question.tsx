@@ -1,12 +1,12 @@
 import { AlertDialog } from '@base-ui/react/alert-dialog'
 import { leavingMs } from '#shared/domain/leaving'
+import { leaveBasket } from '../../features/counter/leave-basket'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { floatingLook } from '../../ui/floating-look'
 import { closingText as text } from '../../ui/text'
 import { useAction } from '../../ui/use-action'
-import { leaveBasket } from './leave-basket'
 
 const stayOpen = async () => void (await terminal.system.stayOpen({}))
 

@@ -4,9 +4,9 @@ import { useLocation } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
 import { mayCall } from '#shared/domain/roles'
 import { isRefusal } from '#shared/errors/refusals'
+import { eventOfSale } from '../../features/counter/events/event-of-sale'
 import { inOrder, useEvents } from '../../stores/events'
 import { signIn } from '../../stores/session'
-import { currentBasket, useTill } from '../../till/page-till'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { signInText } from '../../ui/text'
@@ -48,8 +48,7 @@ function Roles({ user, tours }: { user: SessionUser; tours: readonly Tour[] }) {
   const { state, run } = useAction(async ({ user: next, path }: Tour) => {
     setName(next.name)
     // A sign-in empties the stores, so the destination is chosen before it.
-    const [line] = [...(currentBasket()?.lines ?? []), ...useTill.getState().picks]
-    const destination = path(inOrder(useEvents.getState()), line?.eventId)
+    const destination = path(inOrder(useEvents.getState()), eventOfSale())
     // One visitor plays all roles, so those without a language of their own get the one on the screen.
     if (language !== computerLanguage()) chooseForComputer(language)
     if (next.username !== user.username) await signIn(next.username, next.password)

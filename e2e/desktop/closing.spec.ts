@@ -55,9 +55,9 @@ test(
       await Promise.all([on.waitForEvent('close'), on.getByRole('button', { name }).dispatchEvent('click')])
     }
     await quit(page, 'Run in the background')
+    await expect.poll(() => other.isClosed()).toBe(true)
     const [back] = await Promise.all([app.waitForEvent('window'), chooseInMenu(app, 'New window')])
     await new SignInPage(back).signInAs('cashier')
-    await expect.poll(() => other.isClosed()).toBe(true)
     await back.getByRole('button', { name: /Ctrl ↑/ }).click()
     await expect(back.getByRole('button', { name: 'Recall the basket of From a closed window' })).toHaveCount(
       2,

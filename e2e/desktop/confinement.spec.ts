@@ -36,7 +36,7 @@ test(
       })
       expect(has).toEqual({
         node: [],
-        bridge: ['requestPort', 'pageAsPdf'],
+        bridge: ['requestPort', 'pageAsPdf', 'showsAs'],
         granted: ['clipboard-write', 'notifications'],
         reads: false,
       })

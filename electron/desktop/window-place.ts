@@ -33,14 +33,18 @@ export function nextPlace(dataDir: string): { bounds: Partial<Rectangle>; maximi
 
 /** Saves a window's position and size when it closes. */
 export function rememberPlace(window: BrowserWindow, dataDir: string, log: Log): void {
-  window.on('close', () => {
+  const save = () => {
+    if (window.isDestroyed()) return
     const value: WindowPlace = { v: 1, ...window.getNormalBounds(), maximized: window.isMaximized() }
     try {
       writeFileSync(pathIn(dataDir), JSON.stringify(value))
     } catch (error) {
       log.warn({ 'event.action': 'window-place-lost', err: error }, 'could not save where the window stood')
     }
-  })
+  }
+  window.on('close', save)
+  // A page that closes itself, as after Quit's question, sends only this event. Electron's types lack it.
+  window.webContents.on('close' as 'destroyed', save)
 }
 
 /** A missing or invalid file is harmless: the window then opens in the middle of the screen. */

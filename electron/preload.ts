@@ -13,13 +13,16 @@ ipcRenderer.on('ticketcd:port', ({ ports }) => {
   window.postMessage('ticketcd:port', window.location.origin, ports)
 })
 
+const textOf = (selector: string) => window.document.querySelector(selector)?.textContent ?? ''
+
+// The page's heading and the period that is printed under it name a PDF.
 // Electron's own `print` may do nothing and say nothing, even on a computer that has printers.
 contextBridge.executeInMainWorld({
   func: (print: () => void) => {
     window.print = print
   },
   args: [
-    () => void ipcRenderer.invoke('ticketcd:print', window.document.querySelector('main h1')?.textContent),
+    () => void ipcRenderer.invoke('ticketcd:print', `${textOf('main h1')} ${textOf('main h1 + p.hidden')}`),
   ],
 })
 

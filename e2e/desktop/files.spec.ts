@@ -24,7 +24,7 @@ test(
     await counter.openEvent('Night Freight')
     for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
     const number = await counter.orderNumber()
-    expect((await shownDocument(page, () => page.keyboard.press('d'))).name).toBe(`tickets-${number}.pdf`)
+    expect((await shownDocument(page, () => page.keyboard.press('Alt+t'))).name).toBe(`tickets-${number}.pdf`)
 
     await page.evaluate(() => localStorage.setItem('ticketcd.theme', 'dark'))
     await page.goto('app://box-office/index.html?language=de#/reports/by-event')
@@ -89,6 +89,17 @@ test(
       )
       await dialogs.answer(/^Save /, join(folder, 'Μάουρα.json'))
       await expect.poll(content('Μάουρα.json')).toContain('Maura Cotter')
+    })
+
+    await test.step('a name without its ending gets it, and no file is replaced unasked', async () => {
+      await download('text/csv', 'saved', 'sales.csv')
+      await dialogs.answer(/^Save /, join(folder, 'sales 24.12'))
+      await expect.poll(content('sales 24.12.csv')).toBe('%PDF-')
+      await download('application/json', 'saved', 'person.json')
+      await dialogs.answer(/^Save /, join(folder, 'Μάουρα'))
+      await dialogs.answer(/^Μάουρα\.json exists already\./, 'Cancel')
+      await dialogs.answer(/^Save /)
+      expect(await content('Μάουρα.json')()).toContain('Maura Cotter')
     })
 
     await test.step('a Greek name in the folder of the last file, and a file that is refused', async () => {

@@ -75,7 +75,11 @@ function menuTemplate({
     },
     {
       label: inUsersLanguage('Edit'),
-      submenu: [...undoItems(onMac), { type: 'separator' }, ...editItems()],
+      submenu: [
+        ...undoItems(onMac),
+        { type: 'separator' },
+        ...editItems().map(item => (onMac ? item : asKeyOfPage(item))),
+      ],
     },
     {
       label: inUsersLanguage('View'),
@@ -124,9 +128,21 @@ function closeWindows(asksFirst: () => boolean): void {
 function undoItems(onMac: boolean): MenuItemConstructorOptions[] {
   if (onMac) return [{ role: 'undo' }, { role: 'redo' }]
   return [
-    { label: inUsersLanguage('Undo'), click: (_item, window) => contentsOf(window)?.undo() },
-    { label: inUsersLanguage('Redo'), click: (_item, window) => contentsOf(window)?.redo() },
+    { label: inUsersLanguage('Undo'), click: (_item, window) => pressControlAnd('Z', window) },
+    { label: inUsersLanguage('Redo'), click: (_item, window) => pressControlAnd('Y', window) },
   ]
+}
+
+/** The role would select the page's text, where the key selects the hall editor's seats. */
+const asKeyOfPage = (item: MenuItemConstructorOptions): MenuItemConstructorOptions =>
+  item.role === 'selectAll'
+    ? { label: item.label ?? '', click: (_item, window) => pressControlAnd('A', window) }
+    : item
+
+/** The item does what its key does: in a text field, and in the hall editor, which has an undo of its own. */
+function pressControlAnd(keyCode: string, window: Electron.BaseWindow | undefined): void {
+  for (const type of ['keyDown', 'keyUp'] as const)
+    contentsOf(window)?.sendInputEvent({ type, keyCode, modifiers: ['control'] })
 }
 
 function contentsOf(window: Electron.BaseWindow | undefined): Electron.WebContents | undefined {

@@ -36,7 +36,7 @@ async function print(page: WebContents, log: Log, heading: unknown): Promise<voi
 }
 
 function nameFrom(heading: unknown): string {
-  const words = typeof heading === 'string' ? heading.slice(0, 80).match(/[\p{L}\p{N}]+/gu) : null
+  const words = typeof heading === 'string' ? heading.slice(0, 120).match(/[\p{L}\p{N}]+/gu) : null
   return words?.join('-').toLowerCase() ?? 'box-office'
 }
 

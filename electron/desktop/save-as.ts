@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
-import { dirname, extname, join } from 'node:path'
+import { basename, dirname, extname, join } from 'node:path'
 import { app, dialog, type WebContents } from 'electron'
 import type { Log } from '../logging/log'
 import { offer, windowOf } from './dialogs'
@@ -13,31 +13,45 @@ export async function saveAs(page: WebContents, name: string, content: Buffer, l
   for (;;) {
     const target = await askWhere(page, name)
     if (target === undefined) return
+    const { path, wasAsked } = target
+    if (!wasAsked && existsSync(path) && !(await agreesToReplace(page, path))) continue
     try {
-      await writeFile(target, content)
-      lastFolder = dirname(target)
+      await writeFile(path, content)
+      lastFolder = dirname(path)
       return
     } catch (error) {
       log.warn({ 'event.action': 'file-not-saved', err: error }, 'a file was not saved')
-      const saying = { message: `${name} was not saved.`, detail: whyNot(error, dirname(target)) }
+      const saying = { message: `${basename(path)} was not saved.`, detail: whyNot(error, dirname(path)) }
       if (!(await offer(page, saying, 'Choose another place…'))) return
     }
   }
 }
 
-async function askWhere(page: WebContents, name: string): Promise<string | undefined> {
+/** @returns the chosen file, with the ending of its kind, and whether the system has asked about replacing it */
+async function askWhere(page: WebContents, name: string) {
   const ending = extname(name).slice(1)
   const options: Electron.SaveDialogOptions = {
     defaultPath: join(lastFolder ?? app.getPath('downloads'), name),
     filters: [{ name: ending.toUpperCase(), extensions: [ending] }],
-    properties: ['createDirectory', 'showOverwriteConfirmation'],
+    properties: ['createDirectory'],
   }
   const window = windowOf(page)
   const answer = await (window ? dialog.showSaveDialog(window, options) : dialog.showSaveDialog(options))
   if (answer.canceled) return undefined
-  // Linux's dialog adds no ending. It has not asked about a file that has one, so such a file must not be replaced.
-  const withEnding = `${answer.filePath}.${ending}`
-  return extname(answer.filePath) === '' && !existsSync(withEnding) ? withEnding : answer.filePath
+  // Linux's dialog adds no ending, and not every one of its kinds asks before it replaces a file.
+  const hasEnding = answer.filePath.toLowerCase().endsWith(`.${ending}`)
+  return {
+    path: hasEnding ? answer.filePath : `${answer.filePath}.${ending}`,
+    wasAsked: hasEnding && process.platform !== 'linux',
+  }
+}
+
+function agreesToReplace(page: WebContents, path: string): Promise<boolean> {
+  const saying = {
+    message: `${basename(path)} exists already.`,
+    detail: 'If you replace it, its content is lost.',
+  }
+  return offer(page, saying, 'Replace', { isRisky: true })
 }
 
 function whyNot(error: unknown, folder: string): string {

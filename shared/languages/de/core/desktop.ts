@@ -24,6 +24,9 @@ export const desktop = {
   'Select all': 'Alles auswählen',
   Cancel: 'Abbrechen',
   '{} was not saved.': '{} wurde nicht gespeichert.',
+  '{} exists already.': '{} gibt es schon.',
+  'If you replace it, its content is lost.': 'Wenn Sie die Datei ersetzen, geht ihr Inhalt verloren.',
+  Replace: 'Ersetzen',
   '{} was not opened.': '{} wurde nicht geöffnet.',
   'The box office saves only its own tables, pictures and documents.':
     'Die Kasse speichert nur ihre eigenen Tabellen, Bilder und Dokumente.',

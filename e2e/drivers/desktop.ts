@@ -19,6 +19,11 @@ const apps = new WeakMap<Page, ElectronApplication>()
 /** The Electron application that shows `page`; undefined in the browser host. */
 export const desktopOf = (page: Page): ElectronApplication | undefined => apps.get(page)
 
+/** V8 may collect the answer to a function that has run, if it interrupted a busy main process. */
+function unlessCollected(error: unknown): void {
+  if (!/garbage collected/.test(String(error))) throw error
+}
+
 /** Starts the built application on Electron's runtime. `openWindow` first gives the window that the start opens. */
 export async function startDesktopTill(dataDir: string, options: TillOptions): Promise<DesktopTill> {
   const runtime = installedElectron()
@@ -45,7 +50,8 @@ export async function startDesktopTill(dataDir: string, options: TillOptions): P
   if (now !== undefined) await context.clock.setFixedTime(now)
   else if (shiftMs) await context.addInitScript(shiftClock, shiftMs)
   // A window without a page stays open, so that a spec can close its windows as it does in the browser host.
-  if (!endsWithLastWindow) await app.evaluate(({ BaseWindow }) => void new BaseWindow({ show: false }))
+  if (!endsWithLastWindow)
+    await app.evaluate(({ BaseWindow }) => void new BaseWindow({ show: false })).catch(unlessCollected)
 
   async function nextWindow(): Promise<Page> {
     const page = first

@@ -16,6 +16,7 @@ export function workFor<To, From>(
 ): (message: From) => void {
   process.on('message', message => onMessage(message as To))
   process.once('disconnect', () => void close().finally(() => process.exit()))
-  setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
+  // Among the dozen busy processes of a test run, a lowered one would wait for minutes.
+  if (!process.env.TICKETCD_TEST_SCRIPTS) setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
   return message => void process.send?.(message)
 }

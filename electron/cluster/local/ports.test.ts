@@ -20,7 +20,7 @@ afterEach(() => {
 
 const minutes = 60_000
 
-it('draws no port that was drawn lately, though nobody listens on it', async () => {
+it('draws no port that was drawn lately, though nobody listens on it', { timeout: 2 * minutes }, async () => {
   // By chance alone, two such draws would have twelve ports in common.
   const ports = [...(await drawPorts(400)), ...(await drawPorts(400))]
   expect(new Set(ports).size).toBe(800)

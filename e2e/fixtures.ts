@@ -57,7 +57,10 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
         const till = engine
           ? await startBrowserTill(engine, options.dataDir, inTheEvening)
           : await startDesktopTill(options.dataDir, inTheEvening)
-        return { ...till, openWindow: async window => atHandSpeed(await till.openWindow(window)) }
+        return {
+          ...till,
+          openWindow: async window => atHandSpeed(await till.openWindow(window)),
+        }
       })
     },
     { scope: 'worker' },

@@ -98,7 +98,7 @@ test(
     await counter.openEvent('Night Freight')
     for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
     await counter.orderNumber()
-    const { path } = await shownDocument(page, () => page.keyboard.press('d'))
+    const { path } = await shownDocument(page, () => page.keyboard.press('Alt+t'))
 
     await test.step('one of its own links opens a window, and any other address a dialog', async () => {
       const opened = app.waitForEvent('window', one => one.url().includes('box-office'))

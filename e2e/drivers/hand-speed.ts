@@ -8,7 +8,11 @@ export function atHandSpeed(page: Page): Page {
   const { keyboard } = page
   const press = keyboard.press.bind(keyboard)
   const type = keyboard.type.bind(keyboard)
+  let last = ''
   keyboard.press = async (key, options) => {
+    // The till takes an Enter at once after these for a slip, and a spec needs no time to read. `pressTwice` makes that slip.
+    if (key === 'Enter' && ['Enter', 'F9'].includes(last)) await press('Shift')
+    last = key
     await press(key, options)
     await page.waitForTimeout(betweenKeysMs)
   }
@@ -21,11 +25,12 @@ export async function pressTwice(page: Page, key: string): Promise<void> {
   const session = await page.context().newCDPSession(page)
   const begun = Date.now()
   for (const afterMs of [0, betweenKeysMs])
-    for (const type of ['rawKeyDown', 'keyUp'] as const)
+    for (const type of ['keyDown', 'keyUp'] as const)
       await session.send('Input.dispatchKeyEvent', {
         type,
         key,
         code: key,
+        text: key === 'Enter' ? '\r' : '',
         timestamp: (begun + afterMs) / 1_000,
       })
   await session.detach()

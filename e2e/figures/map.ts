@@ -201,7 +201,7 @@ async function goToFreeRow(page: Page, house: House): Promise<void> {
   await page.getByLabel('Go to section').selectOption({ label: best?.section ?? '' })
   await page.getByLabel('Go to row').selectOption({ label: best?.row ?? '' })
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur())
-  await page.keyboard.press('z')
+  await page.keyboard.press('*')
   await rest(page)
 }
 

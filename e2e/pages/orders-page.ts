@@ -10,8 +10,8 @@ export class OrdersPage {
   constructor(readonly page: Page) {
     this.search = page.getByRole('textbox', { name: 'Find an order' })
     this.list = page.getByRole('table', { name: 'Orders' })
-    this.acts = page.getByRole('complementary', { name: 'What can be done' })
-    this.timeline = page.getByRole('region', { name: 'What happened' })
+    this.acts = page.getByRole('complementary', { name: 'Actions' })
+    this.timeline = page.getByRole('region', { name: 'History' })
   }
 
   /** Opens the screen from wherever the till is. */

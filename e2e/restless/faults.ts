@@ -35,18 +35,68 @@ export const faults: Readonly<Record<string, Fault>> = {
     ],
   },
   'same-key-again': {
-    tells: 'the second N at the card terminal answers the next question: the card was declined',
+    tells: 'the second Alt+U at the card terminal answers the next question: the card was declined',
     foundAs: /card is "declined"/,
     edits: [
       {
         file: 'renderer/features/counter/tender/card-panel.tsx',
-        now: 'Y: yes, X: devicePayments.declined',
-        was: 'Y: yes, N: devicePayments.declined',
+        now: "'Alt+N': devicePayments.declined",
+        was: "'Alt+U': devicePayments.declined",
       },
       {
         file: 'renderer/features/counter/keys/one-press.ts',
         now: 'const onePressMs = 500',
         was: 'const onePressMs = 0',
+      },
+    ],
+  },
+  'surname-sells': {
+    tells: 'the letters of a surname are keys of the counter, and Enter sells what they have held',
+    foundAs: /a word was typed outside a field/,
+    edits: [
+      {
+        file: 'renderer/app/keys/use-app-keys.ts',
+        now: 'if (isStrayLetter(event)) {',
+        was: 'if (isStrayLetter(event) && !location.hash.includes("counter")) {',
+      },
+      {
+        file: 'renderer/features/counter/keys/key-table.ts',
+        now: "row('best', 'places', ['Alt+B']",
+        was: "row('best', 'places', ['Alt+B', 'B', 'b', 'e']",
+      },
+    ],
+  },
+  'card-as-cash': {
+    tells: 'F9 does nothing at a pick-up, and Enter books the card’s money as cash',
+    foundAs: /asked for no card/,
+    edits: [
+      { file: 'renderer/features/counter/tender/pay-panel.tsx', now: "[keyOf('card')]: payByCard,", was: '' },
+    ],
+  },
+  'split-lost': {
+    tells: 'a voucher throws the parts of a split payment away',
+    foundAs: /a part of the payment is gone/,
+    edits: [
+      {
+        file: 'renderer/features/counter/tender/tender-store.ts',
+        now: 'if (isOver) useTender.end()',
+        was: 'if (isOver || now.vouchers !== before.vouchers) useTender.end()',
+      },
+    ],
+  },
+  'digits-stay': {
+    tells: 'the note that is typed into a split payment becomes the next customer’s number of tickets',
+    foundAs: /outlived their sale/,
+    edits: [
+      {
+        file: 'renderer/features/counter/tender/split-panel.tsx',
+        now: "useDesk.setState({ typed: '' })\n      onPay(parts)",
+        was: 'onPay(parts)',
+      },
+      {
+        file: 'renderer/features/counter/desk.ts',
+        now: "if (isTillInUse(before) && !isTillInUse(now)) useDesk.setState({ typed: '' })",
+        was: '',
       },
     ],
   },

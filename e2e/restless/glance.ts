@@ -21,6 +21,10 @@ export interface Glance {
   /** Whether all tickets in the basket are numbered seats. */
   areSeats: boolean
   total: string
+  /** How many parts of a split payment have been entered. */
+  parts: number
+  /** The words on each enabled button that names a key. */
+  labels: Record<string, string>
   /** Every other field on the screen. */
   fields: Field[]
   /** The label of the focused field. */
@@ -92,6 +96,10 @@ export async function glanceAt(page: Page): Promise<Glance> {
       tickets: Number(/^\d[\d,]*/.exec(heading)?.[0].replace(',', '') ?? 0),
       areSeats: /seats?$/.test(heading),
       total: textOf(basket?.querySelector('output[aria-label="Total"]')),
+      parts: document.querySelectorAll('section[aria-label="Tender"] li button').length,
+      labels: Object.fromEntries(
+        all('button[aria-keyshortcuts]:enabled').map(button => [keyOf(button), textOf(button)]),
+      ),
       fields: fields
         .filter(field => !isCash(field))
         .map(field => ({ label: labelOf(field), value: isReplaced(field) ? '' : field.value })),

@@ -1,8 +1,13 @@
 import type { Random } from '../../electron/demo/random'
+import { firstNames, surnames } from './names'
 import { doesOf, type Press } from './press'
 
 /** The PIN of the house's manager. */
 export const supervisorPin = '4711'
+
+/** Stands for a name, a code or a sum that is drawn for each walk. */
+const anyWord = '"…"'
+const words = [...surnames, ...firstNames, 'xmas10', 'WEIGH10', 'RAFFLE-50', 'EUR 20', 'fifty']
 
 /** What a cashier does in one go. Each word is one press. */
 const habits: readonly { often: number; does: readonly string[] }[] = [
@@ -10,7 +15,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 9, does: ['F1'] },
   { often: 4, does: ['F2'] },
   { often: 4, does: ['PageDown', 'F1', 'F1', 'F1', 'F1', 'F1', 'F1'] },
-  { often: 3, does: ['PageDown', 'PageDown', '3', 'F1', 'F1', 'F1', 'F2', 'b'] },
+  { often: 3, does: ['PageDown', 'PageDown', '3', 'F1', 'F1', 'F1', 'F2', 'Alt+b'] },
   { often: 2, does: ['F3'] },
   { often: 3, does: ['2', 'F1'] },
   { often: 1, does: ['1', '2', 'F2'] },
@@ -23,21 +28,21 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['Escape', 'Escape'] },
   { often: 4, does: ['PageDown'] },
   { often: 2, does: ['PageUp'] },
-  { often: 2, does: ['b'] },
-  { often: 1, does: ['w'] },
-  { often: 1, does: ['F1', 't'] },
+  { often: 2, does: ['Alt+b'] },
+  { often: 1, does: ['Alt+w'] },
+  { often: 1, does: ['F1', 'Alt+y'] },
   // Ways to pay.
   { often: 2, does: ['F1', 'F9', 'Enter'] },
-  { often: 2, does: ['F1', 'F9', 'd'] },
-  { often: 2, does: ['F1', 'F9', 'n'] },
-  { often: 4, does: ['F1', 'F9', 'n', 'n', 'y'] },
+  { often: 2, does: ['F1', 'F9', 'Alt+n'] },
+  { often: 2, does: ['F1', 'F9', 'Alt+u'] },
+  { often: 4, does: ['F1', 'F9', 'Alt+u', 'Alt+u', 'Alt+y'] },
   { often: 1, does: ['F9'] },
   { often: 1, does: ['F10', 'Escape'] },
   { often: 3, does: ['F1', 'Control+Enter', '"Zimmermann"', 'Enter'] },
   { often: 1, does: ['Control+Enter', '"gipwbvde"', 'Enter'] },
-  { often: 1, does: ['i', 'Escape'] },
-  { often: 1, does: ['g', '"NOSUCHCARD"', 'Enter', 'Escape'] },
-  { often: 1, does: ['v', '"SPRING"', 'Enter', 'Escape'] },
+  { often: 1, does: ['Alt+i', 'Escape'] },
+  { often: 1, does: ['Alt+g', '"NOSUCHCARD"', 'Enter', 'Escape'] },
+  { often: 1, does: ['Alt+v', '"SPRING"', 'Enter', 'Escape'] },
   { often: 1, does: ['Control+ArrowDown', '"Oona"', 'Enter'] },
   { often: 1, does: ['Control+ArrowUp', 'Enter'] },
   { often: 2, does: ['Control+z', 'Enter'] },
@@ -47,11 +52,20 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['F8', 'Enter', `"${supervisorPin}"`, 'Enter'] },
   { often: 1, does: ['F1', 'F8', 'Enter', '"0000"', 'Enter', 'Escape'] },
   // An order comes back: exchanged for less, for the same, or looked at.
-  { often: 2, does: ['F1', 'Enter', 'scan:last-sale', 'x', 'F8', 'Enter', 'Escape', 'Escape'] },
-  { often: 1, does: ['F1', 'Enter', 'scan:last-sale', 'x', 'PageDown', 'F1', 'Enter', 'Escape', 'Escape'] },
-  { often: 1, does: ['F1', 'Enter', 'scan:last-sale', 'x', 'F2', 'Enter', `"${supervisorPin}"`, 'Enter'] },
-  { often: 1, does: ['F1', 'Enter', 'scan:last-sale', 'r', `"${supervisorPin}"`, 'Enter', 'click:Counter'] },
-  { often: 1, does: ['F1', '5', '0', 'Enter', 'c', '"52"', 'Enter'] },
+  { often: 2, does: ['F1', 'Enter', 'scan:last-sale', 'Alt+x', 'F8', 'Enter', 'Escape', 'Escape'] },
+  {
+    often: 1,
+    does: ['F1', 'Enter', 'scan:last-sale', 'Alt+x', 'PageDown', 'F1', 'Enter', 'Escape', 'Escape'],
+  },
+  {
+    often: 1,
+    does: ['F1', 'Enter', 'scan:last-sale', 'Alt+x', 'F2', 'Enter', `"${supervisorPin}"`, 'Enter'],
+  },
+  {
+    often: 1,
+    does: ['F1', 'Enter', 'scan:last-sale', 'Alt+r', `"${supervisorPin}"`, 'Enter', 'click:Counter'],
+  },
+  { often: 1, does: ['F1', '5', '0', 'Enter', 'Alt+c', '"52"', 'Enter'] },
   // With the pointer.
   { often: 3, does: ['click:F1'] },
   { often: 2, does: ['F1', 'Enter', 'click:F2'] },
@@ -69,6 +83,30 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['/', '"night"', 'Enter'] },
   { often: 1, does: ['Control+k', '"zimmermann"', 'Escape'] },
   { often: 1, does: ['scan:T01-000001', 'click:Counter'] },
+  // A guest says her name, a code or a sum, and no field is open: on each screen, and in the middle of a sale.
+  { often: 4, does: [anyWord, 'Enter', 'Escape', 'click:Counter'] },
+  ...['Orders', 'Drawer', 'People'].map(screen => ({
+    often: 1,
+    does: [`click:${screen}`, anyWord, 'Enter', 'Escape', 'click:Counter'],
+  })),
+  ...['Enter', 'F9', 'F10'].map(key => ({
+    often: 1,
+    does: ['F1', key, anyWord, 'Enter', 'Escape', 'click:Counter'],
+  })),
+  { often: 1, does: ['F1', 'Enter', 'scan:last-sale', anyWord, 'Enter', 'Escape', 'click:Counter'] },
+  // The counter's keys on an order's page.
+  ...[
+    ['F9', 'Enter'],
+    ['2', '0', '0', 'Enter'],
+    ['F10', '5', 'Enter', 'Escape'],
+    ['F1', 'Escape'],
+  ].map(keys => ({
+    often: 2,
+    does: ['F1', 'Control+Enter', '"Oona"', 'Enter', 'scan:last-sale', 'Alt+t', ...keys, 'click:Counter'],
+  })),
+  // A split payment, with a voucher in its middle or the note at its end.
+  { often: 2, does: ['F1', 'F10', '5', 'Enter', 'Alt+v', '"WEIGH10"', 'Enter', 'Enter', 'Enter'] },
+  { often: 2, does: ['F1', 'F10', '5', 'Enter', 'Enter', '9', '0', 'Enter', 'F1'] },
   // Slips.
   { often: 1, does: ['0', 'F1'] },
   { often: 1, does: ['1', '0', '0', '0', 'F1'] },
@@ -93,7 +131,7 @@ export function drawWalk(random: Random, { tills, length, kills }: WalkOptions):
     const { does } = random.weighted(habits, ({ often }) => often)
     return does.map((written, n) => ({
       at,
-      does: doesOf(written),
+      does: written === anyWord ? { type: random.pick(words) } : doesOf(written),
       waits: n === does.length - 1 ? random.next() >= haste / 2 : random.next() >= haste,
     }))
   }).flat()

@@ -7,20 +7,20 @@ const opens: Record<string, string> = {
   '/': 'Search events',
   'Control+Enter': 'Who will collect it',
   F10: 'Amount of this part',
-  g: 'Gift card code',
-  v: 'Voucher or discount code',
-  i: 'Name or company',
+  'Alt+g': 'Gift card code',
+  'Alt+v': 'Voucher or discount code',
+  'Alt+i': 'Name or company',
   'Control+ArrowDown': 'For whom?',
 }
 
 /** Another way to pay drops the cash that was typed. */
-const otherWays = new Set(['Control+Enter', 'F9', 'F10', 'g', 'i'])
+const otherWays = new Set(['Control+Enter', 'F9', 'F10', 'Alt+g', 'Alt+i'])
 
 /** The field of the command palette, which opens from anywhere. */
-const palette = 'Find an event, an order or a customer, or do something'
+export const palette = 'Find an event, an order or a customer, or do something'
 
-/** The till asks before it adds more tickets than this. */
-const mostUnasked = 10
+/** The till refuses to add more tickets than this. */
+const mostAtOnce = 100
 
 /** The most characters that the PIN field accepts. */
 const longestPin = 8
@@ -41,6 +41,7 @@ function priceOf(promises: Glance['promises'], key: string): number | undefined 
  * the last look at the screen, which a quick cashier relies on.
  */
 export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | undefined {
+  if (seen.parts > 0) return undefined
   if ('type' in does) return typedInto(desk, does.type)
   if ('click' in does && /^F[1-8]$/.test(does.click) && seen.isSelling && desk.card === 'none' && !desk.field)
     return priceKey(desk, does.click, priceOf(seen.promises, does.click))
@@ -70,15 +71,18 @@ export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | unde
 function typedInto(desk: Desk, text: string): Desk | undefined {
   const { field } = desk
   const most = field?.label === 'PIN' ? longestPin : undefined
-  return field && { ...desk, field: { ...field, value: (field.value + text).slice(0, most) } }
+  // Outside a field, a word is a search, and changes nothing else.
+  if (!field || field.label === opens.F10)
+    return /^\p{L}/u.test(text) ? { ...desk, field: { label: palette, value: text } } : undefined
+  return { ...desk, field: { ...field, value: (field.value + text).slice(0, most) } }
 }
 
 /** A key that is pressed twice repeats the first answer: it must never answer the next question. */
 function atCard(desk: Desk, key: string): Desk | undefined {
   const { card } = desk
   if (card === 'asked' && key === 'Enter') return { ...desk, ...none, card: 'none' }
-  if (card === 'asked' && key === 'd') return { ...desk, card: 'declined' }
-  if (key === 'n' && card !== 'declined') return { ...desk, card: 'unanswered' }
+  if (card === 'asked' && key === 'Alt+n') return { ...desk, card: 'declined' }
+  if (key === 'Alt+u' && card !== 'declined') return { ...desk, card: 'unanswered' }
   return undefined
 }
 
@@ -95,7 +99,7 @@ function priceKey(desk: Desk, key: string, priceMinor: number | undefined): Desk
   const isCount = /^\d{1,3}$/.test(desk.typed)
   const count = isCount ? Number(desk.typed) : 1
   // The till asks whether the digits are a number of tickets or the customer's cash.
-  if (desk.typed !== '' && (Number(desk.typed) > mostUnasked || desk.tickets > 0)) return undefined
+  if (desk.typed !== '' && (Number(desk.typed) > mostAtOnce || desk.tickets > 0)) return undefined
   return {
     ...desk,
     typed: isCount ? '' : desk.typed,
@@ -117,6 +121,6 @@ function soldForCash(desk: Desk): Desk | undefined {
   if (desk.byKey.F8) return undefined
   const { typed, totalMinor, tickets, made } = desk
   const given = typed === '' ? totalMinor : Math.round(Number(typed) * 100)
-  if (tickets === 0 || given < totalMinor) return desk
+  if (tickets === 0 || given < totalMinor || given - totalMinor >= 500_00) return desk
   return { ...desk, ...none, typed: '', made: made + 1, drawerMinor: desk.drawerMinor + totalMinor }
 }

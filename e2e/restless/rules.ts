@@ -1,27 +1,8 @@
 import { formatMoney } from '#shared/domain/money'
 import type { Order } from '#shared/domain/order'
-import type { Books } from './books'
 import type { Desk } from './desk'
-import type { Glance } from './glance'
-import type { Press } from './press'
-
-/** A till at one moment: its screen, the desk derived from it, and the cluster's data. */
-export interface Moment {
-  glance: Glance
-  desk: Desk
-  books: Books
-}
-
-export interface Judged {
-  before: Moment
-  now: Moment
-  /** The presses between `before` and `now`. */
-  presses: readonly Press[]
-  /** The desk that the screen promised for these presses; undefined if it cannot be predicted. */
-  promised: Desk | undefined
-  /** A node died recently, so the till may report cluster trouble. */
-  isShaken: boolean
-}
+import { needsItsKey } from './labelled'
+import type { Judged } from './moment'
 
 const money = (minor: number) => formatMoney(minor, 'EUR')
 
@@ -69,7 +50,6 @@ function keepsPromise(judged: Judged): string | undefined {
 function keepsWords({ before, now, presses, promised }: Judged): string | undefined {
   const texts = presses.flatMap(({ does }) => ('type' in does ? [does.type] : []))
   for (const text of texts) {
-    // The first letters may have acted as shortcuts, so the text is recognised by its end.
     const end = text.slice(-3)
     const fields = now.glance.fields.filter(
       ({ label, value }) =>
@@ -131,7 +111,7 @@ function countsMoney({ before, now, presses }: Judged): string | undefined {
   // The screen shows only the last of several steps between two looks; `keepsPromise` checks their sum.
   if (moved === 0 || done.length > 1) return undefined
   // A cashier who opens an order without looking has already left the screen that showed the sum.
-  if (presses.some(({ does }) => 'scan' in does || ('key' in does && does.key === 'c'))) return undefined
+  if (presses.some(({ does }) => 'scan' in does || ('key' in does && does.key === 'Alt+c'))) return undefined
   const sum = money(Math.abs(moved))
   const sold = orders.find(({ number }) => now.glance.lastSale.includes(number))
   const tells = sold?.totalMinor === moved || [before, now].some(({ glance }) => glance.text.includes(sum))
@@ -148,4 +128,4 @@ function givesAway(action: string, { lines, exchanges = [] }: Order): boolean {
   return ['refund', 'swap', 'invoice-cancelled'].includes(action)
 }
 
-export const rules = { keepsPromise, keepsWords, agrees, countsMoney }
+export const rules = { needsItsKey, keepsPromise, keepsWords, agrees, countsMoney }

@@ -3,9 +3,10 @@ import { scan } from '../drivers/scanner'
 import type { ReadBooks } from './books'
 import { deskOf } from './desk'
 import { glanceAt } from './glance'
+import type { Moment } from './moment'
 import { lastSale, type Press } from './press'
 import { promised } from './promised'
-import { type Moment, rules } from './rules'
+import { rules } from './rules'
 
 /** A till's window with a cashier signed in, and its books. */
 export interface Counter {
@@ -109,6 +110,8 @@ async function settled(
 async function perform({ counters, killNode }: Walking, { at, does }: Press): Promise<void> {
   const page = counters[at]?.page
   if (!page) throw new Error(`there is no till ${at + 1}`)
+  // The rules cannot tell from the screen whether the till will take a hasty Enter for a slip, so Shift rules that out.
+  if ('key' in does && does.key === 'Enter') await page.keyboard.press('Shift')
   if ('key' in does) await page.keyboard.press(does.key)
   else if ('type' in does) await page.keyboard.type(does.type, { delay: hastyMs })
   else if ('scan' in does) await scan(page, does.scan === lastSale ? await lastNumber(page) : does.scan)

@@ -22,14 +22,14 @@ test(
   async ({ counter }) => {
     await counter.openEvent(event)
     const keys = countKeys(counter.page)
-    await keys.press('4', 'b')
+    await keys.press('4', 'Alt+b')
     await expect.poll(() => counter.seatsHeld()).toHaveLength(4)
     expect(keys.pressed).toBe(2)
     expect(await sitting(counter)).toEqual({ rows: 1, span: 4 })
     const before = await counter.seatsHeld()
 
     // Too dear: the customer wants the next zone.
-    await keys.press('PageDown', 'b')
+    await keys.press('PageDown', 'Alt+b')
     await expect.poll(() => counter.seatsHeld()).not.toEqual(before)
     await expect.poll(() => counter.seatsHeld()).toHaveLength(4)
     expect(keys.pressed).toBe(4)
@@ -44,7 +44,7 @@ test(
 test('W is a wheelchair place, and who comes along sits beside it', async ({ counter }) => {
   await counter.openEvent(event)
   await counter.page.keyboard.press('PageDown')
-  await counter.page.keyboard.press('w')
+  await counter.page.keyboard.press('Alt+w')
   await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
   await counter.page.keyboard.press('F1')
   await expect.poll(() => counter.seatsHeld()).toHaveLength(2)

@@ -56,7 +56,7 @@ test(
       device.plan('cancels')
       await page.keyboard.press('Enter')
       await expect(page.getByText('It was aborted.')).toBeVisible()
-      await page.keyboard.press('Alt+g')
+      await page.keyboard.press('Shift+F10')
       await expect.poll(device.books.made).toEqual(['payment 1600', 'reversal 1600'])
       await expect(office.getByText(`€16.00 is back on the card for ${number}`)).toBeVisible()
 
@@ -77,7 +77,7 @@ test(
         await expect(counter.tender).toContainText('Try the exchange again, or give the money back.')
         await counter.tender.getByRole('button', { name: 'Give back…' }).click()
         await expect(page.getByText('has not gone back to the card')).toBeVisible()
-        await page.keyboard.press('Alt+g')
+        await page.keyboard.press('Shift+F10')
         await expect.poll(() => device.books.made().at(3)).toMatch(/^reversal/)
         await expect(page.getByText('is back on the card')).toBeVisible()
       })

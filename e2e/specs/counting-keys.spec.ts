@@ -45,12 +45,12 @@ test.describe('standing places, by keys alone', () => {
     expect(await press(counter, 'F1', 'F1', '5', '0', 'Enter')).toBe(5)
     await expect(counter.lastSale).toContainText('€18.00')
     // A correction that was opened by a slip gives way to the next customer.
-    await press(counter, 'c', 'F1')
+    await press(counter, 'Alt+c', 'F1')
     await counter.expectTotal('€16.00')
     await expect(counter.lastSale).toContainText('€18.00')
   })
 
-  test('43 of the second price are four keys, and fifty children are no slip of the finger', async ({
+  test('43 of the second price are three keys, and fifty children are no slip of the finger', async ({
     counter,
   }) => {
     await counter.openEvent(standing)
@@ -71,7 +71,7 @@ test.describe('standing places, by keys alone', () => {
       await press(counter, 'Escape')
     }
     await counter.expectTotal('€0.00')
-    expect(await press(counter, '4', '3', 'F2', 'j')).toBe(4)
+    expect(await press(counter, '4', '3', 'F2')).toBe(3)
     await counter.expectTotal('€344.00')
     await press(counter, 'Escape')
     await counter.expectTotal('€0.00')
@@ -147,7 +147,7 @@ test.describe('numbered seats, by keys alone', () => {
 
   test('43F2 seats a large group in pieces, says so, and says why', async ({ counter }) => {
     await counter.openEvent(seated)
-    expect(await press(counter, '4', '3', 'F2', 'j')).toBe(4)
+    expect(await press(counter, '4', '3', 'F2')).toBe(3)
     await expect.poll(() => counter.seatsHeld()).toHaveLength(43)
     const notice = counter.page.getByRole('alert', { name: 'Notice' })
     await expect(notice).toContainText(/43 seats in \d+ separate groups/)

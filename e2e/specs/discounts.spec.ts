@@ -33,7 +33,7 @@ test(
     await counter.openEvent(event)
     const { keyboard } = counter.page
     const field = counter.page.getByLabel('Voucher or discount code')
-    for (const key of ['F1', 'F1', 'F2', 'v']) await keyboard.press(key)
+    for (const key of ['F1', 'F1', 'F2', 'Alt+v']) await keyboard.press(key)
 
     const refused = {
       'USED-UP': 'has already been used up',
@@ -60,7 +60,7 @@ test(
       if (code === 'TENNER-EACH') continue
       await counter.page.getByRole('button', { name: `Remove ${code}` }).click()
       await counter.expectTotal('€40.00')
-      await keyboard.press('v')
+      await keyboard.press('Alt+v')
     }
     await counter.page.evaluate('document.activeElement?.blur()')
     await keyboard.press('Enter')

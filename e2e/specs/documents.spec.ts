@@ -15,13 +15,13 @@ test('a customer wants the tickets by e-mail: one key opens them as a document',
   for (const key of ['F1', 'F1', 'Enter']) await page.keyboard.press(key)
   const number = await counter.orderNumber()
   await expect(page.getByRole('status', { name: 'Printing' })).toContainText('No printer at this till')
-  await expectDocumentTab(page, () => page.keyboard.press('d'))
+  await expectDocumentTab(page, () => page.keyboard.press('Alt+t'))
 
-  expect(await shownBy(page, () => page.keyboard.press('d'))).toEqual({
+  expect(await shownBy(page, () => page.keyboard.press('Alt+t'))).toEqual({
     name: `tickets-${number}.pdf`,
     pages: 2,
   })
-  const receipt = await shownBy(page, () => page.keyboard.press('Shift+D'))
+  const receipt = await shownBy(page, () => page.keyboard.press('Alt+r'))
   expect(receipt).toMatchObject({ name: expect.stringMatching(/^receipt-T\d\d-R\d{6}\.pdf$/), pages: 1 })
 })
 

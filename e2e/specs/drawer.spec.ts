@@ -51,28 +51,28 @@ test(
     })
 
     await test.step('one key takes the tray out, one puts it in, and two open it without a sale', async () => {
-      await press('s')
+      await press('Alt+s')
       await expect(line).toContainText('No drawer')
-      await press('s')
+      await press('Alt+s')
       await expect(line).toContainText('Drawer 1')
       const first = await counter.orderNumber()
       await press('F1', 'Enter')
       await counter.orderNumber(first)
-      await press('o')
+      await press('Alt+o')
       await expect(page.getByLabel('Reason')).toBeFocused()
       await press('Enter')
       await expect(page.getByLabel('Reason')).toBeHidden()
     })
 
     await test.step('a handover to the next tray takes two keys', async () => {
-      await press('Shift+S', 'Enter')
+      await press('Alt+h', 'Enter')
       await expect(line).toContainText('Drawer 2')
     })
 
     await test.step('the count refuses letters, survives a reload, and names the sale that is missing', async () => {
       await page.getByRole('link', { name: 'Drawer', exact: true }).click()
       await page.getByRole('link', { name: /^Drawer 1/ }).click()
-      await press('c')
+      await press('Alt+c')
       await page.getByLabel('€50', { exact: true }).focus()
       await press(...column('2', 'x'))
       await expect(page.getByRole('alert')).toHaveText('Type a whole number, such as 12.')
@@ -85,15 +85,18 @@ test(
       await expect(page).toHaveURL(/#\/orders\//)
       await page.goBack()
       await expect(page.getByText('€16.00 is missing')).toBeVisible()
+      // Enter, however often, closes nothing.
+      await press('Enter', 'Enter', 'Alt+z', 'Enter', 'Enter')
+      await expect(page.getByText('There is a difference, and no note.')).toBeVisible()
     })
 
     await test.step('a full column is on paper within 40 keys', async () => {
       await press('F2')
       const counted = await press(
-        ...column('', '', '', '1', '2', '3', '4', '12', '15', '20', '25', '26', '20', '14', '12'),
+        ...column('', '1', '2', '3', '4', '12', '15', '20', '25', '26', '20', '14', '12'),
       )
       await expect(page.getByText('The cash is right')).toBeVisible()
-      expect(counted + (await press('Enter'))).toBeLessThanOrEqual(40)
+      expect(counted + (await press('Alt+z'))).toBeLessThanOrEqual(40)
       await expect(page.getByText('Z report 25 is printed')).toBeVisible()
     })
 
@@ -103,17 +106,17 @@ test(
       await office.getByRole('button', { name: 'Approve' }).click()
       await expect(office.getByText('Approved by')).toBeVisible()
       await page.getByRole('link', { name: 'Counter' }).click()
-      await press('Shift+S')
+      await press('Alt+h')
       await expect(page.getByText('what its last shift left')).toBeVisible()
       await press('Enter')
       await expect(line).toContainText('Drawer 1')
     })
 
     await test.step('a refund in cash asks for the paused tray, and one Enter carries it out', async () => {
-      await press('s')
+      await press('Alt+s')
       await expect(line).toContainText('No drawer')
       await counter.lastSale.getByRole('link').click()
-      await press('v', 'Enter')
+      await press('Alt+v', 'Enter')
       await expect(page.getByText('Nothing is booked yet')).toBeVisible()
       await press('Enter')
       await expect(page.getByText(/is void/).first()).toBeVisible()
@@ -130,18 +133,18 @@ test(
       keys.close()
       await page.getByRole('link', { name: 'Counter' }).click()
       await counter.openEvent('Night Freight')
-      await press('9', 'F1', 'v', 'F', 'Enter')
+      await press('9', 'F1', 'Alt+v', 'F', 'Enter')
       await counter.expectTotal('€129.60')
       await press('F9')
       await page.getByRole('button', { name: /^Charged/ }).click()
       await expect(counter.lastSale).toContainText('€129.60')
       await page.getByRole('link', { name: 'Drawer', exact: true }).click()
-      await press('c')
-      await expect(page.getByLabel(/Card machine/)).toBeVisible()
-      const cash = column('', '', '', '1', '1', '1', '2', '12', '10', '10', '10', '20', '12', '14', '12')
+      await press('Alt+c')
+      await expect(page.getByLabel(/Card terminal/)).toBeVisible()
+      const cash = column('', '1', '1', '1', '2', '12', '10', '10', '10', '20', '12', '14', '12')
       const counted = await press(...cash, ...column('1', '129.60'))
       await expect(page.getByText('The cash is right')).toBeVisible()
-      expect(counted + (await press('Enter'))).toBeLessThanOrEqual(55)
+      expect(counted + (await press('Alt+z'))).toBeLessThanOrEqual(55)
       await expect(page.getByText('Z report 26 is printed')).toBeVisible()
     })
   },

@@ -42,10 +42,10 @@ test('a key that is pressed before the seats are held does what it says once the
 
   for (const [key, label] of [
     ['F10', 'Amount of this part'],
-    ['g', 'Gift card code'],
-    ['i', 'Name or company'],
-    ['v', 'Voucher or discount code'],
-    ['p', 'Reason'],
+    ['Alt+g', 'Gift card code'],
+    ['Alt+i', 'Name or company'],
+    ['Alt+v', 'Voucher or discount code'],
+    ['Alt+p', 'Reason'],
     ['Control+ArrowDown', 'For whom'],
   ] as const)
     await test.step(`${key} opens its form`, async () => {
@@ -116,7 +116,7 @@ test('keys behind a wish that is refused do nothing, and the message says so', a
   await slowLine(page, 400)
   // More than the zone has left.
   await page.keyboard.type('99')
-  for (const key of ['F1', 'j', 'i']) await page.keyboard.press(key)
+  for (const key of ['F1', 'Alt+i']) await page.keyboard.press(key)
   // A longer name at this speed would be taken for a scan.
   await page.keyboard.type('zimm')
   await expect(counter.notice).toContainText('Keys pressed since then did nothing')
@@ -128,7 +128,7 @@ test('keys behind a scan or a search are for the order that it opens, and never 
   counter,
 }) => {
   const { page, lastSale } = counter
-  const acts = page.getByRole('complementary', { name: 'What can be done' })
+  const acts = page.getByRole('complementary', { name: 'Actions' })
   const toCounter = () => page.getByRole('link', { name: 'Counter' }).click()
   await counter.openEvent('Night Freight')
   for (const key of ['F1', 'Control+Enter', ...'Xuereb', 'Enter', 'F2']) await page.keyboard.press(key)
@@ -136,8 +136,9 @@ test('keys behind a scan or a search are for the order that it opens, and never 
   await counter.expectTotal('€8.00')
   await slowLine(page, 400)
 
-  for (const key of ['Control+k', ...'xue', 'Enter', ...'t50', 'Enter']) await page.keyboard.press(key)
-  await expect(acts).toContainText('Change due: €34.00.')
+  for (const key of ['Control+k', ...'xue', 'Enter', 'Alt+t', ...'50', 'Enter'])
+    await page.keyboard.press(key)
+  await expect(acts).toContainText(/Change due.*€34\.00/)
   await toCounter()
 
   await scan(page, 'T99-000001')
@@ -146,7 +147,7 @@ test('keys behind a scan or a search are for the order that it opens, and never 
   await expect(lastSale).toContainText(number)
 
   await scan(page, number)
-  await page.keyboard.press('v')
+  await page.keyboard.press('Alt+v')
   await expect(acts.getByRole('form', { name: /Void/ })).toBeVisible()
   await toCounter()
   await counter.expectTotal('€8.00')
@@ -169,7 +170,7 @@ test('digits behind the Enter of a form count the next customer’s tickets', as
   await slowLine(page, 400)
   for (const form of [
     ['Control+Enter', ...'Quigley'],
-    [...'50', 'Enter', ...'c52'],
+    [...'50', 'Enter', 'Alt+c', ...'52'],
   ]) {
     for (const key of ['F1', ...form, 'Enter', '3', 'F2']) await page.keyboard.press(key)
     await counter.expectTotal('€24.00')

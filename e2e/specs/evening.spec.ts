@@ -33,7 +33,7 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
     await expect(lastSale).toContainText('€18.00')
   })
   await task('correct the change after the sale', 4, async () => {
-    await press(...'c52', 'Enter')
+    await press('Alt+c', ...'52', 'Enter')
     await expect(lastSale).toContainText('€20.00')
   })
   await task('standing, two adults, exact cash', 3, async () => {
@@ -48,7 +48,7 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
   await task('a card is declined and tried again', 4, async () => {
     await press('F9')
     await expect(tender).toContainText('into the card terminal')
-    await press('d')
+    await press('Alt+n')
     await expect(tender).toContainText('The card was declined')
     await press('F9')
     await expect(tender).toContainText('into the card terminal')
@@ -56,7 +56,7 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
     await expect(lastSale).toContainText('Last sale, paid')
   })
   await task('a gift card, and the rest in cash', 20, async () => {
-    await press('F1', 'F1', ...'gAFXE-H3WH-ETFK', 'Enter')
+    await press('F1', 'F1', 'Alt+g', ...'AFXE-H3WH-ETFK', 'Enter')
     await expect(tender).toContainText('Still to pay€7.00')
     await press('Enter', 'Enter')
     await expect(lastSale).toContainText('paid €32')
@@ -66,7 +66,7 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
   await task('refund one of four with a supervisor’s PIN', 10, async () => {
     await click(lastSale.getByRole('link'))
     await click(page.getByRole('checkbox', { name: /^Choose Floor/ }).first())
-    await press('r')
+    await press('Alt+r')
     await expect(page.getByLabel('PIN', { exact: true })).toBeFocused()
     await press(...'4711', 'Enter')
     await expect(orders.acts).toContainText('Give back €16.00 from the drawer.')
@@ -78,20 +78,20 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
   })
   await task('exchange for another date', 12, async () => {
     await click(lastSale.getByRole('link'))
-    await press('x')
+    await press('Alt+x')
     await click(page.getByRole('option', { name: /, The Salt Road,/, selected: false }).first())
-    await press('b', 'Enter')
+    await press('Alt+b', 'Enter')
     await expect(new ExchangePage(counter).done(3)).toBeVisible()
   })
   await press('F1', 'F1', 'F2', 'F2')
   await expect.poll(() => counter.seatsHeld()).toHaveLength(4)
   await task('a family moves to another zone', 2, async () => {
-    await press('PageDown', 'b')
+    await press('PageDown', 'Alt+b')
     await expect(basket.getByText(/· Zone B$/)).toHaveCount(4)
   })
   await task('other seats in the same zone', 3, async () => {
     const before = await counter.seatsHeld()
-    await press('b')
+    await press('Alt+b')
     await expect.poll(() => counter.seatsHeld()).not.toEqual(before)
     await expect(basket.getByText(/· Zone B$/)).toHaveCount(4)
   })
@@ -101,20 +101,20 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
     await expect(lastSale).toContainText('not paid yet')
   })
   await task('pick it up by two letters of the surname, exact cash', 6, async () => {
-    await press('Control+k', ...'zi', 'Enter', 't', 'Enter')
+    await press(...'zi', 'Enter', 'Alt+t', 'Enter')
     await expect(orders.acts).toContainText('is paid')
   })
   await toCounter()
   await task('print tickets again', 4, async () => {
     await click(lastSale.getByRole('link'))
-    await press('p', 'Enter')
+    await press('Alt+p', 'Enter')
     await expect(orders.timeline).toContainText(/printed again/i)
   })
   await toCounter()
   await task('a wheelchair user and a carer', 4, async () => {
-    await press('w')
+    await press('Alt+w')
     await expect(counter.notice).toContainText('has no wheelchair place left')
-    await press('j')
+    await press('Alt+j')
     await expect(basket).toContainText('Wheelchair place')
     await press('F7')
     await expect(basket).toContainText('Companion seat')
@@ -122,19 +122,11 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
     await expect(basket).toContainText('Nothing chosen yet')
   })
   await task('a school of 43 on invoice', 56, async () => {
-    await press(...'/goat', 'Enter', 'PageDown', ...'40', 'F2', 'j', '3', 'F1')
+    await press(...'/goat', 'Enter', 'PageDown', ...'40', 'F2', '3', 'F1')
     await expect.poll(() => counter.seatsHeld()).toHaveLength(43)
-    await press(
-      'i',
-      ..."St Brigid's NS",
-      'Tab',
-      ...'Main Street',
-      'Tab',
-      ...'D02',
-      'Tab',
-      ...'Dublin',
-      'Enter',
-    )
+    await press('Alt+i')
+    await expect(page.getByLabel('Name or company')).toBeInViewport({ ratio: 1 })
+    await press(..."St Brigid's NS", 'Tab', ...'Main Street', 'Tab', ...'D02', 'Tab', ...'Dublin', 'Enter')
     await expect(lastSale).toContainText(/Invoice T\d\d-I\d{6}/)
   })
 })

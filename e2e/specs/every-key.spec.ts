@@ -30,7 +30,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   },
   async ticketLanguage({ counter, press }) {
     await counter.openEvent(standing)
-    await press('F1', 't')
+    await press('F1', 'Alt+y')
     await expect(counter.page.getByTitle('Tickets: Deutsch')).toBeVisible()
     await press('Shift+F1')
   },
@@ -74,16 +74,16 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await expect(chosen).toContainText('Zone B')
   },
   async best({ counter, press }) {
-    await press('b')
+    await press('Alt+b')
     await expect(counter.basket.getByText(/· Zone B$/)).toHaveCount(2)
     const first = await counter.seatsHeld()
-    await press('b')
+    await press('Alt+b')
     await expect.poll(async () => (await counter.seatsHeld()).filter(own => first.includes(own))).toEqual([])
     await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   },
   async bestBefore({ counter, press }) {
     const second = await counter.seatsHeld()
-    await press('Shift+B')
+    await press('Shift+ArrowLeft')
     await expect.poll(async () => (await counter.seatsHeld()).filter(own => second.includes(own))).toEqual([])
     await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   },
@@ -93,7 +93,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await press('+')
     await expect(home).toBeEnabled()
     await press('-')
-    await press('z')
+    await press('*')
     await expect(home).toBeEnabled()
     await home.click()
     await counter.page.evaluate('document.activeElement?.blur()')
@@ -107,7 +107,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await held(desk, 1)
   },
   async accessible(desk) {
-    await desk.press('w')
+    await desk.press('Alt+w')
     await held(desk, 2)
     await desk.counter.page.getByRole('button', { name: /^Best 2: / }).focus()
     await expect(desk.counter.page.getByText('Companion next to it')).toBeVisible()
@@ -115,17 +115,17 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   },
   async other({ counter, press }) {
     // The first zone has no wheelchair place: the second offer is the zone after the next.
-    await press('Escape', 'PageUp', 'w')
+    await press('Escape', 'PageUp', 'Alt+w')
     const offers = counter.page.getByRole('alert', { name: 'Notice' }).getByRole('button', { name: / left/ })
     const [name = ''] = (await offers.nth(1).textContent())?.split(' · ') ?? []
-    await press('j')
+    await press('Alt+j')
     await expect(counter.basket.getByText(`Wheelchair place · `)).toContainText(name)
     await press('Escape')
     await press('F1', 'F1')
     // The key also answers the question whether digits are a count or cash.
     await press('2', '0', 'F2')
     await expect(counter.notice).toContainText('20 × Child?')
-    await press('j')
+    await press('Alt+j')
     await expect(counter.basket.getByRole('heading', { level: 2 })).toHaveText('22 seats')
     await press('Escape')
     await expect(counter.notice).toContainText('The basket was emptied')
@@ -133,16 +133,21 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   },
   async extend({ counter, press }) {
     await expect(counter.basket.getByRole('timer')).toHaveText(/^9:([0-4]\d|5[0-8])$/)
-    await press('e')
+    await press('Alt+x')
     await expect(counter.basket.getByRole('timer')).toHaveText(/^(10:00|9:59)$/)
   },
+  async buyer(desk) {
+    await desk.press('Alt+u')
+    await expect(desk.counter.basket.getByRole('combobox')).toBeFocused()
+    await desk.press('Escape')
+  },
   async voucher(desk) {
-    await desk.press('v')
+    await desk.press('Alt+v')
     await form(desk, 'Voucher or discount code')
     await desk.press('Escape')
   },
   async reprice(desk) {
-    await desk.press('p')
+    await desk.press('Alt+p')
     await expect(desk.counter.page.getByRole('form', { name: 'Another price' })).toBeVisible()
     await desk.press('Escape')
   },
@@ -164,7 +169,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await desk.press('Escape')
   },
   async gift(desk) {
-    await desk.press('g')
+    await desk.press('Alt+g')
     await form(desk, 'Gift card code')
     await desk.press('Escape')
   },
@@ -174,7 +179,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await desk.press('Escape')
   },
   async invoice(desk) {
-    await desk.press('i')
+    await desk.press('Alt+i')
     await form(desk, 'Name or company')
     await desk.press('Escape')
   },
@@ -192,7 +197,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   async card({ counter, press }) {
     await press('F9')
     await expect(counter.page.getByRole('status', { name: /^Key .* into the card terminal/ })).toBeVisible()
-    await press('d', 'l')
+    await press('Alt+n', 'Alt+l')
     await expect(counter.notice).toContainText('was released')
     await press('Escape')
   },
@@ -203,33 +208,38 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await desk.counter.orderNumber()
   },
   async document({ counter, press }) {
-    await expectDocumentTab(counter.page, () => press('d'))
+    await expectDocumentTab(counter.page, () => press('Alt+t'))
   },
   async receipt({ counter, press }) {
-    await expectDocumentTab(counter.page, () => press('Shift+D'))
+    await expectDocumentTab(counter.page, () => press('Alt+r'))
   },
   async mail(desk) {
-    await desk.press('Shift+M')
+    await desk.press('Alt+m')
     await expect(desk.counter.page.getByLabel('E-mail address')).toBeFocused()
     await desk.press('Escape')
   },
   async tray(desk) {
-    await desk.press('s')
+    await desk.press('Alt+s')
     await form(desk, 'Float')
     await desk.press('Escape')
   },
   async handOver(desk) {
-    await desk.press('Shift+S')
+    await desk.press('Alt+h')
     await form(desk, 'Float')
     await desk.press('Escape')
   },
   async noSale(desk) {
-    await desk.press('o')
+    await desk.press('Alt+o')
     await form(desk, 'Reason')
     await desk.press('Escape')
   },
+  async cashier(desk) {
+    await desk.press('Alt+q')
+    await expect(desk.counter.page.getByRole('dialog', { name: 'Change cashier' })).toBeVisible()
+    await desk.press('Escape')
+  },
   async lastOrder(desk) {
-    await desk.press('c')
+    await desk.press('Alt+c')
     await expect(desk.counter.page.getByRole('textbox', { name: 'Cash really received' })).toBeFocused()
     await desk.press('Escape')
   },

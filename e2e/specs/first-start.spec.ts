@@ -59,7 +59,7 @@ test('row 29: a German house sets up its till, sells to an English guest, and ke
   await test.step('a basket outlasts a change of the screen’s language', async () => {
     await page.getByRole('link', { name: 'Verkauf', exact: true }).click()
     await expect(page.getByRole('region', { name: 'Die Räuber' })).toBeVisible()
-    for (const key of ['F1', 't']) await page.keyboard.press(key)
+    for (const key of ['F1', 'Alt+y']) await page.keyboard.press(key)
     await click('Darstellung und Abmelden')
     await page.getByRole('menuitemradio', { name: 'English' }).click()
     await expect(page.getByRole('button', { name: /Cash, exact.*€12.50/ })).toBeEnabled()

@@ -86,7 +86,7 @@ test('a surname finds the reservation before any event; the counter then tells o
   await expect(found.filter({ hasText: 'Amara Diallo' }).first()).toContainText('Kofi Brennan')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
-  await page.keyboard.press('t')
+  await page.keyboard.press('Alt+t')
   await page.keyboard.press('Enter')
   await expect(page.getByText('Sold').first()).toBeVisible()
 

@@ -20,7 +20,7 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
   const counter = new CounterPage(page)
   /** The address follows the key at once: none of its letters may be taken for a command. */
   const mailTo = async (address: string) => {
-    await page.keyboard.press('Shift+M')
+    await page.keyboard.press('Alt+m')
     await page.keyboard.type(address)
     await page.keyboard.press('Enter')
   }

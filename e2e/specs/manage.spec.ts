@@ -109,7 +109,7 @@ test('a voucher that a manager makes takes its share off at the till', async ({ 
   await counter.openEvent('Night Freight')
   await counter.page.keyboard.press('F1')
   await counter.expectTotal('€16.00')
-  await counter.page.keyboard.press('v')
+  await counter.page.keyboard.press('Alt+v')
   await counter.page.getByLabel('Voucher or discount code').fill(code)
   await counter.page.keyboard.press('Enter')
   await counter.expectTotal('€12.00')

@@ -82,7 +82,7 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
     })
     await page.getByRole('link', { name: '40 tickets to print' }).click()
     await expect(page.getByRole('row', { name: order.number })).toContainText('Row 1, seats 1, 2')
-    const { name } = await shownDocument(page, () => hands.press('p', 'Enter'))
+    const { name } = await shownDocument(page, () => hands.press('Alt+p', 'Enter'))
     expect(name).toMatch(/^tickets-.*\.pdf$/)
     await expect(page.getByText('Nobody needs a new ticket.')).toBeVisible()
     await scan(page, code)

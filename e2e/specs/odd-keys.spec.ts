@@ -45,7 +45,7 @@ test('Enter beside an open form is the form’s, and sells nothing for cash', as
   await page.keyboard.press('F1')
   for (const [key, says] of [
     ['Control+Enter', 'Say who will collect it.'],
-    ['i', 'Fill in'],
+    ['Alt+i', 'Fill in'],
   ] as const) {
     await page.keyboard.press(key)
     await expect(tender.getByRole('textbox').first()).toBeFocused()
@@ -54,7 +54,7 @@ test('Enter beside an open form is the form’s, and sells nothing for cash', as
     await expect(tender).toContainText(says)
     await page.keyboard.press('Escape')
   }
-  await page.keyboard.press('g')
+  await page.keyboard.press('Alt+g')
   await leaveTheField()
   await page.keyboard.press('Enter')
   await page.keyboard.press('Escape')
@@ -213,7 +213,7 @@ test('above eight price types each key keeps its price in every zone, and the ot
   )
   const more = page.getByRole('toolbar', { name: 'Price types' }).getByRole('button', { name: /^2 more/ })
   await expect(more).toBeVisible()
-  for (const key of ['PageDown', '3', 'm', '2']) await page.keyboard.press(key)
+  for (const key of ['PageDown', '3', 'Alt+z', '2']) await page.keyboard.press(key)
   await expect(basket.getByText('Neighbour', { exact: true })).toHaveCount(3)
   await counter.empty()
 
@@ -245,7 +245,7 @@ test('for a performance that has begun the counter says so before the first tick
 
   const address = page.url()
   await expect(line.getByRole('button', { name: /^Next: / })).toBeVisible()
-  await page.keyboard.press('n')
+  await page.keyboard.press('Alt+n')
   await expect(page).not.toHaveURL(address)
   await expect(page.getByRole('heading', { level: 1, name: 'The Salt Road' })).toBeVisible()
   await expect(line).toBeHidden()

@@ -38,7 +38,7 @@ test('the counter sells a house’s own hall: parties, groups, restricted views,
   await counter.openEvent('A Gala')
 
   await test.step('one key adds a family side by side, and it leaves as a whole', async () => {
-    await press('m', '1')
+    await press('Alt+z', '1')
     await counter.expectTotal('€50.03')
     await expect(page.getByText(/^Best 4: Row \d, \d–\d$/)).toBeVisible()
     await expect(basket.getByText(/Door 2/)).toHaveCount(4)
@@ -50,11 +50,11 @@ test('the counter sells a house’s own hall: parties, groups, restricted views,
   })
 
   await test.step('a group’s price is found by name, and is not sold to too few', async () => {
-    await press('9', 'm', 'g', 'r', 'Enter')
+    await press('9', 'Alt+z', 'g', 'r', 'Enter')
     await expect(counter.pay).toContainText('A price needs more tickets')
     await press('Enter')
     await expect(notice).toContainText('School group begins at 10 tickets. Add 1 more')
-    await press('m', '2')
+    await press('Alt+z', '2')
     await expect(counter.pay).toContainText('€90.00')
     await counter.empty()
   })
@@ -87,7 +87,7 @@ test('the counter sells a house’s own hall: parties, groups, restricted views,
     })
     await expect(counter.seat('3')).toHaveAccessibleName(/Blocked for the artists/)
     await counter.clickSeat('3')
-    await press('j')
+    await press('Alt+j')
     await expect(counter.seat('3')).toHaveAccessibleName(/Adult €20/)
     await counter.clickSeat('4')
     await expect(notice).toContainText('Blocked for the artists')

@@ -1,3 +1,5 @@
+import { enrolOlderTill } from '../../electron/testing/older-till'
+import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
 import { ManagePage } from '../pages/manage-page'
@@ -6,7 +8,11 @@ test(
   'a pattern makes a production with a family price, and its changes reach the chosen performances',
   journey,
   async ({ startTill }) => {
-    const page = await (await startTill({ nodes: 1 })).openWindow()
+    const till = await startTill({ nodes: 1 })
+    // A house that has had a till of an earlier release does not rise by itself.
+    const keys = connectTo(till.endpoints)
+    await enrolOlderTill(keys).finally(() => keys.close())
+    const page = await till.openWindow()
     const manage = new ManagePage(page)
     const field = (name: string) => page.getByRole('textbox', { name, exact: true })
     const button = (name: string) => page.getByRole('button', { name, exact: true })

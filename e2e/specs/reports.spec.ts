@@ -15,7 +15,7 @@ test(
     const manager = await openCounter(till, 'manager')
     const reports = new ReportsPage(manager.page)
     await reports.open()
-    await expect(manager.page.getByText(/^Revision/)).toBeVisible()
+    await expect(manager.page.getByText(/^As of/)).toBeVisible()
     const before = await reports.figure('Tickets')
 
     await counter.openEvent('Night Freight')
@@ -41,11 +41,11 @@ test('a row leads on to what it is about, by mouse and by keyboard, and the addr
   await reports.row('Night Freight').getByRole('link').first().focus()
   await page.keyboard.press('Enter')
   await expect(reports.heading('Which tickets sell?')).toBeVisible()
-  await expect(page.getByRole('combobox', { name: 'Event', exact: true })).toHaveValue('Night Freight')
+  await expect(page.getByRole('combobox', { name: 'Event', exact: true })).toHaveValue(/^Night Freight, /)
 
   // The choice is stored only in the URL, so it survives a reload.
   await page.reload()
-  await expect(page.getByRole('combobox', { name: 'Event', exact: true })).toHaveValue('Night Freight')
+  await expect(page.getByRole('combobox', { name: 'Event', exact: true })).toHaveValue(/^Night Freight, /)
 
   // The first bar spans the chart, so a click in the middle hits it once its animation gets there.
   await expect(async () => {

@@ -9,7 +9,7 @@ test('a zone without a wheelchair place says which have some, and one key takes 
   const { page, basket } = counter
   await counter.search(concert)
   await counter.openEvent(concert)
-  await page.keyboard.press('w')
+  await page.keyboard.press('Alt+w')
   const notice = page.getByRole('alert', { name: 'Notice' })
   await expect(notice).toContainText('has no wheelchair place left')
   const offers = notice.getByRole('button', { name: / left/ })
@@ -21,7 +21,7 @@ test('a zone without a wheelchair place says which have some, and one key takes 
   await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   await expect(notice).toContainText('These are ordinary seats')
 
-  await page.keyboard.press('j')
+  await page.keyboard.press('Alt+j')
   await expect(basket.getByText(/^Wheelchair place · /)).toHaveCount(1)
   await expect(basket.getByText(/^Companion seat · /)).toHaveCount(1)
   await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
@@ -33,13 +33,13 @@ test('a school is told that it is parted, and one key seats it row behind row, i
 }) => {
   const { page, basket } = counter
   await counter.openEvent('The Goat Who Minded the Lighthouse')
-  for (const key of ['4', '0', 'F2', 'j', '3', 'F1']) await page.keyboard.press(key)
+  for (const key of ['4', '0', 'F2', '3', 'F1']) await page.keyboard.press(key)
   await expect.poll(() => counter.seatsHeld()).toHaveLength(43)
   const notice = page.getByRole('alert', { name: 'Notice' })
   await expect(notice).toContainText(/43 seats in \d+ separate groups/)
   await expect(notice.getByRole('button', { name: /^Further back/ })).toBeVisible()
 
-  await page.keyboard.press('j')
+  await page.keyboard.press('Alt+j')
   await expect(page.getByRole('button', { name: /^43 seats together: rows / })).toBeVisible()
   const adults = basket.getByRole('listitem', { name: /, Adult$/ })
   await expect(adults).toHaveCount(3)
@@ -51,7 +51,7 @@ test('a school is told that it is parted, and one key seats it row behind row, i
   await counter.empty()
 })
 
-test('B goes on to other seats in the zone, and Shift+B back', async ({ counter }) => {
+test('Alt+B goes on to other seats in the zone, and Shift+← back', async ({ counter }) => {
   await counter.search(concert)
   await counter.openEvent(concert)
   const { page } = counter
@@ -59,13 +59,13 @@ test('B goes on to other seats in the zone, and Shift+B back', async ({ counter 
   await page.keyboard.press('F1')
   await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   const first = await counter.seatsHeld()
-  await page.keyboard.press('b')
+  await page.keyboard.press('Alt+b')
   await expect.poll(async () => (await counter.seatsHeld()).some(own => first.includes(own))).toBe(false)
   const second = await counter.seatsHeld()
-  await page.keyboard.press('b')
+  await page.keyboard.press('Alt+b')
   await expect.poll(async () => (await counter.seatsHeld()).some(own => second.includes(own))).toBe(false)
   expect((await counter.seatsHeld()).some(own => first.includes(own))).toBe(false)
-  await page.keyboard.press('Shift+B')
+  await page.keyboard.press('Shift+ArrowLeft')
   await expect.poll(() => counter.seatsHeld()).toEqual(second)
   await counter.empty()
 })

@@ -86,7 +86,7 @@ test('a stolen till’s ticket key is revoked, and this till signs nothing until
     await counter.orderNumber()
   }
   await sell()
-  await page.keyboard.press('d')
+  await page.keyboard.press('Alt+t')
   await expect(counter.notice).toContainText('This till’s ticket key was revoked.')
 
   await settings.open()

@@ -16,7 +16,7 @@ test(
     await page.keyboard.press('F1')
     await counter.expectTotal('€76.00')
     await page.keyboard.press('Shift+ArrowDown')
-    await page.keyboard.press('p')
+    await page.keyboard.press('Alt+p')
 
     const form = page.getByRole('form', { name: 'Another price' })
     await form.getByRole('button', { name: /Give free/ }).click()
@@ -51,7 +51,7 @@ test('an order of last week is void with a supervisor’s PIN, and its seat is o
   await expect(orders.list.getByRole('row').nth(1)).toContainText(/Row A, seats? (1–|1, 2|2)/)
   await orders.list.getByRole('row').nth(1).click()
   await expect(orders.timeline).toContainText('Sold')
-  await page.keyboard.press('v')
+  await page.keyboard.press('Alt+v')
   await expect(orders.acts).toContainText('supervisor')
   await expect(orders.confirm).toBeDisabled()
   await orders.acts.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
@@ -81,7 +81,7 @@ test('five wrong PINs, some at one till and some at another, lock it at both; a 
   }
   for (const window of [counter, other]) {
     await window.openEvent('Night Freight')
-    for (const key of ['F1', 'p']) await window.page.keyboard.press(key)
+    for (const key of ['F1', 'Alt+p']) await window.page.keyboard.press(key)
     const form = window.page.getByRole('form', { name: 'Another price' })
     await form.getByLabel('Reason').fill('Press')
     await form.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })

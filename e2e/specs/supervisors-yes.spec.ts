@@ -26,9 +26,8 @@ test('a cashier gives one of four tickets back with a supervisor’s PIN: six ke
   await setPin(till, pin)
   const { page } = counter
   const orders = await sellAndOpen(counter, 4)
-  await page.keyboard.press('r')
-  await expect(orders.acts).toContainText('Choose at least one ticket on the left.')
-  await expect(orders.confirm).toBeDisabled()
+  await page.keyboard.press('Alt+r')
+  await expect(orders.acts).toContainText('Which tickets?')
   await page
     .getByRole('checkbox', { name: /^Choose Floor/ })
     .first()
@@ -102,13 +101,13 @@ test('a reservation is fetched by its name: the fifty is taken, and it is found 
   await orders.open()
   await orders.find('zimmermann')
   await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
-  await page.keyboard.press('t')
-  await orders.acts.getByText('Cash', { exact: true }).click()
+  await page.keyboard.press('Alt+t')
+  await expect(orders.acts).toContainText('Cash, exact')
   for (const digit of '50') await page.keyboard.press(digit)
   await expect(orders.acts.getByLabel('Cash received')).toHaveValue('50')
   await expect(orders.acts).toContainText('€34.00')
   await page.keyboard.press('Enter')
-  await expect(orders.acts.getByRole('status')).toContainText('Change due: €34.00.')
+  await expect(orders.acts.getByRole('status')).toContainText(/Change due.*€34\.00/)
 
   await page.getByRole('link', { name: 'Counter' }).click()
   await orders.open()

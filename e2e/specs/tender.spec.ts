@@ -36,7 +36,7 @@ test('a card that is declined is paid in cash instead, and the places never left
   await keyboard.press('F1')
   await keyboard.press('F9')
   await expect(atTerminal(counter, '€16.00')).toBeVisible()
-  await keyboard.press('d')
+  await keyboard.press('Alt+n')
   await expect(counter.page.getByText('The card was declined: €16.00 is not paid')).toBeVisible()
   await expect.poll(() => counter.placesLeft()).toBe(before - 1)
   await keyboard.type('20')
@@ -58,7 +58,7 @@ test('no answer and a reload: the cashier says whether it was charged, each answ
     await expect(wasIt(counter, '€16.00')).toBeVisible()
   }
   await unanswered()
-  await page.keyboard.press('y')
+  await page.keyboard.press('Alt+y')
   const sold = await counter.orderNumber()
 
   const before = await counter.placesLeft()
@@ -71,7 +71,7 @@ test('no answer and a reload: the cashier says whether it was charged, each answ
 
   await page.keyboard.press('Escape')
   await unanswered()
-  await page.keyboard.press('g')
+  await page.keyboard.press('Alt+r')
   await expect(counter.notice).toContainText('€16.00 must be refunded to the card')
   await expect.poll(() => counter.placesLeft()).toBe(before)
 })
@@ -133,7 +133,7 @@ test('two friends pay half by card each: one card is charged, the other declined
   // After a reload the till asks only about the open card; the other card stays paid.
   await page.reload()
   await expect(wasIt(counter, '€16.00')).toContainText('€16.00charged')
-  await page.keyboard.press('x')
+  await page.keyboard.press('Alt+n')
   await expect(page.getByText('The card was declined: €16.00 is not paid')).toBeVisible()
   await expectAccessible(page)
   await expect.poll(() => counter.placesLeft()).toBe(before - 2)
@@ -149,7 +149,7 @@ test('a gift card that does not suffice leaves the rest to cash', async ({ count
   const { keyboard } = counter.page
   await keyboard.press('F1')
   await keyboard.press('F1')
-  await keyboard.press('g')
+  await keyboard.press('Alt+g')
   await keyboard.type('nothing-like-it')
   await keyboard.press('Enter')
   await expect(counter.tender.getByRole('alert')).toContainText('There is no gift card “nothing-like-it”')
@@ -176,14 +176,14 @@ test('a card that is declined beside a gift card: the gift card pays its part on
   const keys = await giveGiftCard(till)
   await counter.openEvent(event)
   const { keyboard } = counter.page
-  for (const key of ['F1', 'F1', 'g']) await keyboard.press(key)
+  for (const key of ['F1', 'F1', 'Alt+g']) await keyboard.press(key)
   await counter.page.getByLabel('Gift card code').fill('GIFT-25')
   await keyboard.press('Enter')
   await expect(counter.tender).toContainText('Still to pay€7.00')
   await keyboard.press('F9')
   await keyboard.press('Enter')
   await expect(atTerminal(counter, '€7.00')).toBeVisible()
-  await keyboard.press('d')
+  await keyboard.press('Alt+n')
   await expect(counter.page.getByText('The card was declined: €7.00 is not paid')).toBeVisible()
   await expectAccessible(counter.page)
   await keyboard.type('10')
@@ -221,7 +221,7 @@ test('a basket put aside at one window is recalled at another till', async ({ co
   await south.page.keyboard.press('Enter')
   await expect(south.basket.getByRole('timer')).toBeVisible()
   await expect(counter.basket).not.toContainText('put aside')
-  await south.page.keyboard.press('e')
+  await south.page.keyboard.press('Alt+x')
   await south.pay.click()
   await south.orderNumber()
   await south.page.close()
@@ -246,7 +246,7 @@ test('places are reserved for somebody, and others go on an invoice that is no m
 
   await keyboard.press('F1')
   await expect(counter.basket.getByRole('timer')).toBeVisible()
-  await keyboard.press('i')
+  await keyboard.press('Alt+i')
   await expect(counter.tender).toContainText('counts as money received only once it is paid')
   await keyboard.press('Enter')
   await expect(counter.tender.getByRole('alert')).toContainText('Fill in name or company, street')
@@ -315,7 +315,7 @@ test('a simulated card terminal approves, declines and says nothing', async ({ c
   await page.getByRole('button', { name: /^Declined/ }).click()
   await page.getByRole('button', { name: /^Card again/ }).click()
   await page.getByRole('button', { name: /^No answer/ }).click()
-  await page.keyboard.press('x')
+  await page.keyboard.press('Alt+n')
   await page.keyboard.press('F9')
   await page.getByRole('button', { name: /^Approve/ }).click()
   await expect(counter.lastSale).toContainText('Last sale, paid')
@@ -328,7 +328,7 @@ test('every form of the tender passes axe', async ({ counter }) => {
   const { page } = counter
   await counter.openEvent(event)
   await page.keyboard.press('F1')
-  for (const key of ['F10', 'g', 'Control+Enter', 'i', 'v', 'Control+ArrowDown']) {
+  for (const key of ['F10', 'Alt+g', 'Control+Enter', 'Alt+i', 'Alt+v', 'Control+ArrowDown']) {
     await page.keyboard.press(key)
     await expectAccessible(page)
     await page.keyboard.press('Escape')
@@ -337,11 +337,11 @@ test('every form of the tender passes axe', async ({ counter }) => {
   await expect(atTerminal(counter, '€16.00')).toBeVisible()
   await expectAccessible(page)
   // A quick double press: the second press must not answer the next question.
-  await page.keyboard.press('n')
-  await page.keyboard.press('n')
+  await page.keyboard.press('Alt+u')
+  await page.keyboard.press('Alt+u')
   await expect(wasIt(counter, '€16.00')).toBeVisible()
   await expectAccessible(page)
-  await page.keyboard.press('x')
+  await page.keyboard.press('Alt+n')
   await expectAccessible(page)
   await page.keyboard.press('Enter')
   await counter.orderNumber()

@@ -36,7 +36,7 @@ test(
       const adult = page.locator('button[aria-keyshortcuts="F1"]')
       await adult.click()
       await adult.click()
-      await expect(counter.tender).toContainText('2 tickets')
+      await expect(counter.basket).toContainText('2 tickets')
       await counter.pay.click()
       await counter.orderNumber()
     })

@@ -59,7 +59,7 @@ test('from 960 by 600 to 4K the tender is whole in all its forms, beside a baske
   for (const size of sizes) {
     await page.setViewportSize(size)
     await expectWholeTender(counter)
-    for (const form of ['F10', 'g', 'Control+Enter', 'i', 'v', 'p', 'Control+ArrowDown']) {
+    for (const form of ['F10', 'Alt+g', 'Control+Enter', 'Alt+i', 'Alt+v', 'Alt+p', 'Control+ArrowDown']) {
       await page.keyboard.press(form)
       await expectWholeTender(counter)
       await page.keyboard.press('Escape')

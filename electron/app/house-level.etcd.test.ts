@@ -12,6 +12,7 @@ import { startApp } from '../testing/app'
 import { houseForEachTest } from '../testing/house-for-each-test'
 import { admin, sellSeats } from '../testing/printing-till'
 import { newSale, seats } from '../testing/terminal'
+import { asUpdatedHouse } from '../testing/updated-house'
 
 const house = houseForEachTest({ audited: false })
 const { level } = keyspace.config
@@ -28,7 +29,7 @@ it('writes version 1 until the house is raised; then every till has the new one,
   await using first = await startTill()
   await using second = await startTill()
   const [one, two] = [first.page(), second.page()]
-  await one.session.setUp({ ...admin, operationId: newId() })
+  await asUpdatedHouse(house.keys, one, () => one.session.setUp({ ...admin, operationId: newId() }))
   await two.session.signIn({ username: admin.username, password: admin.password })
   await sellSeats(two, 0)
   expect([await versionsOf('terminal:'), await versionsOf('ledger:')].flat()).toEqual([1, 1, 1, 1])
@@ -57,6 +58,12 @@ it('writes version 1 until the house is raised; then every till has the new one,
   const trail = await valuesOf('audit:')
   expect(trail.filter(text => text.includes('house-raised'))).toHaveLength(1)
   expect(trail.join()).not.toContain(admin.name)
+})
+
+it('starts a new house at this release’s level', async () => {
+  await using till = await startTill()
+  await till.page().session.setUp({ ...admin, operationId: newId() })
+  expect(await readLevel(house.keys)).toBe(releaseLevel)
 })
 
 it('does not raise the house when an older till starts between the look and the step', async () => {

@@ -1,9 +1,9 @@
 import type { Welcome } from '#shared/contract/system'
 import { cardDeviceOf } from '#shared/domain/card-device'
 import { cliCommand } from '../installation'
-import { levels } from '../keyspace'
-import { houseCharges, houseLevel, type ReplicaState, settingOf, venueOf } from '../replica'
-import { hasOnlyNewTills } from '../services/house-level'
+import { levels, releaseLevel } from '../keyspace'
+import { houseCharges, type ReplicaState, settingOf, venueOf } from '../replica'
+import { reaches } from '../services/house-level'
 
 /** The data that a page gets before sign-in. It includes passwords only for a cluster of demonstration data. */
 export function welcomeOf(state: ReplicaState, terminal: { version: string; terminalId: string }): Welcome {
@@ -18,10 +18,11 @@ export function welcomeOf(state: ReplicaState, terminal: { version: string; term
     languages: settingOf(state, 'venue')?.languages,
     charges: houseCharges(state),
     goods: {
-      isRaised: houseLevel(state) >= levels.goods || hasOnlyNewTills(state),
+      isRaised: reaches(state, levels.goods),
       currency: settingOf(state, 'venue')?.currency ?? 'EUR',
       articles: settingOf(state, 'articles')?.articles ?? [],
     },
+    isSwitchedOn: reaches(state, releaseLevel),
     cardDevice: cardDeviceOf(state.terminals.get(terminal.terminalId)),
     empty: state.staff.size === 0,
     demoUsers: (demo?.users ?? []).flatMap(({ username, password }) => {

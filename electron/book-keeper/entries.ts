@@ -68,7 +68,9 @@ const isAt = (place: Place) => (line: Place) =>
 /** The discount on each ticket, given a total discount of `offMinor`. */
 function offEach(order: Order, lines: readonly TicketLine[], offMinor: number): number[] {
   const prices = lines.map(line => line.priceMinor)
-  if (order.exchanges || order.cancelled) {
+  const wasChanged =
+    order.splitFrom || order.steps?.some(({ action }) => /^reservation-(changed|split)$/.test(action))
+  if (order.exchanges || order.cancelled || wasChanged) {
     // The order's discounts have changed since the sale. Only the tickets still have the original amounts.
     const said = lines.map(line => total(line.offMinor ?? []))
     if (total(said) === offMinor) return said

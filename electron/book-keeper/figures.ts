@@ -158,15 +158,25 @@ function bookTaken(order: Order, { add, book, when }: Books): void {
   }
 }
 
-function bookGivenBack(order: Order, { book }: Books): void {
+function bookGivenBack(order: Order, { add, book: bookAmounts, when }: Books): void {
+  const book: Books['book'] = (of, booked, amounts) => {
+    bookAmounts(of, booked, amounts)
+    const { gross } = amounts
+    if (!gross) return
+    add('by-hour', `${when(booked).weekday} ${when(booked).hour}`, { gross }, booked)
+    add('corrections', 'Exchanges', { amount: gross }, booked)
+  }
   for (const refund of order.refunds) {
     const { status, amountMinor, at, dueSince, operationId } = refund
-    if (status === 'due' || dueSince)
-      book(order, bookedAs(order, dueSince ?? at, operationId), { due: -amountMinor })
-    if (status === 'due' || order.exchanges?.some(own => own.operationId === operationId)) continue
+    // An exchange has lowered the takings already. While its money is due, they stay as they were.
+    const isExchange = order.exchanges?.some(own => own.operationId === operationId)
+    const gross = isExchange ? amountMinor : 0
+    if (status) book(order, bookedAs(order, dueSince ?? at, operationId), { gross, due: -amountMinor })
+    if (status === 'due' || (isExchange && !status)) continue
     book(order, paidOutAs(order, refund), {
-      refunds: -amountMinor,
-      due: dueSince ? amountMinor : 0,
+      gross: -gross,
+      refunds: gross - amountMinor,
+      due: status ? amountMinor : 0,
     })
   }
 }

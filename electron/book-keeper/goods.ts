@@ -52,9 +52,16 @@ export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
   const taken = order.payments.filter(({ isDeposit, status }) => isDeposit && status === 'captured')
   const returned = order.refunds.filter(({ isDeposit }) => isDeposit)
   const usedMinor = total(taken.map(own => own.amountMinor)) - total(returned.map(own => own.amountMinor))
+  // Until it is paid back, the house also holds what is due for goods.
+  const forTickets = withoutGoods(order).refunds
+  const forGoods = order.refunds
+    .filter(({ isDeposit }) => !isDeposit)
+    .map((own, n) => ({ ...own, amountMinor: own.amountMinor - (forTickets[n]?.amountMinor ?? 0) }))
+    .filter(({ status, amountMinor }) => status && amountMinor > 0)
   return [
+    ...forGoods.map(own => entry(bookedAs(order, own.dueSince ?? own.at, own.operationId), own.amountMinor)),
     ...taken.map(own => entry(bookedAs(order, own.at, own.takenIn), own.amountMinor)),
-    ...returned
+    ...[...returned, ...forGoods]
       .filter(({ status }) => status !== 'due')
       .map(own => entry(paidOutAs(order, own), -own.amountMinor)),
     ...(isPaid ? [entry(bookedAs(order, order.settledAt ?? order.startedAt), -usedMinor)] : []),

@@ -87,7 +87,7 @@ const regulars = [
   ...demoCustomers.known.filter(({ address }) => address),
 ].flatMap(person => [person, person])
 
-/** The supervisors chose their PINs on the first day. */
+/** The staff chose their PINs on the first day. */
 function pinsSet(atMs: number): Happening {
   const occasion = occasionAt(managersTill, atMs)
   return {

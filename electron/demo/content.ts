@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { pin } from '#shared/contract/approvals'
 import { article } from '#shared/contract/goods'
+import { pin } from '#shared/contract/session'
 import { id, nameId } from '#shared/domain/ids'
 import { amountMinor, currency } from '#shared/domain/money'
 import { profile } from '#shared/domain/profile'

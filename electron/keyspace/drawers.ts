@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import * as cards from '#shared/domain/card-terminal'
 import type { ShiftMark } from '#shared/domain/shift-mark'
+import { type DoneAlone, doneAlone } from '#shared/drawer/alone'
 import { lastNumbers, noNumbers } from '#shared/drawer/last-numbers'
 import * as movements from '#shared/drawer/movement'
 import * as reports from '#shared/drawer/report'
@@ -30,6 +31,11 @@ export const settlementKey = ({ number, supplement }: { number: number; suppleme
 /** An end of day of a till's card terminal. */
 export const cardDay = aggregate('card-day', ['day', 'terminalId', 'at'], cards.cardDay, format)
 export const cardDayKey = ({ day, terminalId, at }: cards.CardDay) => cardDay.key(day, terminalId, at)
+
+/** What a cashier did without a supervisor. */
+export const alone = aggregate('alone', ['day', 'operationId'], doneAlone, { since: '0.11.0' })
+export const aloneKey = ({ day, operationId }: Pick<DoneAlone, 'day' | 'operationId'>) =>
+  alone.key(day, operationId)
 
 /** The last numbers that the house has given. There is one such key, `series:drawers`. */
 export const series = aggregate(

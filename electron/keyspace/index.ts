@@ -1,7 +1,7 @@
 import type { Aggregate, Problem } from './aggregate'
 import { apiCall, apiSession } from './api'
 import { config } from './config'
-import { cardDay, closing, drawer, movement, series, settlement } from './drawers'
+import { alone, cardDay, closing, drawer, movement, series, settlement } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
 import { importRun } from './imports'
 import { basket, checkin, claim, gift, ledger, order, voucher } from './inventory'
@@ -17,6 +17,7 @@ export type { StoredCall } from './api'
 export type { Pickup } from './audience'
 export { claimTextsOf } from './claim-texts'
 export {
+  aloneKey,
   cardDayKey,
   closingHash,
   closingKey,
@@ -88,6 +89,7 @@ export const keyspace = {
   series,
   settlement,
   cardDay,
+  alone,
   signer,
   signature,
   checkin,

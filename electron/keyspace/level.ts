@@ -12,6 +12,8 @@ export const levels = {
   ownHalls: 3,
   /** Orders with articles, gift cards or deposits. */
   goods: 4,
+  /** Card refunds that wait for the cashier; changed reservations; notes on orders; reversed movements; steps without a supervisor. */
+  changes: 5,
 }
 
 /** The highest level that this release knows. */

@@ -1,9 +1,10 @@
 import type { Released } from '#shared/contract/selling'
+import { Refusal } from '#shared/errors/refusals'
 import type { Actor } from '../services/book'
 import { readOrder } from '../services/orders'
 import { signedInAs } from './base'
 import type { Passed } from './pass-on'
-import type { Services } from './services'
+import type { CounterServices, Services } from './services'
 import { statesOf } from './states'
 
 /*
@@ -18,7 +19,7 @@ const withGoods =
     sell: (by: By, sale: Sale) => Promise<Sold>,
   ) =>
   async (by: By, sale: Sale) => {
-    if (sale.goods) await settings.raiseForGoods(by)
+    if (sale.goods) await settings.raiseFor(by, 'goods')
     return sell(by, sale)
   }
 
@@ -72,9 +73,42 @@ export const cardTerminal: Passed<'cardTerminal'> = ({ cardTerminal }) => ({
   desk: (_, signal) => cardTerminal.desk.follow(undefined, signal),
 })
 
-export const orders: Passed<'orders'> = ({ selling, orders, settings, connection }) => ({
+/** A step that older tills would misread. @throws Refusal `HOUSE_NOT_RAISED` */
+const onceSwitchedOn =
+  <By extends Actor, Step, Done>(
+    settings: Services['settings'],
+    act: (by: By, step: Step) => Promise<Done>,
+  ) =>
+  async (by: By, step: Step) => {
+    if (!(await settings.raiseFor(by, 'changes'))) throw new Refusal('HOUSE_NOT_RAISED', {})
+    return act(by, step)
+  }
+
+/** Where the till does not drive its card terminal, money for a card is due until the cashier has keyed it in. */
+const givingBack =
+  <By extends Actor, Step extends { orderId: string; to?: { method: string } | undefined }, Done>(
+    { settings, connection, welcome }: Pick<CounterServices, 'settings' | 'connection' | 'welcome'>,
+    act: (by: By & { refundsByHand: boolean }, step: Step) => Promise<Done>,
+  ) =>
+  async (by: By, step: Step) => {
+    const ways = async () => (step.to ? [step.to] : (await readOrder(connection, step.orderId)).payments)
+    const refundsByHand =
+      welcome().cardDevice === 'manual' &&
+      (await ways()).some(({ method }) => method === 'card') &&
+      (await settings.raiseFor(by, 'changes'))
+    return act({ ...by, refundsByHand }, step)
+  }
+
+export const orders: Passed<'orders'> = ({ selling, orders, settings, connection, welcome }) => ({
   ...selling,
-  deposit: (by, step) => settings.raiseForGoods(by).then(() => selling.deposit(by, step)),
+  refund: givingBack({ settings, connection, welcome }, selling.refund),
+  void: givingBack({ settings, connection, welcome }, selling.void),
+  exchange: givingBack({ settings, connection, welcome }, selling.exchange),
+  collect: withGoods(settings, selling.collect),
+  deposit: (by, step) => settings.raiseFor(by, 'goods').then(() => selling.deposit(by, step)),
+  changeReservation: onceSwitchedOn(settings, selling.changeReservation),
+  splitReservation: onceSwitchedOn(settings, selling.splitReservation),
+  setNote: onceSwitchedOn(settings, selling.setNote),
   find: orders.find,
   async *view({ orderId }, signal) {
     yield* orders.follow(orderId, signal)
@@ -92,8 +126,15 @@ export const orders: Passed<'orders'> = ({ selling, orders, settings, connection
   },
 })
 
-export const drawers: Passed<'drawers'> = ({ drawers }) => ({
+export const drawers: Passed<'drawers'> = ({ drawers, settings }) => ({
   ...drawers,
+  reverse: onceSwitchedOn(settings, drawers.reverse),
+  spotCount: onceSwitchedOn(settings, drawers.spotCount),
+  setRules(by, rules) {
+    const { seen, wanted } = rules
+    const isNew = seen.cashOutUpToMinor !== wanted.cashOutUpToMinor || seen.goesOnAlone !== wanted.goesOnAlone
+    return (isNew ? onceSwitchedOn(settings, drawers.setRules) : drawers.setRules)(by, rules)
+  },
   state: (_, signal) => statesOf(drawers.state, signal),
 })
 

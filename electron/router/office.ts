@@ -1,9 +1,10 @@
 import { Refusal } from '#shared/errors/refusals'
+import { drawerRulesOf } from '../replica'
 import { found } from '../services/edit-record'
 import { eventChoices } from '../services/events/choices'
 import { listEvents } from '../services/events/listing'
 import { houseLists } from '../services/events/lists/entries'
-import { approversAmong } from '../services/users/approvers'
+import { withPins } from '../services/users/approvers'
 import { sales, tables } from '../warehouse/schema/tables'
 import type { Passed } from './pass-on'
 import { statesOf } from './states'
@@ -37,7 +38,14 @@ export const users: Passed<'users'> = ({ users, pins }) => ({
 })
 
 export const approvals: Passed<'approvals'> = ({ approvals, users, pins, replica }) => ({
-  approvers: () => approversAmong(users.list(), replica.state),
+  approvers: () => withPins(users.list(), replica.state, 'supervisors'),
+  cashiers: () => withPins(users.list(), replica.state, 'cashiers'),
+  goOnAlone({ username, name }, input) {
+    if (!drawerRulesOf(replica.state).goesOnAlone) throw new Refusal('APPROVAL_NEEDED', {})
+    return {
+      approval: approvals.grant({ username, name, aloneBecause: input.reason }, input.for, input.about),
+    }
+  },
   async give(asking, input) {
     const by = await pins.check(asking, input.username, input.pin)
     return { approval: approvals.grant(by, input.for, input.about), name: by.name }

@@ -94,7 +94,7 @@ function argumentsOf(
   const user = signedIn(context)
   if (!step) return [user, input]
   const { approval: _spent, ...wish } = input
-  return [{ ...user, approvedBy: whoseYes(user, step, input, services) }, wish]
+  return [{ ...user, ...whoseYes(user, step, input, services) }, wish]
 }
 
 /**
@@ -106,10 +106,10 @@ function whoseYes(
   step: StepName,
   input: Call['input'],
   { approvals }: CounterServices,
-): string | undefined {
-  if (mayCall('manager', user.role)) return user.username
+): Pick<Approved, 'approvedBy' | 'aloneBecause'> {
+  if (mayCall('manager', user.role)) return { approvedBy: user.username }
   const { approval, basketId = '', orderId: about = basketId, operationId = about } = input
-  return approval === undefined
-    ? undefined
-    : approvals.whoApproved(approval, { for: step, about, operationId })?.username
+  const by =
+    approval === undefined ? undefined : approvals.whoApproved(approval, { for: step, about, operationId })
+  return { approvedBy: by?.username, aloneBecause: by?.aloneBecause }
 }

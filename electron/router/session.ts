@@ -13,6 +13,15 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Routes<'sessi
       context.session.token = session.token
       return session
     }),
+    takeOver: base.session.takeOver.handler(async ({ input, context }) => {
+      if (context.session.practice) throw new Refusal('FORBIDDEN', { needs: 'cashier' })
+      const { users, pins } = running(options)
+      await pins.check(signedIn(context), input.username, input.pin, 'takes-over')
+      const session = await users.admit(input.username, 'cashier')
+      users.signOut(context.session.token ?? '')
+      context.session.token = session.token
+      return session
+    }),
     resume: base.session.resume.handler(({ input, context }) => {
       const user = running(options).users.whoIs(input.token)
       if (!user) throw new Refusal('NOT_SIGNED_IN', {})
@@ -43,6 +52,7 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Routes<'sessi
     }),
     setUp: base.session.setUp.handler(async ({ input, context }) => {
       const session = await running(options).users.setUp(input)
+      await running(options).settings.raiseFor(session.user, 'changes')
       context.session.token = session.token
       return session
     }),

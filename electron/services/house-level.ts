@@ -9,15 +9,22 @@ export async function readLevel(connection: Connection): Promise<number> {
   return decoded?.ok ? decoded.value.level : levels.first
 }
 
-/** The ids of the running tills that do not know this release's level. */
-export const olderTills = (presences: Iterable<readonly [string, Pick<StoredPresence, 'level'>]>): string[] =>
+/** The ids of the running tills that do not know this level. */
+export const olderTills = (
+  presences: Iterable<readonly [string, Pick<StoredPresence, 'level'>]>,
+  wanted = releaseLevel,
+): string[] =>
   [...presences]
-    .flatMap(([terminalId, { level = levels.first }]) => (level < releaseLevel ? terminalId : []))
+    .flatMap(([terminalId, { level = levels.first }]) => (level < wanted ? terminalId : []))
     .sort()
 
-/** Whether the house has never had a till of an earlier release. Raising such a house stops none of its tills. */
-export const hasOnlyNewTills = ({ terminals }: Pick<ReplicaState, 'terminals'>): boolean =>
-  [...terminals.values()].every(({ firstLevel = levels.first }) => firstLevel >= releaseLevel)
+/** The level that all tills have known from their first day. Raising the house so far stops none of them. */
+export const nativeLevel = ({ terminals }: Pick<ReplicaState, 'terminals'>): number =>
+  Math.min(releaseLevel, ...[...terminals.values()].map(({ firstLevel = levels.first }) => firstLevel))
+
+/** Whether the house is at this level, or rises to it by itself when it first needs it. */
+export const reaches = (state: ReplicaState, level: number): boolean =>
+  Math.max(houseLevel(state), nativeLevel(state)) >= level
 
 /**
  * The same connection, but it sends no value above the house's level, and no transaction at all once the house is above

@@ -11,6 +11,7 @@ import { startApp, type TestApp } from './app'
 import { openSmallHouse, smallHouse } from './house'
 import { admin } from './printing-till'
 import { newSale, standing } from './terminal'
+import { asUpdatedHouse } from './updated-house'
 import { workerCluster } from './worker-cluster'
 
 const dayMs = 86_400_000
@@ -26,7 +27,7 @@ export interface DrawerTill {
  * The small house with the rule "no cash without a shift". Its tills' clocks begin at noon, whenever the test does.
  * Its books are audited at the end.
  */
-export async function startDrawerHouse() {
+export async function startDrawerHouse({ isRaised = true } = {}) {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
   await openSmallHouse(keys)
@@ -51,7 +52,8 @@ export async function startDrawerHouse() {
         page.session.signIn({ username, password })
       if (isSetUp) await signIn(till.manager, admin)
       else {
-        await till.manager.session.setUp({ ...admin, operationId: newId(), needsShifts: true })
+        const setUp = () => till.manager.session.setUp({ ...admin, operationId: newId(), needsShifts: true })
+        await (isRaised ? setUp() : asUpdatedHouse(keys, till.manager, setUp))
         await till.manager.users.create({ ...cashier, role: 'cashier', operationId: newId() })
       }
       isSetUp = true

@@ -36,7 +36,7 @@ type GoodsHouse = Awaited<ReturnType<typeof startDrawerHouse>> &
 
 /** A house that sells programmes and has 7 % of tax in its tickets. Its one till has an open shift with a float of 100. */
 export async function startGoodsHouse({ isRaised = true } = {}): Promise<GoodsHouse> {
-  const house = await startDrawerHouse()
+  const house = await startDrawerHouse({ isRaised })
   const { selling } = keyspace.config
   const tax = { name: 'VAT 7 %', basisPoints: 700 }
   await house.keys.txn({
@@ -44,7 +44,6 @@ export async function startGoodsHouse({ isRaised = true } = {}): Promise<GoodsHo
     success: [put(selling.key(), selling.encode({ holdTtlMs: 60_000, tax }))],
   })
   const { manager, cashier } = await house.start()
-  if (isRaised) await manager.settings.raiseLevel({})
   await manager.codes.setArticle({ operationId: newId(), article: programme })
   // The till shows this shift only after everything that was written before it.
   const shift = await openShift(manager, 1, 100_00)

@@ -148,7 +148,10 @@ function paySome({ selling, seller }: TestTerminal, random: Random, order: Order
   const step = { orderId: order.orderId, operationId: newId() }
   const amountMinor = random.below(restMinor(order) + 1) >> 1
   return amountMinor > 0 && random.below(3) > 0
-    ? selling.deposit(seller, { ...step, payment: { method: 'cash', amountMinor, tenderedMinor: 1_000_00 } })
+    ? selling.deposit(seller, {
+        ...step,
+        payments: [{ method: 'cash', amountMinor, tenderedMinor: 1_000_00 }],
+      })
     : selling.collect(seller, { ...step, payments: [{ method: 'transfer', amountMinor: restMinor(order) }] })
 }
 

@@ -23,7 +23,7 @@ export function CardTerminalStrip() {
         tone="warn"
         title={text.givingBack(moneyOf(going), going.number)}
         actions={
-          <KeyedButton keys="Alt+A" onPress={() => abortCardTask(going.taskId)}>
+          <KeyedButton keys="Shift+F9" onPress={() => abortCardTask(going.taskId)}>
             {text.abort}
           </KeyedButton>
         }
@@ -40,7 +40,7 @@ export function CardTerminalStrip() {
         tone="ok"
         title={text.given(moneyOf(given), given.number)}
         actions={
-          <KeyedButton keys="Alt+C" onPress={() => setRead(given.taskId)}>
+          <KeyedButton keys="Shift+F9" onPress={() => setRead(given.taskId)}>
             {text.close}
           </KeyedButton>
         }
@@ -54,7 +54,7 @@ export function CardTerminalStrip() {
       tone="warn"
       title={text.unprinted}
       actions={
-        <KeyedButton keys="Alt+P" onPress={() => void print.run()}>
+        <KeyedButton keys="Ctrl+F9" onPress={() => void print.run()}>
           {text.printAgain}
         </KeyedButton>
       }
@@ -86,13 +86,18 @@ function Owed({ owed, more }: { owed: OwedToCard; more: number }) {
       actions={
         <>
           <KeyedButton
-            keys={isAsked ? 'Alt+Y' : 'Alt+B'}
+            keys={isAsked ? 'Ctrl+F9' : 'Ctrl+F10'}
             onPress={() => (isAsked ? void act.run('givenByHand') : setAsked(true))}
             onBlur={() => setAsked(false)}
           >
             {isAsked ? text.byHandSure : text.byHand}
           </KeyedButton>
-          <KeyedButton kind="primary" keys="Alt+G" busy={act.busy} onPress={() => void act.run('giveBack')}>
+          <KeyedButton
+            kind="primary"
+            keys="Shift+F10"
+            busy={act.busy}
+            onPress={() => void act.run('giveBack')}
+          >
             {text.giveBack}
           </KeyedButton>
         </>

@@ -2,6 +2,7 @@ import { type ComponentType, createElement, lazy } from 'react'
 import type { SessionUser } from '#shared/contract/session'
 import { mayCall, type RequiredRole } from '#shared/domain/roles'
 import { CounterScreen } from '../features/counter/counter-screen'
+import { partsKept } from '../features/counter/tender/tender-store'
 import { appText } from '../ui/text'
 
 /** Fetched when it is first opened: a cashier never needs it. */
@@ -9,13 +10,16 @@ const AdminScreen = lazy(async () => ({
   default: (await import('../features/admin/admin-screen')).AdminScreen,
 }))
 
-/** An order's steps ask for a shift with the counter's form. */
+/** An order's steps take money and ask for a shift with the counter's forms. */
 const OrdersScreen = lazy(async () => {
-  const [{ OrdersScreen: Orders }, { DrawerQuestion }] = await Promise.all([
+  const [{ OrdersScreen: Orders }, { DrawerQuestion }, { PayPanel }] = await Promise.all([
     import('../features/orders/orders-screen'),
     import('../features/counter/drawer/drawer-question'),
+    import('../features/counter/tender/pay-panel'),
   ])
-  return { default: () => createElement(Orders, { shiftForm: createElement(DrawerQuestion) }) }
+  const hasParts = (about: string) => partsKept(about).length > 0
+  const fromCounter = { ShiftForm: DrawerQuestion, PayPanel, hasParts }
+  return { default: () => createElement(Orders, { fromCounter }) }
 })
 
 const PeopleScreen = lazy(async () => ({

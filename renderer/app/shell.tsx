@@ -3,6 +3,7 @@ import { Redirect, Route, Switch, useRoute } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
 import { mayCall } from '#shared/domain/roles'
 import { Exercises } from '../features/counter/training/exercises'
+import { useCardRefunds } from '../stores/card-refunds'
 import { useTerminal } from '../stores/terminal'
 import { trainingId } from '../transport/training-memory'
 import { loadedLater } from '../ui/loaded-later'
@@ -20,6 +21,8 @@ import { screensFor } from './screens'
 import { TopBar } from './top-bar'
 
 const CardTerminalStrip = loadedLater(async () => (await import('./card-terminal-strip')).CardTerminalStrip)
+const CardRefundStrip = loadedLater(async () => (await import('./card-refund-strip')).CardRefundStrip)
+const SwitchOnBanner = loadedLater(async () => (await import('./switch-on-banner')).SwitchOnBanner)
 const NotificationLine = loadedLater(
   async () => (await import('./notifications/notification-line')).NotificationLine,
 )
@@ -30,6 +33,10 @@ export function Shell({ user }: { user: SessionUser }) {
   const first = screens[0]
   const screenRef = useRef<HTMLElement>(null)
   const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
+  const refund = useCardRefunds(({ refunds }) => refunds.at(-1))
+  const newVersion = useTerminal(({ welcome }) =>
+    welcome?.isSwitchedOn === false ? welcome.version : undefined,
+  )
   useAppKeys()
   return (
     <div className="flex h-full flex-col print:block print:h-auto">
@@ -45,6 +52,8 @@ export function Shell({ user }: { user: SessionUser }) {
       {!trainingId && mayCall('cashier', user.role) && <NotificationLine key={user.username} />}
       <Banners />
       {isDriven && user.role !== 'customer' && <CardTerminalStrip />}
+      {refund && user.role !== 'customer' && <CardRefundStrip key={refund.only} refund={refund} />}
+      {newVersion && user.role === 'admin' && <SwitchOnBanner version={newVersion} />}
       <div className="flex min-h-0 grow print:block">
         {trainingId && <ExerciseColumn />}
         <main ref={screenRef} tabIndex={-1} className="min-w-0 grow outline-none">

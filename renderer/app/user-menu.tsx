@@ -1,13 +1,15 @@
 import { Menu } from '@base-ui/react/menu'
-import { Bell, Check, GraduationCap, Hash, KeyRound, LogOut, PanelTop } from 'lucide-react'
+import { Bell, Check, GraduationCap, Hash, KeyRound, LogOut, PanelTop, Users } from 'lucide-react'
 import { useLocation } from 'wouter'
 import type { SessionUser } from '#shared/contract/session'
 import { mayCall } from '#shared/domain/roles'
 import { languageNames } from '#shared/languages/index'
+import { keyOf } from '../features/counter/keys/keys'
 import { signOut } from '../stores/session'
 import { useTerminal } from '../stores/terminal'
 import { isCallFailure } from '../transport'
 import { trainingId } from '../transport/training-memory'
+import { Kbd } from '../ui/kbd'
 import { MenuPanel, menuItemLook, menuLabelLook } from '../ui/menu'
 import { toggleOverlay } from '../ui/overlay'
 import { appText, languagesText } from '../ui/text'
@@ -57,8 +59,20 @@ function RealItems({ user }: { user: SessionUser }) {
         <KeyRound size={16} aria-hidden className="absolute left-2" />
         {appText.menu.password}
       </Menu.Item>
-      {mayCall('manager', user.role) && (
-        <Menu.Item className={menuItemLook} onClick={() => navigate('/manage/pin')}>
+      {mayCall('cashier', user.role) && (
+        <Menu.Item className={menuItemLook} onClick={() => toggleOverlay('cashier')}>
+          <Users size={16} aria-hidden className="absolute left-2" />
+          {appText.cashierChange.title}
+          <span className="ml-auto pl-2">
+            <Kbd>{keyOf('cashier')}</Kbd>
+          </span>
+        </Menu.Item>
+      )}
+      {mayCall('cashier', user.role) && (
+        <Menu.Item
+          className={menuItemLook}
+          onClick={() => (user.role === 'cashier' ? toggleOverlay('pin') : navigate('/manage/pin'))}
+        >
           <Hash size={16} aria-hidden className="absolute left-2" />
           {appText.menu.pin}
         </Menu.Item>

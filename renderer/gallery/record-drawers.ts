@@ -18,11 +18,14 @@ export async function recordDrawers(till: TerminalClient, sell: () => Promise<un
   if (!handedOver) throw new Error('Drawer 1 has no shift')
   const shift = markOf(handedOver)
   const step = () => ({ operationId: newId(), shift })
+  const milk = { kind: 'petty-cash', amountMinor: 3_40, currency: state.currency, reason: 'Milch' } as const
+  await drawers.move({ ...step(), ...milk })
   const interim = await drawers.interim(step())
   const counted = { cash: { [state.currency]: (interim.report.sections[0]?.expectedMinor ?? 0) - 20_00 } }
   return {
     'drawers.state': state,
     'drawers.interim': interim,
+    'drawers.activity': await drawers.activity({ shift }),
     'drawers.toCount': await drawers.toCount({ shift }),
     'drawers.count': await drawers.count({ ...step(), counted }),
     'drawers.closing': await drawers.close(step()),

@@ -55,6 +55,7 @@ export async function record(till: TerminalClient) {
     'paper.jobs': await snapshot(till.paper.jobs({})),
     'drawers.state': await first(till.drawers.state()),
     'approvals.approvers': await till.approvals.approvers(),
+    'approvals.cashiers': await till.approvals.cashiers(),
     'orders.find': await till.orders.find({ of: { by: 'recent', at: 'all' } }),
     'orders.view': await snapshot(till.orders.view({ orderId: sold.orderId })),
   }

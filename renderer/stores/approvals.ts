@@ -1,10 +1,12 @@
 import { useEffect, useState } from 'react'
 import { create } from 'zustand'
-import { type Approver, pin } from '#shared/contract/approvals'
+import type { Approver } from '#shared/contract/approvals'
+import { pin } from '#shared/contract/session'
 import { mayCall } from '#shared/domain/roles'
-import { type Given, type StepName, takesYes } from '#shared/domain/yes'
+import { type Given, nobody, type StepName, stepsAlone, takesYes } from '#shared/domain/yes'
 import { terminal } from '../transport'
 import { untilAnswered } from '../transport/until-answered'
+import { useDrawers } from './drawers'
 import { untilNextTry } from './next-try'
 import { useSession, useUser } from './session'
 
@@ -29,9 +31,19 @@ export function useSupervisor(step: StepName, given?: Given) {
   const user = useUser()
   const isNeeded = takesYes(step, given) && !mayCall('manager', user?.role)
   const { approvers, last } = useApprovers()
-  const [typed, setTyped] = useState({ username: '', pin: '' })
+  const [typed, setTyped] = useState<{ username: string; pin: string; reason?: string }>({
+    username: '',
+    pin: '',
+  })
+  const stepAlone = stepsAlone.find(own => own === step)
+  const mayBeAlone = useDrawers(house => house?.rules.goesOnAlone === true) && stepAlone !== undefined
   const usual = approvers?.find(({ username }) => username === last) ?? approvers?.[0]
-  const by = { ...typed, username: typed.username || (usual?.username ?? '') }
+  const by = {
+    ...typed,
+    username: typed.username || (usual?.username ?? (mayBeAlone && approvers ? nobody : '')),
+  }
+  const isAlone = by.username === nobody
+  const reason = by.reason?.trim() ?? ''
 
   useEffect(() => {
     if (!isNeeded) return
@@ -42,13 +54,15 @@ export function useSupervisor(step: StepName, given?: Given) {
 
   return {
     isNeeded,
-    isPinMissing: isNeeded && !pin.safeParse(by.pin).success,
-    fields: { approvers, value: by, onValue: setTyped },
+    isPinMissing: isNeeded && (isAlone ? reason === '' : !pin.safeParse(by.pin).success),
+    fields: { approvers, mayBeAlone, value: by, onValue: setTyped },
     /** @param about the order or basket that the approval is for */
     approve: async (about: string): Promise<string | undefined> => {
       if (!isNeeded) return undefined
+      if (isAlone && stepAlone)
+        return (await terminal.approvals.goOnAlone({ reason, for: stepAlone, about })).approval
       const { approval } = await terminal.approvals
-        .give({ ...by, for: step, about })
+        .give({ username: by.username, pin: by.pin, for: step, about })
         .catch((failure: unknown) => {
           setTyped(({ username }) => ({ username, pin: '' }))
           throw failure

@@ -30,6 +30,14 @@ export async function signIn(username: string, password: string): Promise<void> 
   begin(await terminal.session.signIn({ username, password }))
 }
 
+/** Another cashier takes this window over. @throws the refusals of the contract's `session.takeOver` */
+export async function takeOver(username: string, pin: string): Promise<void> {
+  const session = await terminal.session.takeOver({ username, pin })
+  // All that followed the old session ends with it.
+  forgetSession()
+  begin(session)
+}
+
 const setUps = createTryIds()
 
 /** Makes the first admin of an empty cluster and signs them in. The new house takes no cash without a shift. */

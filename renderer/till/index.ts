@@ -2,6 +2,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { needsYes } from '../stores/approvals'
 import type { OpenBasket } from '../stores/baskets'
 import { useBaskets } from '../stores/baskets'
+import { noteCardRefund } from '../stores/card-refunds'
 import { untilNextTry } from '../stores/next-try'
 import { useTerminal } from '../stores/terminal'
 import { createUndoing } from './after-sale/undo'
@@ -36,7 +37,7 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
   const quotes = createQuotes()
   const prompts = createPrompts()
   const now = () => Date.now()
-  const outcomes = createOutcomes({ orders, now, wait: untilNextTry })
+  const outcomes = createOutcomes({ orders, now, wait: untilNextTry, onStep: noteCardRefund })
   const basket = (): OpenBasket | undefined => useBaskets.getState().byId.get(till.getState().basketId ?? '')
   const pricing = (): Pricing => ({
     charges: useTerminal.getState().welcome?.charges ?? {},

@@ -36,6 +36,8 @@ export const lacksShift = (end: StepEnd | undefined): boolean =>
 
 interface OutcomesOptions extends Pick<Waiting, 'now' | 'wait'> {
   orders: Pick<TerminalClient['orders'], 'settleStep'>
+  /** Called after each step that was carried out. */
+  onStep?(order: Order, operationId: string): void
 }
 
 /**
@@ -45,7 +47,7 @@ interface OutcomesOptions extends Pick<Waiting, 'now' | 'wait'> {
  *       └──── answer lost ──▶ asking ── answer ──────▶ ended
  *                             (again and again)
  */
-export function createOutcomes({ orders, now, wait }: OutcomesOptions) {
+export function createOutcomes({ orders, now, wait, onStep }: OutcomesOptions) {
   const calls = create<Readonly<Record<string, 'sent' | Asking>>>(() => ({}))
 
   async function follow<Answer>({ id, send, ask, onLost }: Call<Answer>): Promise<Outcome<Answer>> {
@@ -80,6 +82,7 @@ export function createOutcomes({ orders, now, wait }: OutcomesOptions) {
     }
     const end = await of({ id: operationId, send, ask })
     if ('refused' in end) return { how: 'not-done', ...end }
+    if (end.answer) onStep?.(end.answer, operationId)
     return end.answer ? { how: 'done', order: end.answer, wasLost: end.wasLost } : { how: 'not-done' }
   }
 

@@ -33,7 +33,7 @@ export interface TillState {
   /** This customer's voucher codes, in the order in which they apply. */
   vouchers: readonly string[]
   /** The order's buyer; a walk-up sale needs none. */
-  buyer: { username: string; name: string } | undefined
+  buyer: { username: string; name: string; accessNeeds?: string | undefined } | undefined
   /** The language of this customer's tickets, unless it is the house's. */
   language: Language | undefined
   /** The undo of the last sale, pending or done. */
@@ -65,7 +65,7 @@ const remembered = z.object({
   notSold: attempt.optional(),
   lastSale: lastSale.optional(),
   vouchers: z.array(id).default([]),
-  buyer: z.object({ username: z.string(), name: z.string() }).optional(),
+  buyer: z.object({ username: z.string(), name: z.string(), accessNeeds: z.string().optional() }).optional(),
   language: language.optional(),
   device: devicePayment.optional(),
   word: lastWord.optional(),

@@ -1,39 +1,82 @@
 import type { Approver } from '#shared/contract/approvals'
+import { nobody } from '#shared/domain/yes'
 import { TextField } from './field'
 import { Select } from './select'
 import { approvalText } from './text'
 
-/** The fields for a supervisor and their PIN, added to a cashier's form. */
+interface Typed {
+  username: string
+  pin: string
+  /** Why the cashier goes on alone. */
+  reason?: string
+}
+
+/** The fields for a supervisor and their PIN, added to a cashier's form. The arrows choose another supervisor. */
 export function ApprovalFields(props: {
   /** Undefined while they are being read. */
   approvers: readonly Approver[] | undefined
-  value: { username: string; pin: string }
+  /** The list then ends with `nobody`. */
+  mayBeAlone?: boolean | undefined
+  /** The form has a field for the reason already. */
+  hasReason?: boolean
+  label?: string
+  value: Typed
   error?: string | undefined
-  onValue(value: { username: string; pin: string }): void
+  onValue(value: Typed): void
 }) {
-  const { approvers, value, error, onValue } = props
-  if (approvers?.length === 0) return <p className="text-ink-soft">{approvalText.nobody}</p>
+  const { approvers, mayBeAlone, hasReason, label = approvalText.by, value, error, onValue } = props
+  if (approvers?.length === 0 && !mayBeAlone) return <p className="text-ink-soft">{approvalText.nobody}</p>
   const demoPin = approvers?.find(({ username }) => username === value.username)?.demoPin
+  const options = [
+    ...(approvers ?? []).map(({ username, name }) => ({ value: username, label: name })),
+    ...(mayBeAlone ? [{ value: nobody, label: approvalText.alone }] : []),
+  ]
+  const choose = (username: string) => onValue({ ...value, username, pin: '' })
+  const onKeyDown = ({ key }: { key: string }) => {
+    const by = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0
+    const next = by !== 0 && options[options.findIndex(own => own.value === value.username) + by]
+    if (next) choose(next.value)
+  }
+  const isAlone = value.username === nobody
   return (
-    <div className="grid grid-cols-[minmax(0,1fr)_--spacing(27)] items-start gap-1.5">
-      <Select
-        label={approvalText.by}
-        value={value.username}
-        options={(approvers ?? []).map(({ username, name }) => ({ value: username, label: name }))}
-        onValue={username => onValue({ ...value, username })}
-        size="touch"
-      />
-      <TextField
-        label={approvalText.pin}
-        type="password"
-        inputMode="numeric"
-        autoComplete="off"
-        maxLength={8}
-        size="touch"
-        value={value.pin}
-        error={error}
-        onValue={pin => onValue({ ...value, pin })}
-      />
+    <div
+      className={
+        isAlone ? 'grid gap-1.5' : 'grid grid-cols-[minmax(0,1fr)_--spacing(27)] items-start gap-1.5'
+      }
+    >
+      <Select label={label} value={value.username} options={options} onValue={choose} size="touch" />
+      {isAlone ? (
+        hasReason ? (
+          <p className="text-ink-soft text-meta">{approvalText.aloneHint}</p>
+        ) : (
+          <TextField
+            name="alone"
+            label={approvalText.why}
+            hint={approvalText.aloneHint}
+            autoFocus
+            autoComplete="off"
+            maxLength={300}
+            size="touch"
+            value={value.reason ?? ''}
+            onKeyDown={onKeyDown}
+            onValue={reason => onValue({ ...value, reason })}
+          />
+        )
+      ) : (
+        <TextField
+          name="witness"
+          label={approvalText.pin}
+          type="password"
+          inputMode="numeric"
+          autoComplete="off"
+          maxLength={8}
+          size="touch"
+          value={value.pin}
+          error={error}
+          onKeyDown={onKeyDown}
+          onValue={pin => onValue({ ...value, pin })}
+        />
+      )}
       {demoPin && <p className="col-span-2 text-ink-soft text-meta">{approvalText.ofDemo(demoPin)}</p>}
     </div>
   )

@@ -29,7 +29,7 @@ export function CardTerminalDay({ hint }: { hint?: string }) {
     <div className="grid content-start gap-2">
       <KeyedButton
         className="justify-self-start"
-        keys={isAsked ? 'Alt+Z' : 'Alt+E'}
+        keys={isAsked ? 'Alt+Z' : 'Alt+K'}
         busy={close.busy}
         onPress={() => (isAsked ? void close.run() : setTold('question'))}
       >

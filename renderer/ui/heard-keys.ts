@@ -1,8 +1,10 @@
+import { noteKey } from './stray-enter'
+
 /*
  * The listeners that get a key before the screen does, wherever the focus is. They run in this order, regardless of
  * when they were added, until one takes the key.
  */
-const order = ['scanner', 'next-screen', 'type-ahead', 'shell', 'part'] as const
+const order = ['scanner', 'next-screen', 'type-ahead', 'question', 'shell', 'part'] as const
 export type KeyListener = (typeof order)[number]
 
 /** @returns whether the listener takes the key; then neither later listeners nor the browser handle it */
@@ -11,8 +13,10 @@ export type HearKey = (event: KeyboardEvent) => boolean
 const listeners = new Map<KeyListener, HearKey>()
 /** For each replayed key, how many listeners in `order` have already had it. */
 const heardBy = new WeakMap<Event, number>()
+const firstPress = new WeakMap<Event, KeyboardEvent>()
 
 function onKeyDown(event: KeyboardEvent) {
+  noteKey(event, firstPress.get(event))
   const isTaken = order.slice(heardBy.get(event)).some(name => listeners.get(name)?.(event))
   if (!isTaken) return
   event.preventDefault()
@@ -48,6 +52,7 @@ export function withdraw(events: readonly KeyboardEvent[]): void {
 export function pressAgain(event: KeyboardEvent, by: KeyListener): void {
   if (withdrawn.has(event)) return
   const again = new KeyboardEvent('keydown', event)
+  firstPress.set(again, event)
   heardBy.set(again, order.indexOf(by) + 1)
   // Looked up twice: a listener may move the focus to the field that the key belongs in.
   const focused = () => document.activeElement ?? document.body

@@ -1,8 +1,9 @@
 import { Button, type ButtonProps } from './button'
+import type { Chord } from './chord'
 import { usePageKeys } from './use-page-keys'
 
 interface KeyedButtonProps extends Omit<ButtonProps, 'onClick'> {
-  keys: string
+  keys: Chord
   onPress(): void
 }
 

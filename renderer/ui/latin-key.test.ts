@@ -14,7 +14,7 @@ it('reads the letter under a Mac’s Option key, in the layout of the keyboard',
 
 it('lets a German Mac type an address and an amount into a field', () => {
   expect([option('@', 'KeyL', 76, true), option('€', 'KeyE', 69, true)]).toEqual(['@', '€'])
-  expect([option('@', 'KeyL', 76), option('®', 'KeyR', 82, true)]).toEqual(['L', 'R'])
+  expect([option('@', 'KeyL', 76), option('ç', 'KeyC', 67, true)]).toEqual(['L', 'ç'])
 })
 
 it('leaves AltGr and other layouts as they are elsewhere, and reads Greek by its place', () => {

@@ -1,19 +1,23 @@
 type Press = Pick<KeyboardEvent, 'key' | 'code'> &
   Partial<Pick<KeyboardEvent, 'altKey' | 'ctrlKey' | 'keyCode'>>
 
-const isInField = () => globalThis.document?.activeElement?.matches('input, textarea') ?? false
-const isMac = () => /^Mac/.test(globalThis.navigator?.platform ?? '')
+const takesText =
+  'input:not([type=checkbox], [type=radio], [inputmode=decimal], [inputmode=numeric]), textarea'
+const isInField = () => globalThis.document?.activeElement?.matches(takesText) ?? false
+export const isMac = () => /^Mac/.test(globalThis.navigator?.platform ?? '')
 
 /**
  * The Latin letter on a key that types Greek or Cyrillic, or that types a symbol because a Mac's Option key is held. For
  * any other key, the character that it types.
  *
- * @param isTyping the focus is in a field, where Option is also how a Mac types `@` or `€`
+ * @param isTyping the focus is in a text field, where Option is how a Mac types `@`, `€` or `ç`
  */
 export function latinKey(press: Press, { onMac = isMac(), isTyping = isInField() } = {}): string {
   const { key, code, altKey, ctrlKey, keyCode = 0 } = press
   const atItsPlace = /^Key([A-Z])$/.exec(code)?.[1]
-  if (onMac && altKey && !ctrlKey && !(isTyping && /^[ -~€]$/.test(key)))
+  const isOption = onMac && altKey && !ctrlKey
+  if (isOption && isTyping) return key
+  if (isOption)
     // The old key code follows the layout, so the key marked Z is Z in Germany too. A dead key has none.
     return (keyCode >= 65 && keyCode <= 90 ? String.fromCharCode(keyCode) : atItsPlace) ?? key
   const isOther = /^\p{L}$/u.test(key) && !/^\p{Script=Latin}$/u.test(key)

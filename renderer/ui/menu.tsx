@@ -11,12 +11,20 @@ export const menuItemLook = classes(
 
 export const menuLabelLook = 'px-2 py-1.5 text-meta text-ink-faint'
 
-/** The panel that a `Menu.Trigger` opens, under its right end. */
+/**
+ * The panel that a `Menu.Trigger` opens, under its right end. After a choice with the pointer, the trigger does not get the
+ * focus back: the next Enter is for the screen.
+ */
 export function MenuPanel({ children }: { children: ReactNode }) {
   return (
     <Menu.Portal>
       <Menu.Positioner align="end" sideOffset={6} className="z-20">
-        <Menu.Popup className={classes(floatingLook, 'min-w-48 p-1')}>{children}</Menu.Popup>
+        <Menu.Popup
+          finalFocus={closedBy => closedBy === 'keyboard'}
+          className={classes(floatingLook, 'min-w-48 p-1')}
+        >
+          {children}
+        </Menu.Popup>
       </Menu.Positioner>
     </Menu.Portal>
   )

@@ -1,25 +1,37 @@
 import { create } from 'zustand'
 
 /** The overlays that a key or a menu opens: the key sheet, the command palette, and the dialogs. */
-export type Overlay = 'keys' | 'palette' | 'password' | 'training' | 'notifications'
+export type Overlay = 'keys' | 'palette' | 'password' | 'pin' | 'cashier' | 'training' | 'notifications'
 
 export interface OverlayState {
   open: Overlay | undefined
   /** The text typed since the palette was requested. */
   text: string
+  /** A letter has opened the palette. It then only finds, so that a surname and Enter run no action. */
+  onlyFinds: boolean
   /** Enter was pressed after the text, and the palette does not know its first match yet. */
   isEntered: boolean
 }
 
 /** The open overlay, at most one. The shell renders it; any part of a screen may open it. */
-export const useOverlay = create<OverlayState>(() => ({ open: undefined, text: '', isEntered: false }))
+export const useOverlay = create<OverlayState>(() => ({
+  open: undefined,
+  text: '',
+  onlyFinds: false,
+  isEntered: false,
+}))
 
 export function toggleOverlay(overlay: Overlay): void {
   useOverlay.setState(({ open }) => ({
     open: open === overlay ? undefined : overlay,
     text: '',
+    onlyFinds: false,
     isEntered: false,
   }))
+}
+
+export function beginSearch(text: string): void {
+  useOverlay.setState({ open: 'palette', text, onlyFinds: true, isEntered: false })
 }
 
 export function closeOverlay(): void {

@@ -10,7 +10,9 @@ import {
 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { OrderRow } from '#shared/contract/find-orders'
+import { keptGoods } from '#shared/domain/goods'
 import type { Order } from '#shared/domain/order'
+import { dueBackMinor, keptLines, returnedMinor } from '#shared/domain/order-rules'
 import { Tag, type Tone } from './chip'
 import { stateWords } from './text'
 import { ordersText } from './text/later'
@@ -26,27 +28,43 @@ const looks: Record<Status, { tone: Tone; icon: ReactNode }> = {
   void: { tone: 'neutral', icon: <Ban size={12} aria-hidden /> },
 }
 
-export const refundedOf = ({ returnedMinor, keptTickets, keptGoods = 0 }: OrderRow) =>
-  returnedMinor === 0 ? undefined : keptTickets + keptGoods === 0 ? 'all' : 'partly'
+type Refunded = 'partly' | 'all' | 'due' | undefined
+
+/** How much of a sale has come back. `due`: all of it, but its money has not been paid back yet. */
+export function refundedOf(
+  row: Pick<OrderRow, 'returnedMinor' | 'dueBackMinor' | 'keptTickets' | 'keptGoods'>,
+): Refunded {
+  const isAllBack = row.keptTickets + (row.keptGoods ?? 0) === 0
+  if (isAllBack && row.dueBackMinor > 0) return 'due'
+  return row.returnedMinor === 0 ? undefined : isAllBack ? 'all' : 'partly'
+}
+
+export const refundedIn = (order: Order): Refunded =>
+  refundedOf({
+    returnedMinor: returnedMinor({
+      refunds: order.refunds.filter(own => !own.isDeposit && own.status !== 'due'),
+    }),
+    dueBackMinor: dueBackMinor(order),
+    keptTickets: keptLines(order).length,
+    keptGoods: keptGoods(order).length,
+  })
+
+export const statusWords = (status: Status, refunded: Refunded): string =>
+  status === 'sold' && refunded
+    ? { all: ordersText.refunded, partly: ordersText.partly, due: ordersText.gone.refunded }[refunded]
+    : stateWords[status]
 
 /** An order's state as words and a shape; the colour only supports them. */
 export function StatusTag(props: {
   status: Status
   invoiced: boolean
   /** Whether part or all of the money was refunded. */
-  refunded?: 'partly' | 'all' | undefined
+  refunded?: Refunded
   dueBack?: boolean
 }) {
   const { status, invoiced, refunded, dueBack = false } = props
   const { tone, icon } = looks[status]
-  const words =
-    status === 'reserved' && invoiced
-      ? ordersText.invoiced
-      : status === 'sold' && refunded
-        ? refunded === 'all'
-          ? ordersText.refunded
-          : ordersText.partly
-        : stateWords[status]
+  const words = status === 'reserved' && invoiced ? ordersText.invoiced : statusWords(status, refunded)
   return (
     <span className="inline-flex flex-wrap gap-1">
       <Tag tone={status === 'sold' && refunded ? 'neutral' : tone}>

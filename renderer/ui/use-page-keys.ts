@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useRef } from 'react'
-import { latinKey } from './latin-key'
+import { type ByChord, entryFor } from './chord'
 
 /** What each key does, by the name that stands beside its button, such as `Ctrl+Z`. */
-export type PageKeys = Partial<Record<string, (() => unknown) | false | undefined>>
+export type PageKeys = ByChord<(() => unknown) | false | undefined>
 
 /**
  * Handles keys wherever the focus is, except in a dialog. In a field for text, Ctrl with a letter belongs to the field.
@@ -15,12 +15,10 @@ export function usePageKeys(keys: PageKeys, { keepsFocus = false } = {}): void {
   })
   useEffect(() => {
     function onKey(event: KeyboardEvent) {
-      const { ctrlKey, metaKey, altKey, shiftKey, target } = event
+      const { ctrlKey, metaKey, altKey, key, target } = event
       if (target instanceof Element && target.closest('[role$=dialog]')) return
-      const key = latinKey(event)
       const isLetter = key.length === 1
-      const held = [(ctrlKey || metaKey) && 'Ctrl', altKey && 'Alt', shiftKey && 'Shift']
-      const act = latest.current[[...held, isLetter ? key.toUpperCase() : key].filter(Boolean).join('+')]
+      const act = entryFor(latest.current, event)
       const isTyping = target instanceof Element && target.matches('textarea, input:not([type=checkbox])')
       if (!act || event.defaultPrevented || (isTyping && isLetter && !altKey)) return
       event.preventDefault()

@@ -195,6 +195,8 @@ const clusterHealth = z.looseObject({
   lastBackup: z.looseObject({ takenAt: z.iso.datetime(), bytes: z.number(), keys: z.number() }).optional(),
   /** The time of the next automatic backup, if this till takes them. */
   nextBackupAt: z.iso.datetime().optional(),
+  /** This till's last backup failed, or its folder is gone. */
+  backupsFail: z.boolean().optional(),
   nodes: z.array(clusterNode),
   /** The newest first. */
   events: z.array(clusterEvent),

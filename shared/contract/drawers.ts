@@ -4,11 +4,13 @@ import { cardDay } from '../domain/card-terminal'
 import { instant } from '../domain/event'
 import { id, nameId } from '../domain/ids'
 import { amountMinor, currency } from '../domain/money'
+import { paymentMethod } from '../domain/order'
 import { businessDay, drawerNumber, shiftMark } from '../domain/shift-mark'
+import { doneAlone } from '../drawer/alone'
 import { cause } from '../drawer/causes'
 import { madeKind, movement, witness } from '../drawer/movement'
 import { closing, shiftReport } from '../drawer/report'
-import { counted, drawer, drawerRules, shift } from '../drawer/shift'
+import { counted, drawer, drawerRules, shift, spotCount } from '../drawer/shift'
 import { refusing } from '../errors/refusals'
 import { reads, writes } from './procedure'
 
@@ -62,6 +64,27 @@ const countResult = z.discriminatedUnion('is', [
 ])
 export type CountResult = z.infer<typeof countResult>
 
+/** What a shift has done so far. It has too few sales to give the drawer's cash away. */
+const activity = z.looseObject({
+  sales: z.number(),
+  tickets: z.number(),
+  /** In the shift's currency, less refunds. */
+  cardsMinor: z.number(),
+  /** The newest first. */
+  lastSales: z.array(
+    z.looseObject({
+      orderId: id,
+      number: z.string(),
+      at: instant,
+      methods: z.array(paymentMethod),
+      amountMinor: z.number(),
+      currency,
+    }),
+  ),
+  movements: z.array(movement),
+})
+export type Activity = z.infer<typeof activity>
+
 /** Names a shift. A request about a shift that was closed meanwhile never reaches its drawer's next one. */
 const ofShift = z.strictObject({ shift: shiftMark })
 const step = ofShift.extend({ operationId: id })
@@ -107,10 +130,37 @@ export const drawersContract = {
         reason: z.string().trim().min(1).max(300),
         corrects: shiftMark.optional(),
         witness: witness.optional(),
+        /** Nobody is there to approve a cash out. The house may allow that. */
+        isAlone: z.boolean().optional(),
+        /** Refuses more than the drawer or the safe should hold, so that the page can ask first. */
+        unlessShort: z.boolean().optional(),
       }),
     )
     .output(movement.pick({ day: true, number: true }))
-    .errors({ ...mayFail, ...refusing('WITNESS_NEEDED', 'PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET') }),
+    .errors({
+      ...mayFail,
+      ...refusing(
+        'HOLDS_LESS',
+        'APPROVAL_NEEDED',
+        'WITNESS_NEEDED',
+        'PIN_WRONG',
+        'PIN_LOCKED',
+        'PIN_NOT_SET',
+      ),
+    }),
+
+  /** Takes a movement back with another one that names it. Its shifts must not be closed. */
+  reverse: writes('cashier')
+    .input(z.strictObject({ operationId: id, day: businessDay, number: z.number().int().min(1) }))
+    .output(done)
+    .errors(mayFail),
+  /** For a tray. */
+  activity: reads('cashier').input(ofShift).output(activity).errors(mayFail),
+  /** Records a count that does not end the shift, and tells its difference. */
+  spotCount: writes('cashier')
+    .input(step.extend({ cashMinor: amountMinor }))
+    .output(spotCount)
+    .errors(mayFail),
 
   /** An X report. The audit trail records who asked. A cashier sees no cash before the first count. */
   interim: writes('cashier').input(step).output(interim).errors(mayFail),
@@ -131,6 +181,11 @@ export const drawersContract = {
     .errors(mayFail),
   approve: writes('manager').input(step).output(closing).errors(mayFail),
 
+  approveAlone: writes('manager')
+    .input(z.strictObject({ day: businessDay, operationId: id }))
+    .output(done)
+    .errors(mayFail),
+
   closing: reads('cashier').input(ofShift).output(closing).errors(refusing('NOT_FOUND')),
   /** The closed shifts and the movements of these business days, each in the order of their numbers. */
   days: reads('manager')
@@ -140,6 +195,7 @@ export const drawersContract = {
         closings: z.array(closing),
         movements: z.array(movement),
         cardDays: z.array(cardDay).optional(),
+        alone: z.array(doneAlone).optional(),
       }),
     ),
 

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { price } from '../domain/event'
 import { id } from '../domain/ids'
 import { order } from '../domain/order'
 import { orderState } from '../domain/order-states'
@@ -99,6 +100,8 @@ export const orderView = z.looseObject({
   buyer: buyerName.optional(),
   people: z.record(z.string(), z.string()),
   said: z.record(z.string(), z.record(z.string(), z.unknown())),
+  /** The prices that its ticket types have now. */
+  priceLists: z.array(z.looseObject({ eventId: id, ticketType: id, prices: z.array(price) })).optional(),
   /** How long after the sale this house lets it be voided, and a payment be corrected. */
   limits: z.looseObject({ voidWithinMs: z.number(), correctWithinMs: z.number() }),
 })

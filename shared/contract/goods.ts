@@ -20,9 +20,11 @@ export type Article = z.infer<typeof article>
 /** How many articles a house lists, how many pieces one order has, and how many of them are gift cards. */
 export const goodsLimits = { articles: 30, pieces: 200, gifts: 20 }
 
+export const wantedArticle = z.strictObject({ kind: z.literal('article'), articleId: id, priceMinor })
+
 /** One piece, at the price that the customer was told. The page draws a gift card's code, unless it is pre-printed. */
 const wantedPiece = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('article'), articleId: id, priceMinor }),
+  wantedArticle,
   z.strictObject({
     kind: z.literal('gift'),
     code: id,

@@ -7,7 +7,7 @@ import type { StepName } from '../domain/yes'
 import { refusing } from '../errors/refusals'
 import { approval } from './approvals'
 import { findOrders, foundOrders, orderView, whichOrder } from './find-orders'
-import { goodsLimits } from './goods'
+import { goodsLimits, wantedArticle } from './goods'
 import { openInvoice } from './invoices'
 import { feedOf, reads, writes, writesStep } from './procedure'
 import { collectTender, refundMethod, tender } from './tender'
@@ -59,18 +59,24 @@ export const ordersContract = {
   void: changes('void').input(step.extend({ reason })).errors(refusing('GIFT_TOO_LOW', 'GIFT_SPENT')),
   /**
    * Gives tickets and money back, all or part. `amountMinor` is for the tickets. `goods` are positions among the order's
-   * goods, whose price goes back besides.
+   * goods, whose price goes back besides. Without `to`, each part of the payment goes back the way it came.
    */
   refund: changes('refund')
     .input(
       step
-        .extend({ places: z.array(place).max(2_000), goods, amountMinor, to: refundMethod, reason })
+        .extend({
+          places: z.array(place).max(2_000),
+          goods,
+          amountMinor,
+          to: refundMethod.optional(),
+          reason,
+        })
         .refine(back => back.places.length + (back.goods?.length ?? 0) > 0, { path: ['places'] }),
     )
     .errors(refusing('NOT_ITS_TICKETS', 'REFUND_TOO_HIGH', 'GIFT_TOO_LOW', 'GIFT_SPENT')),
-  /** Exchanges tickets for those in a basket. The price difference is paid or refunded. */
+  /** Exchanges tickets for those in a basket. The price difference is paid, or goes back as a refund does. */
   exchange: changes('exchange')
-    .input(step.extend({ from: places, basketId: id, payments, to: refundMethod }))
+    .input(step.extend({ from: places, basketId: id, payments, to: refundMethod.optional() }))
     .errors(
       refusing(
         'NOT_ITS_TICKETS',
@@ -109,15 +115,78 @@ export const ordersContract = {
 
   /**
    * Pays the rest of a reserved or invoiced order, and hands it out. If a payment is by card, the order waits for the
-   * device, as after `selling.beginPayment`.
+   * device, as after `selling.beginPayment`. `goods` are articles that the customer buys now.
    */
   collect: changes('sale')
-    .input(step.extend({ payments: z.array(collectTender).max(10) }))
-    .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW')),
+    .input(
+      step.extend({
+        payments: z.array(collectTender).max(10),
+        goods: z.array(wantedArticle).min(1).max(goodsLimits.pieces).optional(),
+      }),
+    )
+    .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW', 'ARTICLE_CHANGED', 'ONE_CURRENCY', 'INVOICED')),
   /** Takes a part of what a reserved or invoiced order costs. From then on the reservation does not expire. */
   deposit: changes('deposit')
-    .input(step.extend({ payment: collectTender.refine(({ amountMinor: minor }) => minor > 0) }))
+    .input(
+      step.extend({
+        payments: z
+          .array(collectTender.refine(({ amountMinor: minor }) => minor > 0))
+          .min(1)
+          .max(10),
+      }),
+    )
     .errors(refusing('DEPOSIT_TOO_HIGH', 'PAYMENT_WRONG', 'GIFT_TOO_LOW')),
+  /**
+   * Changes a reservation's tickets: those on `without` go, those of the basket come, and those on `retype.places` get
+   * another price type. Deposits above the new total are due back.
+   */
+  changeReservation: changes('reservation-changed')
+    .input(
+      step.extend({
+        without: places.optional(),
+        basketId: id.optional(),
+        retype: z.strictObject({ places, priceType: id }).optional(),
+      }),
+    )
+    .errors(
+      refusing(
+        'INVOICED',
+        'NOT_ITS_TICKETS',
+        'NO_TICKET_LEFT',
+        'PRICE_NOT_MET',
+        'LIMIT_EXCEEDED',
+        'ONE_CURRENCY',
+        'BASKET_CHANGED',
+        'BASKET_TAKEN',
+        'HOLD_EXPIRED',
+        'NOT_ON_SALE',
+      ),
+    ),
+  /**
+   * Makes some tickets of a reservation a reservation of their own, `newOrderId`, so that they can be collected apart.
+   * The deposit stays with the others.
+   */
+  splitReservation: writes('cashier')
+    .input(z.strictObject({ orderId: id, newOrderId: id, places }))
+    .output(order)
+    .errors(
+      refusing(
+        'NOT_FOUND',
+        'ORDER_IS',
+        'INVOICED',
+        'NOT_ITS_TICKETS',
+        'NO_TICKET_LEFT',
+        'DEPOSIT_TOO_LARGE_TO_SPLIT',
+        'ORDER_EXISTS',
+        'ORDER_ABANDONED',
+        'SEAT_TAKEN',
+        'DISK_FAILED',
+      ),
+    ),
+  /** An empty note removes it. `seen` is the note that the user has changed. */
+  setNote: changes('note-set').input(
+    step.extend({ note: z.string().trim().max(500), seen: z.string().max(500) }),
+  ),
   extendReservation: changes('reservation-extended')
     .input(step.extend({ until: instant }))
     .errors(refusing('IN_THE_PAST', 'INVOICED')),
@@ -154,8 +223,8 @@ export const ordersContract = {
   payInstead: changes('card-replaced')
     .input(step.extend({ paymentId: id, payments: z.array(tender).min(1).max(10) }))
     .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW')),
-  /** Records that the money due back, for a released order or a cancelled event, has been paid out. */
-  paidBack: changes('paid-back').input(step),
+  /** Records that the money due back has been paid out: all of it, or `only` the refunds that one step made due to cards. */
+  paidBack: changes('paid-back').input(step.extend({ only: id.optional() })),
 
   /** Determines for certain whether a step whose answer was lost was carried out. */
   settleStep: writes('cashier')

@@ -112,7 +112,7 @@ const listedPrinters = z.looseObject({
 })
 export type ListedPrinters = z.infer<typeof listedPrinters>
 
-const documentKind = z.enum(['tickets', 'sheets', 'receipt', 'invoice'])
+const documentKind = z.enum(['tickets', 'sheets', 'receipt', 'refund', 'invoice'])
 export type DocumentKind = z.infer<typeof documentKind>
 
 const cannotPrint = refusing('NO_PRINTER', 'NOT_FOUND', 'NOT_ITS_TICKETS', 'ORDER_IS', 'DISK_FAILED')

@@ -8,6 +8,8 @@ import { reads, writes } from './procedure'
 
 /** An existing password, which may be shorter than today's minimum. */
 export const presentPassword = z.string().min(1).max(200)
+/** Short enough to be typed with one hand while a customer looks away. */
+export const pin = z.string().regex(/^\d{4,8}$/)
 export const newPassword = z.string().min(8).max(200)
 
 /** A new user who can sign in. The page generates `operationId`; resending it retries the same step. */
@@ -48,6 +50,13 @@ export const sessionContract = {
     .input(z.strictObject({ username: nameId, password: presentPassword }))
     .output(session)
     .errors(refusing('SIGN_IN_FAILED', 'SIGN_IN_PAUSED', 'ACCOUNT_DISABLED')),
+  /** Another cashier takes the window over with her PIN. Higher roles need their password. */
+  takeOver: writes('cashier')
+    .input(z.strictObject({ username: nameId, pin }))
+    .output(session)
+    .errors(
+      refusing('PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET', 'NOT_FOUND', 'EDITED_MEANWHILE', 'SIGN_IN_FAILED'),
+    ),
   resume: reads('anyone')
     .input(z.strictObject({ token: z.string().max(200) }))
     .output(session),

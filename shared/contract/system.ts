@@ -22,6 +22,8 @@ const welcome = z.looseObject({
   goods: goodsOnSale.optional(),
   languages: houseLanguages.optional(),
   /** The card device of this till. */
+  /** The house has this release's level, or rises to it by itself. Otherwise an admin must switch the new features on. */
+  isSwitchedOn: z.boolean().optional(),
   cardDevice: cardDeviceKind.optional(),
   /** Nobody can sign in yet: the page offers to make the first admin, or to load the demonstration. */
   empty: z.boolean(),

@@ -2,9 +2,8 @@ import { z } from 'zod'
 import { id, nameId } from '../domain/ids'
 import { role } from '../domain/roles'
 import { refusing } from '../errors/refusals'
-import { pin } from './approvals'
 import { reads, writes } from './procedure'
-import { newPassword, newUser } from './session'
+import { newPassword, newUser, pin } from './session'
 
 const state = z.enum(['active', 'disabled'])
 

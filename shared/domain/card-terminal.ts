@@ -45,6 +45,7 @@ export const cardProblem = z.enum([
   'not-a-terminal',
   'not-set-up',
   'lost',
+  'needs-service',
 ])
 export type CardProblem = z.infer<typeof cardProblem>
 

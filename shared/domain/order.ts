@@ -254,6 +254,10 @@ export const order = z.looseObject({
   /** The name that the cashier was given for collection; not a registered customer. */
   customerName: z.string().max(80).optional(),
   customerPhone: z.string().max(40).optional(),
+  /** What a cashier has noted for the other cashiers. */
+  note: z.string().max(500).optional(),
+  /** The number of the reservation from which these tickets were split off. */
+  splitFrom: z.string().max(40).optional(),
   /** Its customer was erased. Only the invoice may still name them, for as long as bookkeeping needs it. */
   erasedAt: instant.optional(),
   invoice: invoice.optional(),

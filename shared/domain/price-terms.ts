@@ -25,6 +25,13 @@ export const termsOf = ({
   ...(fromCount && { fromCount }),
 })
 
+/** The same place at another listed price. Its old terms, discount and override go. */
+export function atPrice(line: TicketLine, price: Price): TicketLine {
+  const { party, partyMinor, fromCount, repriced, offMinor, isComp, ...place } = line
+  const { priceType, name: priceName, priceMinor } = price
+  return { ...place, priceType, priceName, priceMinor, ...termsOf(price) }
+}
+
 /** Whether one person alone can buy a ticket at this price. */
 export const isForOne = ({ party, fromCount }: Price): boolean => !party && !fromCount
 
@@ -109,4 +116,20 @@ function gainedCounts(lines: readonly Ticket[], before: readonly Ticket[], nameO
   }
   const had = countsOf(before)
   return new Map([...countsOf(lines)].filter(([name, count]) => count > (had.get(name) ?? 0)))
+}
+
+/**
+ * What these tickets would cost more at single prices, as far as they are too few for their party or their group.
+ * @param singleMinor what one person alone pays for such a ticket; undefined if that is not sold
+ */
+export function shortfallMinor(
+  lines: readonly Ticket[],
+  singleMinor: (line: Ticket) => number | undefined,
+): number {
+  const isShort = (line: Ticket) =>
+    partyOf(lines, line).length < (line.party ?? 1) ||
+    lines.filter(other => countName(other) === countName(line)).length < (line.fromCount ?? 0)
+  return lines
+    .filter(line => !line.repriced && (line.party || line.fromCount) && isShort(line))
+    .reduce((sum, line) => sum + Math.max(0, (singleMinor(line) ?? 0) - line.priceMinor), 0)
 }

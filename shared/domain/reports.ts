@@ -211,7 +211,7 @@ export const reports = {
     number: text('order'),
     buyer: text('buyer'),
     phone: text('telephone'),
-    events: text('cancelled'),
+    events: text('event'),
     due: sum('dueBack', 'money'),
     mischarged: { ...sum('chargedInError', 'money'), isRare: true },
   },

@@ -109,6 +109,12 @@ function exchanged(
   return [
     ...gone.map(({ line, worth }) => ({ ...step, line, worth: negative(worth), quantity: -1 as const })),
     ...come.map(own => ({ ...step, ...own, quantity: 1 as const })),
+    ...order.refunds
+      .filter(refund => refund.operationId === operationId)
+      .flatMap(refund => debtsOf(order, refund))
+      .flatMap(debt =>
+        from.slice(0, 1).map(line => ({ ...step, line, worth: nothing, quantity: 0 as const, ...debt })),
+      ),
   ]
 }
 
@@ -143,6 +149,17 @@ function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Ticke
       })
       .filter(own => own.quantity !== 0 || own.worth.paidMinor !== 0 || own.dueMinor)
   })
+}
+
+/** When a refund became due, and when it was paid. Nothing for one that was paid at once. */
+export function debtsOf(
+  { steps }: Pick<Order, 'steps'>,
+  { amountMinor, status, at, dueSince, operationId }: Refund,
+) {
+  if (!status || amountMinor === 0) return []
+  const owed = { at: dueSince ?? at, operationId, dueMinor: -amountMinor }
+  const paid = { at, operationId: payingStep(steps, at) ?? operationId, dueMinor: amountMinor }
+  return status === 'due' ? [owed] : [owed, paid]
 }
 
 /** The id of the step that paid back due money at this instant. */

@@ -1,20 +1,46 @@
-import type { Order, PaymentMethod } from './order'
+import type { Order, Payment } from './order'
 
-/** The default refund method: that of the largest payment, and for a gift card the same card. */
-export function usualWayBack({ payments }: Pick<Order, 'payments'>): {
-  method: Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
-  reference?: string | undefined
-} {
-  const [most] = payments
-    .filter(({ status }) => status === 'captured')
-    .sort((one, other) => other.amountMinor - one.amountMinor)
-  switch (most?.method) {
-    case 'gift':
-      return { method: 'gift', reference: most.reference }
-    case 'card':
-    case 'transfer':
-      return { method: most.method }
-    default:
-      return { method: 'cash' }
+/** How money goes back. A gift card is credited. */
+type WayBack =
+  | { method: 'cash' }
+  | { method: 'card' }
+  | { method: 'transfer' }
+  | { method: 'gift'; code: string }
+
+/** How money goes back the way it came. */
+export function wayBack({ method, reference }: Payment): WayBack {
+  if (method === 'gift') return { method, code: reference ?? '' }
+  return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
+}
+
+/** Splits `dueMinor` over the payments that are not yet refunded. A free ticket gives one part of zero. */
+export function waysBack(
+  order: Pick<Order, 'payments' | 'refunds'>,
+  dueMinor: number,
+): { to: WayBack; amountMinor: number }[] {
+  const returned = new Map<string, number>()
+  const wayOf = (method: string, reference: string | undefined) =>
+    method === 'gift' ? `gift ${reference}` : method
+  for (const { method, amountMinor, reference } of order.refunds) {
+    const way = wayOf(method, reference)
+    returned.set(way, (returned.get(way) ?? 0) + amountMinor)
   }
+  let leftMinor = dueMinor
+  const parts: { to: WayBack; amountMinor: number }[] = []
+  const take = (to: WayBack, atMostMinor: number) => {
+    const amountMinor = Math.min(leftMinor, atMostMinor)
+    leftMinor -= amountMinor
+    if (amountMinor > 0) parts.push({ to, amountMinor })
+  }
+  for (const payment of order.payments) {
+    const { method, status, amountMinor, reference } = payment
+    if (status !== 'captured') continue
+    const way = wayOf(method, reference)
+    const goneMinor = Math.min(amountMinor, returned.get(way) ?? 0)
+    returned.set(way, (returned.get(way) ?? 0) - goneMinor)
+    take(wayBack(payment), amountMinor - goneMinor)
+  }
+  // An earlier refund by another method can leave a remainder that matches no payment.
+  take({ method: 'cash' }, leftMinor)
+  return parts.length > 0 ? parts : [{ to: { method: 'cash' }, amountMinor: 0 }]
 }

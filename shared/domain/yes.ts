@@ -35,6 +35,8 @@ const yesTo = {
   'invoice-cancelled': 'always',
   /** With a deposit on it. */
   'reservation-let-go': 'gives',
+  /** It adds comps, or a deposit becomes too large. */
+  'reservation-changed': 'gives',
   /** Already approved by the person who cancelled the event or reported the card's outcome. */
   'paid-back': 'never',
 
@@ -55,6 +57,7 @@ const yesTo = {
 
   // These steps give away nothing of value.
   reprint: 'never',
+  'note-set': 'never',
   'reservation-extended': 'never',
   'reservation-expired': 'never',
   'reservation-cancelled': 'never',
@@ -64,6 +67,18 @@ const yesTo = {
 /** A step that moves money or gives something away. */
 export type StepName = keyof typeof yesTo
 export const stepNames = Object.keys(yesTo) as [StepName, ...StepName[]]
+
+/** The steps that a house may let a cashier approve herself when she works alone. */
+export const stepsAlone = [
+  'refund',
+  'void',
+  'exchange',
+  'reservation-let-go',
+  'reservation-changed',
+] as const satisfies StepName[]
+
+/** Stands for the supervisor's username where a cashier goes on alone. No user can have it. */
+export const nobody = ' '
 
 /** The facts about a step that decide whether it needs an approval. */
 export interface Given {

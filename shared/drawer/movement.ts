@@ -4,6 +4,7 @@ import { id, nameId } from '../domain/ids'
 import { amountMinor, currency } from '../domain/money'
 import type { Role } from '../domain/roles'
 import { businessDay, drawerNumber, shiftMark } from '../domain/shift-mark'
+import { type DrawerRules, usualCashOutMinor } from './shift'
 
 /** `drawer` is the one that the movement is made for; `outside` is no drawer of the house. */
 type End = 'drawer' | 'safe' | 'outside'
@@ -42,6 +43,8 @@ export const movement = z.looseObject({
   to: shiftMark.optional(),
   /** For a correction: the closed shift that was wrong. */
   corrects: shiftMark.optional(),
+  /** The number of the movement that this one takes back. It has that one's kind, and its ends the other way round. */
+  reverses: z.number().int().optional(),
   reason: z.string().max(300),
   at: instant,
   by: nameId,
@@ -54,6 +57,22 @@ export type Movement = z.infer<typeof movement>
 /** A second supervisor, who confirms a large movement with their PIN. */
 export const witness = z.strictObject({ username: nameId, pin: z.string().max(40) })
 export type Witness = z.infer<typeof witness>
+
+/** Whether a movement takes more cash out of the house than a cashier may by herself. */
+export const isAboveCashOutLimit = (
+  { kind, amountMinor }: Pick<Movement, 'kind' | 'amountMinor'>,
+  { cashOutUpToMinor = usualCashOutMinor }: DrawerRules,
+): boolean => kind === 'petty-cash' && amountMinor > cashOutUpToMinor
+
+/** Whether a movement can be taken back: somebody made it, and it is neither a reversal nor reversed. */
+export const isReversible = (
+  of: Movement,
+  sameDay: readonly Movement[],
+): of is Movement & { kind: MadeKind } =>
+  of.kind in movementWays &&
+  of.kind !== 'promoter' &&
+  !of.reverses &&
+  !sameDay.some(({ reverses }) => reverses === of.number)
 
 /** What a movement adds to the cash of a shift; negative if it takes cash out, 0 if it concerns others. */
 export const movedInto = (shift: number, { from, to, amountMinor }: Movement): number =>

@@ -21,3 +21,27 @@ const pieces: Record<string, readonly number[]> = {
 /** A currency's notes and coins in minor units, the largest first. None: its cash is counted as one sum. */
 export const piecesOf = (currency: string): number[] =>
   (pieces[currency] ?? []).map(value => Math.round(value * 10 ** currencyDigits(currency)))
+
+/** The smallest note, and the largest that a counter often sees, in whole units. */
+const notes: Record<string, readonly [smallest: number, usual: number]> = {
+  AUD: [5, 100],
+  CAD: [5, 100],
+  CHF: [10, 200],
+  CZK: [100, 2_000],
+  DKK: [50, 500],
+  EUR: [5, 100],
+  GBP: [5, 50],
+  HUF: [500, 20_000],
+  JPY: [1_000, 10_000],
+  NOK: [50, 500],
+  NZD: [5, 100],
+  PLN: [10, 200],
+  SEK: [20, 500],
+  USD: [1, 100],
+}
+
+export function kindOfPiece(valueMinor: number, currency: string): 'coin' | 'note' | 'rare-note' {
+  const [smallest = 0, usual = 0] = notes[currency] ?? []
+  const value = valueMinor / 10 ** currencyDigits(currency)
+  return value < smallest ? 'coin' : value > usual ? 'rare-note' : 'note'
+}

@@ -17,6 +17,12 @@ const section = figures.extend({
   sellers: z.array(tally.extend({ username: z.string() })),
   /** Negative amounts left the drawer. */
   movements: z.array(tally.extend({ kind: movementKind })),
+  /** The voids among the refunds. */
+  voids: tally.optional(),
+  /** The invoices that were issued. They are no money yet. */
+  invoices: tally.optional(),
+  /** Each cash out, with what it was for. A reversal is positive. */
+  cashOut: z.array(z.looseObject({ reason: z.string(), amountMinor: signed })).optional(),
   /** The float, the cash in `money` and the movements. Absent in a cashier's X report, since they count blind. */
   expectedMinor: signed.optional(),
 })
@@ -77,6 +83,8 @@ export interface Posted {
   actor: string
   orderId: string
   orderNumber: string
+  action?: string
+  at?: string
   hash: string
 }
 
@@ -85,10 +93,14 @@ export interface ShiftRecords {
   posted: readonly Posted[]
   movements: readonly Movement[]
   openings: number
+  invoices?: readonly { currency: string; amountMinor: number }[]
 }
 
 /** Adds a shift up. The same records always give the same report. */
-export function reportOf(of: Shift, { posted, movements, openings }: ShiftRecords): ShiftReport {
+export function reportOf(
+  of: Shift,
+  { posted, movements, openings, invoices = [] }: ShiftRecords,
+): ShiftReport {
   const used = [...posted.map(({ posting }) => posting), ...movements].map(own => own.currency)
   const currencies = new Set([of.currency, ...[...Object.keys(of.float), ...used].sort()])
   const sections = [...currencies].map(code =>
@@ -97,18 +109,35 @@ export function reportOf(of: Shift, { posted, movements, openings }: ShiftRecord
       code,
       posted.filter(({ posting }) => posting.currency === code),
       movements.filter(own => own.currency === code),
+      invoices.filter(own => own.currency === code),
     ),
   )
   return { sections, tills: tillsOf(posted), openings }
 }
 
-function sectionOf(of: Shift, code: string, posted: Posted[], movements: Movement[]): Section {
+function sectionOf(
+  of: Shift,
+  code: string,
+  posted: Posted[],
+  movements: Movement[],
+  invoices: { amountMinor: number }[],
+): Section {
   const total = totalOf(posted.map(({ posting }) => posting))
   const sold = posted.map(own => ({ username: own.actor, count: 1, amountMinor: turnoverMinor(own.posting) }))
   const moved = movements.map(own => ({ kind: own.kind, count: 1, amountMinor: movedInto(of.number, own) }))
   const cashMinor = amountOf(total.money.filter(({ method }) => method === 'cash'))
+  const voids = posted.flatMap(own =>
+    own.action === 'void' ? { amountMinor: turnoverMinor(own.posting) } : [],
+  )
+  const cashOut = movements
+    .filter(({ kind }) => kind === 'petty-cash')
+    .map(own => ({ reason: own.reason, amountMinor: movedInto(of.number, own) }))
+  const tallyOf = (rows: { amountMinor: number }[]) => ({ count: rows.length, amountMinor: amountOf(rows) })
   return {
     ...total,
+    ...(voids.length > 0 && { voids: tallyOf(voids) }),
+    ...(invoices.length > 0 && { invoices: tallyOf(invoices) }),
+    ...(cashOut.length > 0 && { cashOut }),
     currency: code,
     sellers: merged(sold, tallied, ({ username }) => username),
     movements: merged(moved, tallied, ({ kind, amountMinor }) => `${kind} ${amountMinor < 0}`),

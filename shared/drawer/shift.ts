@@ -39,6 +39,14 @@ const count = counted.loose().extend({
 })
 export type Count = z.infer<typeof count>
 
+export const spotCount = z.looseObject({
+  at: instant,
+  by: nameId,
+  cashMinor: amountMinor,
+  differenceMinor: z.number().int(),
+})
+export type SpotCount = z.infer<typeof spotCount>
+
 /** `open`: its tray is in a till. `paused`: taken out, and may go in again. `counting`: it sells no more. */
 const shiftState = z.enum(['open', 'paused', 'counting'])
 
@@ -66,6 +74,8 @@ export const shift = shiftMark.extend({
   movedOn: z.tuple([businessDay, businessDay]).optional(),
   /** The last one counts; earlier ones stay on record. */
   counts: z.array(count),
+  /** Counts of its own currency that did not end the shift. A difference is negative if cash was missing. */
+  spotCounts: z.array(spotCount).optional(),
 })
 export type Shift = z.infer<typeof shift>
 
@@ -87,11 +97,17 @@ export const drawerRules = z.object({
   printsSlips: z.boolean(),
   /** A movement of this amount or more needs a witness; `null`: none does. */
   witnessFromMinor: amountMinor.nullable(),
+  /** Above this amount, a cashier's cash out needs a supervisor. Default: `usualCashOutMinor`. */
+  cashOutUpToMinor: amountMinor.optional(),
+  /** A cashier who works alone may refund and take cash out with a reason. A manager approves it afterwards. */
+  goesOnAlone: z.boolean().optional(),
 })
 export type DrawerRules = z.infer<typeof drawerRules>
 
 /** The rules of a house that has never set any. */
 export const usualRules: DrawerRules = { isRequired: false, printsSlips: true, witnessFromMinor: null }
+
+export const usualCashOutMinor = 50_00
 
 export const markOf = ({ number, drawer, day }: ShiftMark): ShiftMark => ({ number, drawer, day })
 

@@ -14,5 +14,7 @@ export const drawerRefusals = {
       terminalId: z.string().optional(),
     }),
   },
+  /** The books have less cash there. The sum stays unsaid, because the cashier counts blind. */
+  HOLDS_LESS: { status: 409, data: z.looseObject({ isSafe: z.boolean() }) },
   WITNESS_NEEDED: { status: 403, data: none },
 } as const

@@ -18,4 +18,6 @@ export const orderRefusals = {
   TOO_LATE: { status: 409, data: z.looseObject({ limitMs: z.number() }) },
   IN_THE_PAST: { status: 409, data: none },
   DEPOSIT_TOO_HIGH: { status: 409, data: z.looseObject({ restMinor: z.number(), currency: z.string() }) },
+  NO_TICKET_LEFT: { status: 409, data: none },
+  DEPOSIT_TOO_LARGE_TO_SPLIT: { status: 409, data: none },
 } as const

@@ -83,6 +83,6 @@ it('translates the core’s sentences one by one, and leaves names and strangers
 })
 
 it('pretends texts that are 40 % longer, with the same keys', () => {
-  const { counterText, basketText } = pretended(en)
-  expect([counterText.tickets(12), basketText.putAsideKey]).toEqual(['12 tickets lön', 'Ctrl ↓'])
+  const { counterText, commonText } = pretended(en)
+  expect([counterText.tickets(12), commonText.keyCaps.Ctrl]).toEqual(['12 tickets lön', 'Ctrl'])
 })

@@ -1,3 +1,4 @@
+import { isAction } from '#shared/contract/actions'
 import { keyspace } from '../../keyspace'
 import { byHandText, type Facts, ownersOf } from '../reading/facts'
 import type { Rule } from '../rule'
@@ -37,7 +38,11 @@ const orderSteps: Rule<Facts> = {
     for (const { key, steps: said } of orders.values())
       for (const { recordKey, action, operationId } of said) {
         const record = steps.get(recordKey)
-        if (record?.action !== action || record.operationId !== operationId)
+        // The record of a split is that of the new reservation, whose id is the step's.
+        const isTold = isAction(action, 'reservation-split')
+          ? orders.has(keyspace.order.key(operationId))
+          : record?.action === action && record.operationId === operationId
+        if (!isTold)
           yield { keys: [key, recordKey], detail: `${recordKey} does not tell of its step "${action}"` }
       }
     for (const [recordKey, { subject, operationId, action }] of steps)

@@ -2,7 +2,7 @@ import type { ApiOrder, NewOrder, NewPayment } from '#shared/contract/api/sales'
 import { type ApiKey, actorOf } from '#shared/domain/api-keys'
 import { restMinor } from '#shared/domain/deposits'
 import type { Order } from '#shared/domain/order'
-import { keptLines, returnedMinor } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, returnedMinor } from '#shared/domain/order-rules'
 import { stateOf } from '#shared/domain/order-states'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../cluster/model'
@@ -22,7 +22,8 @@ export const shownOrder = (order: Order): ApiOrder => ({
   at: order.settledAt ?? order.startedAt,
   customerId: order.buyer,
   dueMinor: stateOf(order).owes ? restMinor(order) : 0,
-  returnedMinor: returnedMinor(order),
+  returnedMinor: returnedMinor({ refunds: order.refunds.filter(({ status }) => status !== 'due') }),
+  dueBackMinor: dueBackMinor(order),
   tickets: keptLines(order),
   // A gift card's reference is its code, with which anybody can pay.
   payments: order.payments.map(one => (one.method === 'gift' ? { ...one, reference: undefined } : one)),

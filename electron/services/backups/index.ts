@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises'
 import { bulkhead } from 'cockatiel'
 import type { Backup, BackupsState, BackupTask } from '#shared/contract/backups'
 import type { Service } from '#shared/contract/service'
@@ -6,6 +7,7 @@ import { businessDays } from '#shared/domain/business-day'
 import type { MissingSales } from '#shared/domain/lost-sale'
 import type { RunBy } from '#shared/domain/run-by'
 import { Refusal } from '#shared/errors/refusals'
+import { BackupFailure } from '../../cluster/backup/failure'
 import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
 import type { HealthWatch } from '../../cluster/health'
 import { lostSalesIn, settingOf, type Told, toldState } from '../../replica'
@@ -41,6 +43,8 @@ export interface Backups
 
 /** How often to check whether a backup is due. */
 const lookEveryMs = 10_000
+/** How often to check that the backups are still in their folder. */
+const listEveryMs = 60_000
 /** The delay before a failed backup is retried. */
 const againMs = 10 * 60_000
 
@@ -68,6 +72,7 @@ export function createBackups(
   if (own?.cluster.undone !== undefined)
     problem = { reason: 'undone', detail: own.cluster.undone, at: instantOf(clock) }
   let stop = () => {}
+  let listedAt = startedAt
 
   const folder = () => wanted ?? defaultFolder
   const dayOf = (at: number) => {
@@ -105,10 +110,19 @@ export function createBackups(
   const tell = () => setState(describe())
   /** Only a folder that an admin named is checked: without the data folder nothing works anyway. */
   const answering = async () => {
-    if (wanted !== undefined) await requireAnswer(wanted)
+    if (wanted === undefined) return
+    await requireAnswer(wanted)
+    // A folder that has had a backup is not made anew: its disk may be unplugged.
+    const last = settingOf(replica.state, 'backup')
+    if (last?.terminalId === terminalId && last.folder === wanted)
+      await stat(wanted).catch(() => {
+        backups = []
+        throw new BackupFailure('missing', `${wanted}.`)
+      })
   }
   const look = async () => {
     await answering()
+    listedAt = clock.now()
     backups = await listBackups(folder())
     tell()
     const own = backups.filter(backup => !isForeign(backup))
@@ -161,6 +175,8 @@ export function createBackups(
     stop = clock.after(lookEveryMs, async () => {
       const due = nextAt()
       if (due !== undefined && clock.now() >= due) await backUp(terminalId)
+      else if (wanted !== undefined && !task && !problem && clock.now() - listedAt >= listEveryMs)
+        await look().catch(fail)
       if (!closing.signal.aborted) next()
     })
   }

@@ -34,7 +34,11 @@ export interface ClusterPanelOptions
   openBaskets(): number
   /** The terminal that ran the nodes, if it was closed. */
   closedTill(): string | undefined
-  backups(): { lastVerified?: ClusterHealth['lastBackup']; nextAt?: string | undefined }
+  backups(): {
+    lastVerified?: ClusterHealth['lastBackup']
+    nextAt?: string | undefined
+    problem?: { reason: string } | undefined
+  }
   /** Where this application's nodes store their data. */
   dataDir: string
 }
@@ -71,7 +75,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       history.note(nodes, at, clock.monotonic())
     }
     const { last, lately } = confirmations
-    const { lastVerified, nextAt } = options.backups()
+    const { lastVerified, nextAt, problem } = options.backups()
     return {
       at,
       nodes,
@@ -85,6 +89,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       task,
       lastBackup: lastVerified,
       nextBackupAt: nextAt,
+      backupsFail: problem !== undefined && problem.reason !== 'undone',
       mayMaintain: health.mayMaintain,
     }
   }

@@ -33,7 +33,7 @@ export function keptUntil({ invoice }: Order, { at, retention }: Moment): string
 
 /** An order without anything that names its customer, except the address of an invoice that must be kept. */
 export function nameless(order: Order, moment: Moment): Order {
-  const { customerName: _name, customerPhone: _phone, invoice, ...rest } = order
+  const { customerName: _name, customerPhone: _phone, note: _note, invoice, ...rest } = order
   const erased = { ...rest, erasedAt: order.erasedAt ?? moment.at }
   if (!invoice) return erased
   const { country } = invoice.buyer
@@ -69,7 +69,7 @@ export async function makeNameless(
 
 /** The orders without a customer record that have a name typed on them. It reads all orders, and parses only these. */
 export async function* withTypedNames(connection: Connection): AsyncGenerator<OrderRecord> {
-  const mayHaveName = ({ value }: KeyValue) => /"(customerName|customerPhone|invoice)":/.test(value)
+  const mayHaveName = ({ value }: KeyValue) => /"(customerName|customerPhone|note|invoice)":/.test(value)
   for await (const { kvs } of connection.pages(keyspace.order.prefix()))
     for (const kv of kvs.filter(mayHaveName)) {
       const decoded = keyspace.order.decode(kv.value)

@@ -114,6 +114,7 @@ it('makes one Z report of two closings at once, and the same one again after its
     data: { state: 'closed' },
   })
   await one.manager.orders.refund(refundOf(byCard, 'card'))
+  await one.manager.orders.paidBack({ ...step(), orderId: byCard.orderId })
   const paymentId = byCash.payments[0]?.paymentId ?? ''
   await one.manager.orders.correctPayment({ ...step(), orderId: byCash.orderId, paymentId, method: 'card' })
   // Neither the card's refund nor the correction of a closed shift changes this tray's cash.

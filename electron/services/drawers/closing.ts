@@ -4,7 +4,7 @@ import { type Closing, cardDaysOf, reportOf } from '#shared/drawer/report'
 import { type CashSums, markOf, type Shift, safe } from '#shared/drawer/shift'
 import { isRefusal } from '#shared/errors/refusals'
 import { put } from '../../cluster/txn'
-import { closingHash, closingKey, keyspace } from '../../keyspace'
+import { aloneKey, closingHash, closingKey, keyspace } from '../../keyspace'
 import { instantOf } from '../clock'
 import { editRecord, found } from '../edit-record'
 import { carryOut } from './carry-out'
@@ -14,7 +14,7 @@ import type { DrawerOptions, Staff } from './options'
 import { readDays, readRecords } from './records'
 import { requireReach } from './shifts'
 
-export type Closings = Service<'drawers', 'close' | 'approve' | 'closing' | 'days', Staff>
+export type Closings = Service<'drawers', 'close' | 'approve' | 'approveAlone' | 'closing' | 'days', Staff>
 
 /** Closes shifts, and reads the closed ones. */
 export function createClosings(options: DrawerOptions): Closings {
@@ -77,20 +77,32 @@ export function createClosings(options: DrawerOptions): Closings {
       )
     },
 
+    async approveAlone(by, which) {
+      const what = which.operationId
+      await editRecord(options, { kind: keyspace.alone, key: aloneKey(which), by, what }, now => {
+        const done = found(now, 'movement', what)
+        if (done.approved) return { value: done }
+        const value = { ...done, approved: { at: instantOf(clock), by: by.username } }
+        return { value, action: 'alone-approved', detail: which }
+      })
+    },
+
     closing: ({ shift }) => read(shift),
 
     async days({ from, until }) {
       const { closing, movement } = keyspace
       const { revision } = await connection.range('', '\0', { limit: 1, keysOnly: true })
-      const [closings, movements, cardDays] = await Promise.all([
+      const [closings, movements, cardDays, alone] = await Promise.all([
         readDays(connection, closing, [from, until], revision),
         readDays(connection, movement, [from, until], revision),
         readCardDays([from, until], revision),
+        readDays(connection, keyspace.alone, [from, until], revision),
       ])
       return {
         closings: closings.map(closing.read),
         movements: movements.map(movement.read),
         ...(cardDays.length > 0 && { cardDays }),
+        ...(alone.length > 0 && { alone: alone.map(keyspace.alone.read) }),
       }
     },
   }

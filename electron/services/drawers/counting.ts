@@ -11,13 +11,16 @@ import { type Count, markOf, type Shift, safe, tillOf } from '#shared/drawer/shi
 import { Refusal } from '#shared/errors/refusals'
 import { drawerKey, keyspace } from '../../keyspace'
 import { instantOf } from '../clock'
+import { found } from '../edit-record'
+import { activityOf } from './activity'
 import { carryOut } from './carry-out'
 import { labelsOf } from './labels'
 import type { DrawerOptions, Staff } from './options'
 import { readRecords, readSince } from './records'
 import { requireReach } from './shifts'
 
-export interface Counting extends Service<'drawers', 'interim' | 'toCount', Staff> {
+export interface Counting
+  extends Service<'drawers', 'interim' | 'toCount' | 'activity' | 'spotCount', Staff> {
   /** @param typed when the count was typed, if that was earlier */
   record(
     by: Staff,
@@ -101,6 +104,30 @@ export function createCounting(options: DrawerOptions): Counting {
       return isBlind ? { ...interim, report: blinded(report) } : interim
     },
 
+    async activity({ shift: mark }) {
+      if (mark.drawer === safe) throw new Refusal('NOT_FOUND', { what: 'tray', id: String(safe) })
+      const { records, interim } = await added(mark)
+      return activityOf(interim, records)
+    },
+
+    async spotCount(by, { operationId, shift: mark, cashMinor }) {
+      const made = await carryOut(options, by, operationId, async (cash, revision) => {
+        const shift = cash.shift(mark)
+        requireReach(by, shift, terminalId)
+        const [own] = reportOf(shift, await readRecords(connection, shift, revision)).sections
+        const count = {
+          at: cash.now.at,
+          by: by.username,
+          cashMinor,
+          differenceMinor: cashMinor - (own?.expectedMinor ?? 0),
+        }
+        shift.spotCounts = [...(shift.spotCounts ?? []), count]
+        const detail = { ...markOf(shift), cash: { [shift.currency]: cashMinor } }
+        return { action: 'drawer-spot-counted', drawer: shift.drawer, detail, result: count }
+      })
+      return made ?? found((await added(mark)).interim.shift.spotCounts?.at(-1), 'shift', String(mark.number))
+    },
+
     async toCount({ shift: mark }) {
       const { shift, report } = (await added(mark)).interim
       const withCash = report.sections.filter(
@@ -139,12 +166,12 @@ export function createCounting(options: DrawerOptions): Counting {
       )
       const causes = interim.report.sections.map(section => {
         const { currency } = section
-        const found = {
+        const difference = {
           differenceMinor: differenceMinor(interim.shift, section),
           currency,
           shift: mark.number,
         }
-        return [currency, causesOf(found, records, outside)]
+        return [currency, causesOf(difference, records, outside)]
       })
       return { ...interim, is: 'counted', causes: Object.fromEntries(causes) }
     },

@@ -68,6 +68,8 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
     ...closings,
     interim: counting.interim,
     toCount: counting.toCount,
+    activity: counting.activity,
+    spotCount: counting.spotCount,
     async count(by, step) {
       const { operationId, counted } = step
       const waiting = provisional.list().find(own => own.shift.number === step.shift.number)

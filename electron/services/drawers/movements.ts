@@ -1,16 +1,27 @@
 import type { Service } from '#shared/contract/service'
 import { mayCall } from '#shared/domain/roles'
-import { type Movement, movement as movementShape, movementWays, type Witness } from '#shared/drawer/movement'
-import { safe, tillOf } from '#shared/drawer/shift'
+import {
+  isAboveCashOutLimit,
+  isReversible,
+  type Movement,
+  movement as movementShape,
+  movementWays,
+  type Witness,
+} from '#shared/drawer/movement'
+import { reportOf } from '#shared/drawer/report'
+import { type Drawer, safe, tillOf } from '#shared/drawer/shift'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../cluster/model'
-import { closingKey, keyspace } from '../../keyspace'
+import { put } from '../../cluster/txn'
+import { aloneKey, closingKey, drawerKey, keyspace, levels } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
 import { drawerRulesOf } from '../../replica'
 import type { Actor } from '../book'
 import { found } from '../edit-record'
+import { reaches } from '../house-level'
 import { carryOut } from './carry-out'
 import type { DrawerOptions, Staff } from './options'
+import { readDays, readRecords } from './records'
 
 export interface Witnesses {
   /** @throws Refusal unless the PIN is that supervisor's */
@@ -38,13 +49,23 @@ export function movementDetail({ number, day, kind, amountMinor, currency, from,
 /** Records cash that moves without a sale. One transaction changes both drawers, so no cent is ever between them. */
 export function createMovements(
   options: DrawerOptions & { witnesses: Witnesses },
-): Service<'drawers', 'move', Staff> {
-  const { connection, terminalId, tell } = options
+): Service<'drawers', 'move' | 'reverse', Staff> {
+  const { connection, replica, terminalId, tell } = options
   return {
-    async move(by, { operationId, shift: mark, witness, ...moved }) {
+    async move(by, { operationId, shift: mark, witness, unlessShort, isAlone, ...moved }) {
       const { kind, amountMinor, corrects } = moved
       const way = movementWays[kind]
       await requireWitness(options, by, amountMinor, witness)
+      const rules = drawerRulesOf(replica.state)
+      const lacksYes =
+        !witness &&
+        !mayCall('manager', by.role) &&
+        isAboveCashOutLimit(moved, rules) &&
+        reaches(replica.state, levels.changes)
+      if (lacksYes && !(isAlone && rules.goesOnAlone)) throw new Refusal('APPROVAL_NEEDED', {})
+      // A second try must not stumble over the cash that its first try has taken.
+      if (unlessShort && way.from !== 'outside' && !(await connection.get(keyspace.step.key(operationId))))
+        await requireHeld(connection, way.from === 'drawer' ? (mark?.drawer ?? safe) : safe, moved)
       if (corrects) found(await connection.get(closingKey(corrects)), 'shift', String(corrects.number))
 
       const done = await carryOut(options, by, operationId, cash => {
@@ -66,6 +87,7 @@ export function createMovements(
           action: 'cash-moved',
           drawer,
           detail: movementDetail(movement),
+          also: lacksYes ? [awaitingApproval(operationId, movement)] : [],
           result: { is: 'moved' as const, movement, isHere },
         }
       })
@@ -73,7 +95,59 @@ export function createMovements(
       const { day, number } = done?.movement ?? (await movedBefore(connection, operationId))
       return { day, number }
     },
+
+    async reverse(by, { operationId, day, number }) {
+      const done = await carryOut(options, by, operationId, async (cash, revision) => {
+        const kvs = await readDays(connection, keyspace.movement, [day, day], revision)
+        const sameDay = kvs.map(keyspace.movement.read)
+        const wrong = found(
+          sameDay.find(own => own.number === number),
+          'movement',
+          String(number),
+        )
+        if (!isReversible(wrong, sameDay)) throw new Refusal('EDITED_MEANWHILE', { what: 'the drawers' })
+        const { kind, drawer, currency, amountMinor, reason, corrects } = wrong
+        const [to, from] = [wrong.from, wrong.to].map(
+          end => end && (end.drawer === safe ? cash.safeShift() : cash.shift(end)),
+        )
+        const isHere = [from, to].some(shift => tillOf(shift) === terminalId)
+        // What a supervisor has confirmed, a cashier cannot take back by herself.
+        if (!mayCall(isHere && !wrong.witness ? movementWays[kind].needs : 'manager', by.role))
+          throw new Refusal('FORBIDDEN', { needs: 'manager' })
+        const movement = cash.move(
+          { kind, drawer, currency, amountMinor, reason, corrects, reverses: number },
+          { from, to, day },
+        )
+        return {
+          action: 'cash-moved',
+          drawer,
+          detail: movementDetail(movement),
+          result: { is: 'moved' as const, movement, isHere },
+        }
+      })
+      tell(done)
+    },
   }
+}
+
+function awaitingApproval(operationId: string, { day, at, by, amountMinor, currency, reason }: Movement) {
+  const done = { operationId, day, at, by, amountMinor, currency, reason }
+  return put(aloneKey(done), keyspace.alone.encode(done))
+}
+
+/** @throws Refusal `HOLDS_LESS` */
+async function requireHeld(
+  connection: Connection,
+  drawer: number,
+  { amountMinor, currency }: Pick<Movement, 'amountMinor' | 'currency'>,
+): Promise<void> {
+  const kv = await connection.get(drawerKey(drawer))
+  const { shift, rest }: Partial<Drawer> = kv ? keyspace.drawer.read(kv) : {}
+  const sections = shift && reportOf(shift, await readRecords(connection, shift)).sections
+  const heldMinor = sections
+    ? sections.find(own => own.currency === currency)?.expectedMinor
+    : rest?.[currency]
+  if (amountMinor > (heldMinor ?? 0)) throw new Refusal('HOLDS_LESS', { isSafe: drawer === safe })
 }
 
 /** The movement that an earlier try has recorded, from its audit record. */

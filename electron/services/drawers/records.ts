@@ -1,4 +1,4 @@
-import { isAction } from '#shared/contract/actions'
+import { detailOf, isAction } from '#shared/contract/actions'
 import { movedInto } from '#shared/drawer/movement'
 import type { Posted, ShiftRecords } from '#shared/drawer/report'
 import type { Shift, Stint } from '#shared/drawer/shift'
@@ -27,6 +27,10 @@ export async function readRecords(
     ),
     movements: moved.map(keyspace.movement.read).filter(own => movedInto(shift.number, own) !== 0),
     openings: records.filter(({ action }) => isAction(action, 'drawer-opened')).length,
+    invoices: records.flatMap(record => {
+      const issued = detailOf(record, 'invoice-issued')
+      return issued?.currency ? { currency: issued.currency, amountMinor: issued.totalMinor ?? 0 } : []
+    }),
   }
 }
 
@@ -72,7 +76,9 @@ export async function readRange(connection: Connection, from: string, to: string
   return kvs
 }
 
-function postedIn({ posting, terminalId, actor, subject, detail, hash }: AuditRecord): Posted[] {
+function postedIn({ posting, terminalId, actor, subject, detail, hash, action, at }: AuditRecord): Posted[] {
   const [orderId = ''] = keyspace.order.parts(subject) ?? []
-  return posting ? [{ posting, terminalId, actor, orderId, orderNumber: String(detail.number), hash }] : []
+  return posting
+    ? [{ posting, terminalId, actor, orderId, orderNumber: String(detail.number), hash, action, at }]
+    : []
 }

@@ -16,6 +16,7 @@ import { putOnSale, saleOf } from '../../testing/moving'
 import { admin } from '../../testing/printing-till'
 import { refusedWith } from '../../testing/refused'
 import type { TestTerminal } from '../../testing/terminal'
+import { asUpdatedHouse } from '../../testing/updated-house'
 
 const house = houseForEachTest()
 const by = { username: 'marta' }
@@ -124,7 +125,7 @@ it('keeps one draft and its pieces, whatever was saved or cut short before', asy
 it('lets one of two people edit, refuses an unfit plan, and raises no level unless the plan needs it', async () => {
   await using app = await startApp(house.cluster, { namespace: house.namespace })
   const [ines, marta] = [app.page(), app.page()]
-  await ines.session.setUp({ ...admin, operationId: newId() })
+  await asUpdatedHouse(house.keys, ines, () => ines.session.setUp({ ...admin, operationId: newId() }))
   const account = { username: 'marta', password: 'correct horse' }
   await ines.users.create({ ...account, operationId: newId(), name: 'Marta Quinn', role: 'manager' })
   await marta.session.signIn(account)

@@ -3,7 +3,7 @@ import type { Order } from '#shared/domain/order'
 import type { KeyValue } from '../../cluster/model'
 import { mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'
-import type { FeedItem } from '../../replica'
+import type { FeedItem, ReplicaState } from '../../replica'
 import { withEventsNow } from '../../replica'
 import type { Uses } from '../uses'
 import type { Buyers } from './find'
@@ -42,6 +42,7 @@ export function createOrderViews({ connection, replica, buyers, limits, log }: V
           return record && operationId === record.detail.operationId ? [[operationId, record.detail]] : []
         }),
       ),
+      priceLists: priceListsOf(replica.state, order),
       limits: limits(),
     }
   }
@@ -122,4 +123,11 @@ function peopleIn({ seller, refunds, exchanges = [], cancelled = [], steps = [],
   for (const { by } of [...refunds, ...exchanges, ...cancelled, ...steps]) people.add(by)
   if (invoice?.cancelled) people.add(invoice.cancelled.by)
   return people
+}
+
+function priceListsOf({ houses }: ReplicaState, { lines }: Order): OrderView['priceLists'] {
+  const types = new Set(lines.map(line => houses.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value))
+  return [...types].flatMap(type =>
+    type ? [{ eventId: type.eventId, ticketType: type.type, prices: type.prices }] : [],
+  )
 }

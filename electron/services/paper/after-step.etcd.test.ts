@@ -98,7 +98,9 @@ describe('after a step on an order', () => {
     await page.orders.void({ orderId: order.orderId, operationId: newId() })
     await printer.printed(3)
     expect(printer.kicks).toBe(2)
-    expect(printer.sheets[2]?.lines.join('\n')).toMatch(/Void +T01-R[\s\S]*Refunded, cash.*-€40\.00/)
+    expect(printer.sheets[2]?.lines.join('\n')).toMatch(
+      /Refund receipt +T01-R[\s\S]*Refunded, cash.*-€40\.00/,
+    )
   })
 
   it('prints what was paid another way when the card device took nothing', async () => {

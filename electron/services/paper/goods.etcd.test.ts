@@ -62,7 +62,7 @@ it('gives a deposit a receipt that says what is left, and keeps the drawer shut 
   await page.orders.deposit({
     ...step(),
     orderId,
-    payment: { method: 'cash', amountMinor: 15_00, tenderedMinor: 20_00 },
+    payments: [{ method: 'cash', amountMinor: 15_00, tenderedMinor: 20_00 }],
   })
   await page.orders.collect({
     ...step(),
@@ -73,4 +73,16 @@ it('gives a deposit a receipt that says what is left, and keeps the drawer shut 
   await printer.hungUp()
   expect(textsOf(till)[0]).toMatch(/Deposit +T01-R000001.*Deposit, Cash +€15\.00\nLeft to pay +€25\.00/s)
   expect(printer.kicks).toBe(1)
+})
+
+it('gives a refund a receipt of its own, with its seat, its sum and a line to sign', async () => {
+  await using till = await startRaised({ printsReceipt: true })
+  const { page, printer } = till
+  const sale = newSale()
+  await page.selling.hold({ ...sale, wanted: seats(0, 1) })
+  const { order } = await page.selling.commit({ ...sale, payments: cash(2 * seatMinor) })
+  const places = order.lines.slice(1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+  await page.orders.refund({ ...step(), orderId: order.orderId, places, amountMinor: 35_00 })
+  await printer.printed(4)
+  expect(textsOf(till)[3]).toMatch(/Refund receipt.*amounts kept +−?-?€5\.00.*Refund +€35\.00.*signature/s)
 })

@@ -150,18 +150,20 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       gifts?: number[]
       receipt: boolean
       isDeposit?: boolean
+      isRefund?: boolean
       movesCash: boolean
     },
   ) => {
     const printing = settings.current
-    const { jobId, movesCash } = papers
+    const { jobId, movesCash, isRefund } = papers
     if (!printing || journal.jobs.has(jobId)) return
     const lines = printing.printsTickets ? papers.lines.filter(line => !isPrinted(order, line)) : []
     const gifts = printing.printsTickets ? papers.gifts : []
-    // A deposit brings no tickets, so its receipt is all that the customer has.
+    // A deposit brings no tickets, so its receipt is all that the customer has. A refund's receipt is signed.
     const receipt =
-      (papers.isDeposit && hasReceiptPrinter(printing)) || (printing.printsReceipt && papers.receipt)
-    const job = jobOf(options, order, lines, { jobId, gifts, receipt })
+      ((papers.isDeposit || isRefund) && hasReceiptPrinter(printing)) ||
+      (printing.printsReceipt && papers.receipt)
+    const job = jobOf(options, order, lines, { jobId, gifts, receipt, ...(isRefund && { isRefund }) })
     const kick = printing.opensDrawer && movesCash
     // A job without paper is recorded too, so that its drawer stays shut when the sale is repeated after a restart.
     if (kick || piecesOf(job) > 0)

@@ -16,6 +16,8 @@ export interface StoredJob {
   receipt: boolean
   /** The number of the order's newest receipt when the job was made, if the job prints that. */
   receiptNumber?: string | undefined
+  /** That receipt is a refund's own. */
+  isRefund?: boolean
   at: string
   /** The job is for a paper of the drawer instead: `orderId` is empty, and this takes the place of the receipt. */
   drawer?: { subject: PaperSubject; isCopy: boolean }

@@ -10,7 +10,10 @@ export function jobOf(
   { clock }: Uses<'clock'>,
   order: Order,
   lines: readonly TicketLine[],
-  { gifts = [], ...more }: { jobId?: string; gifts?: number[] | undefined; receipt: boolean },
+  {
+    gifts = [],
+    ...more
+  }: { jobId?: string; gifts?: number[] | undefined; receipt: boolean; isRefund?: boolean },
 ): StoredJob {
   return {
     jobId: newId(),

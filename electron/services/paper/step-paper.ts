@@ -13,6 +13,8 @@ export interface StepPaper {
   hasReceipt: boolean
   /** It took a deposit. */
   isDeposit: boolean
+  /** It only gave money back, so it has a refund's receipt. */
+  isRefund: boolean
   /** Cash went in or out, so the drawer must open. */
   movesCash: boolean
 }
@@ -39,6 +41,7 @@ export function stepPaper(order: Order, operationId: string): StepPaper {
     isSale: isAction(mark?.action, 'sale') && hasValidTickets(order),
     lines: linesAt(order, order.exchanges?.find(exchange => exchange.operationId === operationId)?.to ?? []),
     isDeposit: payments.some(({ takenIn }) => takenIn !== undefined),
+    isRefund: refunds.some(own => own.amountMinor > 0) && !isAction(mark?.action, 'exchange'),
     hasReceipt: money.length > 0,
     movesCash: money.some(({ method }) => method === 'cash'),
   }

@@ -60,7 +60,8 @@ export function clusterChecks(options: {
     },
     clocks: () => about(status().clockDeviations.map(({ terminalId: name }) => ({ name }))),
     backups() {
-      const { lastBackup } = health()
+      const { lastBackup, backupsFail } = health()
+      if (backupsFail) return { is: 'mind', state: 'failing' }
       if (!lastBackup) return { is: 'mind', state: 'none' }
       const figure = clock.now() - Date.parse(lastBackup.takenAt)
       return { is: figure > oldBackupMs ? 'mind' : 'ready', figure }

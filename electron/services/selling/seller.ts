@@ -5,11 +5,15 @@ import { Refusal } from '#shared/errors/refusals'
 export interface Seller {
   username: string
   name: string
+  /** The seller keys card refunds into a terminal that the till does not drive. They are due until she has done so. */
+  refundsByHand?: boolean
 }
 
 /** The user who carries out a step, and who approved it. Managers and admins approve their own steps. */
 export interface Approved extends Seller {
   approvedBy: string | undefined
+  /** A cashier who works alone has approved her own step, with this reason. */
+  aloneBecause?: string | undefined
   /** For a program: its call, which an order that it makes will name. */
   callId?: string
 }

@@ -6,18 +6,19 @@ import type { Venue } from '#shared/domain/venue'
 import { Refusal } from '#shared/errors/refusals'
 import { put, unchanged } from '../../cluster/txn'
 import { requireWritable } from '../../files/writable-folder'
-import { keyspace } from '../../keyspace'
+import { keyspace, levels } from '../../keyspace'
 import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
 import type { Actor } from '../book'
 import { withChangedFields } from '../changed-fields'
 import { editRecord } from '../edit-record'
 import { editTill } from '../till-record'
 import type { Uses } from '../uses'
-import { raiseForGoods, raiseLevel } from './raise-level'
+import { raiseFor, raiseLevel } from './raise-level'
 
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
 export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill'> {
-  raiseForGoods(by: Actor): Promise<void>
+  /** Raises a house that may rise by itself. @returns whether it is at that level now */
+  raiseFor(by: Actor, level: keyof typeof levels): Promise<boolean>
   setSummaryFolder: Service<'summaries'>['setFolder']
   setBackupFolder: Service<'backups'>['setFolder']
 }
@@ -45,7 +46,7 @@ export function createSettings(options: SettingsOptions): Settings {
 
   return {
     raiseLevel: by => raiseLevel(options, by),
-    raiseForGoods: by => raiseForGoods(options, by),
+    raiseFor: (by, level) => raiseFor(options, by, levels[level]),
     async setCardDevice(by, { operationId, kind }) {
       await editTill(options, by, { operationId, terminalId }, till => ({
         value: { ...till, cardDevice: kind, cardTerminal: undefined },

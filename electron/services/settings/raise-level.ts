@@ -1,33 +1,33 @@
 import { Refusal } from '#shared/errors/refusals'
 import type { Compare, Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
-import { keyspace, levels, prefixEnd, releaseLevel } from '../../keyspace'
+import { keyspace, prefixEnd, releaseLevel } from '../../keyspace'
 import { houseLevel } from '../../replica'
 import { type Actor, type AdministrativeStep, emptyLedger } from '../book'
 import { type EditOptions, editTries } from '../edit-record'
-import { hasOnlyNewTills, olderTills, readLevel } from '../house-level'
+import { nativeLevel, olderTills, readLevel } from '../house-level'
 import type { Uses } from '../uses'
 
 const { presence, terminal, ledger, config } = keyspace
 
 /**
- * Raises the house to this release's level in one transaction. It writes every till's record at the new `v`, which
+ * Raises the house, by default to this release's level, in one transaction. It writes every till's record at the new `v`, which
  * stops an older till's start before that till settles anything. It also writes every ledger, which refuses the sales
  * of an older till that was only cut off.
  * @throws Refusal `OLDER_TILLS`, `EDITED_MEANWHILE`
  */
-export function raiseLevel(options: EditOptions, by: Actor): Promise<void> {
+export function raiseLevel(options: EditOptions, by: Actor, to = releaseLevel): Promise<void> {
   return options.book.inTurn(async () => {
     for (let tries = 0; tries < editTries; tries++) {
       const from = await readLevel(options.connection)
-      if (from >= releaseLevel) return
+      if (from >= to) return
       const { succeeded } = await options.book.administerInTurn({
-        ...(await raising(options)),
+        ...(await raising(options, to)),
         entry: {
           actor: by.username,
           subject: config.level.key(),
           action: 'house-raised',
-          detail: { from, to: releaseLevel },
+          detail: { from, to },
         },
       })
       if (succeeded) return
@@ -37,28 +37,40 @@ export function raiseLevel(options: EditOptions, by: Actor): Promise<void> {
 }
 
 /**
- * Raises a house that has never had an older till, before its first goods or its first deposit. It is not raised
- * earlier, so that an older till can still join it.
+ * Raises a house that needs `level`, if all its tills have known that level from their first day.
+ * @returns whether the house is at that level now
  * @throws Refusal as `raiseLevel`
  */
-export async function raiseForGoods(options: EditOptions & Uses<'replica'>, by: Actor): Promise<void> {
+export async function raiseFor(
+  options: EditOptions & Uses<'replica'>,
+  by: Actor,
+  level: number,
+): Promise<boolean> {
   const { connection, replica } = options
-  if (houseLevel(replica.state) >= levels.goods || !hasOnlyNewTills(replica.state)) return
-  await raiseLevel(options, by)
+  if (houseLevel(replica.state) >= level) return true
+  const native = nativeLevel(replica.state)
+  if (native < level) return false
+  await raiseLevel(options, by, native)
   const raised = await connection.get(config.level.key())
   if (raised) await replica.reached(raised.modRevision)
+  return true
 }
 
-async function raising({ connection, book }: EditOptions): Promise<Omit<AdministrativeStep, 'entry'>> {
+async function raising(
+  { connection, book }: EditOptions,
+  v: number,
+): Promise<Omit<AdministrativeStep, 'entry'>> {
   const [running, tills, ledgers] = await Promise.all([
     readAll(connection, presence.prefix()),
     readAll(connection, terminal.prefix()),
     readAll(connection, ledger.prefix()),
   ])
-  const terminalIds = olderTills(running.kvs.map(presence.read).map(sign => [sign.terminalId, sign]))
+  const terminalIds = olderTills(
+    running.kvs.map(presence.read).map(sign => [sign.terminalId, sign]),
+    v,
+  )
   if (terminalIds.length > 0) throw new Refusal('OLDER_TILLS', { terminalIds })
 
-  const v = releaseLevel
   const records = tills.kvs.map(terminal.edit)
   const others = new Map(records.map(({ terminalId }) => [ledger.key(terminalId), emptyLedger]))
   for (const kv of ledgers.kvs) others.set(kv.key, ledger.edit(kv))

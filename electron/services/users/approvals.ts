@@ -8,6 +8,8 @@ const approvalTtlMs = 5 * 60_000
 interface Approver {
   username: string
   name: string
+  /** The cashier herself, who works alone and has given this reason. */
+  aloneBecause?: string
 }
 
 interface Given {

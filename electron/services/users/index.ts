@@ -32,8 +32,8 @@ export interface Users
     Service<'users', 'create' | 'change', SessionUser> {
   /** @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED` */
   signIn(username: string, password: string): Promise<{ token: string; user: SessionUser }>
-  /** Opens a session for a customer whose password the caller has checked. @throws Refusal `SIGN_IN_FAILED` */
-  admit(username: string): Promise<{ token: string; user: SessionUser }>
+  /** Opens a session for a user of this role whose password or PIN the caller has checked. @throws Refusal `SIGN_IN_FAILED` */
+  admit(username: string, role?: 'customer' | 'cashier'): Promise<{ token: string; user: SessionUser }>
   list(): UserSummary[]
   /** Checks the signed-in user's password again. @throws Refusal `PASSWORD_WRONG`, `SIGN_IN_PAUSED` */
   confirm(user: SessionUser, password: string): Promise<void>
@@ -79,10 +79,9 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
       return sessions.open(found.user, found.revision)
     },
 
-    async admit(username) {
+    async admit(username, role = 'customer') {
       const found = await read(options, username)
-      if (found?.user.role !== 'customer' || found.user.state !== 'active')
-        throw new Refusal('SIGN_IN_FAILED', {})
+      if (found?.user.role !== role || found.user.state !== 'active') throw new Refusal('SIGN_IN_FAILED', {})
       return sessions.open(found.user, found.revision)
     },
 

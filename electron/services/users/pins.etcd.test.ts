@@ -57,18 +57,18 @@ const guess = (pins: Pins, pin: string) =>
   )
 
 describe('a PIN', () => {
-  it('is its owner’s, or set by an admin, and nobody’s who may not give approvals', async () => {
+  it('is its owner’s, or set by an admin, and a cashier’s approves nothing', async () => {
     await expect(here.check(asking, 'ines', '4711')).rejects.toMatchObject({ code: 'PIN_NOT_SET' })
     await here.set(ines, { username: 'ines', pin: '4711' })
     expect(await there.check(asking, 'ines', '4711')).toEqual({ username: 'ines', name: 'Ines Calder' })
     await expect(here.set(ines, { username: 'root', pin: '4711' })).rejects.toMatchObject({
       code: 'FORBIDDEN',
     })
-    await expect(here.set(admin, { username: 'mira', pin: '4711' })).rejects.toMatchObject({
-      code: 'FORBIDDEN',
-    })
+    await here.set(admin, { username: 'mira', pin: '2468' })
+    await expect(here.check(asking, 'mira', '2468')).rejects.toMatchObject({ code: 'FORBIDDEN' })
+    expect(await here.check(asking, 'mira', '2468', 'takes-over')).toMatchObject({ name: 'Mira' })
     await expect(here.check(asking, 'nobody', '4711')).rejects.toMatchObject({ code: 'NOT_FOUND' })
-    expect(await records()).toEqual(['pin-set'])
+    expect(await records()).toEqual(['pin-set', 'pin-set'])
   })
 
   it('is locked by five wrong ones in a row, at whichever tills, until there is a new one', async () => {

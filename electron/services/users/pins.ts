@@ -11,28 +11,30 @@ import { hashPassword, passwordFits } from './passwords'
 /** This many wrong tries in a row, at any terminals, lock a PIN until a new one is set. */
 export const wrongPinsAtMost = 5
 
-/** The short numbers with which supervisors say yes at somebody else's till. */
+type Use = 'approves' | 'takes-over'
+
+/** The short numbers with which supervisors say yes at somebody else's till, and cashiers take a till over. */
 export interface Pins {
-  /** Sets and unlocks a PIN: the user's own or, for an admin, that of anybody who may give approvals. */
+  /** Sets and unlocks a PIN: the user's own or, for an admin, that of any member of staff. */
   set(
     by: SessionUser,
     input: { operationId?: string | undefined; username: string; pin: string },
   ): Promise<void>
   /**
    * Returns the PIN's owner if the PIN is right. `asking` is the user at the till.
-   * @throws Refusal `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`, or `FORBIDDEN` for somebody who may not give approvals
+   * @throws Refusal `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`, or `FORBIDDEN` for somebody whose role has no such use
    */
-  check(asking: Actor, username: string, pin: string): Promise<{ username: string; name: string }>
+  check(asking: Actor, username: string, pin: string, use?: Use): Promise<{ username: string; name: string }>
 }
 
 export function createPins(options: { connection: Connection; book: Book }): Pins {
-  const editApprover = (by: Actor, username: string, change: (user: User) => Change<User>) =>
+  const editOwner = (by: Actor, username: string, use: Use, change: (user: User) => Change<User>) =>
     editRecord(
       options,
       { kind: keyspace.user, key: keyspace.user.key(username), by, what: username },
       stored => {
         const user = found(stored, 'user', username)
-        mustApprove(user)
+        requireRole(user, use === 'approves' ? 'manager' : 'cashier')
         return change(user)
       },
     )
@@ -60,7 +62,7 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
         by,
         asAdmin: !isOwn,
         change(user) {
-          mustApprove(user)
+          requireRole(user, 'cashier')
           return {
             value: { ...user, pinHash, wrongPins: undefined },
             action: 'pin-set',
@@ -70,13 +72,13 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
       })
     },
 
-    async check(asking, username, pin) {
-      const user = await editApprover(asking, username, counted)
+    async check(asking, username, pin, use = 'approves') {
+      const user = await editOwner(asking, username, use, counted)
       if (!(await passwordFits(user.pinHash, pin))) {
         const left = wrongPinsAtMost - (user.wrongPins ?? 0)
         throw left > 0 ? new Refusal('PIN_WRONG', { left }) : new Refusal('PIN_LOCKED', { name: user.name })
       }
-      await editApprover(asking, username, now => ({
+      await editOwner(asking, username, use, now => ({
         value: { ...now, wrongPins: undefined },
         unrecorded: true,
       }))
@@ -85,7 +87,7 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
   }
 }
 
-/** @throws Refusal `FORBIDDEN` for somebody who may not give approvals */
-function mustApprove({ state, role }: User): void {
-  if (state !== 'active' || !mayCall('manager', role)) throw new Refusal('FORBIDDEN', { needs: 'manager' })
+/** @throws Refusal `FORBIDDEN` */
+function requireRole({ state, role }: User, needs: 'cashier' | 'manager'): void {
+  if (state !== 'active' || !mayCall(needs, role)) throw new Refusal('FORBIDDEN', { needs })
 }

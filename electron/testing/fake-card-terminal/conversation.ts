@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { setTimeout as delay } from 'node:timers/promises'
 import { type Books, deviceId, receiptsOf, statusOf, type Transaction } from './books'
 import { heardOn, messageOf, text, tlv } from './wire'
 
@@ -27,6 +28,10 @@ export interface Behaviour {
   /** The ISO number of its currency. */
   currency: string
   isBusy: boolean
+  /** How long it takes to complete a registration that it has confirmed. */
+  registersInMs: number
+  /** `03` asks for an initialisation and a diagnosis. */
+  statusByte: string
   /** It knows "Repeat Receipt". */
   repeats: boolean
   /** It prints with "Print Text-Block" if the till permits that, and otherwise line by line. */
@@ -115,7 +120,8 @@ export async function converse(socket: Socket, { books, behaviour, askForCard }:
       if (data.slice(8, 12) !== behaviour.currency) return write('841e', `6f${behaviour.currency}`)
       registered = { config: Number.parseInt(data.slice(6, 8), 16), takesBlocks: data.includes('0a0206d3') }
       write('8000')
-      return tell('060f', `190029${deviceId}49${behaviour.currency}`)
+      await delay(behaviour.registersInMs)
+      return tell('060f', `19${behaviour.statusByte}29${deviceId}49${behaviour.currency}`)
     }
     const known = ['0601', '0630', '0631', '0650', ...(behaviour.repeats ? ['0620'] : [])]
     if (!registered || !known.includes(control)) return write('8483')

@@ -7,7 +7,15 @@ export { deviceId } from './books'
 
 /** A card terminal on loopback that speaks ZVT. Its customers approve, unless a test says otherwise. */
 export async function startFakeCardTerminal(make: Partial<Behaviour> = {}) {
-  const usual = { password: '123456', currency: '0978', isBusy: false, repeats: true, printsBlocks: true }
+  const usual = {
+    password: '123456',
+    currency: '0978',
+    isBusy: false,
+    registersInMs: 0,
+    statusByte: '00',
+    repeats: true,
+    printsBlocks: true,
+  }
   const behaviour: Behaviour = { ...usual, ...make }
   const books = createBooks()
   const sockets = new Set<Socket>()

@@ -1,6 +1,7 @@
 import { depositFlowsOf } from '#shared/domain/deposits'
-import { goodsFlowsOf } from '#shared/domain/goods'
+import { goodsFlowsOf, ticketPartOf } from '#shared/domain/goods'
 import type { Order } from '#shared/domain/order'
+import { debtsOf } from '#shared/domain/ticket-flows'
 import type { DepositRow, GoodsRow } from '../schema/books'
 import { type MomentOf, momentIn, sellerOf, shiftOf, stepOf, tillOf } from './occasions'
 
@@ -16,13 +17,22 @@ export const soldGoodsRows = (order: Order, momentOf: MomentOf): GoodsRow[] =>
     paid_minor: paidMinor,
   }))
 
-/** What became of an order's deposits. */
+/** What became of an order's deposits, and of the money that was due back for its goods. */
 export const depositRows = (order: Order, momentOf: MomentOf): DepositRow[] =>
-  depositFlowsOf(order).map(({ heldMinor, dueMinor, ...done }) => ({
+  [...depositFlowsOf(order), ...debtsForGoods(order)].map(({ heldMinor, dueMinor, ...done }) => ({
     ...occasionOf(order, done, momentOf),
     held_minor: heldMinor,
     due_minor: dueMinor,
   }))
+
+function debtsForGoods(order: Order) {
+  if (!order.goods) return []
+  return ticketPartOf(order).refunds.flatMap(forTickets => {
+    const whole = order.refunds.find(({ refundId }) => refundId === forTickets.refundId) ?? forTickets
+    const forGoods = { ...whole, amountMinor: whole.amountMinor - forTickets.amountMinor }
+    return debtsOf(order, forGoods).map(debt => ({ ...debt, heldMinor: 0 }))
+  })
+}
 
 function occasionOf(
   order: Order,

@@ -112,6 +112,7 @@ it('owes a ticket until its performance, and earns its fee and what is kept of a
 
   house.passDays(1)
   await page.orders.refund({ ...on(order), places: early ?? [], amountMinor: 10_00, to: { method: 'card' } })
+  await page.orders.paidBack(on(order))
   const { basketId } = await house.basket(1, 'encore')
   await page.orders.exchange({
     ...on(order),
@@ -122,6 +123,7 @@ it('owes a ticket until its performance, and earns its fee and what is kept of a
   })
   house.passDays(2)
   await page.orders.refund({ ...on(order), places: late ?? [], amountMinor: 15_00, to: { method: 'card' } })
+  await page.orders.paidBack(on(order))
   await house.schedule('encore', 4)
 
   expect(await house.booked(0, 1, 2, 3, 5, 7)).toEqual([
@@ -161,7 +163,7 @@ it('owes gift cards, deposits and the money of a cancelled event, and books an i
   const reserve = async () => (await page.selling.reserve({ ...(await house.basket(2)), until })).order
   const [collected, dropped] = [await reserve(), await reserve()]
   for (const order of [collected, dropped])
-    await page.orders.deposit({ ...on(order), payment: { method: 'transfer', amountMinor: 10_00 } })
+    await page.orders.deposit({ ...on(order), payments: [{ method: 'transfer', amountMinor: 10_00 }] })
   const to = { name: 'The School', street: '1 Hill Road', postalCode: '1000', city: 'Lisbon', country: 'PT' }
   const invoiced = await page.selling.invoice({ ...(await house.basket(3)), to, dueAt: until })
 

@@ -1,6 +1,5 @@
 import { X } from 'lucide-react'
 import { type KeyGroup, type KeyRow, keyTable } from '../../features/counter/keys/key-table'
-import { capsOf } from '../../features/counter/keys/keys'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
@@ -75,5 +74,5 @@ function Keys({ group }: { group: KeyGroup }) {
 
 /** The key caps of each chord in a row. A row's `shows` overrides them, as a single chord. */
 function shownKeys(row: KeyRow): string[][] {
-  return row.shows ? [[...row.shows]] : row.keys.map(capsOf)
+  return row.shows ? [[...row.shows]] : row.keys.map(chord => [chord])
 }

@@ -14,6 +14,10 @@ const TrainingDialog = lazy(async () => ({
 const NotificationsDialog = lazy(async () => ({
   default: (await import('../notifications/notifications-dialog')).NotificationsDialog,
 }))
+const PinDialog = lazy(async () => ({ default: (await import('../account/pin-dialog')).PinDialog }))
+const CashierDialog = lazy(async () => ({
+  default: (await import('../account/cashier-dialog')).CashierDialog,
+}))
 const KeySheet = lazy(async () => ({ default: (await import('./key-sheet')).KeySheet }))
 
 /** By then the screen itself has loaded. */
@@ -35,9 +39,11 @@ export function Overlays({ screens }: { screens: readonly Screen[] }) {
         {open === 'palette' && <Palette screens={screens} />}
         {open === 'keys' && <KeySheet />}
         {open === 'password' && <PasswordDialog />}
+        {open === 'pin' && <PinDialog />}
         {open === 'training' && <TrainingDialog />}
         {open === 'notifications' && <NotificationsDialog />}
       </Suspense>
+      <Suspense fallback={<KeysWait />}>{open === 'cashier' && <CashierDialog />}</Suspense>
     </>
   )
 }

@@ -1,8 +1,12 @@
 import { useEffect } from 'react'
 import { carryOut } from '../../features/counter/keys/commands'
 import { commandOf, focusPlace, isKeptFromBrowser, rowOf } from '../../features/counter/keys/keys'
+import { leaveTraining } from '../../stores/training'
+import { trainingId } from '../../transport/training-memory'
 import { hearKeys } from '../../ui/heard-keys'
-import { closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'
+import { beginSearch, closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'
+import { noteIgnoredKey } from '../../ui/stray-enter'
+import { isStrayLetter } from './stray-letter'
 
 const paletteFocus = '[data-own-keys]'
 
@@ -11,7 +15,7 @@ function typeAhead({ key, ctrlKey, altKey, metaKey }: KeyboardEvent) {
   if (key === 'Escape') closeOverlay()
   else if (key === 'Enter') useOverlay.setState({ isEntered: true })
   else if (key === 'Backspace') useOverlay.setState(({ text }) => ({ text: text.slice(0, -1) }))
-  else if (key.length === 1 && !ctrlKey && !altKey && !metaKey)
+  else if (key.length === 1 && ctrlKey === altKey && !metaKey)
     useOverlay.setState(({ text }) => ({ text: text + key }))
 }
 
@@ -23,6 +27,8 @@ export function useAppKeys(): void {
   useEffect(() => {
     // Must run last, because the screens check `defaultPrevented`.
     const last = (event: KeyboardEvent) => {
+      const isForCounter = /^(F[1-9]|\d)$/.test(event.key) && focusPlace(document.activeElement) !== 'text'
+      if (isForCounter && !event.defaultPrevented) noteIgnoredKey()
       if (isKeptFromBrowser(event)) event.preventDefault()
     }
     const stopHearing = hearKeys('shell', event => {
@@ -40,9 +46,15 @@ export function useAppKeys(): void {
         typeAhead(event)
         return true
       }
+      if (isStrayLetter(event)) {
+        beginSearch(event.key)
+        return true
+      }
       const command = commandOf(event, focusPlace(focused))
       if (!command || rowOf(command.does).group !== 'everywhere') return false
-      carryOut(command)
+      // In a training, the key for leaving the till to somebody else leaves the training.
+      if (command.does === 'cashier' && trainingId) void leaveTraining()
+      else carryOut(command)
       return true
     })
     return () => {

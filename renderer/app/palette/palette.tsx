@@ -162,10 +162,8 @@ function Option(props: { id: string; entry: Entry; isActive: boolean; onPoint: (
       )}
       {entry.aside && <span className="ml-auto shrink-0 text-label tabular-nums">{entry.aside}</span>}
       {entry.keys && (
-        <span className="ml-auto flex shrink-0 gap-1">
-          {entry.keys.map(key => (
-            <Kbd key={key}>{key}</Kbd>
-          ))}
+        <span className="ml-auto shrink-0">
+          <Kbd>{entry.keys}</Kbd>
         </span>
       )}
     </div>

@@ -2,9 +2,10 @@ import { useMemo } from 'react'
 import { useLocation } from 'wouter'
 import { answersTo } from '#shared/domain/folded'
 import { possibleNow } from '../../features/counter/keys/commands'
-import { capsOf } from '../../features/counter/keys/keys'
+import { seatsNamed } from '../../features/counter/seat-map/typed-seats'
+import { useDrawerWish } from '../../stores/drawers'
 import { trainingId } from '../../transport/training-memory'
-import { closeOverlay, toggleOverlay } from '../../ui/overlay'
+import { closeOverlay, toggleOverlay, useOverlay } from '../../ui/overlay'
 import { appText, paletteText } from '../../ui/text'
 import type { Screen } from '../screens'
 import { finders } from './finders'
@@ -15,7 +16,7 @@ export interface Entry {
   title: string
   detail?: string | undefined
   aside?: string | undefined
-  keys?: readonly string[] | undefined
+  keys?: string | undefined
   run: () => void
 }
 
@@ -43,16 +44,41 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
     closeOverlay()
   }
   const matches = (title: string) => answersTo(text, title)
-  const actions = location.startsWith('/counter')
-    ? possibleNow().map(
-        ({ row, run }): Entry => ({
-          id: row.does,
-          title: row.says,
-          run: then(run),
-          keys: capsOf(row.keys[0] ?? ''),
-        }),
-      )
-    : []
+  const isCounter = location.startsWith('/counter')
+  const onlyFinds = useOverlay(state => state.onlyFinds)
+  const seats = (isCounter ? seatsNamed(text) : []).map(
+    ({ name, area, hold }): Entry => ({
+      id: `seats-${area}`.replaceAll(/\W+/g, '-'),
+      title: paletteText.hold(name),
+      detail: area,
+      run: then(hold),
+    }),
+  )
+  const actions =
+    isCounter && !onlyFinds
+      ? possibleNow().map(
+          ({ row, run }): Entry => ({
+            id: row.does,
+            title: row.says,
+            run: then(run),
+            keys: row.keys[0],
+          }),
+        )
+      : []
+  const atDrawer = (act: keyof typeof paletteText.drawer): Entry => ({
+    id: act,
+    title: paletteText.drawer[act],
+    run() {
+      useDrawerWish.setState({ act })
+      open('/drawer')()
+    },
+  })
+  if (!onlyFinds && text.trim() !== '' && screens.some(({ path }) => path === '/drawer'))
+    actions.push(
+      ...(['open', 'count', 'spot', 'cashIn', 'cashOut', 'interim'] as const).map(atDrawer),
+      { id: 'refund', title: paletteText.refund, run: open('/orders') },
+      { id: 'new-customer', title: paletteText.newCustomer, run: open('/people/new') },
+    )
   const places = screens.map(
     ({ path, name }): Entry => ({
       id: path,
@@ -60,7 +86,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
       run: open(path),
     }),
   )
-  if (!trainingId && screens.some(({ path }) => path === '/counter'))
+  if (!onlyFinds && !trainingId && screens.some(({ path }) => path === '/counter'))
     places.push(
       { id: 'training', title: appText.menu.training, run: () => toggleOverlay('training') },
       { id: 'notifications', title: appText.notifications.title, run: () => toggleOverlay('notifications') },
@@ -78,9 +104,13 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
     }),
   )
   const all: Group[] = [
+    { heading: paletteText.freeSeats, entries: seats },
     ...things,
     { heading: paletteText.actions, entries: actions.filter(({ title }) => matches(title)) },
     { heading: paletteText.screens, entries: places.filter(({ title }) => matches(title)) },
   ]
-  return { groups: all.filter(({ entries }) => entries.length > 0), search }
+  return {
+    groups: all.filter(({ entries }) => entries.length > 0),
+    search: seats.length > 0 && search === 'old' ? 'partial' : search,
+  }
 }

@@ -1,3 +1,5 @@
+import { flushSync } from 'react-dom'
+import { possibleNow } from '../../features/counter/keys/commands'
 import { terminal } from '../../transport'
 import { foundOrderPath } from '../../ui/paths'
 import type { Scan } from '../../ui/scanner/bursts'
@@ -17,10 +19,20 @@ const told = (code: string) => (code.length > toldCharacters ? `${code.slice(0, 
 export async function openScan(scan: Scan): Promise<Opened | 'filled'> {
   try {
     const recognised = await recognise(scan)
-    return (await fill(recognised)) ? 'filled' : await open(recognised)
+    const isFilled = (await fill(recognised)) || (await usedInSale(recognised))
+    return isFilled ? 'filled' : await open(recognised)
   } catch (failure) {
     return { says: appText.scans.failed(told(guess(scan).code), failureSentence(failure).what) }
   }
+}
+
+/** During a sale, a gift card pays and a voucher counts, as if their key had been pressed first. */
+async function usedInSale(scanned: Recognised): Promise<boolean> {
+  const isAtCounter = location.hash.startsWith('#/counter')
+  const key = isAtCounter && possibleNow().find(({ row }) => row.does === scanned.is)
+  if (!key) return false
+  flushSync(key.run)
+  return fill(scanned)
 }
 
 async function open({ is, code }: Recognised): Promise<Opened> {

@@ -18,6 +18,9 @@ import { type Adding, noSuchPriceNotice, noticeOf, type Remedy } from '../../til
 import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
 import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
 import { type PlaceId, placeOf } from '../../till/rules/places'
+import { unlessDoubtful } from '../../ui/doubt'
+import { changeDoubt } from '../../ui/odd-change'
+import { isStrayEnter } from '../../ui/stray-enter'
 import { counterText, named } from '../../ui/text'
 import { type Choice, currentChoice } from './choice'
 import { useDesk } from './desk'
@@ -39,6 +42,7 @@ import { checkTerms } from './prices/terms-met'
 import { sellBlocked, unblock } from './seat-map/blocked-seats'
 import { finder } from './seating/find-seats'
 import { addSeats, groupSize, moveGroup, otherSeats, takeSeatAway } from './seating/seat-keys'
+import { goesOnWithParts } from './tender/acts'
 import { typedNext, typedTender } from './tender/cash'
 import { sellingNow } from './use-selling'
 
@@ -224,6 +228,7 @@ export function confirm(): void {
   const { notice } = useNotice.getState()
   if (useTill.getState().sale.step === 'not-sold') payments.moneyReturned()
   else if (notice?.remedy) remedy(notice.remedy)
+  else if (isStrayEnter() && currentBill().itemCount > 0) notify({ tone: 'warn', ...counterText.strayEnter })
   else {
     const { totalMinor, currency, exchange } = currentBill()
     if (exchange && totalMinor <= 0) {
@@ -237,16 +242,19 @@ export function confirm(): void {
 
 /** Sells what is in the basket for cash. */
 export function payCash(tenderedMinor: number): void {
-  if (!canChange() || !checkTerms()) return
-  if (exchangeNow()) {
-    exchangeForCash(tenderedMinor)
-    return
-  }
+  if (!canChange() || !checkTerms() || goesOnWithParts()) return
   const { totalMinor, currency = '' } = currentBill()
-  // The total may have grown since the press. Then the amount stays typed, and the screen shows what is missing.
-  const isEnough = tenderedMinor >= inCash(totalMinor, currency)
-  useDesk.setState({ typed: isEnough ? '' : amountText(tenderedMinor, currency) })
-  if (isEnough) void payments.pay(tenderedMinor)
+  const changeMinor = tenderedMinor - inCash(totalMinor, currency)
+  unlessDoubtful(
+    changeDoubt(changeMinor, currency),
+    () => {
+      if (exchangeNow()) return exchangeForCash(tenderedMinor)
+      // The total may have grown since the press. Then the amount stays typed, and the screen shows what is missing.
+      useDesk.setState({ typed: changeMinor >= 0 ? '' : amountText(tenderedMinor, currency) })
+      if (changeMinor >= 0) void payments.pay(tenderedMinor)
+    },
+    () => useDesk.setState({ typed: '' }),
+  )
 }
 
 /** Retries a sale that was not made, with the same basket and the cash that the customer already handed over. */
@@ -338,5 +346,7 @@ export function back(): void {
   else if (line) useDesk.setState({ line: undefined })
   else if (focused instanceof HTMLElement && focused !== document.body) focused.blur()
   else if (exchangeNow()) leaveExchange()
-  else letGo()
+  else if (currentBill().itemCount === 0 && useTill.getState().buyer)
+    useTill.setState({ buyer: undefined, language: undefined })
+  else if (!goesOnWithParts()) letGo()
 }

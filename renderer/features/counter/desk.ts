@@ -63,7 +63,10 @@ export const useDesk = create<DeskState>(() => clearDesk)
 /** Clears the choices made for the previous event. */
 export function clearChoice(): void {
   const { typed, asking, isWalking } = useDesk.getState()
-  useDesk.setState({ ...clearDesk, typed, asking, isWalking })
+  // A reservation gets more tickets in its own zone.
+  const { order, places } = exchangeInForce(useExchange.getState()) ?? {}
+  const ticketType = places?.length === 0 ? order?.lines[0]?.ticketType : undefined
+  useDesk.setState({ ...clearDesk, ticketType, typed, asking, isWalking })
   notify(undefined)
 }
 
@@ -71,6 +74,8 @@ export function clearChoice(): void {
 export function followTill(onNextCustomer: () => void): () => void {
   const stops = [
     useTill.subscribe((now, before) => {
+      // Digits end with their sale.
+      if (isTillInUse(before) && !isTillInUse(now)) useDesk.setState({ typed: '' })
       if (before.orderId !== undefined && now.orderId === undefined && !isTillInUse(now)) onNextCustomer()
     }),
     useExchange.subscribe((now, before) => {
@@ -81,5 +86,5 @@ export function followTill(onNextCustomer: () => void): () => void {
       if (now.gathering !== before.gathering && now.gathering) undoing.goOn()
     }),
   ]
-  return allOf(stops)
+  return allOf([...stops, () => useDesk.setState({ typed: '' })])
 }

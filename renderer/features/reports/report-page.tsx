@@ -4,7 +4,7 @@ import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
 import { booksText, reportsText } from '../../ui/text/later'
 import { Chart } from './charts/chart'
-import { type ChartData, chartOf } from './charts/chart-data'
+import { type ChartData, chartOf, cutOf } from './charts/chart-data'
 import { Legend } from './charts/legend'
 import { ExportMenu } from './export/export-menu'
 import { EventField } from './filter/event-field'
@@ -113,6 +113,7 @@ export function ReportPage(props: { name: ReportName; page: PageOfReport; openin
             <Legend now={`${event.name}, ${event.when}`} before={`${other.name}, ${other.when}`} />
           )}
           <Chart data={chart} height={heightOf(chart)} />
+          {cutOf(chart) && <p className="text-right text-ink-faint text-meta">{cutOf(chart)}</p>}
         </Card>
       )}
       {page.showsHouse && asked.eventId && rows.length > 0 && (

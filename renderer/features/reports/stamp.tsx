@@ -9,7 +9,7 @@ import { useLive } from './use-reports'
 
 const text = reportsText.stamp
 
-/** Shows the cluster revision of the page's figures, and whether they update automatically. Paper also gets the house and the date. */
+/** Shows when the page's figures were read, and whether they update automatically. Paper also gets the house and the date. */
 export function Stamp({ page, onAgain }: { page: ReportPage | undefined; onAgain: () => void }) {
   const timeZone = useTimeZone()
   const house = useTerminal(state => state.welcome?.venueName)
@@ -22,8 +22,11 @@ export function Stamp({ page, onAgain }: { page: ReportPage | undefined; onAgain
         </p>
       )}
       {page && (
-        <p title={text.hint} className="figures whitespace-nowrap text-ink-faint text-meta">
-          {text.revision(page.revision)} · <time dateTime={page.at}>{clockTime(page.at, timeZone)}</time>
+        <p
+          title={`${text.revision(page.revision)}. ${text.hint}`}
+          className="figures whitespace-nowrap text-ink-faint text-meta"
+        >
+          {text.asOf} <time dateTime={page.at}>{clockTime(page.at, timeZone)}</time>
         </p>
       )}
       <IconButton label={text.again} onClick={onAgain} className="-mr-1 print:hidden">

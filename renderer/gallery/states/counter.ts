@@ -15,7 +15,7 @@ const taken = {
 } as const
 
 export const counterStates: Record<string, State> = {
-  'counter/full': { ...seated, shows: ({ counterText }) => counterText.tickets(3) },
+  'counter/full': { ...seated, shows: ({ counterText }) => counterText.seats(3) },
   'counter/empty': { ...standing, shows: ({ counterText }) => counterText.emptyBasket },
   'counter/nothing-on-sale': {
     ...standing,
@@ -31,8 +31,14 @@ export const counterStates: Record<string, State> = {
   },
   'counter/split': { ...seated, keys: ['F10'], shows: ({ tenderText }) => tenderText.split.title },
   'counter/reserve': { ...seated, keys: ['Ctrl+Enter'], shows: ({ tenderText }) => tenderText.reserve.who },
-  'counter/invoice': { ...seated, keys: ['i'], shows: ({ tenderText }) => tenderText.invoice.postalCode },
-  'counter/another-price': { ...seated, keys: ['p'], shows: ({ basketText }) => basketText.price.ofAll },
+  'counter/invoice': { ...seated, keys: ['Alt+i'], shows: ({ tenderText }) => tenderText.invoice.postalCode },
+  'counter/odd-cash': {
+    ...seated,
+    keys: [...'99999', 'Enter'],
+    shows: ({ commonText }) => commonText.doubt.yes,
+  },
+  'counter/why-not': { ...seated, keys: ['Alt+m'], shows: ({ counterText }) => counterText.keyNeeds.papers },
+  'counter/another-price': { ...seated, keys: ['Alt+p'], shows: ({ basketText }) => basketText.price.ofAll },
   'counter/keys': { ...seated, keys: ['?'], shows: ({ appText }) => appText.keySheet.scanner },
   'counter/palette': { ...seated, keys: ['Ctrl+k'], shows: ({ paletteText }) => paletteText.actions },
   'counter/hold-ending': {
@@ -67,7 +73,11 @@ export const counterStates: Record<string, State> = {
   },
   'orders/long-names': { path: '/orders', names: longNames, shows: () => longTitle },
   'order/full': { path: '/orders/:order', shows: ({ ordersText }) => ordersText.actHints.refund },
-  'order/refund': { path: '/orders/:order', keys: ['r'], shows: ({ ordersText }) => ordersText.leave },
+  'order/refund': {
+    path: '/orders/:order',
+    keys: ['1', 'Alt+r'],
+    shows: ({ ordersText }) => ordersText.leave,
+  },
   'order/failing': {
     path: '/orders/:order',
     answers: { 'orders.view': new Refusal('NOT_FOUND', { what: 'order', id: '' }) },

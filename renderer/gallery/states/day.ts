@@ -20,6 +20,24 @@ export const dayStates: Record<string, State> = {
     change: afterClosing,
     shows: ({ dayPageText }) => dayPageText.findings.difference.next,
   },
+  'day/alone': {
+    ...day,
+    change(recording) {
+      const days = afterClosing(recording)['drawers.days']
+      days.alone = days.movements
+        .filter(({ kind }) => kind === 'petty-cash')
+        .map(({ day, at, by, amountMinor, currency, reason }) => ({
+          operationId: 'alone',
+          day,
+          at,
+          by,
+          amountMinor,
+          currency,
+          reason,
+        }))
+    },
+    shows: () => 'Milch',
+  },
   'day/empty': { ...day, change: withoutSales, shows: ({ dayPageText }) => dayPageText.shifts.none },
   'day/failing': {
     ...day,

@@ -8,20 +8,36 @@ export const drawerStates: Record<string, State> = {
   'counter/opening': {
     path: '/counter/:seated',
     hasBasket: true,
-    keys: ['s'],
+    keys: ['Alt+s'],
     shows: ({ drawerText }) => drawerText.opening.title,
   },
   'drawer/empty': { path: '/drawer', role: 'cashier', shows: ({ drawerText }) => drawerText.acts.open },
   'drawer/full': {
     path: '/drawer/1',
     change: inUse,
-    keys: ['x'],
+    keys: ['Alt+x'],
     shows: ({ drawerPaperText }) => drawerPaperText.remarks.x,
+  },
+  'drawer/shift': {
+    path: '/drawer/1',
+    change: inUse,
+    shows: ({ drawerText }) => drawerText.activity.lastSales,
+  },
+  'drawer/spot-count': {
+    path: '/drawer/2',
+    change: recording => Object.assign(inUse(recording)['drawers.activity'], { movements: [] }),
+    keys: ['Alt+k'],
+    shows: ({ drawerText }) => drawerText.spot.hint,
+  },
+  'counter/cashier': {
+    path: '/counter/:seated',
+    keys: ['Alt+q'],
+    shows: ({ appText }) => appText.cashierChange.confirm,
   },
   'drawer/unclosed': {
     path: '/drawer/2',
     change: recording => Object.assign(inUse(recording)['drawers.state'], { today: '2026-03-19' }),
-    keys: ['m'],
+    keys: ['Alt+m'],
     shows: ({ drawerText }) => drawerText.facts.unclosed(7),
   },
   'drawer/count': {

@@ -18,25 +18,25 @@ export const goodsStates: Record<string, State> = {
   'goods/full': {
     ...counter,
     change: selling({ isRaised: true, articles }),
-    keys: ['a', '2', 'a'],
+    keys: ['Alt+a', '2', 'Alt+a'],
     shows: () => 'Garderobe',
   },
   'goods/empty': {
     ...counter,
     change: selling({ isRaised: true, articles: [] }),
-    keys: ['a'],
+    keys: ['Alt+a'],
     shows: ({ basketText }) => `${basketText.goods.gift}…`,
   },
   'goods/gift-card': {
     ...counter,
     change: selling({ isRaised: true, articles }),
-    keys: ['a', 'g'],
+    keys: ['Alt+a', 'Alt+g'],
     shows: ({ basketText }) => basketText.goods.printedCode,
   },
   'goods/failing': {
     ...counter,
     change: selling({ isRaised: false, articles }),
-    keys: ['a'],
+    keys: ['Alt+a'],
     shows: ({ basketText }) => basketText.goods.notRaised,
   },
 }

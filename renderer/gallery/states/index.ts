@@ -13,6 +13,7 @@ import { officeStates } from './office'
 import { organiserStates } from './organisers'
 import { peopleStates } from './people'
 import { printerStates } from './printers'
+import { reservationStates } from './reservations'
 
 /** Every state that the gallery shows and e2e/looks tests, as `screen/state`. */
 export const states = {
@@ -21,6 +22,7 @@ export const states = {
   ...notificationStates,
   ...cardTerminalStates,
   ...audienceStates,
+  ...reservationStates,
   ...drawerStates,
   ...dayStates,
   ...mailStates,

@@ -28,7 +28,7 @@ export const mailStates: Record<string, State> = {
   'counter/mail': {
     path: '/counter/:standing',
     answers: { 'mail.send': new Refusal('NO_MAIL_ADDRESS', {}) },
-    keys: ['F1', 'F1', '1', '0', '0', 'Enter', 'Shift+M'],
+    keys: ['F1', 'F1', '1', '0', '0', 'Enter', 'Alt+m'],
     shows: ({ mailText }) => mailText.address,
   },
   'order/mail': {

@@ -164,10 +164,14 @@ export function createBoard(plan: Plan): Board {
 }
 
 /** The looks that override those from the house's feed. Later layers win. */
-function overridesOf(plan: Plan, { overdue = [], ours, asked, unknown }: MapView): Map<number, number> {
+function overridesOf(
+  plan: Plan,
+  { overdue = [], returning = [], ours, asked, unknown }: MapView,
+): Map<number, number> {
   const marks = new Map<number, number>()
   const layers = [
     [overdue, look.overdue],
+    [returning, look.returning],
     [ours, look.ours],
     [asked, look.asked],
     [unknown, look.unknown],

@@ -16,12 +16,13 @@ const halfOf: Record<Look, number> = {
   [look.other]: 0.39,
   [look.asked]: 0.47,
   [look.ours]: 0.47,
+  [look.returning]: 0.47,
   [look.unknown]: 0.47,
 }
 /** Looks that stand out are drawn last, over their neighbours. */
 const drawingOrder: readonly Look[] = [
   ...[look.gone, look.overdue, look.notOnSale, look.blocked, look.free, look.other],
-  ...[look.asked, look.unknown, look.ours],
+  ...[look.returning, look.asked, look.unknown, look.ours],
 ]
 /** Each look's index in `drawingOrder`. */
 const placeInOrder = Uint8Array.from(drawingOrder, (_, own) => drawingOrder.indexOf(own as Look))
@@ -97,6 +98,8 @@ function inkOf(own: Look, palette: Palette, colour: number): Ink {
       return { fill: other.fill, line: other.ring, width: 2, farOut: other.ring }
     case look.asked:
       return { fill: surface, line: accent, width: 2, farOut: accent }
+    case look.returning:
+      return { fill: palette.sold, line: palette.ink, width: 2, farOut: palette.ink }
     case look.unknown:
       return { fill: surface, line: danger, width: 1.5, dash: [3, 2], farOut: danger }
     case look.ours:

@@ -20,6 +20,8 @@ export const look = {
   notOnSale: 7,
   /** Reserved, but the reservation has expired: another customer can have the seat. */
   overdue: 8,
+  /** The customer has it now, and exchanges it for another. */
+  returning: 9,
 } as const
 export type Look = (typeof look)[keyof typeof look]
 
@@ -37,6 +39,8 @@ export interface MapView {
   unknown: readonly AreaPlace[]
   /** Places whose reservation has expired. */
   overdue?: readonly AreaPlace[]
+  /** The seats that the customer is exchanging. */
+  returning?: readonly AreaPlace[]
   /** Zones a ticket can be bought for. */
   zonesOnSale: ReadonlySet<string>
 }

@@ -11,8 +11,8 @@ import { recalled, type TillMemory } from '../till-store'
 /** Epoch milliseconds. */
 const epochMs = z.number()
 
-/** How an exchange's difference is settled: the payments, or the refund method. */
-const settlement = z.object({ payments: z.array(tender), to: refundMethod })
+/** How an exchange's difference is settled: the payments, or the refund method. By default money goes back the way it came. */
+const settlement = z.object({ payments: z.array(tender), to: refundMethod.optional() })
 export type Settlement = z.infer<typeof settlement>
 
 /**
@@ -34,6 +34,8 @@ const kept = z.object({
   operationId: id,
   /** The tickets that come back. */
   places: z.array(place),
+  /** It changes a reservation, so nothing is paid now. With no `places`, it adds tickets. */
+  isReserved: z.boolean().optional(),
   /** The id of the order's card payment for this exchange. */
   cardPaymentId: id.optional(),
   stands,
@@ -53,8 +55,9 @@ const exchanged = z.object({
   currency,
   differenceMinor: z.number(),
   changeMinor: amountMinor,
-  /** The refund method, if money goes back. */
-  back: paymentMethod.optional(),
+  back: z.array(z.object({ method: paymentMethod, amountMinor })),
+  /** For a reservation: what it costs now. */
+  reservedMinor: amountMinor.optional(),
   /** The answer was lost, and a later check found that the exchange was made. */
   checked: z.boolean(),
 })
@@ -109,8 +112,10 @@ export function withOrder(state: ExchangeState, order: Order): Partial<ExchangeS
   if (exchange?.orderId !== order.orderId) return {}
   // While the exchange is being sent or checked, it may have removed the tickets itself.
   if (!mayLeave(exchange)) return { exchange: { ...exchange, order } }
-  const left = hasValidTickets(order) ? givenLines({ ...exchange, order }) : []
-  if (left.length === 0) return { exchange: undefined, overtaken: { number: order.number } }
+  const left = givenLines({ ...exchange, order })
+  const isAsBefore = exchange.isReserved ? order.status === 'reserved' : hasValidTickets(order)
+  if (!isAsBefore || (left.length === 0 && exchange.places.length > 0))
+    return { exchange: undefined, overtaken: { number: order.number } }
   const places = exchange.places.filter(own => left.some(line => isSamePlace(line, own)))
   return { exchange: { ...exchange, order, places } }
 }

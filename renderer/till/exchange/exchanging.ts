@@ -1,10 +1,11 @@
 import { newId } from '#shared/domain/ids'
-import type { Order, PaymentMethod, StepId, TicketLine } from '#shared/domain/order'
+import type { Order, StepId, TicketLine } from '#shared/domain/order'
 import { openCard } from '#shared/domain/order-rules'
 import { isRefusal } from '#shared/errors/refusals'
 import type { OpenBasket } from '../../stores/baskets'
 import { askForShift } from '../../stores/drawers'
 import { tillText } from '../../ui/text'
+import { backOf } from '../after-sale/undo'
 import { lacksShift, type StepEnd } from '../outcomes'
 import type { Slip } from '../payment/device'
 import { openSale } from '../payment/sale'
@@ -29,19 +30,22 @@ export function createExchanging(options: ExchangingOptions) {
   const { till, exchanges, orders, basket, extend, notify, askYes, now, outcomes } = options
   const { current, stand, takeTill, backToChoosing, held, givesAway } = exchangeMoves(options)
 
-  const askForYes = (orderId: string, go: AskedYes['go']) => askYes({ step: 'exchange', about: orderId, go })
+  const askForYes = (orderId: string, go: AskedYes['go']) =>
+    askYes({ step: current()?.isReserved ? 'reservation-changed' : 'exchange', about: orderId, go })
 
   async function send(settlement: Settlement, approval?: string) {
     const exchange = current()
     if (!exchange) return
-    const { orderId, operationId, places } = exchange
+    const { orderId, operationId, places, isReserved } = exchange
     // Stored before the first message is sent.
     stand({ is: 'sending', settlement, sentAt: now() })
     const { lines } = basket() ?? { lines: [] }
     const end = await outcomes.ofStep(exchange, async () => {
       const basketId = await held()
-      const step = { orderId, operationId, from: places.map(placeOf), basketId }
-      return orders.exchange({ ...step, ...settlement, approval })
+      const step = { orderId, operationId, basketId, approval }
+      const from = places.map(placeOf)
+      if (isReserved) return orders.changeReservation({ ...step, ...(from.length > 0 && { without: from }) })
+      return orders.exchange({ ...step, ...settlement, from })
     })
     ended(end, lines, approval)
   }
@@ -178,6 +182,7 @@ export function createExchanging(options: ExchangingOptions) {
         number,
         operationId: newId(),
         places,
+        ...(order.status === 'reserved' && { isReserved: true }),
         order,
         stands: { is: 'waiting' as const },
       }
@@ -233,7 +238,7 @@ function exchangedOf(
     (sum, { amountMinor, tenderedMinor = amountMinor }) => sum + tenderedMinor - amountMinor,
     0,
   )
-  const back: PaymentMethod | undefined = order.refunds.find(own => own.operationId === operationId)?.method
+  const back = backOf({ refunds: order.refunds.filter(own => own.operationId === operationId) })
   return {
     orderId,
     number,
@@ -242,6 +247,7 @@ function exchangedOf(
     changeMinor,
     tickets: made?.from.length ?? 0,
     differenceMinor: made?.differenceMinor ?? 0,
-    ...(back && { back }),
+    back,
+    ...(order.status === 'reserved' && { reservedMinor: order.totalMinor }),
   }
 }

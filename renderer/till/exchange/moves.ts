@@ -19,7 +19,7 @@ interface Exchanges {
 export interface ExchangingOptions {
   till: TillStore
   exchanges: Exchanges
-  orders: Pick<TerminalClient['orders'], 'askCard' | 'exchange' | 'settlePayment'>
+  orders: Pick<TerminalClient['orders'], 'askCard' | 'changeReservation' | 'exchange' | 'settlePayment'>
   selling: Pick<TerminalClient['selling'], 'hold'>
   /** This page's basket, from the terminal's feed. */
   basket: () => OpenBasket | undefined

@@ -153,7 +153,7 @@ export function createPayments(options: PaymentsOptions) {
         buyer: buyer?.username,
         language,
       })
-    if (basketId === undefined && 'tenders' in ask && !isCard && !goods) {
+    if (basketId === undefined && 'tenders' in ask && !isCard && !goods && !buyer) {
       const wanted = wantedOf(till.getState().picks)
       const payments = [...ask.tenders]
       return selling.sellAtOnce({ orderId, wanted, expectedMinor: totalMinor, payments, approval, language })

@@ -10,6 +10,8 @@ export interface ExchangePart {
   givenMinor: number
   /** The change in fees and discounts. */
   besidesMinor: number
+  /** For a reservation: what it costs afterwards. Nothing is paid now. */
+  reservedMinor?: number
 }
 
 /**
@@ -26,15 +28,21 @@ export function exchangeBill(bill: Bill, order: Order, given: readonly TicketLin
   const differenceMinor = withLinesInstead(order, given, taken).totalMinor - order.totalMinor
   const givenMinor = given.reduce((sum, { priceMinor }) => sum + priceMinor, 0)
   const besidesMinor = differenceMinor - bill.ticketsMinor + givenMinor
+  const isReserved = order.status === 'reserved'
   return {
     ...bill,
     discounts: [],
     fees: [],
     taxes: [],
-    totalMinor: taken.length === 0 ? 0 : differenceMinor,
+    totalMinor: taken.length === 0 || isReserved ? 0 : differenceMinor,
     currency: bill.currency ?? order.currency,
     unmet: unmetPrice([...staying, ...taken], before),
-    exchange: { given, givenMinor, besidesMinor },
+    exchange: {
+      given,
+      givenMinor,
+      besidesMinor,
+      ...(isReserved && { reservedMinor: order.totalMinor + differenceMinor }),
+    },
   }
 }
 

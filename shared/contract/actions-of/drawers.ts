@@ -26,6 +26,8 @@ export const drawerActions = {
   'cash-moved': cashMoved,
   'x-report': ofShift,
   'drawer-counted': cashCounted,
+  'drawer-spot-counted': cashCounted,
+  'alone-approved': z.object({ day: text, operationId: text }),
   /** A provisional count whose shift somebody else had closed meanwhile. */
   'count-too-late': cashCounted,
   'shift-closed': ofShift.extend({ z: number, hash: text }),

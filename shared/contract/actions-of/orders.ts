@@ -3,7 +3,7 @@ import { paymentMethod } from '../../domain/order'
 import { number, text } from './fields'
 
 /** The engine adds these to every record about an order. The record that makes the order has no `operationId`. */
-const onOrder = z.object({ number: text, operationId: text, approvedBy: text }).partial()
+const onOrder = z.object({ number: text, operationId: text, approvedBy: text, alone: text }).partial()
 const money = onOrder.extend({ amountMinor: number, currency: text })
 /** Who reported the outcome of a card payment. */
 const lastWord = z.object({ by: z.enum(['device', 'supervisor']), reason: text.optional() })
@@ -48,6 +48,9 @@ export const orderActions = {
   reprint: onOrder.extend({ tickets: number, issues: z.array(number.optional()) }),
   'invoice-cancelled': onOrder.extend({ invoice: text, reason: text }),
   'reservation-extended': onOrder.extend({ until: text }),
+  'reservation-changed': onOrder.extend({ tickets: number, totalMinor: number, currency: text }),
+  'reservation-split': onOrder.extend({ with: text }),
+  'note-set': onOrder,
   'reservation-let-go': letGo,
   'reservation-expired': letGo,
   'reservation-cancelled': ofCancelledEvent,

@@ -75,7 +75,8 @@ export const order = z.object({
   currency,
   totalMinor: amountMinor,
   dueMinor: z.number().describe('What is still to be paid.'),
-  returnedMinor: z.number().describe('What has been booked as given back.'),
+  returnedMinor: z.number().describe('What has been given back.'),
+  dueBackMinor: z.number().default(0).describe('What the customer is still to get back.'),
   tickets: z.array(ticket),
   payments: z.array(payment),
 })

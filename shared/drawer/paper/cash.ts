@@ -1,3 +1,4 @@
+import { type MadeKind, movementWays } from '../movement'
 import { differenceMinor, type Section } from '../report'
 import { type CashSums, type Count, type Counted, type Shift, safe } from '../shift'
 import type { PaperLine, PaperSection, PaperWords } from './model'
@@ -14,11 +15,32 @@ export function cashSections(
   rest?: CashSums,
 ): PaperSection[] {
   const { text, amount, tally, total } = writer
-  const { currency, expectedMinor } = figures
+  const { currency, expectedMinor, cashOut } = figures
   const lines = [
     amount(text.float, shift.float[currency] ?? 0),
-    ...figures.money.flatMap(row => (row.method === 'cash' ? tally(text.cashWays[row.way], [row]) : [])),
-    ...figures.movements.flatMap(row => tally(text.movements[row.kind], [row])),
+    ...figures.money.flatMap(row =>
+      row.method !== 'cash'
+        ? []
+        : row.way === 'corrected'
+          ? amount(text.cashWays[row.way], row.amountMinor)
+          : tally(text.cashWays[row.way], [row]),
+    ),
+    ...figures.movements.flatMap(row =>
+      row.kind === 'petty-cash' && cashOut
+        ? []
+        : tally(
+            isReversal(shift, row)
+              ? `${text.reversal}: ${text.movements[row.kind]}`
+              : text.movements[row.kind],
+            [row],
+          ),
+    ),
+    ...(cashOut ?? []).map(own =>
+      amount(
+        `${own.amountMinor > 0 ? text.reversal : text.movements['petty-cash']}: ${own.reason}`,
+        own.amountMinor,
+      ),
+    ),
   ]
   if (expectedMinor === undefined) return section(text.cash, lines)
   lines.push(total(text.expected, expectedMinor))
@@ -32,6 +54,14 @@ export function cashSections(
     lines.push(amount(text.stays, restMinor), amount(text.toSafe, countedMinor - restMinor))
   }
   return [...section(text.cash, lines), ...section(text.pieces, pieceLines(count, currency, writer))]
+}
+
+/** Whether cash moved the other way than its kind of movement takes it. A promoter's may do so by itself. */
+function isReversal({ drawer }: Shift, { kind, amountMinor }: Section['movements'][number]): boolean {
+  if (kind === 'promoter' || !(kind in movementWays)) return false
+  const { from, to } = movementWays[kind as MadeKind]
+  const comesIn = drawer === safe ? to !== 'outside' && from !== 'safe' : to === 'drawer'
+  return comesIn !== amountMinor > 0
 }
 
 /** The notes and coins that were found, the largest first. */
@@ -48,8 +78,11 @@ export const pieceLines = (
     )
 
 /** Every count of a shift, also those that were done again. */
-export function countSections({ counts, currency }: Shift, words: PaperWords): PaperSection[] {
-  const { text, time, person } = writerOf(words, currency)
+export function countSections(
+  { counts, spotCounts = [], currency }: Shift,
+  words: PaperWords,
+): PaperSection[] {
+  const { text, time, person, amount } = writerOf(words, currency)
   const lines = counts.flatMap(({ cash, at, by, wasProvisional }, n): PaperLine[] => [
     ...Object.entries(cash).map(([own, minor]) =>
       writerOf(words, own).amount(text.countNumbered(n + 1), minor),
@@ -59,7 +92,12 @@ export function countSections({ counts, currency }: Shift, words: PaperWords): P
       look: 'text',
     },
   ])
-  return section(text.counts, lines)
+  const spots = spotCounts.flatMap((own): PaperLine[] => [
+    amount(text.spotCount, own.cashMinor),
+    amount(text.difference(own.differenceMinor), own.differenceMinor),
+    { label: `${time(own.at)} · ${person(own.by)}`, look: 'text' },
+  ])
+  return section(text.counts, [...spots, ...lines])
 }
 
 /**

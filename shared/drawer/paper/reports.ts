@@ -8,6 +8,7 @@ import type { DrawerPaper, PaperLine, PaperSection, PaperWords } from './model'
 import {
   giftSections,
   moneySections,
+  noticedSections,
   salesSections,
   sellerSections,
   taxSections,
@@ -85,12 +86,13 @@ function figureSections(
       ? tickets.map(withoutAmounts)
       : [
           ...salesSections(figures, writer),
+          ...noticedSections(figures, writer),
           ...taxSections(figures, writer),
           ...tickets,
           ...giftSections(figures, writer),
           ...sellerSections(figures, writer),
         ]
-    const all = [...moneySections(figures, writer), ...sales, ...cashSections(shift, figures, writer, rest)]
+    const all = [...moneySections(figures, writer), ...cashSections(shift, figures, writer, rest), ...sales]
     if (report.sections.length === 1) return all
     return all.map(own => ({ ...own, title: `${own.title} · ${figures.currency}` }))
   })

@@ -3,17 +3,33 @@ import type { Closing, Section } from '../report'
 import type { PaperLine, PaperSection } from './model'
 import { section, type Writer } from './writer'
 
-/** Payments, refunds and corrections, each by method. None is set off against another. */
+/** Payments, refunds and corrections, each by method, and what is left of each method. */
 export function moneySections(
   { money }: Section,
-  { text, methodWords, tally, total }: Writer,
+  { text, methodWords, amount, tally, total }: Writer,
 ): PaperSection[] {
-  return (['in', 'out', 'corrected'] as const).flatMap(way => {
+  const ways = (['in', 'out', 'corrected'] as const).flatMap(way => {
     const rows = money.filter(row => row.way === way)
-    const lines = rows.flatMap(row => tally(methodWords[row.method], [row]))
+    const lines = rows.flatMap(row =>
+      way === 'corrected'
+        ? amount(methodWords[row.method], row.amountMinor)
+        : tally(methodWords[row.method], [row]),
+    )
     return section(text.ways[way], rows.length > 1 ? [...lines, total(text.total, amountOf(rows))] : lines)
   })
+  const changed = new Set(money.some(({ way }) => way !== 'in') ? money.map(({ method }) => method) : [])
+  const nets = [...changed].map(method =>
+    total(methodWords[method], amountOf(money.filter(row => row.method === method))),
+  )
+  return [...ways, ...section(text.nets, nets)]
 }
+
+/** What a reader looks for apart from the sums. */
+export const noticedSections = ({ voids, invoices }: Section, { text, tally }: Writer): PaperSection[] =>
+  section(text.noticed, [
+    ...tally(text.voids, voids ? [voids] : []),
+    ...tally(text.invoices, invoices ? [invoices] : []),
+  ])
 
 /** What the money was for. The last line equals the payments less the refunds. */
 export function salesSections(figures: Section, writer: Writer): PaperSection[] {
@@ -119,10 +135,10 @@ export function giftSections(figures: Section, { text, tally, total }: Writer): 
   ])
 }
 
-export const sellerSections = ({ sellers }: Section, { text, tally, person }: Writer): PaperSection[] =>
+export const sellerSections = ({ sellers }: Section, { text, amount, person }: Writer): PaperSection[] =>
   section(
     text.sellers,
-    sellers.flatMap(row => tally(person(row.username), [row])),
+    sellers.map(row => amount(text.sellerWith(person(row.username), row.count), row.amountMinor)),
   )
 
 const sold = <Row extends { way: string }>(rows: readonly Row[]) => rows.filter(({ way }) => way === 'sold')

@@ -50,6 +50,7 @@ export function movementSlip(movement: Movement, words: PaperWords): DrawerPaper
         ...fact(text.from, named(from)),
         ...fact(text.to, named(to)),
         ...fact(text.corrects, named(corrects)),
+        ...fact(text.reversal, movement.reverses ? text.numbered(movement.reverses) : undefined),
         total(text.total, movement.amountMinor),
       ]),
       ...section(text.reason, reason ? [{ label: reason, look: 'text' }] : []),

@@ -9,7 +9,7 @@ export const appText: Catalogue['appText'] = {
     counter: 'Verkauf',
     orders: 'Aufträge',
     people: 'Kunden',
-    drawer: 'Lade',
+    drawer: 'Kassenlade',
     reports: 'Berichte',
     manage: 'Verwaltung',
     cluster: 'Cluster',
@@ -31,9 +31,8 @@ export const appText: Catalogue['appText'] = {
     several: 'Mehrere Codes kamen auf einmal an. Decken Sie die anderen ab, und scannen Sie einen.',
     product: code => `${code} ist der Strichcode einer Ware. Scannen Sie ein Ticket oder einen Beleg.`,
     gift: sum =>
-      `Auf dieser Geschenkkarte sind noch ${sum}. Zum Bezahlen drücken Sie im Verkauf G und scannen sie erneut.`,
-    voucher: code =>
-      `${code} ist ein Gutschein. Zum Einlösen drücken Sie im Verkauf V und scannen ihn erneut.`,
+      `Auf dieser Geschenkkarte sind noch ${sum}. Zum Bezahlen scannen Sie sie während des Verkaufs.`,
+    voucher: code => `${code} ist ein Gutschein. Zum Einlösen scannen Sie ihn während des Verkaufs.`,
     test: 'Das ist das Testticket. Der Scanner funktioniert.',
     failed: (code, what) => `Der Code ${code} ließ sich nicht nachschlagen. ${what}`,
     tookLong: 'Die Seite hat zu lange gebraucht.',
@@ -146,6 +145,14 @@ export const appText: Catalogue['appText'] = {
     bodyUnknown: 'Wird neu geladen. Jeder Verkauf wird trotzdem geprüft.',
   },
   notifications: { title: 'Mitteilungen', markRead: 'Als gelesen markieren' },
+  cashierChange: {
+    title: 'Kassenkraft wechseln',
+    who: 'Kassenkraft (↑ ↓)',
+    confirm: 'Übernehmen',
+    nobody:
+      'Keine andere Kassenkraft hat eine PIN. Jede legt sie unter ihrem Namen bei „Ihre PIN“ fest. Die Leitung meldet sich mit Passwort an.',
+    pinUse: 'Damit übernehmen Sie eine Kasse von anderen, ohne Ihr Passwort.',
+  },
   menu: {
     label: name => `${name}: Darstellung und Abmelden`,
     theme: 'Darstellung',

@@ -40,6 +40,10 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
       what: 'Diese Kasse steuert kein Kartenterminal.',
       next: 'Die Leitung richtet es in den Einstellungen ein.',
     },
+    'needs-service': {
+      what: 'Das Kartenterminal verlangt eine Initialisierung oder Diagnose.',
+      next: 'Starten Sie sie in seinem Menü, oder rufen Sie den Anbieter an.',
+    },
     lost: { what: 'Die Verbindung ist abgerissen.', next: 'Laut Terminal ist kein Geld geflossen.' },
   },
   code: code => `(Code ${code})`,
@@ -58,6 +62,12 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
   more: n => `Weitere offene Erstattungen: ${n}.`,
   giveBack: 'Jetzt erstatten',
   byHand: 'Von Hand erstattet',
+  byHandTask: {
+    title: sum => `${sum} am Kartenterminal erstatten`,
+    why: number => `Auftrag ${number}. Der Betrag bleibt offen, bis Sie ihn hier bestätigen.`,
+    done: 'Ist erstattet',
+    later: 'Offen lassen',
+  },
   byHandSure: 'Ja, ist erstattet',
   given: (amount, number) => `${amount} für ${number} sind wieder auf der Karte`,
   givenWhy: 'Das Terminal hat es erledigt. Geben Sie dort nichts ein.',

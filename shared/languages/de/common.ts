@@ -18,6 +18,11 @@ export const commonText: Catalogue['commonText'] = {
   today: 'Heute',
   tomorrow: 'Morgen',
   inSentence: noun => noun,
+  doubt: {
+    yes: 'Ja, das stimmt',
+    no: 'Ändern',
+    change: sum => `Das ergibt ${sum} Rückgeld. Stimmt der erhaltene Betrag?`,
+  },
   keyCaps: { Ctrl: 'Strg', Shift: 'Umsch', Delete: 'Entf', Page: 'Bild' },
   firstNames: {
     adult: 'Vollpreis',

@@ -10,13 +10,13 @@ export const dayPageText: Catalogue['dayPageText'] = {
   later: 'Der Tag danach (Alt+Bild ab)',
   print: 'Drucken',
   toBookings: 'Buchungen dieses Tages',
-  toDrawers: 'Zur Lade',
+  toDrawers: 'Zur Kassenlade',
   difference: 'Differenz',
   drawer: drawerPaperText.drawerNamed,
   signatures: ['Datum, erstellt von', 'Datum, geprüft von'],
   findings: {
     unclosed: {
-      says: ({ of, day }) => `Niemand hat die Schicht der Lade ${of} vom ${day} abgeschlossen.`,
+      says: ({ of, day }) => `Niemand hat die Schicht der Kassenlade ${of} vom ${day} abgeschlossen.`,
       next: 'Zählen Sie ihr Bargeld, und schließen Sie sie ab.',
     },
     disagrees: {
@@ -26,7 +26,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     },
     difference: {
       says: ({ of, sum, isLess }) => `Z-Bericht ${of} hat ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
-      next: 'Öffnen Sie die Schicht, und fragen Sie nach. Mit der Freigabe nehmen Sie die Differenz an.',
+      next: 'Sehen Sie die Schicht an, und fragen Sie nach. Mit der Freigabe nehmen Sie die Differenz an.',
     },
     safe: {
       says: ({ sum, isLess }) => `Die Zählung des Tresors ergab ${sum} zu ${isLess ? 'wenig' : 'viel'}.`,
@@ -35,7 +35,12 @@ export const dayPageText: Catalogue['dayPageText'] = {
     machine: {
       says: ({ of, sum, isLess }) =>
         `Das Kartenterminal an ${of} hat ${sum} ${isLess ? 'weniger' : 'mehr'} als die Aufträge.`,
-      next: 'Vergleichen Sie seine Belege mit den Aufträgen, und buchen Sie eine falsch erfasste Zahlung um.',
+      next: 'Eine Kartenzahlung oder Erstattung nach der Zählung erklärt das. Sonst vergleichen Sie seine Belege mit den Aufträgen, und buchen Sie eine falsch erfasste Zahlung um.',
+    },
+    alone: {
+      says: ({ of }) =>
+        `${counted(Number(of), 'Auszahlung geschah', 'Auszahlungen geschahen')} ohne Aufsicht.`,
+      next: 'Lesen Sie unten jede Begründung, und geben Sie sie frei.',
     },
     uncounted: {
       says: ({ sum, isLess }) =>
@@ -45,12 +50,16 @@ export const dayPageText: Catalogue['dayPageText'] = {
     going: {
       says: ({ of }) =>
         `Der Tag läuft noch: ${counted(Number(of), 'Schicht ist', 'Schichten sind')} nicht abgeschlossen.`,
-      next: 'Eine Lade wird verglichen, sobald sie gezählt ist.',
+      next: 'Eine Kassenlade wird verglichen, sobald sie gezählt ist.',
+    },
+    due: {
+      says: ({ sum }) => `${sum} sind noch an Kunden zu erstatten.`,
+      next: 'Der Bericht „Zu erstatten“ nennt sie.',
     },
     unapproved: {
       says: ({ of }) =>
         `Alles stimmt. ${counted(Number(of), 'Schicht wartet', 'Schichten warten')} auf Ihre Freigabe.`,
-      next: 'A gibt die nächste frei.',
+      next: 'Alt+A gibt die nächste frei.',
     },
     accepted: {
       says: ({ of, sum, isLess }) =>
@@ -64,6 +73,14 @@ export const dayPageText: Catalogue['dayPageText'] = {
     },
     empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },
   },
+  totals: {
+    all: 'Einnahmen',
+    cash: 'Bar',
+    cards: 'Karten',
+    other: 'Sonstige',
+    difference: 'Kassendifferenz',
+  },
+  alone: { title: 'Ohne Aufsicht', refund: number => `Erstattung, ${number}`, cashOut: 'Entnahme' },
   shifts: {
     title: 'Schichten',
     shift: 'Schicht',
@@ -73,6 +90,10 @@ export const dayPageText: Catalogue['dayPageText'] = {
     report: z => `Z ${z}`,
     states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Zu zählen' },
     approve: 'Freigeben',
+    recounted: sums => `Gezählt ${sums.join(', dann ')}`,
+    spotCounted: difference => `Zwischenzählung, Differenz ${difference}`,
+    voids: (n, sum) => `${counted(n, 'Storno', 'Stornos')}, ${sum}`,
+    openings: n => `${counted(n, 'Öffnung', 'Öffnungen')} ohne Verkauf`,
     notApproved: 'Nicht freigegeben',
     approvedBy: name => `Freigabe: ${name}`,
     none: 'Es wurde keine Schicht geöffnet.',
@@ -82,11 +103,11 @@ export const dayPageText: Catalogue['dayPageText'] = {
   movements: { title: 'Bewegungen', when: 'Wann', who: 'Wer', none: 'Ohne Verkauf floss kein Bargeld.' },
   safe: {
     title: 'Tresor und Anfangsbestände',
-    float: number => `Für morgen in Lade ${number}`,
+    float: number => `Für morgen in Kassenlade ${number}`,
     atEnd: 'Im Tresor nach diesem Tag',
     now: 'Jetzt im Tresor',
     belowZero:
-      'Der Tresor gab Bargeld aus, das nie gebucht wurde. Erfassen Sie es unter Lade als Geld von der Bank.',
+      'Der Tresor gab Bargeld aus, das nie gebucht wurde. Erfassen Sie es unter Kassenlade als Geld von der Bank.',
     bag: 'Geldtasche für die Bank',
     amount: 'Betrag',
     bagNumber: 'Nummer der Tasche',

@@ -5,6 +5,7 @@ export const documentsText: Catalogue['documentsText'] = {
   title: 'Als PDF öffnen',
   tickets: chosen => (isOne(chosen) ? 'Ticket' : tickets(chosen)),
   sheets: 'Drei je Seite',
+  refund: 'Erstattungsbeleg',
   receipt: { paid: 'Beleg', reserved: 'Reservierung' },
   gifts: 'Geschenkkarten',
   withGifts: 'Tickets und Geschenkkarten',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '..'
-import { count } from './format'
+import { count, counted } from './format'
 
 export const drawerPaperText: Catalogue['drawerPaperText'] = {
   titles: { z: 'Z-Bericht', x: 'X-Bericht', provisional: 'Vorläufige Zählung', slip: 'Geldbewegung' },
@@ -12,8 +12,8 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
     provisional: 'Ohne Cluster gezählt. Diese Zählung geht unverändert in den Z-Bericht ein.',
   },
 
-  drawer: 'Lade',
-  drawerNamed: number => (number === 0 ? 'Tresor' : `Lade ${number}`),
+  drawer: 'Kassenlade',
+  drawerNamed: number => (number === 0 ? 'Tresor' : `Kassenlade ${number}`),
   shift: 'Schicht',
   day: 'Geschäftstag',
   till: 'Kasse',
@@ -21,7 +21,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   opened: 'Geöffnet',
   closed: 'Abgeschlossen',
   closedBy: 'Abschluss durch',
-  approvedBy: 'Abgezeichnet von',
+  approvedBy: 'Freigegeben von',
   time: 'Zeit',
   countedBy: 'Gezählt von',
   madeBy: 'Gebucht von',
@@ -30,6 +30,13 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   total: 'Summe',
 
   ways: { in: 'Zahlungen', out: 'Erstattungen', corrected: 'Umgebuchte Zahlungen' },
+  nets: 'Saldo je Zahlart',
+  noticed: 'Stornos und Rechnungen',
+  voids: 'Stornos, in den Erstattungen',
+  invoices: 'Rechnungen ausgestellt',
+  reversal: 'Rückbuchung',
+  spotCount: 'Zwischenzählung',
+  sellerWith: (name, n) => `${name}, ${counted(n, 'Vorgang', 'Vorgänge')}`,
   sales: 'Verkauf',
   ticketsSold: 'Tickets verkauft',
   ticketsBack: 'Tickets zurück',
@@ -54,7 +61,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   free: 'Davon Freikarten',
   reprints: 'Nachgedruckt',
   byPerformance: 'Nach Vorstellung',
-  freeOf: price => `${price}, frei`,
+  freeOf: price => `${price}, gratis`,
   backOf: price => `${price}, zurück`,
 
   owed: 'Geschenkkarten: Verbindlichkeit',
@@ -78,14 +85,14 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
     'from-bank': 'Von der Bank',
     'bank-bag': 'Zur Bank',
     promoter: 'An Veranstalter',
-    float: 'Anfangsbestand einer Lade',
+    float: 'Anfangsbestand einer Kassenlade',
     takings: 'Einnahmen in den Tresor',
     other: 'Sonstiges',
   },
   expected: 'Soll',
   counted: 'Gezählt',
   difference: minor => (minor === 0 ? 'Differenz' : minor < 0 ? 'Fehlbetrag' : 'Überschuss'),
-  stays: 'Bleibt in der Lade',
+  stays: 'Bleibt in der Kassenlade',
   toSafe: 'In den Tresor',
 
   pieces: 'Scheine und Münzen',
@@ -94,7 +101,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   wasProvisional: 'vorläufig',
   vouchers: 'Papiergutscheine',
   redeemed: 'Eingelöst',
-  cardMachine: till => `Kartengerät an ${till}`,
+  cardMachine: till => `Kartenterminal an ${till}`,
   cardDay: {
     device: 'Terminal-ID',
     at: 'Kassenschnitt',

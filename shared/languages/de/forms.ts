@@ -23,6 +23,9 @@ export const approvalText: Catalogue['approvalText'] = {
   by: 'Aufsicht',
   pin: 'PIN',
   missing: 'Geben Sie vier bis acht Ziffern ein.',
+  alone: 'Niemand ist da',
+  why: 'Warum Sie allein weitermachen',
+  aloneHint: 'Die Leitung zeichnet es nachträglich ab.',
   ofDemo: pin => `In der Demonstration lautet die PIN ${pin}.`,
   nobody:
     'Niemand, der das freigeben könnte, hat eine PIN. Die Leitung meldet sich an und legt sie unter „Ihre PIN“ fest.',

@@ -19,7 +19,7 @@ export const newsText: Catalogue['newsText'] = {
     `Die Zahlung von ${amount} zum Auftrag ${number}, ${event}, ist noch offen. Sie ist am ${day} fällig.`,
   paperOut: till => `Der Drucker der Kasse ${till} hat kein Papier mehr.`,
   tillOffline: (till, when) => `Kasse ${till} ist seit ${when} nicht erreichbar.`,
-  shiftOpen: (drawer, day) => `Die Schicht der Lade ${drawer} vom ${day} ist noch offen.`,
+  shiftOpen: (drawer, day) => `Die Schicht der Kassenlade ${drawer} vom ${day} ist noch offen.`,
   backupOld: when => `Die letzte geprüfte Sicherung ist vom ${when}.`,
   noBackup: 'Dieses Haus hat keine geprüfte Sicherung.',
   tillSubjects: {

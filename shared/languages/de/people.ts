@@ -1,5 +1,5 @@
 import type { Catalogue } from '..'
-import { count, counted, formatMoney, listOf, tickets } from './format'
+import { count, counted, formatMoney, tickets } from './format'
 
 export const peopleText: Catalogue['peopleText'] = {
   title: 'Kunden',
@@ -37,6 +37,7 @@ export const peopleText: Catalogue['peopleText'] = {
   houseLanguage: 'Die des Hauses',
   notesHint: 'Der Kunde kann verlangen, sie zu lesen.',
   tooLong: most => `Verwenden Sie höchstens ${count(most)} Zeichen.`,
+  sellTo: 'An diesen Kunden verkaufen',
   organiser: 'Veranstalter',
   erased: 'Gelöschter Kunde',
   erasedOn: day => `Dieser Kunde wurde am ${day} gelöscht.`,
@@ -76,7 +77,8 @@ export const peopleText: Catalogue['peopleText'] = {
     title: 'Dubletten',
     merge: 'Zusammenführen',
     who: 'Welcher Eintrag ist dieselbe Person?',
-    likely: names => `Vielleicht dieselbe Person: ${listOf(names)}`,
+    likely: 'Mögliche Dubletten',
+    lastOrder: day => `Letzter Auftrag ${day}`,
     confirm: 'Ja, zusammenführen',
     undo: 'Wieder trennen',
     none: 'Zusammenführen verbindet die Aufträge zweier Einträge. Sie lassen sich jederzeit wieder trennen.',

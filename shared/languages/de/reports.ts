@@ -80,6 +80,7 @@ export const reportsText: Catalogue['reportsText'] = {
     },
   },
   stamp: {
+    asOf: 'Stand',
     revision: revision => `Revision ${count(revision)}`,
     hint: 'Alles auf dieser Seite zeigt denselben Zeitpunkt, daher stimmen die Summen überein.',
     live: 'Live',
@@ -130,7 +131,7 @@ export const reportsText: Catalogue['reportsText'] = {
     opening: 'Die Berichte werden geöffnet',
     making: 'Die Berichte werden vorbereitet',
     progress: (done, total) => `${count(done)} von etwa ${count(total)} Einträgen`,
-    sellingGoesOn: 'Das geschieht beim ersten Mal und nach einem Update. Sie können weiter verkaufen.',
+    sellingGoesOn: 'Beim ersten Mal und nach einem Update dauert das länger. Sie können weiter verkaufen.',
     failed: 'Die Berichte sind ausgefallen',
     failedBody:
       'Kein Verkauf ist betroffen. Diese Kasse führt für Berichte eine Kopie aller Verkäufe und kann sie aus dem Cluster neu aufbauen.',

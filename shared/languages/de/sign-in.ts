@@ -13,7 +13,7 @@ export const signInText: Catalogue['signInText'] = {
   tours: {
     cashier: { title: 'Karten verkaufen', says: 'Plätze wählen und kassieren, mit drei Klicks.' },
     manager: { title: 'Umsatz ansehen', says: 'Was heute und in dieser Spielzeit verkauft wurde.' },
-    admin: { title: 'Cluster prüfen', says: 'Ein Teil fällt aus, und der Verkauf geht weiter.' },
+    admin: { title: 'Cluster prüfen', says: 'Zustand, Sicherungen, und was ausfallen darf.' },
   },
   typeIt: name => `Das Passwort von ${name} wurde geändert.`,
   typeItNext: 'Geben Sie es rechts ein.',

@@ -7,7 +7,7 @@ export const trainingText: Catalogue['trainingText'] = {
   leave: 'Übung verlassen',
   entry: {
     about:
-      'Üben Sie an einer Kopie der nächsten Vorstellungen, mit zehn Aufgaben. Echte Plätze, Nummern, Laden und Karten bleiben unberührt, und kein Bericht zeigt etwas davon. Andere Fenster verkaufen weiter wirklich.',
+      'Üben Sie an einer Kopie der nächsten Vorstellungen, mit zehn Aufgaben. Echte Plätze, Nummern, Kassenladen und Karten bleiben unberührt, und kein Bericht zeigt etwas davon. Andere Fenster verkaufen weiter wirklich.',
     start: 'Übung beginnen',
     saleOpen: {
       what: 'In diesem Fenster ist ein Verkauf offen',
@@ -45,12 +45,12 @@ export const trainingText: Catalogue['trainingText'] = {
     wheelchair: {
       title: 'Ein Rollstuhl',
       says: '„Ich komme im Rollstuhl, und meine Freundin begleitet mich.“',
-      hint: 'Eine Vorstellung mit Sitzplätzen öffnen. [W] hält den Platz, [F1] den daneben. [Enter] verkauft.',
+      hint: 'Eine Vorstellung mit Sitzplätzen öffnen. [Alt W] hält den Platz, [F1] den daneben. [Enter] verkauft.',
     },
     declined: {
       title: 'Karte abgelehnt',
       says: '„Eins, mit Karte. … Abgelehnt? Dann zahle ich bar.“',
-      hint: '[F1], [F9] für die Karte. [D] lehnt sie ab. [Enter] nimmt stattdessen Bargeld.',
+      hint: '[F1], [F9] für die Karte. [Alt N] lehnt sie ab. [Enter] nimmt stattdessen Bargeld.',
     },
     split: {
       title: 'Bar und Karte',
@@ -60,22 +60,22 @@ export const trainingText: Catalogue['trainingText'] = {
     reservation: {
       title: 'Eine Reservierung',
       says: '„Legen Sie bitte eins für Müller zurück.“ Später: „Müller, ich hole mein Ticket ab.“',
-      hint: '[F1], [Ctrl Enter], der Name, [Enter]. Dann den Namen mit [Ctrl K] suchen und mit [T] kassieren.',
+      hint: '[F1], [Ctrl Enter], der Name, [Enter]. Dann den Namen mit [Ctrl K] suchen und mit [Alt T] kassieren.',
     },
     exchange: {
       title: 'Ein Umtausch',
       says: '„Dieses Ticket habe ich eben gekauft. Kann ich dafür ein anderes haben?“',
-      hint: 'Unter Aufträge einen Verkauf öffnen. [X], den neuen Platz wählen, [Enter].',
+      hint: 'Unter Aufträge einen Verkauf öffnen. [Alt X], den neuen Platz wählen, [Enter].',
     },
     refund: {
       title: 'Eine Erstattung',
       says: '„Einer von uns ist krank. Kann ich ein Ticket zurückgeben?“',
-      hint: 'Unter Aufträge einen Verkauf mit mehreren Tickets öffnen. [R], ein Ticket wählen, die PIN tippen.',
+      hint: 'Unter Aufträge einen Verkauf mit mehreren Tickets öffnen. [Alt R], ein Ticket wählen, die PIN tippen.',
     },
     gift: {
       title: 'Eine Geschenkkarte',
       says: '„Eine Geschenkkarte für meine Tante, bitte.“',
-      hint: '[A], [G], den Wert tippen, [Enter]. Ein weiteres [Enter] verkauft.',
+      hint: '[Alt A], [Alt G], den Wert tippen, [Enter]. Ein weiteres [Enter] verkauft.',
     },
     card: {
       title: 'Mit Karte',
@@ -88,9 +88,9 @@ export const trainingText: Catalogue['trainingText'] = {
       hint: 'Ein Ticket verkaufen, dann den Verkauf mit [Ctrl Z] zurücknehmen.',
     },
     shift: {
-      title: 'Die Lade abschließen',
-      says: '„Ihre Schicht ist zu Ende. Bitte zählen Sie Ihre Lade.“',
-      hint: '[S] öffnet eine Schicht, falls Sie keine haben. Unter Lade Ihre öffnen, mit [C] zählen und abschließen.',
+      title: 'Die Kassenlade abschließen',
+      says: '„Ihre Schicht ist zu Ende. Bitte zählen Sie Ihre Kassenlade.“',
+      hint: '[Alt S] öffnet eine Schicht, falls Sie keine haben. Unter Kassenlade Ihre öffnen, mit [Alt C] zählen und abschließen.',
     },
   },
   misses: {

@@ -29,9 +29,8 @@ export const appText = {
     part: 'Only a part of the code arrived. Scan it again.',
     several: 'Several codes arrived at once. Cover the others, and scan one.',
     product: (code: string) => `${code} is the barcode of a product. Scan a ticket or a receipt.`,
-    gift: (sum: string) =>
-      `This gift card has ${sum} left. To pay with it, press G in a sale and scan it again.`,
-    voucher: (code: string) => `${code} is a voucher. To use it, press V in a sale and scan it again.`,
+    gift: (sum: string) => `This gift card has ${sum} left. To pay with it, scan it during the sale.`,
+    voucher: (code: string) => `${code} is a voucher. To use it, scan it during the sale.`,
     test: 'This is the test ticket. The scanner works.',
     failed: (code: string, what: string) => `The code ${code} could not be looked up. ${what}`,
     tookLong: 'The screen took too long to open.',
@@ -158,6 +157,14 @@ export const appText = {
   },
 
   notifications: { title: 'Notifications', markRead: 'Mark as read' },
+  cashierChange: {
+    title: 'Change cashier',
+    who: 'Cashier (↑ ↓)',
+    confirm: 'Take over',
+    nobody:
+      'No other cashier has a PIN yet. Each sets one under her name, at “Your PIN”. Managers sign in with their password.',
+    pinUse: 'With it you take a till over from a colleague, without your password.',
+  },
   menu: {
     label: (name: string) => `${name}: appearance and sign-out`,
     theme: 'Appearance',

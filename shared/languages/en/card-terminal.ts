@@ -35,6 +35,10 @@ const problems: Record<CardProblem, Sentence> = {
     what: 'This till drives no card terminal.',
     next: 'A manager sets one up in the settings.',
   },
+  'needs-service': {
+    what: 'The card terminal asks to be initialised or checked.',
+    next: 'Start that in its own menu, or call its provider.',
+  },
   lost: { what: 'The connection broke.', next: 'The terminal says that no money has moved.' },
 }
 
@@ -57,6 +61,12 @@ export const cardTerminalText = {
   more: (n: number) => `${n} more after this one.`,
   giveBack: 'Give back now',
   byHand: 'Given back by hand',
+  byHandTask: {
+    title: (sum: string) => `Refund ${sum} at the card terminal`,
+    why: (number: string) => `Order ${number}. It is due back until you confirm it here.`,
+    done: 'It is refunded',
+    later: 'Leave it due',
+  },
   byHandSure: 'Yes, the card has it',
   given: (amount: string, number: string) => `${amount} is back on the card for ${number}`,
   givenWhy: 'The terminal has done it. Key nothing in there.',

@@ -26,6 +26,12 @@ export const commonText = {
   /** A label as it is written in the middle of a sentence. */
   inSentence: (noun: string) => noun.toLowerCase(),
   /** What a keyboard of this language has printed on these keys. */
+  /** About a sum that can hardly be true. */
+  doubt: {
+    yes: 'Yes, it is right',
+    no: 'Correct it',
+    change: (sum: string) => `That makes ${sum} in change. Is the cash received right?`,
+  },
   keyCaps: { Ctrl: 'Ctrl', Shift: 'Shift', Delete: 'Delete', Page: 'Page' },
   /** The names that a new house is offered for its price types, first area and first ticket. */
   firstNames: {

@@ -37,7 +37,7 @@ export const dayPageText = {
     ),
     difference: finding(
       about => `The cash of Z report ${about.of} is ${shortOrOver(about)}.`,
-      'Open the shift and ask its cashier. Approve it to accept the difference.',
+      'View the shift and ask its cashier. Approve it to accept the difference.',
     ),
     safe: finding(
       about => `The count of the safe was ${shortOrOver(about)}.`,
@@ -45,8 +45,12 @@ export const dayPageText = {
     ),
     machine: finding(
       ({ of, sum, isLess }) =>
-        `The card machine at ${of} has ${sum} ${isLess ? 'less' : 'more'} than the orders.`,
-      'Compare its slips with the orders, and correct a payment that was booked the wrong way.',
+        `The card terminal at ${of} has ${sum} ${isLess ? 'less' : 'more'} than the orders.`,
+      'A card that was charged or refunded after the count explains it. Otherwise compare its slips with the orders, and correct a payment that was booked the wrong way.',
+    ),
+    alone: finding(
+      ({ of }) => `${counted(Number(of), 'payout was', 'payouts were')} made without a supervisor.`,
+      'Read each reason below, and approve it.',
     ),
     uncounted: finding(
       ({ sum, isLess }) =>
@@ -57,10 +61,11 @@ export const dayPageText = {
       ({ of }) => `The day is not over: ${counted(Number(of), 'shift is', 'shifts are')} still to be closed.`,
       'A drawer is compared once it is counted.',
     ),
+    due: finding(({ sum }) => `${sum} is still due back to customers.`, 'The report “Due back” lists them.'),
     unapproved: finding(
       ({ of }) =>
         `Everything adds up. ${counted(Number(of), 'shift waits', 'shifts wait')} for your approval.`,
-      'A approves the next one.',
+      'Alt+A approves the next one.',
     ),
     accepted: finding(
       about => `Z report ${about.of} was approved with its cash ${shortOrOver(about)}.`,
@@ -69,6 +74,18 @@ export const dayPageText = {
     right: finding(() => 'Everything adds up.', 'Nothing is left to do.'),
     rebooked: finding(({ of }) => `A payment of Z report ${of} was later booked to another method.`, ''),
     empty: finding(() => 'No money moved on this day.', ''),
+  },
+  totals: {
+    all: 'Takings, less refunds',
+    cash: 'Cash',
+    cards: 'Cards',
+    other: 'Gift cards, transfers',
+    difference: 'Cash difference',
+  },
+  alone: {
+    title: 'Without a supervisor',
+    refund: (number: string) => `Refund, ${number}`,
+    cashOut: 'Cash out',
   },
   shifts: {
     title: 'Shifts',
@@ -79,11 +96,15 @@ export const dayPageText = {
     report: (z: number) => `Z ${z}`,
     states: { open: 'Open', paused: 'Paused', counting: 'To be counted' },
     approve: 'Approve',
+    recounted: (sums: string[]) => `Counted ${sums.join(', then ')}`,
+    spotCounted: (difference: string) => `Spot count, difference ${difference}`,
+    voids: (n: number, sum: string) => `${counted(n, 'void')}, ${sum}`,
+    openings: (n: number) => `${counted(n, 'opening')} without a sale`,
     notApproved: 'Not approved',
     approvedBy: (name: string) => `Approved by ${name}`,
     none: 'No shift was opened.',
   },
-  cards: { title: 'Cards by till', machine: 'Machine', none: 'Nobody paid by card.' },
+  cards: { title: 'Cards by till', machine: 'Terminal', none: 'Nobody paid by card.' },
   withoutShift: { title: 'Taken without a shift', none: 'Nothing.' },
   movements: { title: 'Movements', when: 'When', who: 'Who', none: 'No cash moved without a sale.' },
   safe: {

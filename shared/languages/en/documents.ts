@@ -6,6 +6,7 @@ export const documentsText = {
   title: 'Open as PDF',
   tickets: (chosen: number) => (isOne(chosen) ? 'Ticket' : ordersText.tickets(chosen)),
   sheets: 'Three on a page',
+  refund: 'Refund receipt',
   receipt: { paid: 'Receipt', reserved: 'Reservation' },
   gifts: 'Gift cards',
   withGifts: 'Tickets and gift cards',

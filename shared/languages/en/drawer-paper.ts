@@ -1,5 +1,5 @@
 import type { MovementKind } from '../../drawer/movement'
-import { count } from './format'
+import { count, counted } from './format'
 
 /** The wording of X and Z reports, counts and slips. */
 export const drawerPaperText = {
@@ -31,6 +31,13 @@ export const drawerPaperText = {
   total: 'Total',
 
   ways: { in: 'Payments taken', out: 'Refunds paid', corrected: 'Payments rebooked' },
+  nets: 'Net by method',
+  noticed: 'Voids and invoices',
+  voids: 'Voids, among the refunds',
+  invoices: 'Invoices issued',
+  reversal: 'Reversal',
+  spotCount: 'Spot count',
+  sellerWith: (name: string, n: number) => `${name}, ${counted(n, 'transaction')}`,
   sales: 'Sales',
   ticketsSold: 'Tickets sold',
   ticketsBack: 'Tickets returned',
@@ -39,7 +46,7 @@ export const drawerPaperText = {
   fees: 'Fees',
   revenue: 'Revenue',
   giftCards: 'Gift cards',
-  held: 'Deposits, refunds due',
+  held: 'Deposits and refunds due',
   rounding: 'Cash rounding',
   balance: 'Payments less refunds',
   discounts: (amount: string) => `After discounts of ${amount}.`,
@@ -71,7 +78,7 @@ export const drawerPaperText = {
   float: 'Float',
   cashWays: { in: 'Cash taken', out: 'Cash refunded', corrected: 'Rebooked' },
   movements: {
-    'change-in': 'Change',
+    'change-in': 'Change from the safe',
     drop: 'Drop to the safe',
     'petty-cash': 'Petty cash',
     'correction-in': 'Correction, in',
@@ -96,13 +103,13 @@ export const drawerPaperText = {
   wasProvisional: 'provisional',
   vouchers: 'Paper vouchers',
   redeemed: 'Redeemed',
-  cardMachine: (till: string) => `Card machine at ${till}`,
+  cardMachine: (till: string) => `Card terminal at ${till}`,
   cardDay: {
     device: 'Terminal ID',
     at: 'End of day',
     count: 'Transactions',
     till: 'Total of the till',
-    total: 'Total of the machine',
+    total: 'Total of the terminal',
   },
   note: 'Note',
 

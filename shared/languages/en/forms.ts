@@ -26,6 +26,9 @@ export const approvalText = {
   by: 'Supervisor',
   pin: 'PIN',
   missing: 'Type four to eight digits.',
+  alone: 'Nobody is here',
+  why: 'Why you go on alone',
+  aloneHint: 'A manager approves it afterwards.',
   ofDemo: (pin: string) => `In the demonstration, the PIN is ${pin}.`,
   nobody: 'Nobody who could approve this has a PIN yet. A manager signs in and sets one under “Your PIN”.',
 }

@@ -6,7 +6,7 @@ export const languagesText = {
   title: 'Languages',
   books: 'Receipts, invoices and exports',
   tickets: 'Tickets',
-  hint: 'Everybody chooses the language of their own screen. At the counter, T changes the language of one customer’s tickets.',
+  hint: 'Everybody chooses the language of their own screen. At the counter, Alt+Y changes the language of one customer’s tickets.',
   names: (language: string) => `Your own words: ${language}`,
   namesHint: 'One a line, such as Stalls = Parkett',
   wrongLine: (line: number) =>

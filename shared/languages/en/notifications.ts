@@ -61,7 +61,7 @@ export const subscriptionsText = {
   noEmail: 'Without an e-mail address, they get no e-mail.',
   event: 'Event',
   noEvent: 'Choose an event.',
-  limit: 'Also when only so many places are left',
+  limit: 'Also tell when places fall to',
   limitHint: 'May stay empty. 0 means sold out.',
   noNumber: 'Type a whole number such as 10, or nothing.',
   subscribe: 'Notify',

@@ -76,7 +76,7 @@ export const ordersText = {
   chooseAll: 'Choose all tickets',
   chosen: (n: number, all: number) => `${count(n)} of ${count(all)} chosen`,
   gone: {
-    refunded: 'Given back',
+    refunded: 'Returned',
     exchanged: 'Exchanged',
     'let-go': 'Released',
     cancelled: 'Event cancelled',
@@ -96,12 +96,42 @@ export const ordersText = {
   goods: 'Articles and gift cards',
   deposit: {
     name: 'Deposit',
+    hint: 'Type its amount and Enter, then take the money.',
     stays: 'does not expire',
-    wrong: (restMinor: number, currency: string) => `A sum below ${formatMoney(restMinor, currency)}.`,
-    did: (minor: number, restMinor: number, currency: string) =>
-      `${formatMoney(minor, currency)} deposit taken, ${formatMoney(restMinor, currency)} still to pay`,
+    wrong: (restMinor: number, currency: string) => `Type a sum below ${formatMoney(restMinor, currency)}.`,
+    did: (minor: number, restMinor: number, currency: string, methods: PaymentMethod[]) =>
+      `${formatMoney(minor, currency)} deposit taken (${methods.map(method => methodWords[method]).join(', ')}), ${formatMoney(restMinor, currency)} still to pay`,
     dueBack: (minor: number, currency: string) =>
       `The deposit of ${formatMoney(minor, currency)} is then due back.`,
+  },
+  scanned: 'Scanned',
+  goOn: 'Next',
+  returnedAndDue: 'Returned: money due back',
+  isDueBack: (minor: number, currency: string, method: PaymentMethod) =>
+    `${formatMoney(minor, currency)} due back ${inMethod[method]}`,
+  notPaidYet: 'Press Alt+B when you hand it over.',
+  toCardFirst: (minor: number, currency: string) =>
+    `Refund ${formatMoney(minor, currency)} at the card terminal first.`,
+  note: {
+    name: 'Note',
+    hint: 'For all tills. It is printed nowhere.',
+    save: 'Save the note',
+    did: 'The note is saved',
+  },
+  change: {
+    thenCosts: 'It then costs',
+    depositBack: (minor: number, currency: string) =>
+      `${formatMoney(minor, currency)} of the deposit is then due back.`,
+    noneLeft: 'These are all its tickets. Release the reservation instead.',
+    priceType: 'New price',
+    did: (minor: number, currency: string) => `The reservation now costs ${formatMoney(minor, currency)}`,
+    depositCounts: (isNow: boolean): string =>
+      `The deposit is taken off the ${isNow ? 'tickets that are collected now' : 'later tickets'}.`,
+    splitWhy: 'The reservation becomes two, under the same name.',
+    later: (n: number) => `${tickets(n)} later`,
+    takeNow: (n: number) => `Go on to pay ${tickets(n)}`,
+    didSplit: (n: number) => `${tickets(n)} ${isOne(n) ? 'stays' : 'stay'} reserved`,
+    splitFrom: (number: string) => `was part of ${number}`,
   },
   money: 'Money',
   ticketsSum: (n: number) => tickets(n),
@@ -124,7 +154,7 @@ export const ordersText = {
   },
   refundDue: 'not paid back yet',
   invoiceOf: (number: string, name: string) => `Invoice ${number} · ${name}`,
-  timeline: 'What happened',
+  timeline: 'History',
 
   what: {
     sold: 'Sold',
@@ -134,6 +164,9 @@ export const ordersText = {
     sale: 'Paid',
     deposit: 'Deposit paid',
     'reservation-extended': 'Reservation extended',
+    'reservation-changed': 'Reservation changed',
+    'reservation-split': 'Some tickets became a reservation of their own',
+    'note-set': 'Note changed',
     'reservation-let-go': 'Reservation released',
     'reservation-expired': 'Reservation expired and released',
     'card-charged': 'Card charged, next card started',
@@ -181,17 +214,24 @@ export const ordersText = {
       string,
       string
     >,
+    alone: (reason: string) => `without a supervisor: “${reason}”`,
     approved: (name: string) => `approved by ${name}`,
     reason: (reason: string) => `“${reason}”`,
   },
 
   // Acts
-  actsTitle: 'What can be done',
+  actsTitle: 'Actions',
   ofLaterRelease:
     'A newer version of this application has changed this order. Update this till to work on it.',
   noActs: 'Nothing more can be done with this order.',
   acts: {
     collect: 'Take payment and hand over',
+    part: 'Collect some now',
+    fewer: 'Fewer tickets',
+    more: 'More tickets',
+    price: 'Change the price',
+    seats: 'Other places',
+    note: 'Write a note',
     deposit: 'Take a deposit',
     settle: 'Settle the card payment',
     'paid-back': 'Pay back what is due',
@@ -209,6 +249,12 @@ export const ordersText = {
   payInvoice: 'Take payment for the invoice',
   actHints: {
     collect: 'The customer is here to pay.',
+    part: 'The others stay reserved.',
+    fewer: 'Their places go back on sale.',
+    more: 'Choose them at the counter.',
+    price: 'For example, a child instead of an adult.',
+    seats: 'Other seats, or another date.',
+    note: 'For whoever opens this order next.',
     deposit: 'A part now, the rest later.',
     settle: 'The card terminal gave no answer. Say what it did.',
     'paid-back': 'Give the money back now.',
@@ -225,6 +271,7 @@ export const ordersText = {
   },
   whyNot: {
     'too-late': (duration: string) => `Only within ${duration} of the sale.`,
+    'due-first': 'Pay back what is due first.',
     'not-plain': 'Part of it was already given back. Refund the rest.',
     exchanged: 'Its tickets were exchanged. Refund them.',
   },
@@ -243,15 +290,16 @@ export const ordersText = {
   reason: 'Reason',
   reasonMissing: 'Say how you know.',
   reasonMissingPlain: 'Say why.',
-  noneChosen: 'Choose at least one ticket on the left.',
+  noneChosen: 'Which tickets? Tick them on the left, or press their digits.',
   nothingChosen: 'Choose on the left what comes back.',
   everything: 'Everything',
   allOf: (n: number) => `All ${tickets(n)}`,
-  cashReceived: 'Cash received',
-  tooLittle: (missingMinor: number, currency: string) => `${formatMoney(missingMinor, currency)} short.`,
   until: 'Kept until',
   untilQuick: { hour: 'One more hour', tonight: 'Until an hour before the start', day: 'One more day' },
   feesKept: (minor: number, currency: string) => `Fees of ${formatMoney(minor, currency)} are kept.`,
+  asPaid: 'As it was paid',
+  termsBroken: (minor: number, currency: string) =>
+    `Too few are left for the group or family price. At single prices they cost ${formatMoney(minor, currency)} more, which is taken off the refund.`,
   voidWay: 'Each payment goes back the way it came:',
   needsYes: 'A supervisor must approve this.',
   paidBackWay: 'To give back:',
@@ -317,12 +365,8 @@ export const ordersText = {
     reissue: (n: number) => `New PDF of ${tickets(n)}`,
     refund: (minor: number, currency: string, method: PaymentMethod) =>
       `Give back ${formatMoney(minor, currency)} ${inMethod[method]}`,
+    asPaid: (minor: number, currency: string) => `Give back ${formatMoney(minor, currency)} as it was paid`,
     void: (minor: number, currency: string) => `Void, ${formatMoney(minor, currency)} back`,
-    collect: (minor: number, currency: string, method: PaymentMethod) =>
-      method === 'cash'
-        ? `Take ${formatMoney(minor, currency)} in cash`
-        : `Take ${formatMoney(minor, currency)}, ${methodWords[method].toLowerCase()}`,
-    thenCard: (minor: number, currency: string) => `Card terminal, ${formatMoney(minor, currency)}`,
     correct: (to: string) => `Book as ${to.toLowerCase()}`,
     tendered: (minor: number, currency: string) => `${formatMoney(minor, currency)} was received`,
     swap: 'Swap the seats',
@@ -337,7 +381,9 @@ export const ordersText = {
     refund: (minor: number, currency: string, method: PaymentMethod) =>
       `${formatMoney(minor, currency)} refunded ${inMethod[method]}`,
     void: (number: string) => `${number} is void`,
-    collect: (number: string) => `${number} is paid`,
+    collect: (number: string, methods: PaymentMethod[]) =>
+      [`${number} is paid`, methods.map(method => methodWords[method]).join(', ')].filter(Boolean).join(': '),
+    returned: (what: string) => `${what} taken back`,
     atCard: (number: string) => `${number} is waiting for the card terminal`,
     correct: (to: string) => `The payment is booked as ${to.toLowerCase()}`,
     tendered: (minor: number, currency: string) => `Cash received is now ${formatMoney(minor, currency)}`,
@@ -354,16 +400,8 @@ export const ordersText = {
   toDrivenCard: (minor: number, currency: string) =>
     `${formatMoney(minor, currency)} back to the card: follow the strip at the top, and key nothing into the terminal.`,
   changeDue: (minor: number, currency: string) => `Change due: ${formatMoney(minor, currency)}.`,
-  doneBefore: 'The answer was lost, but it went through.',
-  part: (minor: number, currency: string, method: PaymentMethod) =>
-    `Add ${formatMoney(minor, currency)} ${inMethod[method]}`,
-  partsSoFar: 'Paid so far',
-  stillOpen: 'Still to pay',
-  takePartBack: (name: string) => `Remove ${name}`,
-  amountOfPart: (method: PaymentMethod) => `Amount, ${methodWords[method].toLowerCase()}`,
-  tooMuch: (mostMinor: number, currency: string) =>
-    `Only ${formatMoney(mostMinor, currency)} is still to pay.`,
   noAmount: 'Type an amount, such as 20 or 12.50.',
+  doneBefore: 'The answer was lost, but it went through.',
   checking: 'Checking what happened',
   checkingWhy: 'The answer was lost. It cannot happen twice. Do not hand anything over yet.',
   tries: (n: number) => `try ${count(n)}`,

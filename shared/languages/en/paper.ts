@@ -40,12 +40,19 @@ export const paperText = {
   discount: (name: string, code?: string) => (code && code !== name ? `${name} (${code})` : name),
   total: 'Total',
   includes: (name: string, basisPoints?: number) =>
-    basisPoints === undefined ? `Includes ${name}` : `Includes ${name} ${basisPoints / 100} %`,
+    basisPoints === undefined || name.includes('%')
+      ? `Includes ${name}`
+      : `Includes ${name} ${basisPoints / 100} %`,
   rounding: 'Cash rounding',
   change: 'Change',
   tendered: 'Cash given',
+  returned: 'returned',
+  refundReceipt: 'Refund receipt',
+  refundTotal: 'Refund',
+  notRefunded: 'Discounts and amounts kept',
+  customerSigns: 'Received by (signature)',
   refunded: (method: string) => `Refunded, ${method.toLowerCase()}`,
-  refundDue: (method: string) => `To be refunded, ${method.toLowerCase()}`,
+  refundDue: (method: string) => `Due back, ${method.toLowerCase()}`,
   toPay: 'To pay',
   payBy: (date: string) => `Please pay by ${date} and quote the invoice number.`,
   thanks: 'Thank you, and enjoy the show.',

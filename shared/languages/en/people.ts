@@ -1,4 +1,4 @@
-import { count, counted, formatMoney, listOf, tickets } from './format'
+import { count, counted, formatMoney, tickets } from './format'
 
 /** The screen *People*. */
 export const peopleText = {
@@ -34,9 +34,10 @@ export const peopleText = {
     inbox: 'Notifications',
     mail: 'Records of e-mails',
   },
-  houseLanguage: 'That of the house',
+  houseLanguage: 'House default',
   notesHint: 'The customer can ask to read these.',
   tooLong: (most: number) => `Use at most ${count(most)} characters.`,
+  sellTo: 'Sell to this customer',
   organiser: 'Organiser',
   erased: 'Erased customer',
   erasedOn: (day: string) => `This customer was erased on ${day}.`,
@@ -73,10 +74,11 @@ export const peopleText = {
     none: 'Nobody else is in this household.',
   },
   doubles: {
-    title: 'Doubles',
+    title: 'Duplicates',
     merge: 'Merge',
     who: 'Which record is the same person?',
-    likely: (names: string[]) => `Perhaps the same person: ${listOf(names)}`,
+    likely: 'Possible duplicates',
+    lastOrder: (day: string) => `Last order ${day}`,
     confirm: 'It is theirs: merge',
     undo: 'Undo merge',
     none: 'A merge joins the orders of two records. It can always be undone.',

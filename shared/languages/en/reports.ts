@@ -88,6 +88,7 @@ export const reportsText = {
   },
 
   stamp: {
+    asOf: 'As of',
     revision: (revision: number) => `Revision ${count(revision)}`,
     hint: 'Everything on this page shows the same moment, so its totals agree.',
     live: 'Live',
@@ -149,7 +150,7 @@ export const reportsText = {
     opening: 'Opening the reports',
     making: 'Preparing the reports',
     progress: (done: number, total: number) => `${count(done)} of about ${count(total)} records`,
-    sellingGoesOn: 'This happens the first time and after an update. You can keep selling.',
+    sellingGoesOn: 'The first time, and after an update, this takes longer. You can keep selling.',
     failed: 'The reports have stopped',
     failedBody:
       'No sale is affected. This till keeps a copy of all sales for its reports, and can rebuild it from the cluster.',

@@ -14,7 +14,7 @@ export const signInText = {
   tours: {
     cashier: { title: 'Sell tickets', says: 'Choose the places and take the money, in three clicks.' },
     manager: { title: 'See revenue', says: 'What was sold today and this season, in live charts.' },
-    admin: { title: 'Check the cluster', says: 'Make a part of it fail, and see that selling goes on.' },
+    admin: { title: 'Check the cluster', says: 'See its health, its backups, and what may fail.' },
   },
   /** For a demonstration user whose password was changed. */
   typeIt: (name: string) => `${name}’s password was changed.`,

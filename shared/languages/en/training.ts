@@ -44,12 +44,12 @@ export const trainingText = {
     wheelchair: {
       title: 'A wheelchair',
       says: '“I use a wheelchair, and my friend is coming with me.”',
-      hint: 'Open a performance with seats. [W] holds the place, [F1] the seat beside it. [Enter] sells.',
+      hint: 'Open a performance with seats. [Alt W] holds the place, [F1] the seat beside it. [Enter] sells.',
     },
     declined: {
       title: 'A declined card',
       says: '“One, by card. … Declined? Then I’ll pay cash.”',
-      hint: '[F1], [F9] for the card. [D] declines it. [Enter] takes cash instead.',
+      hint: '[F1], [F9] for the card. [Alt N] declines it. [Enter] takes cash instead.',
     },
     split: {
       title: 'Cash and card',
@@ -59,22 +59,22 @@ export const trainingText = {
     reservation: {
       title: 'A reservation',
       says: '“Keep one for Miller, please.” Later: “I’m Miller, I’ve come for my ticket.”',
-      hint: '[F1], [Ctrl Enter], the name, [Enter]. Then find the name with [Ctrl K], and take the money with [T].',
+      hint: '[F1], [Ctrl Enter], the name, [Enter]. Then find the name with [Ctrl K], and take the money with [Alt T].',
     },
     exchange: {
       title: 'An exchange',
       says: '“I bought this ticket just now. Can I have another one instead?”',
-      hint: 'Open a sale under Orders. [X], choose the new place at the counter, [Enter].',
+      hint: 'Open a sale under Orders. [Alt X], choose the new place at the counter, [Enter].',
     },
     refund: {
       title: 'A refund',
       says: '“One of us is ill. Can I give one ticket back?”',
-      hint: 'Open a sale of several tickets under Orders. [R], choose one ticket, and type the PIN.',
+      hint: 'Open a sale of several tickets under Orders. [Alt R], choose one ticket, and type the PIN.',
     },
     gift: {
       title: 'A gift card',
       says: '“A gift card for my aunt, please.”',
-      hint: '[A], [G], type its value, [Enter]. Another [Enter] sells.',
+      hint: '[Alt A], [Alt G], type its value, [Enter]. Another [Enter] sells.',
     },
     card: {
       title: 'By card',
@@ -89,7 +89,7 @@ export const trainingText = {
     shift: {
       title: 'Closing the drawer',
       says: '“Your shift is over. Please count your drawer.”',
-      hint: '[S] opens a shift, if you have none. Under Drawer, open yours, count it with [C], and close it.',
+      hint: '[Alt S] opens a shift, if you have none. Under Drawer, open yours, count it with [Alt C], and close it.',
     },
   } satisfies Record<Exercise, object>,
   misses: {

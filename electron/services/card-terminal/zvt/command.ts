@@ -39,7 +39,7 @@ export async function sendCommand(
   line: Line,
   command: Command,
   patience: Patience,
-  listener: Listener & { abort?: AbortSignal },
+  listener: Listener & { abort?: AbortSignal | undefined },
 ): Promise<Reply> {
   line.send(command.control, command.data)
   const first = await line.next(patience.confirmMs)

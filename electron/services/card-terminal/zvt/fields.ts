@@ -6,6 +6,7 @@ export const field = {
   amount: 0x04,
   tlv: 0x06,
   trace: 0x0b,
+  status: 0x19,
   cardNumber: 0x22,
   result: 0x27,
   deviceId: 0x29,

@@ -13,10 +13,10 @@ const deaf: Listener = { status() {}, receipt() {} }
 /** A connection on which the terminal has accepted the till. */
 interface Session {
   deviceId: string
+  /** Its status byte asks for an initialisation or a diagnosis. Many terminals take payments all the same. */
+  needsService: boolean
   commands: Commands
   send(command: Command, listener?: Parameters<typeof sendCommand>[3]): Promise<Reply>
-  /** Sends a command that needs neither customer nor bank. */
-  ask(command: Command, listener?: Listener): Promise<Reply>
 }
 
 /**
@@ -32,21 +32,23 @@ export function zvtDriver(
   async function inSession<T>(
     currency: string,
     work: (session: Session) => Promise<T>,
+    abort?: AbortSignal,
   ): Promise<T | NotDone> {
     const currencyNumber = currencyNumbers[currency]
     if (!currencyNumber) return { is: 'not-done', why: 'currency' }
     const commands = commandsFor(terminal, currencyNumber)
     const line = openLine(terminal, closing)
-    const brief = { ...patience, workMs: patience.confirmMs }
-    const ask: Session['ask'] = (command, listener = deaf) => sendCommand(line, command, brief, listener)
-    const send: Session['send'] = (command, listener = deaf) => sendCommand(line, command, patience, listener)
+    const send: Session['send'] = (command, listener = { ...deaf, abort }) =>
+      sendCommand(line, command, patience, listener)
     try {
-      const { code, completion } = await ask(commands.register)
+      const { code, completion } = await send(commands.register)
+      if (abort?.aborted) return { is: 'not-done', why: 'aborted' }
       if (code !== result.ok) return failureOf(code)
       const deviceId = completion.get(field.deviceId)?.toString('hex') ?? ''
-      return await work({ deviceId, commands, send, ask })
+      const needsService = ((completion.get(field.status)?.[0] ?? 0) & 0x03) !== 0
+      return await work({ deviceId, needsService, commands, send })
     } catch (error) {
-      if (error instanceof LineFailure) return { is: 'not-done', why: error.why }
+      if (error instanceof LineFailure) return { is: 'not-done', why: abort?.aborted ? 'aborted' : error.why }
       throw error
     } finally {
       line.close()
@@ -54,30 +56,39 @@ export function zvtDriver(
   }
 
   return {
-    signOn: currency => inSession(currency, async ({ deviceId }) => ({ is: 'ready' as const, deviceId })),
+    signOn: currency =>
+      inSession(currency, async ({ deviceId, needsService }) =>
+        needsService
+          ? ({ is: 'not-done', why: 'needs-service' } as const)
+          : { is: 'ready' as const, deviceId },
+      ),
 
     carryOut: (task, listener) =>
-      inSession(task.currency, async session => {
-        const { commands, deviceId } = session
-        let code: number = result.ok
-        const attempt = async (command: Command): Promise<Answer> => {
-          const last = await lastTransaction(session)
-          if ('is' in last) return last
-          if (listener.abort.aborted) return { is: 'not-done', why: 'aborted' }
-          await listener.beginning(last.mark)
-          const reply = await session.send(command, listener).catch(unlessLineFailed)
-          code = reply ? resultOf(reply) : result.ok
-          return reply ? outcomeOf(task, deviceId, reply) : noAnswer
-        }
-        if (task.does === 'close-day') return attempt(commands.endOfDay)
-        if (task.does === 'charge') return attempt(commands.authorise(task.amountMinor))
-        const receiptNumber = receiptNumberIn(task.reverses, deviceId)
-        if (receiptNumber) {
-          const reversed = await attempt(commands.reverse(receiptNumber, task.amountMinor))
-          if (reversed.is !== 'not-done' || code !== result.notReversible) return reversed
-        }
-        return attempt(commands.refund(task.amountMinor))
-      }),
+      inSession(
+        task.currency,
+        async session => {
+          const { commands, deviceId } = session
+          let code: number = result.ok
+          const attempt = async (command: Command): Promise<Answer> => {
+            const last = await lastTransaction(session)
+            if ('is' in last) return last
+            if (listener.abort.aborted) return { is: 'not-done', why: 'aborted' }
+            await listener.beginning(last.mark)
+            const reply = await session.send(command, listener).catch(unlessLineFailed)
+            code = reply ? resultOf(reply) : result.ok
+            return reply ? outcomeOf(task, deviceId, reply) : noAnswer
+          }
+          if (task.does === 'close-day') return attempt(commands.endOfDay)
+          if (task.does === 'charge') return attempt(commands.authorise(task.amountMinor))
+          const receiptNumber = receiptNumberIn(task.reverses, deviceId)
+          if (receiptNumber) {
+            const reversed = await attempt(commands.reverse(receiptNumber, task.amountMinor))
+            if (reversed.is !== 'not-done' || code !== result.notReversible) return reversed
+          }
+          return attempt(commands.refund(task.amountMinor))
+        },
+        listener.abort,
+      ),
 
     async findOut(task, before, listener) {
       let answer: Answer = noAnswer
@@ -85,7 +96,7 @@ export function zvtDriver(
         const last = await lastTransaction(session)
         if ('is' in last) return
         answer = outcomeSince(task, before, last.mark, last.status)
-        if (answer.is === 'done') await session.ask(session.commands.lastReceipt, listener)
+        if (answer.is === 'done') await session.send(session.commands.lastReceipt, listener)
       })
       return answer
     },
@@ -94,7 +105,7 @@ export function zvtDriver(
 
 /** Asks for the terminal's last transaction. One that has none, or does not know the command, gives no fields. */
 async function lastTransaction(session: Session): Promise<{ mark: Mark; status: Fields } | NotDone> {
-  const { code, status } = await session.ask(session.commands.lastStatus)
+  const { code, status } = await session.send(session.commands.lastStatus)
   if (status.size === 0 && failureOf(code).why === 'busy') return failureOf(code)
   return { mark: { deviceId: session.deviceId, trace: numberIn(status.get(field.trace)) }, status }
 }

@@ -9,11 +9,17 @@ export const receiptColumns = 32
 /** The letters of code page 437 from 80 on, as far as receipts use them. */
 const upperLetters = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ'
 const sharpS = 0xe1
+const latinLetters = 'ÖÜßàâäçèéêëîïôöùûü'
 
 function letterOf(byte: number): string {
   if (byte < 0x20 || byte === 0x7f) return ' '
   if (byte < 0x80) return String.fromCharCode(byte)
-  return byte === sharpS ? 'ß' : (upperLetters[byte - 0x80] ?? '?')
+  if (byte === sharpS) return 'ß'
+  // Some terminals send ISO 8859-1. Its letters lie where code page 437 has lines and Greek, which no receipt needs.
+  return (
+    upperLetters[byte - 0x80] ??
+    (latinLetters.includes(String.fromCharCode(byte)) ? String.fromCharCode(byte) : '?')
+  )
 }
 
 const textOf = (bytes: Buffer) => Array.from(bytes, letterOf).join('').trimEnd()

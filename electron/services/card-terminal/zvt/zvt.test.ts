@@ -114,6 +114,17 @@ describe('a payment without an answer', () => {
     expect(await findOut()).toEqual({ is: 'not-done', why: 'lost' })
   })
 
+  it('is not called ready at a terminal that asks for an initialisation', async () => {
+    device.behaviour.statusByte = '03'
+    const driver = zvtDriver(device.settings, new AbortController().signal, patient)
+    expect(await driver.signOn('EUR')).toEqual({ is: 'not-done', why: 'needs-service' })
+  })
+
+  it('waits for a registration that takes longer than a confirmation may', async () => {
+    device.behaviour.registersInMs = 2_500
+    expect(await start({}, { ...patient, confirmMs: 2_000 }).run()).toMatchObject({ is: 'done' })
+  })
+
   it('ends when the terminal has been silent for too long, which takes time', async () => {
     device.plan('falls-silent')
     const { run, findOut } = start({}, { ...patient, workMs: 50 })

@@ -4,7 +4,7 @@ import { goodsRows } from '#shared/domain/goods'
 import { noPostalCode } from '#shared/domain/invoice'
 import type { Order, Payment, TicketLine } from '#shared/domain/order'
 import { ticketsMinor } from '#shared/domain/order'
-import { goodsMinor, taxesIn } from '#shared/domain/order-rules'
+import { goodsMinor, keptLines, nameOn, taxesIn } from '#shared/domain/order-rules'
 import { hasValidTickets, stateOf } from '#shared/domain/order-states'
 import type { PaperLine } from '#shared/drawer/paper/index'
 import { issuerOf, type PaperHouse } from './house'
@@ -51,6 +51,8 @@ export interface BillPaper {
   settlement: Sum[]
   /** What the signing device made of each receipt. */
   signatures?: PaperLine[]
+  /** What stands under a line for the customer's signature. */
+  toSign?: string
   /** The application and its version. */
   madeWith?: string | undefined
   closing: string
@@ -64,6 +66,7 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
   const deposit = stateOf(order).owes
     ? order.payments.findLast(own => own.isDeposit && own.receipt)
     : undefined
+  const name = nameOn(order)
   const at = deposit?.at ?? order.settledAt ?? order.startedAt
   return {
     ...common(order, house),
@@ -75,7 +78,7 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
       { label: text.servedBy, value: order.sellerName },
       { label: text.till, value: order.settledBy ?? order.terminalId },
     ],
-    billTo: [],
+    billTo: deposit && name ? [name] : [],
     closing: house.note ?? text.thanks,
   }
 }
@@ -110,7 +113,7 @@ export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undef
   }
 }
 
-function common(order: Order, house: PaperHouse) {
+export function common(order: Order, house: PaperHouse) {
   const { text, formatMoney, named } = wordingOf(house)
   const money = (minor: number) => formatMoney(minor, order.currency)
   const less = (minor: number) => `−${money(minor)}`
@@ -142,11 +145,13 @@ function common(order: Order, house: PaperHouse) {
 }
 
 function itemsOf(order: Order, house: PaperHouse): Item[] {
-  const { formatMoney, named, shortDate, timeOfDay } = wordingOf(house)
+  const { text, formatMoney, named, shortDate, timeOfDay } = wordingOf(house)
   const kinds = new Map<string, TicketLine[]>()
+  // An invoice stays as it was issued.
+  const kept = new Set(hasValidTickets(order) && !order.invoice ? keptLines(order) : order.lines)
   for (const line of order.lines) {
     const { eventId, ticketType, priceType, priceMinor } = line
-    const kind = [eventId, ticketType, priceType, priceMinor].join(' ')
+    const kind = [eventId, ticketType, priceType, priceMinor, kept.has(line)].join(' ')
     kinds.set(kind, [...(kinds.get(kind) ?? []), line])
   }
   return [...kinds.values()].flatMap(lines => {
@@ -157,7 +162,12 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
     return {
       quantity: lines.length,
       name: named(eventName),
-      detail: [when, `${named(ticketName)}, ${named(priceName)}`, whereabouts(lines, house)].join(' · '),
+      detail: [
+        when,
+        `${named(ticketName)}, ${named(priceName)}`,
+        whereabouts(lines, house),
+        ...(kept.has(first) ? [] : [text.returned]),
+      ].join(' · '),
       each: formatMoney(priceMinor, order.currency),
       amount: formatMoney(priceMinor * lines.length, order.currency),
     }

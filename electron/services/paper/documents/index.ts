@@ -17,6 +17,7 @@ import type { Printable } from '../printable'
 import { type BillPaper, invoicePaper, receiptPaper } from './bill'
 import { giftPaper, giftsOf } from './gift'
 import { type PaperHouse, paperHouse } from './house'
+import { refundPaper } from './refund'
 import { receiptSignatures, type Signatures } from './signatures'
 import { type TicketPaper, testTicketPaper, ticketPaper } from './ticket'
 import { wordingOf } from './wording'
@@ -66,19 +67,25 @@ export function documentsOf(options: {
   })
   const giftOf = (order: Order, position: number) =>
     giftPaper(order, position, forGuest(order, houseOf(order)))
-  const receiptOf = async (order: Order, asCopy = isCopy(order)): Promise<BillPaper> => {
+  /** @param refund the receipt is a refund's own: that with this number, or the last */
+  const receiptOf = async (
+    order: Order,
+    refund?: { number?: string | undefined },
+    asCopy = isCopy(order),
+  ): Promise<BillPaper> => {
     const house = houseOf(order)
     return {
-      ...receiptPaper(order, house),
+      ...((refund && refundPaper(order, house, refund.number)) ?? receiptPaper(order, house)),
       ...(asCopy && { copy: catalogues[house.language].drawerPaperText.copy }),
       signatures: await receiptSignatures(signing, order, house),
       madeWith: book.version && wordingOf(house).text.version(book.version),
     }
   }
   /** If the disk cannot note that the original is out, the customer gets a copy. */
-  const receiptToHandOut = async (order: Order) =>
+  const receiptToHandOut = async (order: Order, refund?: object) =>
     receiptOf(
       order,
+      refund,
       isCopy(order) ||
         (await handOut(order).then(
           () => false,
@@ -111,12 +118,13 @@ export function documentsOf(options: {
       const lines = ticketsOf(withEventsNow(replica.state, order))
       return lines.map(line => ({ ...line, code: ticketOf(order, line, paid).code }))
     },
-    async piece({ places, gifts }, piece, order) {
+    async piece({ places, gifts, isRefund, receiptNumber }, piece, order) {
       const place = places[piece]
       const gift = gifts?.[piece - places.length]
       if (gift !== undefined)
         return giftsOf(order).includes(gift) ? { is: 'gift', paper: giftOf(order, gift) } : undefined
-      if (!place) return { is: 'bill', paper: await receiptOf(withEventsNow(replica.state, order)) }
+      const refund = isRefund ? { number: receiptNumber } : undefined
+      if (!place) return { is: 'bill', paper: await receiptOf(withEventsNow(replica.state, order), refund) }
       const line = keptLines(order).find(
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
@@ -154,8 +162,11 @@ export function documentsOf(options: {
           return { fileName: `tickets-${order.number}.pdf`, base64: bytes.toString('base64') }
         }
       }
-      const kind = what === 'invoice' ? what : 'receipt'
-      const paper = kind === 'invoice' ? invoicePaper(order, houseOf(order)) : await receiptToHandOut(order)
+      const kind = what === 'invoice' || what === 'refund' ? what : 'receipt'
+      const paper =
+        kind === 'invoice'
+          ? invoicePaper(order, houseOf(order))
+          : await receiptToHandOut(order, kind === 'refund' ? {} : undefined)
       if (!paper) throw new Refusal('NOT_FOUND', { what: 'invoice', id: order.number })
       const bytes = await billPdf(paper)
       return { fileName: `${kind}-${paper.number}.pdf`, base64: bytes.toString('base64') }

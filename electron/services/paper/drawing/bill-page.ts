@@ -43,6 +43,12 @@ export function drawBill(nextPage: () => Pen, paper: BillPaper): void {
   for (const sum of paper.taxes) y = drawSum(pen, sum, y, { size: 9, color: ink.faint })
   if (paper.settlement.length > 0) y += 8
   for (const sum of paper.settlement) y = drawSum(pen, sum, y, { size: 10, color: ink.strong })
+  if (paper.toSign) {
+    room(70)
+    pen.rule(left, y + 40, width / 2, ink.strong)
+    pen.line(paper.toSign, left, y + 53, width / 2, { size: 9, color: ink.faint })
+    y += 70
+  }
   for (const { label: name, value, look } of paper.signatures ?? []) {
     if (look === 'head') y += 12
     room(look === 'head' ? 72 : 0)

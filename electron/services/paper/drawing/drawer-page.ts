@@ -1,4 +1,5 @@
-import type { PaperLine, PaperSection } from '#shared/drawer/paper/index'
+import { sum } from '#shared/domain/worth'
+import type { PaperLine } from '#shared/drawer/paper/index'
 import type { HeadedPaper } from '../documents/drawer'
 import { billPage } from './bill-page'
 import { ink, type Pen, type Style } from './pen'
@@ -23,46 +24,81 @@ const looks: Record<NonNullable<PaperLine['look']> | 'plain', Style> = {
   code: { size: 8, color: ink.soft },
 }
 
-/** Draws a paper of the drawer in two columns, on as many pages as it takes; `nextPage` gives a pen for each. */
+/** How the sections are set: in how many columns, and how large. */
+interface Layout {
+  columns: number
+  scale: number
+}
+
+/** The first that fits on one page is taken. */
+const layouts = [
+  { columns: 2, scale: 1 },
+  { columns: 3, scale: 0.85 },
+  { columns: 3, scale: 0.72 },
+] as const satisfies Layout[]
+
+const columnOf = ({ columns, scale }: Layout) => (width - (columns - 1) * gap * scale) / columns
+
+/** A section's title, or one of its lines, at its place. */
+type Placed = { page: number; x: number; y: number } & ({ title: string } | { line: PaperLine })
+
+/**
+ * Draws a paper of the drawer on one page, with the lines for signatures. Only the details of a very long shift go on
+ * to further pages; `nextPage` gives a pen for each.
+ */
 export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedPaper): void {
   let page = 1
   let pen = beginPage(nextPage(), paper, page)
-  let top = drawHead(pen, paper)
-  let [x, y, lowest] = [left, top, top]
-  const turnPage = () => {
-    pen = beginPage(nextPage(), paper, ++page)
-    ;[x, y, top, lowest] = [left, 56, 56, 56]
-  }
-  const nextColumn = () => {
-    if (x === left) [x, y] = [left + column + gap, top]
-    else turnPage()
-  }
-  const heightOf = ({ lines }: PaperSection) =>
-    lines.reduce((height, line) => height + rowsOf(pen, line).length * lead, titleHeight + 10)
-  /** A short paper is shared evenly between its two columns. */
-  const middle = top + paper.sections.reduce((height, own) => height + heightOf(own), 0) / 2
-
-  for (const section of paper.sections) {
-    const height = heightOf(section)
-    const isPastMiddle = page === 1 && x === left && y > top && y + height / 2 > middle
-    // A long section begins where it is, and goes on in the next column.
-    if (isPastMiddle || y + Math.min(height, 180) > bottom) nextColumn()
-    y = drawTitle(pen, section.title, x, y)
-    for (const line of section.lines) {
-      if (y + (rowsOf(pen, line).length + (line.look === 'head' ? 1 : 0)) * lead > bottom) {
-        nextColumn()
-        y = drawTitle(pen, section.title, x, y)
-      }
-      y = drawLine(pen, line, x, y)
-      lowest = Math.max(lowest, y)
-    }
-    y += 10
-  }
-  if (paper.signers.length > 0 && lowest + signersHeight > bottom) turnPage()
+  const top = drawHead(pen, paper)
+  const layout = layouts.find(own => place(pen, paper, top, own).at(-1)?.page === 1) ?? layouts[2]
+  const placed = place(pen, paper, top, layout)
+  const lowest = Math.max(top, ...placed.flatMap(own => (own.page === 1 ? own.y + lead : [])))
   for (const [n, signer] of paper.signers.entries()) {
     pen.rule(left + n * (column + gap), lowest + 48, column, ink.strong)
     pen.line(signer, left + n * (column + gap), lowest + 60, column, small)
   }
+  for (const own of placed) {
+    if (own.page > page) pen = beginPage(nextPage(), paper, ++page)
+    if ('title' in own) drawTitle(pen, own, layout)
+    else drawLine(pen, own, layout)
+  }
+}
+
+function place(pen: Pen, { sections, signers }: HeadedPaper, top: number, layout: Layout): Placed[] {
+  const { columns, scale } = layout
+  const heightOf = (line: PaperLine) => rowsOf(pen, line, layout).length * lead * scale
+  const heights = sections.map(({ lines }) => sum(lines.map(heightOf)) + (titleHeight + 6) * scale)
+  /** A short paper is shared evenly between its columns. */
+  const even = top + sum(heights) / columns
+  const placed: Placed[] = []
+  let [page, at, y] = [1, 0, top]
+  const isFull = (height: number) =>
+    y + height > bottom - (page === 1 && signers.length > 0 ? signersHeight : 0)
+  const nextColumn = () => {
+    at = (at + 1) % columns
+    if (at === 0) page++
+    y = page === 1 ? top : 56
+  }
+  const put = (what: { title: string } | { line: PaperLine }, height: number) => {
+    placed.push({ page, x: left + at * (columnOf(layout) + gap * scale), y, ...what })
+    y += height
+  }
+  for (const [n, { title, lines }] of sections.entries()) {
+    const height = heights[n] ?? 0
+    const isPastEven = page === 1 && at < columns - 1 && y > top && y + height / 2 > even
+    // A long section begins where it is, and goes on in the next column.
+    if (isPastEven || isFull(Math.min(height, 120))) nextColumn()
+    put({ title }, (titleHeight - 4) * scale)
+    for (const line of lines) {
+      if (isFull(heightOf(line) + (line.look === 'head' ? lead : 0))) {
+        nextColumn()
+        put({ title }, (titleHeight - 4) * scale)
+      }
+      put({ line }, heightOf(line))
+    }
+    y += 10 * scale
+  }
+  return placed
 }
 
 function beginPage(pen: Pen, { house, title, number, copy }: HeadedPaper, page: number): Pen {
@@ -99,24 +135,33 @@ function drawHead(pen: Pen, { house, issuer, title, number, copy, remarks, facts
   return y + rows * lead + 34
 }
 
-function drawTitle(pen: Pen, title: string, x: number, y: number): number {
-  pen.line(title.toUpperCase(), x, y, column, { ...small, weight: 700, spacing: 0.5 })
-  pen.rule(x, y + 5, column)
-  return y + titleHeight - 4
+function drawTitle(pen: Pen, { title, x, y }: Placed & { title: string }, layout: Layout): void {
+  pen.line(title.toUpperCase(), x, y, columnOf(layout), {
+    ...small,
+    size: 8 * layout.scale,
+    weight: 700,
+    spacing: 0.5,
+  })
+  pen.rule(x, y + 5 * layout.scale, columnOf(layout))
+}
+
+function styleOf({ look }: PaperLine, { scale }: Layout): Style {
+  const style = looks[look ?? 'plain']
+  return { ...style, size: style.size * scale }
 }
 
 /** A line's label, wrapped into the room that its value leaves. */
-function rowsOf(pen: Pen, { label, count, value, look }: PaperLine): string[] {
+function rowsOf(pen: Pen, line: PaperLine, layout: Layout): string[] {
+  const { label, count, value, look } = line
   if (look === 'code') return label.match(/.{1,32}/g) ?? []
-  const style = looks[look ?? 'plain']
-  const room = column - (value ? pen.measure(value, style) + 8 : 0)
+  const style = styleOf(line, layout)
+  const room = columnOf(layout) - (value ? pen.measure(value, style) + 8 : 0)
   return wrapped(count ? `${count} × ${label}` : label, room, 20, text => pen.measure(text, style))
 }
 
-function drawLine(pen: Pen, line: PaperLine, x: number, y: number): number {
-  const style = looks[line.look ?? 'plain']
-  const rows = rowsOf(pen, line)
-  for (const [n, row] of rows.entries()) pen.line(row, x, y + n * lead, column, { ...style, align: 'left' })
-  if (line.value) pen.line(line.value, x, y, column, { ...style, align: 'right' })
-  return y + rows.length * lead
+function drawLine(pen: Pen, { line, x, y }: Placed & { line: PaperLine }, layout: Layout): void {
+  const style = styleOf(line, layout)
+  for (const [n, row] of rowsOf(pen, line, layout).entries())
+    pen.line(row, x, y + n * lead * layout.scale, columnOf(layout), { ...style, align: 'left' })
+  if (line.value) pen.line(line.value, x, y, columnOf(layout), { ...style, align: 'right' })
 }

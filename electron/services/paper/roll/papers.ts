@@ -99,6 +99,12 @@ async function rollBill(roll: Roll, paper: BillPaper): Promise<void> {
   for (const sum of paper.taxes) await roll.pair(sum.name, sum.amount)
   if (paper.settlement.length > 0) roll.rule()
   for (const sum of paper.settlement) await roll.pair(sum.name, sum.amount)
+  if (paper.toSign) {
+    roll.space()
+    roll.space()
+    roll.rule()
+    await roll.text(paper.toSign)
+  }
   for (const line of paper.signatures ?? []) {
     if (line.look === 'head') roll.space()
     await rollLine(roll, line)

@@ -30,8 +30,8 @@ it('takes deposits by any tender, each with a receipt, and collects only the res
   const { manager: page } = house
   const sale = { ...(await holdSeats(page, 0, 1)), until: inTwoDays(), goods: [aGift('G1', 20_00)] }
   const { order } = await page.selling.reserve(sale)
-  const deposit = (payment: Parameters<typeof page.orders.deposit>[0]['payment']) =>
-    page.orders.deposit({ ...stepOn(order), payment })
+  const deposit = (payment: Parameters<typeof page.orders.deposit>[0]['payments'][number]) =>
+    page.orders.deposit({ ...stepOn(order), payments: [payment] })
   await refused(deposit(inCash(100_00)), 'DEPOSIT_TOO_HIGH')
   await refused(deposit(inCash(0)), 'BAD_REQUEST')
   await refused(deposit({ method: 'gift', code: 'G1', amountMinor: 5_00 }), 'GIFT_TOO_LOW')
@@ -65,10 +65,10 @@ it('keeps a reservation with a deposit past its end, and makes the money due bac
   await page.codes.issueGift({ operationId: newId(), code: 'G1', amountMinor: 5_00, currency: 'EUR' })
   const order = await reserve(page, 0)
   await reserve(page, 1)
-  await cashier.orders.deposit({ ...stepOn(order), payment: inCash(10_00) })
+  await cashier.orders.deposit({ ...stepOn(order), payments: [inCash(10_00)] })
   await cashier.orders.deposit({
     ...stepOn(order),
-    payment: { method: 'gift', code: 'G1', amountMinor: 5_00 },
+    payments: [{ method: 'gift', code: 'G1', amountMinor: 5_00 }],
   })
   await refused(cashier.orders.releaseReservation(stepOn(order)), 'APPROVAL_NEEDED')
 
@@ -90,7 +90,7 @@ it('makes a deposit due back when its event is cancelled', async () => {
   await using house = await startGoodsHouse()
   const { manager: page } = house
   const order = await reserve(page, 0)
-  await page.orders.deposit({ ...stepOn(order), payment: inCash(10_00) })
+  await page.orders.deposit({ ...stepOn(order), payments: [inCash(10_00)] })
   await page.events.cancel({ eventId: smallHouse.eventId })
   await expect
     .poll(() => page.orders.get({ orderId: order.orderId }))

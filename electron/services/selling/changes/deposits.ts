@@ -1,5 +1,6 @@
 import { depositedMinor, restMinor } from '#shared/domain/deposits'
 import type { Order } from '#shared/domain/order'
+import { amountOf } from '#shared/drawer/figures'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
@@ -16,18 +17,18 @@ import { dueBack } from './ways-back'
  */
 export function depositPlan(
   connection: Connection,
-  step: { operationId: string; terminalId: string; payment: Tender },
+  step: { operationId: string; terminalId: string; payments: readonly Tender[] },
 ): PlanStep {
-  const { operationId, terminalId, payment } = step
+  const { operationId, terminalId, payments } = step
   return async (order, numbers) => {
     requireStatus(order, 'reserved')
     const { currency } = order
-    if (payment.amountMinor >= restMinor(order))
+    if (amountOf(payments) >= restMinor(order))
       throw new Refusal('DEPOSIT_TOO_HIGH', { restMinor: restMinor(order), currency })
     const money = { status: 'pending' as const, askedAt: terminalId, at: numbers.at }
-    const asked = paymentsOf([payment], operationId, money).map(own => ({ ...own, isDeposit: true }))
+    const asked = paymentsOf(payments, operationId, money).map(own => ({ ...own, isDeposit: true }))
     const after = waitingOrSold(order, [...order.payments, ...asked], { terminalId, numbers })
-    return { ...paidOr('payment-begun', after), others: await giftsSpent(connection, [payment], currency) }
+    return { ...paidOr('payment-begun', after), others: await giftsSpent(connection, payments, currency) }
   }
 }
 

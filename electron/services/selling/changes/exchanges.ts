@@ -2,6 +2,7 @@ import { placeNow } from '#shared/domain/moved-tickets'
 import type { Order, Place, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/domain/order-rules'
 import { requirePricesMet, withSharesOf } from '#shared/domain/price-terms'
+import { waysBack } from '#shared/domain/way-back'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'
@@ -10,7 +11,7 @@ import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'
 import type { Seller } from '../seller'
 import { withoutAsked } from './asked-cards'
 import { giftsSpent } from './gifts'
-import { creditOf, moneyBack, placeOf, requireKept, requireLeft, requireStatus } from './refunds'
+import { creditOf, placeOf, refundsOf, requireKept, requireLeft, requireStatus } from './refunds'
 import { withHigherIssue, withNewPaper } from './reissue'
 import { isDone, type Other, opsOf, orderKey, type PlanStep } from './step-plan'
 import { paymentsOf, type RefundMethod, requirePaid, type Tender } from './tenders'
@@ -36,8 +37,8 @@ export function exchangePlan(
     from: readonly Place[]
     basket: OpenBasket
     payments: readonly Tender[]
-    /** Where the difference goes when the new tickets cost less. */
-    to: RefundMethod
+    /** Where the difference goes when the new tickets cost less. Default: the way it came. */
+    to?: RefundMethod | undefined
   },
 ): PlanStep {
   const { operationId, from, basket, payments, to } = step
@@ -70,10 +71,9 @@ export function exchangePlan(
       const money = { status: 'captured' as const, receipt: numbers.receipt(), at: numbers.at }
       next.payments = [...withoutAsked(order, payments), ...paymentsOf(payments, operationId, money)]
     }
-    if (differenceMinor < 0) {
-      const refund = { refundId: `${operationId}.1`, operationId, amountMinor: -differenceMinor, lines: [] }
-      next.refunds = [...order.refunds, { ...refund, by: by.username, ...moneyBack(to, numbers) }]
-    }
+    const backMinor = -differenceMinor
+    const back = backMinor <= 0 ? [] : to ? [{ to, amountMinor: backMinor }] : waysBack(order, backMinor)
+    next.refunds = [...order.refunds, ...refundsOf(back, [], { by, numbers })]
     return {
       order: next,
       action: 'exchange',
@@ -81,9 +81,7 @@ export function exchangePlan(
       others: [
         basketOf(baskets, basket),
         ...(await giftsSpent(connection, payments, order.currency)),
-        ...(differenceMinor < 0
-          ? await creditOf(connection, order, [{ to, amountMinor: -differenceMinor }])
-          : []),
+        ...(await creditOf(connection, order, back)),
       ],
     }
   }
@@ -94,7 +92,7 @@ const tickets = ({ from, to }: { from: readonly unknown[]; to: readonly unknown[
   Math.max(from.length, to.length)
 
 /** The basket whose places the order takes over. */
-function basketOf(baskets: OpenBaskets, basket: OpenBasket): Other {
+export function basketOf(baskets: OpenBaskets, basket: OpenBasket): Other {
   return {
     key: basket.key,
     modRevision: basket.modRevision,

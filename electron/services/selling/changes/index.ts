@@ -4,7 +4,7 @@ import type { Order, Place, StepId } from '#shared/domain/order'
 import type { DoneStep } from '../../done-step'
 import { agoMs } from '../../house-clock'
 import type { TerminalParts } from '../../uses'
-import type { OpenBaskets } from '../baskets/open-baskets'
+import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'
 import type { Journal } from '../journal'
 import { unlessIllegible } from '../journal/recovering'
 import type { Approved, Seller } from '../seller'
@@ -13,10 +13,12 @@ import { cancelledEventPlan } from './cancelled-events'
 import { payInsteadPlan, settlePaymentPlan } from './card-payments'
 import { type AgoMs, changeLimits } from './change-limits'
 import { createOrderChanger, type OrderChanger } from './change-order'
+import { changeReservationPlan } from './changed-reservations'
 import { correctPaymentPlan, correctTenderedPlan } from './corrections'
 import { depositPlan } from './deposits'
 import { exchangePlan, swapPlan } from './exchanges'
 import { cancelInvoicePlan, openInvoices } from './invoices'
+import { notePlan } from './notes'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
 import { collectPlan, extendPlan, paidBackPlan, type ReleaseReason, releasePlan } from './reservations'
@@ -25,7 +27,14 @@ import type { Tender } from './tenders'
 
 export type { RefundMethod, Tender } from './tenders'
 
-type ServedOtherwise = 'get' | 'find' | 'view' | 'openInvoices' | 'releaseReservation' | 'settleStep'
+type ServedOtherwise =
+  | 'get'
+  | 'find'
+  | 'view'
+  | 'openInvoices'
+  | 'releaseReservation'
+  | 'splitReservation'
+  | 'settleStep'
 
 /** Everything that can happen to an order after it was made. Each is one transaction, carried out once. */
 export interface OrderChanges
@@ -67,6 +76,21 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     }
   const change = (by: Approved, step: StepId, plan: PlanStep, more?: Besides) =>
     orders.change(by, step, plan).then(told(step, more))
+  const changeWithBasket = (
+    by: Approved,
+    step: StepId,
+    basketId: string,
+    plan: (basket: OpenBasket) => PlanStep,
+  ) =>
+    orders
+      .changeAfter(step, work =>
+        baskets.withBasket(basketId, async basket => {
+          const order = await work(by, plan(basket))
+          baskets.ended(basket, 'sold')
+          return order
+        }),
+      )
+      .then(told(step))
   return {
     void: (by, step) => change(by, step, voidPlan(connection, by, { ...step, ...limits() })),
     refund: (by, step) => change(by, step, refundPlan(connection, by, step)),
@@ -75,15 +99,16 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
         isUnattended: true,
       }),
     exchange: (by, { basketId, ...step }) =>
-      orders
-        .changeAfter(step, work =>
-          baskets.withBasket(basketId, async basket => {
-            const order = await work(by, exchangePlan(connection, by, baskets, { ...step, basket }))
-            baskets.ended(basket, 'sold')
-            return order
-          }),
-        )
-        .then(told(step)),
+      changeWithBasket(by, step, basketId, basket =>
+        exchangePlan(connection, by, baskets, { ...step, basket }),
+      ),
+    changeReservation: (by, { basketId, ...step }) =>
+      basketId === undefined
+        ? change(by, step, changeReservationPlan(options, by, step))
+        : changeWithBasket(by, step, basketId, basket =>
+            changeReservationPlan(options, by, { ...step, basket }),
+          ),
+    setNote: (by, step) => change(by, step, notePlan(step)),
     askCard: (by, step) => change(by, step, askCardPlan({ ...step, terminalId })),
     swap: (by, step) =>
       change(by, step, swapPlan(connection, step), {
@@ -94,9 +119,8 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
       }),
     correctPayment: (by, step) => change(by, step, correctPaymentPlan({ ...step, ...limits() })),
     correctTendered: (by, step) => change(by, step, correctTenderedPlan({ ...step, ...limits() })),
-    collect: (by, step) => change(by, step, collectPlan(connection, { ...step, terminalId })),
-    collectPaid: (by, step) =>
-      change(by, step, collectPlan(connection, { ...step, terminalId, isTaken: true })),
+    collect: (by, step) => change(by, step, collectPlan(options, step)),
+    collectPaid: (by, step) => change(by, step, collectPlan(options, { ...step, isTaken: true })),
     deposit: (by, step) => change(by, step, depositPlan(connection, { ...step, terminalId })),
     extendReservation: (by, step) => change(by, step, extendPlan({ ...step, nowMs: clock.now() })),
     releaseReservation: (by, step) => change(by, step, releasePlan(connection, by, step)),
@@ -104,7 +128,7 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     openInvoices: () => openInvoices(options),
     settlePayment: (by, step) => change(by, step, settlePaymentPlan(connection, { word: step, terminalId })),
     payInstead: (by, step) => change(by, step, payInsteadPlan(connection, { ...step, terminalId })),
-    paidBack: (by, step) => change(by, step, paidBackPlan(by)),
+    paidBack: (by, step) => change(by, step, paidBackPlan(by, step.only)),
     reissue: (by, step) => change(by, step, reissuePlan(step)),
     settleStep: step => orders.settle(step).then(order => order && told(step)(order)),
     async recoverSteps() {

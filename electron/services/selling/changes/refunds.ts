@@ -1,13 +1,14 @@
 import { leftForTicketsMinor } from '#shared/domain/goods'
 import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/domain/order'
 import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/domain/order-rules'
+import { wayBack, waysBack } from '#shared/domain/way-back'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
 import type { AgoMs } from './change-limits'
 import { giftMoves } from './gifts'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
-import { type RefundMethod, wayBack } from './tenders'
+import type { RefundMethod } from './tenders'
 
 /** @throws Refusal `ORDER_IS` unless the order's status is in `allowed`. */
 export function requireStatus(order: Order, ...allowed: Order['status'][]): void {
@@ -48,7 +49,7 @@ const withReturned = (order: Order, back: readonly GoodsLine[], returnedIn: stri
     ? { ...order, goods: order.goods.map(line => (back.includes(line) ? { ...line, returnedIn } : line)) }
     : order
 
-/** Gives tickets back for `amountMinor`, and goods at their price. */
+/** Gives tickets back for `amountMinor`, and goods at their price. Without `to`, each part goes back the way it came. */
 export function refundPlan(
   connection: Connection,
   by: Seller,
@@ -57,7 +58,7 @@ export function refundPlan(
     places: readonly Place[]
     goods?: readonly number[] | undefined
     amountMinor: number
-    to: RefundMethod
+    to?: RefundMethod | undefined
     reason?: string | undefined
   },
 ): PlanStep {
@@ -68,20 +69,14 @@ export function refundPlan(
     const goods = requireGoods(order, step.goods ?? [])
     requireLeft(order, step.amountMinor, refundableMinor(order, lines))
     const amountMinor = step.amountMinor + goodsMinor(goods)
-    const refund: Refund = {
-      refundId: `${operationId}.1`,
-      operationId,
-      amountMinor,
-      lines: lines.map(placeOf),
-      by: by.username,
-      ...moneyBack(to, numbers),
-      ...(reason && { reason }),
-    }
+    const back = to ? [{ to, amountMinor }] : waysBack(order, amountMinor)
+    const refunds = [...order.refunds, ...refundsOf(back, lines, { by, reason, numbers })]
+    const method = back.length === 1 && { method: back[0]?.to.method }
     return {
-      order: { ...withReturned(order, goods, operationId), refunds: [...order.refunds, refund] },
+      order: { ...withReturned(order, goods, operationId), refunds },
       action: 'refund',
-      detail: { amountMinor, currency: order.currency, method: to.method, tickets: lines.length },
-      others: await creditOf(connection, order, [{ to, amountMinor }]),
+      detail: { amountMinor, currency: order.currency, ...method, tickets: lines.length },
+      others: await creditOf(connection, order, back),
     }
   }
 }
@@ -103,17 +98,7 @@ export function voidPlan(
     if (order.refunds.length > 0 || order.exchanges) throw notPlain(order)
     const captured = order.payments.filter(({ status }) => status === 'captured')
     const back = captured.map(payment => ({ to: wayBack(payment), amountMinor: payment.amountMinor }))
-    const refunds = back.map(
-      ({ to, amountMinor }, n): Refund => ({
-        refundId: `${operationId}.${n + 1}`,
-        operationId,
-        amountMinor,
-        by: by.username,
-        lines: n === 0 ? order.lines.map(placeOf) : [],
-        ...moneyBack(to, numbers),
-        ...(reason && { reason }),
-      }),
-    )
+    const refunds = refundsOf(back, order.lines, { by, reason, numbers })
     return {
       order: { ...withReturned(order, order.goods ?? [], operationId), status: 'void', refunds },
       action: 'void',
@@ -125,6 +110,26 @@ export function voidPlan(
       others: await creditOf(connection, order, back),
     }
   }
+}
+
+/** One refund for each way back. The first lists the tickets. A reference shows that a card has its money already. */
+export function refundsOf(
+  back: readonly { to: RefundMethod; amountMinor: number }[],
+  lines: readonly TicketLine[],
+  { by, reason, numbers }: { by: Seller; reason?: string | undefined; numbers: StepNumbers },
+): Refund[] {
+  const { operationId } = numbers
+  return back.map(({ to, amountMinor }, n) => ({
+    refundId: `${operationId}.${n + 1}`,
+    operationId,
+    amountMinor,
+    by: by.username,
+    lines: n === 0 ? lines.map(placeOf) : [],
+    ...(by.refundsByHand && to.method === 'card' && !to.reference && amountMinor > 0
+      ? { method: to.method, status: 'due' as const, at: numbers.at }
+      : moneyBack(to, numbers)),
+    ...(reason && { reason }),
+  }))
 }
 
 /** An order that was refunded or exchanged in part cannot be undone as a whole; what is left of it can be refunded. */

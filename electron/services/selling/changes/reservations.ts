@@ -1,6 +1,11 @@
+import type { WantedPiece } from '#shared/contract/goods'
 import { depositedMinor, restMinor } from '#shared/domain/deposits'
+import type { Order, Refund } from '#shared/domain/order'
+import { goodsMinor } from '#shared/domain/order-rules'
 import { Refusal } from '#shared/errors/refusals'
 import type { Connection } from '../../../cluster/model'
+import type { Uses } from '../../uses'
+import { goodsOf } from '../sales/goods'
 import type { Seller } from '../seller'
 import { captured, paidOr, waitingOrSold } from './card-payments'
 import { withDepositsBack } from './deposits'
@@ -15,12 +20,19 @@ import { paymentsOf, requirePaid, type Tender } from './tenders'
  * for the device, and can neither expire nor be released meanwhile, unless the money `isTaken` already.
  */
 export function collectPlan(
-  connection: Connection,
-  step: { operationId: string; terminalId: string; payments: readonly Tender[]; isTaken?: boolean },
+  options: Uses<'connection' | 'replica' | 'terminalId'>,
+  step: {
+    operationId: string
+    payments: readonly Tender[]
+    goods?: readonly WantedPiece[] | undefined
+    isTaken?: boolean
+  },
 ): PlanStep {
-  const { operationId, terminalId, payments, isTaken } = step
-  return async (order, numbers) => {
-    requireStatus(order, 'reserved')
+  const { connection, terminalId } = options
+  const { operationId, payments, goods, isTaken } = step
+  return async (reserved, numbers) => {
+    requireStatus(reserved, 'reserved')
+    const order = goods ? await withGoods(options, reserved, goods) : reserved
     requirePaid(payments, restMinor(order), order.currency)
     const money = { status: 'pending' as const, askedAt: terminalId, at: numbers.at }
     const asked = paymentsOf(payments, operationId, money)
@@ -30,6 +42,20 @@ export function collectPlan(
       ...paidOr('payment-begun', waitingOrSold(order, all, { terminalId, numbers })),
       others: await giftsSpent(connection, payments, order.currency),
     }
+  }
+}
+
+async function withGoods(
+  options: Uses<'connection' | 'replica'>,
+  order: Order,
+  wanted: readonly WantedPiece[],
+): Promise<Order> {
+  requireNoInvoice(order)
+  const { goods } = await goodsOf(options, wanted, { ...order, isPaid: false })
+  return {
+    ...order,
+    goods: [...(order.goods ?? []), ...goods],
+    totalMinor: order.totalMinor + goodsMinor(goods),
   }
 }
 
@@ -68,18 +94,20 @@ export function releasePlan(connection: Connection, by: Seller, step: ReleaseRea
   }
 }
 
-/** Records that due money was paid back: the charges of a released order, or the refund for a cancelled event. */
-export function paidBackPlan(by: Seller): PlanStep {
+/** Records that due money was paid back: all of it, or `only` the card refunds of that step. */
+export function paidBackPlan(by: Seller, only?: string): PlanStep {
+  const isMeant = ({ status, method, operationId }: Refund) =>
+    status === 'due' && (!only || (operationId === only && method === 'card'))
   return (order, numbers) => {
-    const charged = order.payments.filter(({ status }) => status === 'refund-due')
-    const due = order.refunds.filter(({ status }) => status === 'due')
+    const charged = order.payments.filter(({ status }) => status === 'refund-due' && !only)
+    const due = order.refunds.filter(isMeant)
     if (charged.length + due.length === 0)
       throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
     const payments = order.payments.map(payment =>
-      payment.status === 'refund-due' ? { ...payment, status: 'refunded' as const } : payment,
+      charged.includes(payment) ? { ...payment, status: 'refunded' as const } : payment,
     )
     const refunds = order.refunds.map(refund =>
-      refund.status === 'due'
+      isMeant(refund)
         ? {
             ...refund,
             status: 'paid' as const,

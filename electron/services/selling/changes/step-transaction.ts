@@ -2,13 +2,15 @@ import type { Action } from '#shared/contract/actions'
 import { withCashRounded } from '#shared/domain/cash'
 import type { Order, StepId } from '#shared/domain/order'
 import { givenBetween } from '#shared/domain/yes'
+import type { DoneAlone } from '#shared/drawer/alone'
 import { type OrderChange, settlesWaitingCash } from '#shared/drawer/posted-step'
 import type { KeyValue, Txn } from '../../../cluster/model'
 import { get, packed, put, unchanged } from '../../../cluster/txn'
-import { keyspace, type Ledger } from '../../../keyspace'
+import { aloneKey, keyspace, type Ledger } from '../../../keyspace'
 import { houseCharges } from '../../../replica'
 import type { Entry, LedgerSnapshot } from '../../book'
 import { instantOf } from '../../clock'
+import { houseDay } from '../../house-day'
 import { begunIn, joinShift, type PostingOptions, posted, shiftFor } from '../../posting'
 import type { Uses } from '../../uses'
 import { dealOfStep } from '../journal/deals'
@@ -64,7 +66,9 @@ export async function planned(
     },
   })
   const given = { ...givenBetween(before.order, step.order), isLate: step.isLate ?? false }
-  const entry = entryOf(by, step, { operationId, ...approvalOf(by, step.action, given) })
+  const approval = approvalOf(by, step.action, given)
+  const alone = approval.approvedBy && by.aloneBecause
+  const entry = entryOf(by, step, { operationId, ...(alone ? { alone } : approval) })
   const operations = [...before.order.operations, operationId]
   const rounded = withCashRounded(step.order, houseCharges(options.replica.state), before.order)
   const change = { before: before.order, after: { ...rounded, operations }, operationId }
@@ -81,10 +85,31 @@ export async function planned(
   const freed = await vouchersFreed(connection, before.order, order)
   const others: Other[] = [...(step.others ?? []), ...freed, ...(other ? [other] : [])]
   if (order.goods) others.push(...(await giftsChanged(connection, before.order, order, others)))
+  if (alone) {
+    const { orderId, number, currency } = order
+    const day = shift?.day ?? houseDay(options.replica.state, clock.now())
+    const money = { amountMinor: given.backMinor ?? 0, currency }
+    others.push(
+      awaitingApproval({
+        operationId,
+        day,
+        at,
+        by: by.username,
+        order: { orderId, number },
+        reason: alone,
+        ...money,
+      }),
+    )
+  }
   ledger = withAsked(booked.ledger, terminalId, order)
   const deal = step.isUnattended ? undefined : dealOfStep(before.order, order, step.action)
   const made = txnOf(options, before, latest, ledger, { ...entry, posting }, { order, others })
   return { order, deal, others, ...made }
+}
+
+function awaitingApproval(done: DoneAlone): Other {
+  const key = aloneKey(done)
+  return { key, modRevision: 0, ops: [put(key, keyspace.alone.encode(done))] }
 }
 
 /** A step without a customer at the counter belongs to no shift, whichever till carries it out. */
@@ -135,7 +160,7 @@ function txnOf(
 function entryOf(
   by: Approved,
   { order, action, detail }: StepPlan,
-  more: { operationId: string; approvedBy?: string },
+  more: { operationId: string; approvedBy?: string; alone?: string },
 ): Entry {
   // The detail still matches its action, but the compiler loses that through a spread.
   const done = { action, detail: { number: order.number, ...detail, ...more } } as Action

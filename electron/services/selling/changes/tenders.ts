@@ -9,12 +9,6 @@ export type Tender = z.infer<typeof collectTender>
 /** How money is given back. A gift card is credited. */
 export type RefundMethod = z.infer<typeof refundMethod>
 
-/** How money goes back the way it came. */
-export function wayBack({ method, reference }: Payment): RefundMethod {
-  if (method === 'gift') return { method, code: reference ?? '' }
-  return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
-}
-
 /**
  * @throws Refusal `PAYMENT_WRONG` unless the tenders settle exactly `dueMinor`. `withCashRounded` checks that the cash
  * is enough.

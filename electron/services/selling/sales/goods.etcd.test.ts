@@ -3,8 +3,7 @@ import type { WantedPiece } from '#shared/contract/goods'
 import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/domain/ids'
 import { goodsMinor, openCard, taxesIn } from '#shared/domain/order-rules'
-import { put } from '../../../cluster/txn'
-import { keyspace, versionOf } from '../../../keyspace'
+import { keyspace, releaseLevel, versionOf } from '../../../keyspace'
 import { closeWith, openShift, sellFor } from '../../../testing/drawer-house'
 import {
   aGift,
@@ -14,6 +13,7 @@ import {
   startGoodsHouse,
   stepOn,
 } from '../../../testing/goods-house'
+import { enrolOlderTill } from '../../../testing/older-till'
 import { cash } from '../../../testing/terminal'
 import { readLevel } from '../../house-level'
 
@@ -93,6 +93,7 @@ it('keeps a gift card worth nothing until its order is paid, and takes it back o
   await refused(page.orders.refund({ ...stepOn(order), ...toItself }), 'GIFT_TOO_LOW')
   await page.orders.void(stepOn(order))
   await refused(spend(), 'GIFT_TOO_LOW')
+  await page.orders.paidBack(stepOn(order))
   expect(await house.figures()).toMatchObject({ heldMinor: 0, expectedMinor: 100_00 })
 })
 
@@ -143,16 +144,16 @@ it('cancels what is left of a card that a manager issued with a wrong sum', asyn
   await refused(issue('G1', 50_00), 'CODE_TAKEN')
 })
 
-it('raises a new house with its first goods, at a cashier’s till, and not before', async () => {
+it('raises a house without older tills with its first goods, at a cashier’s till, and not before', async () => {
   await using house = await startGoodsHouse({ isRaised: false })
   expect((await house.cashier.system.welcome()).goods?.isRaised).toBe(true)
   await sellFor(house.cashier, 'cash')
   expect(await readLevel(house.keys)).toBe(1)
   await sell(house.cashier, [aProgramme])
-  expect(await readLevel(house.keys)).toBe(4)
+  expect(await readLevel(house.keys)).toBe(releaseLevel)
 })
 
-it('raises a new house with the first goods that are put aside, and not with a basket of tickets alone', async () => {
+it('raises a house without older tills with the first goods that are put aside, and not with a basket of tickets alone', async () => {
   await using house = await startGoodsHouse({ isRaised: false })
   const putAside = async (slot: number, more = {}) => {
     const { basketId } = await holdSeats(house.cashier, slot)
@@ -161,7 +162,7 @@ it('raises a new house with the first goods that are put aside, and not with a b
   await putAside(0)
   expect(await readLevel(house.keys)).toBe(1)
   await putAside(1, { goods: [aGift('G1', 5_00)] })
-  expect(await readLevel(house.keys)).toBe(4)
+  expect(await readLevel(house.keys)).toBe(releaseLevel)
 })
 
 it('keeps the goods of a basket that is put aside, for whichever till recalls it', async () => {
@@ -194,11 +195,7 @@ it('keeps the goods of a basket that is put aside, for whichever till recalls it
 it('sells no goods beside an older till until the house is raised, and stores plain orders as it reads them', async () => {
   await using house = await startGoodsHouse({ isRaised: false })
   const { manager: page } = house
-  const older = { terminalId: 'T09', name: 'Foyer', enrolledAt: new Date().toISOString(), folder: '' }
-  await house.keys.txn({
-    compare: [],
-    success: [put(keyspace.terminal.key('T09'), keyspace.terminal.encode(older))],
-  })
+  await enrolOlderTill(house.keys)
   await expect.poll(async () => (await page.system.welcome()).goods?.isRaised).toBe(false)
   await refused(sell(page, [aGift('G1', 5_00)]), 'HOUSE_NOT_RAISED')
   await page.settings.raiseLevel({})
@@ -217,6 +214,7 @@ it('leaves today’s cash alone when yesterday’s card sale is refunded today',
   const shift = await openShift(page, 1, 100_00)
   const places = order.lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   await page.orders.refund({ ...stepOn(order), places, amountMinor: 15_00, to: { method: 'card' } })
+  await page.orders.paidBack(stepOn(order))
 
   const today = await closeWith(page, shift, 100_00)
   expect(today.report.sections).toMatchObject([

@@ -6,7 +6,6 @@ import { settingOf } from '../../../replica'
 import type { Uses } from '../../uses'
 import { giftMade } from '../changes/sold-gifts'
 import type { Other } from '../changes/step-plan'
-import type { Making } from './order-transactions'
 
 /**
  * The goods of a new order, and the writes that make its gift cards in the same transaction.
@@ -15,7 +14,7 @@ import type { Making } from './order-transactions'
 export async function goodsOf(
   { connection, replica }: Uses<'connection' | 'replica'>,
   wanted: readonly WantedPiece[],
-  { orderId, currency, making }: { orderId: string; currency: string; making: Making },
+  { orderId, currency, isPaid }: { orderId: string; currency: string; isPaid: boolean },
 ): Promise<{ goods: GoodsLine[]; others: Other[] }> {
   const articles = settingOf(replica.state, 'articles')?.articles ?? []
   const goods = wanted.map((piece): GoodsLine => {
@@ -28,7 +27,7 @@ export async function goodsOf(
   })
   const gifts = wanted.filter(piece => piece.kind === 'gift')
   requireFewAndDistinct(gifts.map(({ code }) => code))
-  const sale = { orderId, currency, isPaid: making.status === 'sold' }
+  const sale = { orderId, currency, isPaid }
   return { goods, others: await Promise.all(gifts.map(gift => giftMade(connection, gift, sale))) }
 }
 

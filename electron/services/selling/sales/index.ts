@@ -15,6 +15,7 @@ import { goodsOf } from './goods'
 import { createOrderMaker } from './make-order'
 import { commitTxn, type Making, type Sale } from './order-transactions'
 import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
+import { splitReservation } from './split-reservation'
 
 /**
  * Turns places into orders.
@@ -22,10 +23,11 @@ import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
  */
 export interface Sales
   extends Service<
-    'selling',
-    'commit' | 'quote' | 'reserve' | 'invoice' | 'beginPayment' | 'sellAtOnce' | 'sellGoods',
-    Approved
-  > {
+      'selling',
+      'commit' | 'quote' | 'reserve' | 'invoice' | 'beginPayment' | 'sellAtOnce' | 'sellGoods',
+      Approved
+    >,
+    Service<'orders', 'splitReservation', Approved> {
   /** A sale's definite outcome: the order, or undefined once it can never be made. */
   settle(orderId: string): Promise<SaleReceipt | undefined>
 }
@@ -51,7 +53,7 @@ export function createSales(options: SalesOptions): Sales {
   ) => {
     const { discounts, others } = await discounted(connection, vouchers, lines, houseNow(options))
     const { goods, others: gifts = [] } = wanted
-      ? await goodsOf(options, wanted, { orderId, currency, making })
+      ? await goodsOf(options, wanted, { orderId, currency, isPaid: making.status === 'sold' })
       : {}
     const { charges, totalMinor } = priced(options, { currency, lines, discounts, goods })
     if (making.status !== 'reserved') requirePaid(making.payments, totalMinor, currency)
@@ -145,6 +147,8 @@ export function createSales(options: SalesOptions): Sales {
 
     sellAtOnce: (seller, input) => sellAtOnce(seller, input).then(made),
     sellGoods,
+    splitReservation: (seller, input) =>
+      splitReservation(options, orders, seller, input).then(order => made(order).order),
 
     settle: async orderId => {
       const order = await orders.settle(orderId)

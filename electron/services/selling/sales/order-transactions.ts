@@ -35,6 +35,8 @@ export type Making =
       until: string
       customerName?: string | undefined
       customerPhone?: string | undefined
+      /** For tickets that are split off a reservation: what they keep of it. */
+      keeps?: Pick<Order, 'splitFrom' | 'note' | 'fees' | 'taxes' | 'totalMinor'>
     }
   | { status: 'reserved'; invoice: Pick<Invoice, 'dueAt' | 'buyer'> }
 
@@ -108,6 +110,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
       making.status === 'reserved' ? [] : paymentsOf(making.payments, orderId, moneyOf(making.status)),
     refunds: [],
     operations: [],
+    ...('keeps' in making && making.keeps),
   }
   return { order: withCashRounded(order, sale.charges), ledger: withAsked(next, terminalId, order) }
 

@@ -17,8 +17,8 @@ it.each([
   expect(Object.keys(staffProblems(mira, record, { ...emptyStaffDraft, ...secrets }))).toEqual(fields)
 })
 
-it('asks for a PIN only where somebody gives approvals', () => {
+it('asks for a PIN only for staff who can sign in', () => {
   expect(hasPin(mira)).toBe(true)
-  expect(hasPin({ ...mira, role: 'cashier' })).toBe(false)
+  expect(hasPin({ ...mira, role: 'cashier' })).toBe(true)
   expect(hasPin({ ...mira, state: 'disabled' })).toBe(false)
 })

@@ -1,4 +1,4 @@
-import { pin as pinRule } from '#shared/contract/approvals'
+import { pin as pinRule } from '#shared/contract/session'
 import { type StaffRecord, staffRecord, type UserSummary } from '#shared/contract/users'
 import { mayCall } from '#shared/domain/roles'
 import { accountProblems } from '../../../ui/account'
@@ -19,8 +19,8 @@ export const emptyStaffDraft: StaffDraft = { changes: {}, password: '', pin: '' 
 export const recordOf = ({ name, role, state }: UserSummary): StaffRecord =>
   staffRecord.parse({ name, role, state })
 
-/** Whether somebody with this record gives approvals, and so has a PIN. */
-export const hasPin = ({ role, state }: StaffRecord) => state === 'active' && mayCall('manager', role)
+/** Whether somebody with this record can have a PIN. */
+export const hasPin = ({ role, state }: StaffRecord) => state === 'active' && mayCall('cashier', role)
 
 /** The draft's problems, by field. */
 export function staffProblems(

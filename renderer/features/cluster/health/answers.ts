@@ -138,7 +138,7 @@ export function howLongSpace({ space, nodes }: ClusterHealth): Answer {
 }
 
 export function lastBackup(
-  { lastBackup, nextBackupAt }: ClusterHealth,
+  { lastBackup, nextBackupAt, backupsFail }: ClusterHealth,
   now: number,
   timeZone: string,
 ): Answer {
@@ -157,7 +157,7 @@ export function lastBackup(
     question,
     value: agoText(takenAt, now),
     evidence: text.evidence(sentenceStart(dayAndTime(takenAt, now, timeZone)), bytes, keys),
-    tone: now - Date.parse(takenAt) > oldBackupMs ? 'warn' : 'ok',
+    tone: backupsFail || now - Date.parse(takenAt) > oldBackupMs ? 'warn' : 'ok',
   }
 }
 

@@ -89,7 +89,9 @@ function atSales({ sales, tills }: MissingSales): ToDo[] {
   return items
 }
 
-function atBackups({ lastBackup, nextBackupAt, mayMaintain }: ClusterHealth): ToDo[] {
+function atBackups({ lastBackup, nextBackupAt, backupsFail, mayMaintain }: ClusterHealth): ToDo[] {
+  if (backupsFail)
+    return [{ is: 'no-backup', ...healthText.backup.failing, isUrgent: false, page: 'backups' }]
   if (lastBackup || nextBackupAt) return []
   const { noneWhy: says, next } = healthText.backup
   const item = { is: 'no-backup', says, isUrgent: false } as const

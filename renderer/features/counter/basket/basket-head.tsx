@@ -9,13 +9,14 @@ import { basketText, counterText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useAction } from '../../../ui/use-action'
 import { inTurn } from '../keys/in-turn'
+import { keyOf } from '../keys/keys'
 import { letGo } from '../letting-go'
 
 /** How many tickets, and how long they are held. */
 export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | undefined }) {
   const onlySeats = basket?.lines.every(isNumbered) === true && basket.lines.length === bill.ticketCount
   return (
-    <header className="flex min-h-11 shrink-0 flex-wrap items-center gap-x-2 px-4">
+    <header className="flex min-h-9 shrink-0 flex-wrap items-center gap-x-2 px-4">
       <h2 className="whitespace-nowrap text-panel">
         {bill.ticketCount === 0
           ? basketText.goods.count(bill.goods.length)
@@ -87,7 +88,7 @@ function ExtendButton({ isUrgent }: { isUrgent: boolean }) {
     <Button
       size="small"
       kind={isUrgent ? 'danger' : 'plain'}
-      keys={basketText.extendKey}
+      keys={keyOf('extend')}
       busy={busy}
       disabled={!isOpen}
       onClick={() => void run()}

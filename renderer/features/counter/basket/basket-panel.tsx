@@ -24,7 +24,7 @@ import { AtDevice } from './at-device'
 import { BasketHead } from './basket-head'
 import { useBasketTool } from './basket-tool'
 import { BillLines } from './bill-lines'
-import { BuyerField } from './buyer/buyer-field'
+import { BuyerButton, BuyerField } from './buyer/buyer-field'
 import { useCorrecting } from './correcting'
 import { CutShortStrips } from './cut-short/cut-short-strips'
 import { LastSaleStrip } from './last-sale-strip'
@@ -58,7 +58,8 @@ export function BasketPanel() {
   const mailed = useMailing(state => state.orderId)
   const tool = useBasketTool(state => state.tool)
   // A payment form replaces the tools: together they would leave no room for the lines.
-  const isForm = useTender(state => state.panel !== 'notes') || isDrawerAsking
+  const isForm = (useTender(state => state.panel !== 'notes') && !tool) || isDrawerAsking
+  const hasBuyer = useTill(state => state.buyer !== undefined)
   const isLost = sale.step === 'checking' || sale.step === 'not-sold'
   // The lost-answer card shows the tickets while the sale is checked; the order shows them during a card payment.
   const isElsewhere = sale.step === 'checking' || sale.step === 'device' || sale.step === 'settling'
@@ -69,9 +70,10 @@ export function BasketPanel() {
     ? { ...whole, ticketCount: 0, itemCount: 0, discounts: [], fees: [], taxes: [] }
     : whole
   return (
+    // Containment makes a price key quick, but would cut off a form that floats beside the basket.
     <aside
       aria-label={counterText.basket}
-      className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface contain-strict"
+      className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface contain-strict has-[.fixed]:contain-none"
     >
       <CutShortStrips isBrief={whole.itemCount > 0} />
       <LeftOrderStrips />
@@ -112,7 +114,7 @@ export function BasketPanel() {
         {exchange && <ReturningLines bill={whole} />}
       </div>
       {bill.ticketCount > 0 && basket && <RestrictedViews lines={basket.lines} />}
-      {bill.ticketCount > 0 &&
+      {(bill.ticketCount > 0 || hasBuyer || tool === 'buyer') &&
         sale.step === 'open' &&
         !isForm &&
         (tool ?? 'buyer') === 'buyer' &&
@@ -135,6 +137,7 @@ function EmptyBasket() {
       <p className="text-label">{counterText.emptyBasket}</p>
       <p className="text-ink-faint text-meta">{counterText.emptyBasketHint}</p>
       <div className="mt-3 grid justify-items-center gap-1.5">
+        <BuyerButton />
         <GoodsButton />
         <RecallButton />
       </div>

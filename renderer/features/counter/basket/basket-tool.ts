@@ -13,7 +13,8 @@ export function toggleTool(tool: Tool): void {
   const isOpen = useBasketTool.getState().tool === tool
   const { ticketCount, itemCount, exchange } = currentBill()
   const can = sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
-  const hasUse = tool === 'goods' ? !exchange : tool === 'recall' ? itemCount === 0 : ticketCount > 0
+  const hasUse =
+    tool === 'goods' || tool === 'buyer' ? !exchange : tool === 'recall' ? itemCount === 0 : ticketCount > 0
   const opens = !isOpen && can && hasUse
   // One form at a time: an open payment form would hide the tool.
   if (opens) showPanel('notes')
@@ -24,8 +25,8 @@ export function closeTool(): void {
   useBasketTool.setState({ tool: undefined })
 }
 
-useTender.subscribe(({ panel }) => {
-  if (panel !== 'notes') closeTool()
+useTender.subscribe(({ panel }, before) => {
+  if (panel !== before.panel && panel !== 'notes') closeTool()
 })
 
 // Close the tool when the sale's step or the customer changes.

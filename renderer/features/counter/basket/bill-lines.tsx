@@ -177,7 +177,7 @@ function Line(props: {
       aria-busy={isGoing || undefined}
       className={classes(
         isChosen && 'bg-accent-soft shadow-[inset_3px_0_0_var(--color-accent-fill)]',
-        'grid h-11 scroll-mt-8 grid-cols-[auto_minmax(0,1fr)_auto_auto_--spacing(9)] items-center gap-x-1.5 pl-4',
+        'grid h-9 any-pointer-coarse:h-11 scroll-mt-8 grid-cols-[auto_minmax(0,1fr)_auto_auto_--spacing(9)] items-center gap-x-1.5 pl-4',
         isGoing && 'text-ink-off',
       )}
     >
@@ -208,8 +208,7 @@ function Line(props: {
       </span>
       <IconButton
         label={counterText.remove(name)}
-        size="touch"
-        className="justify-self-end"
+        className="justify-self-end any-pointer-coarse:size-11"
         disabled={isGoing}
         onClick={onRemove}
       >

@@ -9,7 +9,7 @@ export function EventHeading({ name, start }: { name: string; start: string }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
   return (
-    <h3 className="sticky low:static top-0 z-1 flex justify-between gap-2 border-line border-y bg-sunken px-4 py-1.5 low:py-0.5 font-[550] text-ink-soft text-meta">
+    <h3 className="sticky low:static top-0 z-1 flex justify-between gap-2 border-line border-y bg-sunken px-4 py-0.5 font-[550] text-ink-soft text-meta">
       <span className="truncate">{name}</span>
       <span className="shrink-0">{dayAndTime(start, now, timeZone)}</span>
     </h3>

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Button } from '../../../ui/button'
+import { Doubt } from '../../../ui/doubt'
 import { basketText, counterText } from '../../../ui/text'
 import type { failureSentence } from '../../../ui/text/failures'
 
@@ -19,6 +20,7 @@ export function FormFoot({ failure, onLeave, children }: FormFootProps) {
           {failure.what} {failure.next}
         </p>
       )}
+      <Doubt />
       <div className="flex justify-end gap-1.5">
         <Button kind="quiet" size="touch" keys={counterText.keys.escape} onClick={onLeave}>
           {basketText.cancel}

@@ -8,7 +8,8 @@ import { classes } from '../../../ui/classes'
 import { dayAndTime, shortDay } from '../../../ui/dates'
 import { Kbd } from '../../../ui/kbd'
 import { orderPath } from '../../../ui/paths'
-import { basketText, counterText, formatMoney, tenderText } from '../../../ui/text'
+import { basketText, counterText, formatMoney, stateWords, tenderText } from '../../../ui/text'
+import { keyOf } from '../keys/keys'
 import { useIsKeyPressed } from '../keys/use-is-key-pressed'
 import { correctCash } from './correcting'
 
@@ -24,19 +25,36 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
   const canUndo = isOwn && canBeUndone(sale)
   const hasChange = changeMinor > 0
   const isUnpaid = sale.as === 'reserved' || sale.as === 'invoice'
-  const isLarge = !useIsKeyPressed() && !hasNext && hasChange && !isUnpaid
+  const isLarge = !useIsKeyPressed() && hasChange && !isUnpaid
   const canCorrect = isOwn && sale.as === 'cash' && totalMinor > 0
   const sum = isUnpaid
     ? formatMoney(totalMinor, currency)
     : hasChange
       ? formatMoney(changeMinor, currency)
-      : counterText.noChangeToGive
+      : sale.as === 'cash' && counterText.noChangeToGive
   const sumLook = classes(
     'shrink-0 tabular-nums',
     isUnpaid ? 'text-label' : isLarge ? 'text-change' : hasChange ? 'text-title' : 'text-label',
     !isUnpaid && 'text-ok',
     isLarge && 'order-last basis-full',
   )
+  const methods =
+    sale.as === 'paid' ? tenderText.paidBy([...new Set(sale.back.map(({ method }) => method))]) : ''
+  // The next customer's tickets need the room.
+  if (hasNext)
+    return (
+      <section
+        role="status"
+        aria-label={counterText.lastSale}
+        className="flex h-6 shrink-0 items-center gap-1.5 border-line border-b bg-sunken px-4 text-ink-soft text-meta"
+      >
+        <span className="min-w-0 grow truncate">{titleOf(sale, timeZone)}</span>
+        <Link href={orderPath(orderId)} className="shrink-0 underline underline-offset-2 hover:text-ink">
+          {number}
+        </Link>
+        {hasChange && !isUnpaid && <span className="font-semibold text-ink tabular-nums">{sum}</span>}
+      </section>
+    )
   return (
     <section
       role="status"
@@ -64,6 +82,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
                 : tenderText.notPaidYet
               : counterText.paid(hasChange ? tenderedMinor : totalMinor, currency)}
           </span>
+          {methods && ` ${methods}`}
         </p>
       </div>
       {canCorrect ? (
@@ -72,7 +91,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
           aria-label={basketText.cashCorrection.open}
           title={basketText.cashCorrection.open}
           onClick={() => correctCash(orderId)}
-          aria-keyshortcuts="C"
+          aria-keyshortcuts={keyOf('lastOrder')}
           className={classes(
             '-mx-1.5 flex min-h-11 items-center gap-1.5 rounded-control px-1.5 hover:bg-hover',
             sumLook,
@@ -80,7 +99,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
         >
           {sum}
           <Pencil size={12} aria-hidden />
-          {isLarge && <Kbd>{tenderText.correctKey}</Kbd>}
+          {isLarge && <Kbd>{keyOf('lastOrder')}</Kbd>}
         </button>
       ) : (
         <p className={sumLook}>{sum}</p>
@@ -89,7 +108,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
         <Button
           kind="quiet"
           size="touch-tight"
-          keys={hasChange && !isLarge ? undefined : tenderText.undoKey}
+          keys={hasChange && !isLarge ? undefined : keyOf('undo')}
           onClick={undoing.ask}
         >
           {tenderText.undo}
@@ -99,8 +118,13 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
   )
 }
 
-function titleOf({ as, checked, changeMinor, until, invoice = '' }: LastSale, timeZone: string): string {
+function titleOf(
+  { as, checked, changeMinor, until, depositMinor, invoice = '' }: LastSale,
+  timeZone: string,
+): string {
   const hasChange = changeMinor > 0
+  // A reservation with a deposit does not expire.
+  if (as === 'reserved' && depositMinor) return stateWords.reserved
   if (as === 'reserved' && until) return tenderText.lastReserved(dayAndTime(until, Date.now(), timeZone))
   if (as === 'invoice' && until) return tenderText.lastInvoiced(invoice, shortDay(until, timeZone))
   if (checked && !hasChange) return as === 'paid' ? counterText.foundPaid : counterText.foundSoldExact

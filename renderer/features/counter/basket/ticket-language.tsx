@@ -5,6 +5,7 @@ import { useTill } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { languagesText } from '../../../ui/text'
+import { keyOf } from '../keys/keys'
 
 /** Gives this customer's tickets the next language. The next customer gets the house's again. */
 export function nextTicketLanguage(): void {
@@ -31,7 +32,7 @@ export function TicketLanguage() {
       <Button
         kind="quiet"
         size="tight"
-        keys="T"
+        keys={keyOf('ticketLanguage')}
         onMouseDown={event => event.preventDefault()}
         onClick={nextTicketLanguage}
       >

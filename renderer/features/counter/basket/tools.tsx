@@ -1,4 +1,4 @@
-import { Archive, ArchiveRestore, BadgePercent, Tag, X } from 'lucide-react'
+import { ArchiveRestore, X } from 'lucide-react'
 import { useState } from 'react'
 import { isRefusal } from '#shared/errors/refusals'
 import { useAside } from '../../../stores/aside'
@@ -7,6 +7,7 @@ import { Button, IconButton } from '../../../ui/button'
 import { basketText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useExchangeNow } from '../exchange'
+import { keyOf } from '../keys/keys'
 import { useFormAction } from '../keys/use-form-action'
 import { closeTool, toggleTool, useBasketTool } from './basket-tool'
 import { LineForm } from './line-form'
@@ -23,7 +24,7 @@ export function BasketTools({ currency }: { currency: string }) {
   if (tool === 'aside') return <AsideForm />
   if (tool === 'price') return <PriceForm currency={currency} />
   return (
-    <div className="grid gap-1 border-line border-t p-1.5 low:py-0">
+    <div className="grid gap-1 border-line border-t px-1.5 py-0.5 low:py-0">
       {vouchers.length > 0 && (
         <ul className="flex flex-wrap gap-1.5 px-1">
           {vouchers.map(code => (
@@ -45,33 +46,15 @@ export function BasketTools({ currency }: { currency: string }) {
       )}
       <fieldset aria-label={basketText.tools} className="flex justify-between px-1">
         {!isExchanging && (
-          <Button
-            kind="quiet"
-            size="tight"
-            icon={<Tag size={16} aria-hidden />}
-            keys={basketText.voucherKey}
-            onClick={() => toggleTool('voucher')}
-          >
+          <Button kind="quiet" size="tight" keys={keyOf('voucher')} onClick={() => toggleTool('voucher')}>
             {basketText.voucher}
           </Button>
         )}
-        <Button
-          kind="quiet"
-          size="tight"
-          icon={<BadgePercent size={16} aria-hidden />}
-          keys={basketText.price.key}
-          onClick={() => toggleTool('price')}
-        >
+        <Button kind="quiet" size="tight" keys={keyOf('reprice')} onClick={() => toggleTool('price')}>
           {basketText.price.tool}
         </Button>
         {!isExchanging && (
-          <Button
-            kind="quiet"
-            size="tight"
-            icon={<Archive size={16} aria-hidden />}
-            keys={basketText.putAsideKey}
-            onClick={() => toggleTool('aside')}
-          >
+          <Button kind="quiet" size="tight" keys={keyOf('putAside')} onClick={() => toggleTool('aside')}>
             {basketText.putAside}
           </Button>
         )}
@@ -146,7 +129,7 @@ export function RecallButton() {
     <Button
       size="touch"
       icon={<ArchiveRestore size={16} aria-hidden />}
-      keys={basketText.recallKey}
+      keys={keyOf('recall')}
       onClick={() => toggleTool('recall')}
     >
       {basketText.waiting(waiting)}

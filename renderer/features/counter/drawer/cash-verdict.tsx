@@ -5,9 +5,23 @@ import type { Shift } from '#shared/drawer/shift'
 import { Callout } from '../../../ui/banner'
 import { orderPath } from '../../../ui/paths'
 import { formatMoney } from '../../../ui/text'
-import { drawerText } from '../../../ui/text/later'
+import { drawerPaperText, drawerText } from '../../../ui/text/later'
 
 const text = drawerText.verdict
+
+/** Names each card terminal whose total differs from what its till took by card. */
+export function CardsVerdict({ shift }: { shift: Shift }) {
+  const { cardMachines = [], cardsExpected = {} } = shift.counts.at(-1) ?? {}
+  return cardMachines.map(({ terminalId, amountMinor }) => {
+    const minor = amountMinor - (cardsExpected[terminalId] ?? amountMinor)
+    const sum = text[minor < 0 ? 'short' : 'over'](formatMoney(Math.abs(minor), shift.currency))
+    return (
+      minor !== 0 && (
+        <Callout key={terminalId} tone="warn" title={`${drawerPaperText.cardMachine(terminalId)}: ${sum}`} />
+      )
+    )
+  })
+}
 
 /** Says whether the cash of one currency is right. With `causes`, also what may explain a difference. */
 export function CashVerdict(props: { shift: Shift; section: Section; causes?: readonly Cause[] }) {

@@ -8,8 +8,10 @@ import { timeOfDay } from '../../../ui/dates'
 import { drawerText } from '../../../ui/text/later'
 import { carryOut } from '../keys/commands'
 import { inTurn } from '../keys/in-turn'
+import { keyOf } from '../keys/keys'
 import { shiftToResume } from './acts'
 import { sellingShift } from './rules/trays'
+import { useStarted } from './started'
 import { drawerName } from './words'
 
 const text = drawerText.line
@@ -19,6 +21,7 @@ export function DrawerLine() {
   const house = useDrawers()
   const shutAt = usePaper(paper => (paper.known ? paper.drawerShutAt : undefined))
   const timeZone = useTimeZone()
+  const started = useStarted(now => now.says)
   if (!house) return null
   const shift = sellingShift(house)
   const isSpent = !shift && house.here !== undefined
@@ -37,17 +40,22 @@ export function DrawerLine() {
           {text.shut(timeOfDay(shutAt, timeZone))}
         </p>
       )}
+      {started && (
+        <p role="status" className="w-full pt-2 font-semibold text-ok">
+          {started}
+        </p>
+      )}
       <Inbox size={16} aria-hidden className="narrow:hidden shrink-0" />
-      <p aria-live="polite" className="min-w-0 flex-1 leading-3.5">
+      <p aria-live="polite" className="min-w-min flex-1 leading-3.5">
         {shift ? drawerName(shift.drawer) : isSpent ? text.needsNew : text.none}
       </p>
       <Button
         kind="quiet"
         size="tight"
-        keys="S"
+        keys={keyOf('tray')}
         onClick={() => inTurn(() => carryOut({ does: 'tray', key: '', at: 0 }))}
       >
-        {shift ? drawerText.acts.takeOut : drawerText.acts.putIn}
+        {drawerText.acts[shift ? 'takeOut' : isOut ? 'putIn' : 'open']}
       </Button>
     </section>
   )

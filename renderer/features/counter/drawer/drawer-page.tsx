@@ -1,12 +1,15 @@
-import { useState } from 'react'
+import { useEffect, useEffectEvent, useState } from 'react'
 import { useLocation } from 'wouter'
 import type { DrawersState, Interim } from '#shared/contract/drawers'
 import type { SessionUser } from '#shared/contract/session'
 import { type Drawer, markOf, safe, tillOf } from '#shared/drawer/shift'
+import { useDrawerWish } from '../../../stores/drawers'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import type { Chord } from '../../../ui/chord'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { countPath } from '../../../ui/paths'
 import { drawerText as text } from '../../../ui/text/later'
@@ -18,26 +21,31 @@ import { MovementForm } from './movement-form'
 import { NoSaleForm } from './no-sale-form'
 import { OpeningForm } from './opening-form'
 import { InterimReport } from './report/interim-report'
-import { type Act, allowedWith, movementKinds } from './rules/allowed'
+import { type Act, allowedWith, bringsCash, movementKinds } from './rules/allowed'
 import { ScrollingPage } from './scrolling-page'
+import { ShiftActivity } from './shift-activity'
+import { SpotCountForm } from './spot-count-form'
 import { StandingTag } from './standing-tag'
+import { useStarted } from './started'
 import { drawerName } from './words'
 
-/** The key of each act, in the order of the buttons. Those that share a key exclude each other. */
-const keys: Record<Act, string> = {
-  open: 'S',
-  putIn: 'S',
-  takeOut: 'S',
-  count: 'C',
-  move: 'M',
-  interim: 'X',
-  noSale: 'O',
-  takeOver: 'T',
+/** The key of each act, in the order of the buttons. The first that is allowed is the main one. Those that share a key exclude each other. */
+const keys: Record<Act, Chord> = {
+  open: 'Alt+S',
+  putIn: 'Alt+S',
+  count: 'Alt+C',
+  takeOut: 'Alt+S',
+  cashIn: 'Alt+I',
+  cashOut: 'Alt+M',
+  spot: 'Alt+K',
+  interim: 'Alt+X',
+  noSale: 'Alt+O',
+  takeOver: 'Alt+T',
 }
 
 /** What stands below the buttons. */
 type Shown =
-  | { is: 'open' | 'move' | 'noSale' }
+  | { is: 'open' | 'cashIn' | 'cashOut' | 'spot' | 'noSale' }
   | { is: 'moved'; moved: Moved }
   | { is: 'x'; interim: Interim }
 
@@ -57,7 +65,8 @@ export function DrawerPage({
   const [tries] = useState(createTryIds)
   const { state, run } = useAction(async (act: Act) => {
     leave()
-    if (act === 'open' || act === 'move' || act === 'noSale') return show({ is: act })
+    if (act === 'open' || act === 'cashIn' || act === 'cashOut' || act === 'spot' || act === 'noSale')
+      return show({ is: act })
     if (!drawer.shift) return
     const shift = markOf(drawer.shift)
     const step = { shift, operationId: tries.idFor([act, shift]) }
@@ -67,18 +76,32 @@ export function DrawerPage({
     else await terminal.drawers[act](step)
     tries.done()
   })
+  const isNew = drawer.number !== safe && !house.drawers.some(({ number }) => number === drawer.number)
   const allowed = allowedWith(drawer, house, user)
   const acts = (Object.keys(keys) as Act[]).filter(act => allowed[act])
   useOwnKeys(Object.fromEntries(acts.map(act => [keys[act], () => void run(act)])))
+  const wished = useDrawerWish(wish => wish.act)
+  const beginWished = useEffectEvent((act: Act) => {
+    useDrawerWish.setState({ act: undefined })
+    if (allowed[act]) void run(act)
+  })
+  useEffect(() => wished && beginWished(wished), [wished])
+  const started = useStarted(now => now.says)
 
   const form =
     shown?.is === 'open' && allowed.open ? (
       <OpeningForm house={house} trays={[drawer]} onLeave={leave} onDone={leave} />
-    ) : shown?.is === 'move' && allowed.move ? (
+    ) : shown?.is === 'spot' && drawer.shift ? (
+      <SpotCountForm shift={drawer.shift} onLeave={leave} />
+    ) : (shown?.is === 'cashIn' || shown?.is === 'cashOut') && allowed[shown.is] ? (
       <MovementForm
+        key={shown.is}
+        title={text.acts[shown.is]}
         house={house}
         drawer={drawer}
-        kinds={movementKinds(drawer, house, user)}
+        kinds={movementKinds(drawer, house, user).filter(
+          kind => bringsCash(kind, drawer) === (shown.is === 'cashIn'),
+        )}
         onLeave={leave}
         onDone={moved => show({ is: 'moved', moved })}
       />
@@ -86,11 +109,25 @@ export function DrawerPage({
       shown?.is === 'noSale' && <NoSaleForm onLeave={leave} />
     )
   return (
-    <ScrollingPage title={drawerName(drawer.number)} actions={<StandingTag drawer={drawer} house={house} />}>
-      <DrawerFacts house={house} drawer={drawer} />
+    <ScrollingPage
+      title={drawerName(drawer.number)}
+      actions={!isNew && <StandingTag drawer={drawer} house={house} />}
+    >
+      {isNew ? (
+        <p className="text-ink-soft">{text.facts.isNew}</p>
+      ) : (
+        <DrawerFacts house={house} drawer={drawer} />
+      )}
       <div className="flex flex-wrap gap-1.5">
-        {acts.map(act => (
-          <Button key={act} size="touch" keys={keys[act]} onClick={() => void run(act)}>
+        {acts.map((act, n) => (
+          <Button
+            key={act}
+            {...(n === 0 && !form
+              ? { kind: 'primary', size: 'touch' }
+              : { size: 'touch-tight', className: 'px-2.5' })}
+            keys={keys[act]}
+            onClick={() => void run(act)}
+          >
             {text.acts[act]}
           </Button>
         ))}
@@ -99,9 +136,17 @@ export function DrawerPage({
         <p className="text-ink-soft">{text.elsewhere}</p>
       )}
       <FailureCallout state={state} />
+      {started && <Callout tone="ok" title={started} />}
       {form && <Card className="max-w-120 p-4">{form}</Card>}
       {shown?.is === 'moved' && <MovedNote moved={shown.moved} />}
       {shown?.is === 'x' && <InterimReport house={house} interim={shown.interim} />}
+      {drawer.shift && drawer.number !== safe && shown?.is !== 'x' && (
+        <ShiftActivity
+          moved={shown?.is === 'moved' ? shown.moved.number : undefined}
+          shift={drawer.shift}
+          mayReverse={allowed.cashOut}
+        />
+      )}
     </ScrollingPage>
   )
 }

@@ -1,14 +1,16 @@
 import { useLayoutEffect, useState } from 'react'
 import type { DrawersState } from '#shared/contract/drawers'
 import { typedMinor } from '#shared/domain/money'
+import { isOddFloat } from '#shared/drawer/plausible'
 import { type Drawer, markOf } from '#shared/drawer/shift'
 import { useUser } from '../../../stores/session'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
+import { unlessDoubtful } from '../../../ui/doubt'
 import { MoneyField } from '../../../ui/money-field'
 import { Select } from '../../../ui/select'
-import { amountText, counterText } from '../../../ui/text'
+import { amountText, counterText, formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { drawerPaperText, drawerText } from '../../../ui/text/later'
 import { useChecked } from '../../../ui/use-form'
@@ -16,6 +18,7 @@ import { FormFoot } from '../basket/form-foot'
 import { useFormAction } from '../keys/use-form-action'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { trayHere, usualFloatMinor } from './rules/trays'
+import { tellStarted } from './started'
 import { drawerName, personName } from './words'
 
 const text = drawerText.opening
@@ -45,11 +48,12 @@ export function OpeningForm({ house, trays, waiting, onLeave, onDone }: OpeningP
   const { state, busy, run } = useFormAction(async () => {
     if (tray.shift) await tries.send(terminal.drawers.putIn, { shift: markOf(tray.shift) })
     else await tries.send(terminal.drawers.open, { drawer: tray.number, floatMinor: floatMinor ?? 0 })
+    if (!tray.shift) tellStarted(text.started(formatMoney(floatMinor ?? 0, currency, 'short')))
     onDone()
   })
   const { problems, submit } = useChecked(
     () => (tray.shift || floatMinor !== undefined ? {} : { float: text.noFloat }),
-    () => run(),
+    () => unlessDoubtful(!tray.shift && doubtOf(floatMinor ?? 0, usualMinor, currency), run),
   )
   const step = (by: number) => setNumber((trays[trays.indexOf(tray) + by] ?? tray).number)
   const root = useOwnKeys<HTMLFormElement>(
@@ -104,7 +108,9 @@ export function OpeningForm({ house, trays, waiting, onLeave, onDone }: OpeningP
         )}
       </div>
       <p className="text-ink-soft text-meta">
-        {tray.shift ? text.goesOn : floatMinor === tray.rest[currency] && float ? text.isRest : text.fromSafe}{' '}
+        {tray.shift
+          ? text.goesOn
+          : floatMinor !== undefined && safeText(floatMinor - (tray.rest[currency] ?? 0), currency)}{' '}
         {leaving && text.leaves(drawerName(leaving.number))}
       </p>
       <FormFoot
@@ -112,9 +118,19 @@ export function OpeningForm({ house, trays, waiting, onLeave, onDone }: OpeningP
         onLeave={onLeave}
       >
         <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={busy}>
-          {waiting?.confirm ?? drawerText.acts.putIn}
+          {waiting?.confirm ?? drawerText.acts[tray.shift ? 'putIn' : 'open']}
         </Button>
       </FormFoot>
     </form>
   )
 }
+
+function doubtOf(floatMinor: number, usualMinor: number | undefined, currency: string): string | false {
+  const usual = usualMinor ? formatMoney(usualMinor, currency) : undefined
+  return isOddFloat(floatMinor, usualMinor, currency) && text.doubt(formatMoney(floatMinor, currency), usual)
+}
+
+const safeText = (moreMinor: number, currency: string) =>
+  moreMinor === 0
+    ? text.isRest
+    : text[moreMinor > 0 ? 'fromSafe' : 'toSafe'](formatMoney(Math.abs(moreMinor), currency))

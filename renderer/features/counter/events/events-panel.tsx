@@ -1,10 +1,12 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { isListed } from '#shared/domain/event'
+import { answersTo } from '#shared/domain/folded'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
+import { useTill } from '../../../till/page-till'
 import { eventStanding } from '../../../till/rules/availability'
 import { Chip } from '../../../ui/chip'
-import { counterText } from '../../../ui/text'
+import { counterText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { awaitChoice, choiceEnds } from './awaited-choice'
 import { bestMatch } from './best-match'
@@ -30,7 +32,16 @@ export function EventsPanel({
   const [isTyping, setIsTyping] = useState(false)
   const [onlyWithSeats, setOnlyWithSeats] = useState(false)
   const { found, isSettled } = useEventSearch(text)
-  const rows = useRows(found, onlyWithSeats)
+  const rows = useRows(found, text, onlyWithSeats)
+  // A search ends with its customer.
+  useEffect(
+    () =>
+      useTill.subscribe(
+        (now, before) =>
+          now.lastSale?.orderId !== before.lastSale?.orderId && now.lastSale && !isTyping && setText(''),
+      ),
+    [isTyping],
+  )
   const known = useEvents(state => state.known)
   const choose = (eventId: string) => {
     onChoose(eventId)
@@ -120,21 +131,23 @@ function useEarlyEnter(
 }
 
 /** The list's rows. Their order changes only when events are added, removed, rescheduled or long over. */
-function useRows(found: readonly string[] | undefined, onlyWithSeats: boolean): ListRow[] {
+function useRows(found: readonly string[] | undefined, text: string, onlyWithSeats: boolean): ListRow[] {
   const timeZone = useTimeZone()
   const ids = useEvents(state => state.ids)
   const withSeats = useIdsWithSeats(onlyWithSeats)
   const now = useNow(lookEveryMs)
   return useMemo(() => {
     const { byId } = useEvents.getState()
-    const matching = found && new Set(found)
+    // Where a title has all the words, events that only mention them are left out.
+    const byTitle = found?.filter(id => answersTo(text, named(byId.get(id)?.name ?? '')))
+    const matching = found && new Set(byTitle?.length ? byTitle : found)
     const shown = ids.flatMap(id => {
       const event = byId.get(id)
       const matches = (!matching || matching.has(id)) && (!withSeats || withSeats.has(id))
       return event && matches && isListed(event, now) ? [event] : []
     })
     return rowsByDay(shown, timeZone)
-  }, [ids, found, withSeats, timeZone, now])
+  }, [ids, found, text, withSeats, timeZone, now])
 }
 
 /** The events with places left, if `wanted`. Returns the same set object while its members are unchanged. */

@@ -1,6 +1,6 @@
 import { ArrowLeftRight, Clock, X } from 'lucide-react'
 import { Link } from 'wouter'
-import { inCash } from '../../../stores/terminal'
+import { amountOf } from '#shared/drawer/figures'
 import type { Exchanged } from '../../../till/exchange/exchange-store'
 import { useExchange } from '../../../till/page-till'
 import { IconButton } from '../../../ui/button'
@@ -12,49 +12,56 @@ import { useIsKeyPressed } from '../keys/use-is-key-pressed'
 
 /** Shows the change or refund from the last exchange, until the next sale. */
 export function ExchangedStrip({ done }: { done: Exchanged }) {
-  const { orderId, number, tickets, differenceMinor, changeMinor, back, currency, checked } = done
-  const backMinor =
-    differenceMinor >= 0
-      ? changeMinor
-      : back === 'cash'
-        ? inCash(-differenceMinor, currency)
-        : -differenceMinor
-  const what =
-    differenceMinor < 0
-      ? exchangeText.handBack(back ?? 'cash')
-      : differenceMinor === 0
-        ? exchangeText.even
-        : changeMinor > 0
-          ? exchangeText.changeDue
-          : exchangeText.paidExact
+  const { orderId, number, tickets, differenceMinor, changeMinor, back, reservedMinor, currency, checked } =
+    done
+  const isReserved = reservedMinor !== undefined
+  const cashMinor = isReserved ? 0 : changeMinor + amountOf(back.filter(({ method }) => method === 'cash'))
+  const parts = back.map(({ method, amountMinor }) =>
+    method === 'cash' && !isReserved
+      ? exchangeText.handOut
+      : exchangeText.goesBackOn(formatMoney(amountMinor, currency), method),
+  )
+  const settled = isReserved
+    ? [exchangeText.reservation.costs(formatMoney(reservedMinor, currency))]
+    : back.length > 0
+      ? []
+      : [
+          differenceMinor === 0
+            ? exchangeText.even
+            : changeMinor > 0
+              ? exchangeText.changeDue
+              : exchangeText.paidExact,
+        ]
+  const what = [...settled, ...parts].join(' · ')
+  const title = isReserved ? exchangeText.reservation.done : exchangeText.done(tickets)
   // Cash is large, like a sale's change: the cashier says it aloud and counts it out.
-  const isLarge = !useIsKeyPressed() && (differenceMinor >= 0 || back === 'cash')
+  const isLarge = !useIsKeyPressed()
   return (
     <section
       role="status"
-      aria-label={exchangeText.done(tickets)}
+      aria-label={title}
       className="flex min-h-12 shrink-0 flex-wrap items-center gap-2.5 border-ok-line border-b bg-ok-soft py-1.5 pr-1 pl-4"
     >
       <ArrowLeftRight size={16} aria-hidden className="shrink-0 text-ok" />
-      <div className="min-w-0 grow">
+      <div className="min-w-0 grow basis-0">
         <p className="truncate font-semibold text-meta text-ok">
-          {checked ? exchangeText.doneChecked(tickets) : exchangeText.done(tickets)}
+          {checked && !isReserved ? exchangeText.doneChecked(tickets) : title}
         </p>
-        <p className="truncate text-ink-soft text-meta">
+        <p className="text-ink-soft text-meta">
           <Link href={orderPath(orderId)} className="select-text underline underline-offset-2 hover:text-ink">
             {number}
           </Link>
           {` · ${what}`}
         </p>
       </div>
-      {backMinor > 0 && (
+      {cashMinor > 0 && (
         <p
           className={classes(
             'shrink-0 text-ok tabular-nums',
             isLarge ? 'order-last basis-full text-change' : 'text-title',
           )}
         >
-          {formatMoney(backMinor, currency)}
+          {formatMoney(cashMinor, currency)}
         </p>
       )}
       <IconButton

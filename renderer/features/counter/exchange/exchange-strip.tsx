@@ -12,12 +12,14 @@ export function ExchangeStrip() {
 }
 
 function Strip({ exchange }: { exchange: Exchange }) {
-  const { places, number, stands } = exchange
+  const { places, number, stands, isReserved } = exchange
   const isWaiting = stands.is === 'waiting'
   const { ticketCount } = useBill()
-  const words = isWaiting
-    ? { title: exchangeText.waits(places.length, number), next: exchangeText.waitsFor }
-    : { title: exchangeText.of(places.length, number), next: exchangeText.choose(places.length) }
+  const title = isReserved
+    ? exchangeText.reservation.of(number)
+    : exchangeText[isWaiting ? 'waits' : 'of'](places.length, number)
+  const choose = places.length > 0 ? exchangeText.choose(places.length) : exchangeText.reservation.chooseMore
+  const words = { title, next: isWaiting ? exchangeText.waitsFor : choose }
   return (
     <section
       aria-label={exchangeText.title}
@@ -28,7 +30,7 @@ function Strip({ exchange }: { exchange: Exchange }) {
         <strong className="text-accent text-label">{words.title}</strong>
         <span className="text-ink-soft"> · {words.next}</span>
       </p>
-      {!isWaiting && (
+      {!isWaiting && places.length > 0 && (
         <p className="shrink-0 text-ink-soft tabular-nums">
           {exchangeText.chosen(ticketCount, places.length)}
         </p>

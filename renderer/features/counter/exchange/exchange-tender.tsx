@@ -1,19 +1,20 @@
 import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
-import { usualWayBack } from '#shared/domain/way-back'
-import { inCash, useTerminal } from '../../../stores/terminal'
+import { useTerminal } from '../../../stores/terminal'
 import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
 import { exchanging, useExchange, useNotice, useTill } from '../../../till/page-till'
 import type { DeviceWord } from '../../../till/payment/card-device'
 import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
 import { commonText, exchangeText, formatMoney } from '../../../ui/text'
+import { keyOf } from '../keys/keys'
 import { CardFrame } from '../tender/card-frame'
 import { DeviceAnswers } from '../tender/device-answers'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { useSelling } from '../use-selling'
-import { backTo, exchangeAndGiveBack, settleExchange } from '.'
+import { exchangeAndGiveBack, settleExchange } from '.'
+import { wayBackOf } from './words'
 
-type Way = Settlement['to']['method']
+type Way = NonNullable<Settlement['to']>['method']
 const icons: Record<Way, typeof Banknote> = {
   cash: Banknote,
   card: CreditCard,
@@ -39,18 +40,28 @@ export function ExchangeTender({ bill }: { bill: Bill }) {
 export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string }) {
   const { exchange, ticketsMinor, ticketCount } = bill
   if (!exchange || ticketCount === 0) return null
-  const { given, givenMinor, besidesMinor } = exchange
+  const { given, givenMinor, besidesMinor, reservedMinor } = exchange
   const signed = (minor: number) => `${minor < 0 ? '−' : ''}${formatMoney(Math.abs(minor), currency)}`
   return (
     <dl className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-3 text-ink-soft text-meta leading-4.25">
       <dt>{exchangeText.newTickets(ticketCount)}</dt>
       <dd className="text-right tabular-nums">{signed(ticketsMinor)}</dd>
-      <dt>{exchangeText.oldTickets(given.length)}</dt>
-      <dd className="text-right tabular-nums">{signed(-givenMinor)}</dd>
+      {given.length > 0 && (
+        <>
+          <dt>{exchangeText.oldTickets(given.length)}</dt>
+          <dd className="text-right tabular-nums">{signed(-givenMinor)}</dd>
+        </>
+      )}
       {besidesMinor !== 0 && (
         <>
           <dt>{exchangeText.besides}</dt>
           <dd className="text-right tabular-nums">{signed(besidesMinor)}</dd>
+        </>
+      )}
+      {reservedMinor !== undefined && (
+        <>
+          <dt className="font-semibold text-ink">{exchangeText.reservation.thenCosts}</dt>
+          <dd className="text-right font-semibold text-ink tabular-nums">{signed(reservedMinor)}</dd>
         </>
       )}
     </dl>
@@ -64,12 +75,12 @@ function GivesBack({ exchange, bill }: { exchange: Exchange; bill: Bill }) {
   const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const canSell = useSelling().is === 'possible'
   const { totalMinor, ticketCount, currency = '' } = bill
-  const usual = usualWayBack(exchange.order ?? { payments: [] })
+  const usual = wayBackOf(bill)
   const others = (['cash', 'card'] as const).filter(way => way !== usual.method)
   const isOff = !canSell || !isFree || ticketCount === 0
   const isSending = exchange.stands.is === 'sending'
   const gives = totalMinor < 0
-  const Icon = gives ? icons[usual.method] : ArrowLeftRight
+  const Icon = gives && usual.method ? icons[usual.method] : ArrowLeftRight
   return (
     <>
       <Button
@@ -87,14 +98,12 @@ function GivesBack({ exchange, bill }: { exchange: Exchange; bill: Bill }) {
           {isSending
             ? exchangeText.sending
             : gives
-              ? `${exchangeText.giveBack}, ${commonText.inSentence(exchangeText.inWay[usual.method])}`
-              : exchangeText.exchange}
+              ? `${exchangeText.giveBack}, ${usual.method ? commonText.inSentence(exchangeText.inWay[usual.method]) : exchangeText.asPaid}`
+              : exchange.isReserved
+                ? exchangeText.reservation.confirm
+                : exchangeText.exchange}
         </span>
-        {gives && (
-          <span className="tabular-nums">
-            {formatMoney(usual.method === 'cash' ? inCash(-totalMinor, currency) : -totalMinor, currency)}
-          </span>
-        )}
+        {gives && <span className="tabular-nums">{formatMoney(usual.minor, currency)}</span>}
       </Button>
       {gives && (
         <fieldset aria-label={exchangeText.waysBack} className="grid auto-cols-fr grid-flow-col gap-1.5">
@@ -103,8 +112,8 @@ function GivesBack({ exchange, bill }: { exchange: Exchange; bill: Bill }) {
               key={way}
               size="touch"
               disabled={isOff}
-              keys={exchangeText.wayKeys[way]}
-              onClick={() => settleExchange({ to: backTo({ method: way }) })}
+              keys={way === 'card' ? keyOf(way) : undefined}
+              onClick={() => settleExchange({ to: { method: way } })}
             >
               {exchangeText.inWay[way]}
             </Button>

@@ -1,5 +1,4 @@
 import { navigate } from 'wouter/use-hash-location'
-import { usualWayBack } from '#shared/domain/way-back'
 import { inCash } from '../../../stores/terminal'
 import { type Exchange, exchangeInForce, type Settlement } from '../../../till/exchange/exchange-store'
 import { currentBill, exchanging, notify, useExchange, useTill } from '../../../till/page-till'
@@ -35,7 +34,7 @@ export function settleExchange(settlement: Partial<Settlement>, isSure = false):
   if (!exchange || currentBill().ticketCount === 0 || !checkTerms()) return
   if (!isSure && !isMeant(() => settleExchange(settlement, true))) return
   useDesk.setState({ typed: '' })
-  void exchanging.settle({ payments: [], to: { method: 'cash' }, ...settlement })
+  void exchanging.settle({ payments: [], ...settlement })
 }
 
 /** Makes the exchange, with the difference paid in cash. */
@@ -52,16 +51,8 @@ export function exchangeByCard(): void {
   else settleExchange({ to: { method: 'card' } })
 }
 
-/** Makes an exchange with nothing due. Refunds the difference by the method that paid most of the order. */
-export function exchangeAndGiveBack(): void {
-  const order = exchangeNow()?.order
-  if (order) settleExchange({ to: backTo(usualWayBack(order)) })
-}
-
-/** Converts a refund method to the terminal's format. */
-export function backTo({ method, reference }: ReturnType<typeof usualWayBack>): Settlement['to'] {
-  return method === 'gift' ? { method, code: reference ?? '' } : { method }
-}
+/** Makes an exchange with nothing due. The difference goes back the way it came. */
+export const exchangeAndGiveBack = (): void => settleExchange({})
 
 /** Leaves the exchange for the order's page. */
 export function leaveExchange(): void {

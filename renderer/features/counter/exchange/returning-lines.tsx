@@ -68,7 +68,7 @@ export function NoneTakenYet({ bill }: { bill: Bill }) {
     <div className="grid justify-items-center gap-0.5 px-6 py-7 text-center">
       <p className="text-label">{exchangeText.noneYet}</p>
       <p className="text-ink-faint text-meta">
-        {hasSeats ? exchangeText.noneYetHint(given.length) : exchangeText.noneStandingHint}
+        {hasSeats ? exchangeText.noneYetHint(Math.max(1, given.length)) : exchangeText.noneStandingHint}
       </p>
     </div>
   )

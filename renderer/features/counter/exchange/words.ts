@@ -1,19 +1,27 @@
-import { usualWayBack } from '#shared/domain/way-back'
+import { waysBack } from '#shared/domain/way-back'
 import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
 import { exchangeText } from '../../../ui/text'
 import { exchangeNow } from '.'
 
 /** The label of an exchange's total. */
-export function sumName({ totalMinor, ticketCount }: Bill): string {
+export function sumName({ totalMinor, ticketCount, exchange }: Bill): string {
+  if (exchange?.reservedMinor !== undefined) return exchangeText.reservation.nothingNow
   if (ticketCount === 0) return exchangeText.due
   return totalMinor > 0 ? exchangeText.due : totalMinor < 0 ? exchangeText.goesBack : exchangeText.nothingDue
 }
 
+/** The one way by which the difference goes back, and its sum. No method: the order was paid in several ways. */
+export function wayBackOf({ totalMinor, currency = '' }: Bill) {
+  const [first, second] = waysBack(exchangeNow()?.order ?? { payments: [], refunds: [] }, -totalMinor)
+  const method = second ? undefined : first?.to.method
+  return { method, minor: method === 'cash' ? inCash(-totalMinor, currency) : -totalMinor }
+}
+
 /** What Enter does where nothing is due. */
-export function whatExchangeDoes({ totalMinor, currency = '' }: Bill): string {
-  const order = exchangeNow()?.order
-  if (totalMinor === 0 || !order) return exchangeText.exchangeNow
-  const { method } = usualWayBack(order)
-  return exchangeText.gives(method === 'cash' ? inCash(-totalMinor, currency) : -totalMinor, currency, method)
+export function whatExchangeDoes(bill: Bill): string {
+  if (bill.exchange?.reservedMinor !== undefined) return exchangeText.reservation.does
+  if (bill.totalMinor === 0) return exchangeText.exchangeNow
+  const { method, minor } = wayBackOf(bill)
+  return exchangeText.gives(minor, bill.currency ?? '', method)
 }

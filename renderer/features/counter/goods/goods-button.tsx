@@ -3,6 +3,7 @@ import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { basketText } from '../../../ui/text'
 import { toggleTool } from '../basket/basket-tool'
+import { keyOf } from '../keys/keys'
 
 /** Opens the list of articles and gift cards, in a house that can sell them. */
 export function GoodsButton() {
@@ -13,7 +14,7 @@ export function GoodsButton() {
       size="tight"
       className="mx-2.5 my-1"
       icon={<Gift size={16} aria-hidden />}
-      keys={basketText.goods.key}
+      keys={keyOf('goods')}
       onClick={() => toggleTool('goods')}
     >
       {basketText.goods.title}

@@ -6,6 +6,7 @@ import { Button } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { closeTool } from '../basket/basket-tool'
+import { keyOf } from '../keys/keys'
 import { useOwnKeys } from '../tender/use-own-keys'
 import { addArticle } from './acts'
 import { GiftSaleForm } from './gift-sale-form'
@@ -13,7 +14,7 @@ import { GiftSaleForm } from './gift-sale-form'
 const text = basketText.goods
 const digits = [...'123456789']
 
-/** What the house sells beside tickets. A digit adds an article, G begins a gift card. */
+/** What the house sells beside tickets. A digit adds an article, and the gift card's key begins a gift card. */
 export function GoodsList() {
   const onSale = useTerminal(state => state.welcome?.goods)
   const [isGift, setGift] = useState(false)
@@ -30,7 +31,7 @@ function Choice({ onSale, onGift }: { onSale: GoodsOnSale | undefined; onGift():
   const add = (n: number) => articles[n] && addArticle(articles[n])
   const root = useOwnKeys({
     ...Object.fromEntries(digits.map((digit, n) => [digit, () => add(n)])),
-    [text.giftKey]: onSale?.isRaised ? onGift : closeTool,
+    [keyOf('gift')]: onSale?.isRaised ? onGift : closeTool,
     Enter: closeTool,
     Escape: closeTool,
   })
@@ -48,7 +49,7 @@ function Choice({ onSale, onGift }: { onSale: GoodsOnSale | undefined; onGift():
       </header>
       {onSale?.isRaised ? (
         <ul className="overflow-y-auto">
-          <Offer keyName={text.giftKey} name={`${text.gift}…`} onPress={onGift} />
+          <Offer keyName={keyOf('gift')} name={`${text.gift}…`} onPress={onGift} />
           {articles.map(({ articleId, name, priceMinor, currency }, n) => (
             <Offer key={articleId} keyName={digits[n]} name={named(name)} onPress={() => add(n)}>
               {formatMoney(priceMinor, currency)}
@@ -70,7 +71,7 @@ function Offer(props: { keyName: string | undefined; name: string; children?: Re
         type="button"
         aria-keyshortcuts={keyName}
         onClick={onPress}
-        className="grid h-11 w-full grid-cols-[--spacing(6)_minmax(0,1fr)_auto] items-center gap-x-2 px-4 text-left text-label hover:bg-hover focus-visible:-outline-offset-2"
+        className="grid h-11 w-full grid-cols-[--spacing(11)_minmax(0,1fr)_auto] items-center gap-x-2 px-4 text-left text-label hover:bg-hover focus-visible:-outline-offset-2"
       >
         <span>{keyName && <Kbd>{keyName}</Kbd>}</span>
         <span className="truncate">{name}</span>

@@ -8,6 +8,7 @@ import { floatingLook } from '../../../ui/floating-look'
 import { Kbd } from '../../../ui/kbd'
 import { counterText } from '../../../ui/text'
 import type { Choice } from '../choice'
+import { keyOf } from '../keys/keys'
 import { useSelling } from '../use-selling'
 import { BestGroups } from './best-groups'
 
@@ -26,7 +27,7 @@ export function BestSeats({ choice }: { choice: Choice<HouseFacts> }) {
         <Armchair size={15} aria-hidden />
         <span className="narrow:sr-only">{counterText.bestSeats}</span>
         <span className="narrow:hidden">
-          <Kbd>B</Kbd>
+          <Kbd>{keyOf('best')}</Kbd>
         </span>
       </Popover.Trigger>
       <Popover.Portal>

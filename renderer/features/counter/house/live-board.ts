@@ -7,7 +7,8 @@ import type { AreaPlace, MapView } from '../../../seat-map/occupancy/looks'
 import { useBaskets } from '../../../stores/baskets'
 import { useHouse } from '../../../stores/house'
 import { useTerminal } from '../../../stores/terminal'
-import { currentBasket, useTill } from '../../../till/page-till'
+import { exchangeInForce } from '../../../till/exchange/exchange-store'
+import { currentBasket, useExchange, useTill } from '../../../till/page-till'
 import type { Offer } from '../../../till/rules/offers'
 import type { PlaceId } from '../../../till/rules/places'
 import { followOverdue, useOverdue } from './overdue'
@@ -37,6 +38,7 @@ function follow(board: Board, eventId: string, zonesOnSale: ReadonlySet<string>)
     followOverdue(eventId),
     useOverdue.subscribe(look),
     useHouse.subscribe(look),
+    useExchange.subscribe(look),
     useBaskets.subscribe(look),
     useTerminal.subscribe((now, before) => now.welcome !== before.welcome && look()),
     useTill.subscribe((now, before) => {
@@ -60,6 +62,7 @@ function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): MapView | un
   return {
     areas,
     overdue: useOverdue.getState().places.filter(isReserved),
+    returning: here(exchangeInForce(useExchange.getState())?.places ?? []),
     ours: here(currentBasket()?.lines ?? []),
     asked: [...here(asked), ...betweenBaskets(eventId, areas)],
     unknown: sale.step === 'checking' ? here(sale.attempt.places) : [],

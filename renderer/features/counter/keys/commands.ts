@@ -1,10 +1,12 @@
 import { navigate } from 'wouter/use-hash-location'
 import { useHouse } from '../../../stores/house'
-import { currentBasket, undoing, useTill } from '../../../till/page-till'
+import { currentBasket, notify, undoing, useNotice, useTill } from '../../../till/page-till'
 import { billOf } from '../../../till/rules/bill'
 import { keysBeyond } from '../../../till/rules/offers'
 import { toggleOverlay } from '../../../ui/overlay'
 import { counterPath, orderPath } from '../../../ui/paths'
+import { noteIgnoredKey } from '../../../ui/stray-enter'
+import { counterText } from '../../../ui/text'
 import {
   back,
   bestSeats,
@@ -37,9 +39,11 @@ import { zoomMap } from '../seat-map/current-map'
 import { seatMapId } from '../seat-map/seat-map'
 import { otherSeats } from '../seating/seat-keys'
 import { payByCard, togglePanel } from '../tender/acts'
+import { useTender } from '../tender/tender-store'
 import { sellingNow } from '../use-selling'
 import { type CommandName, type KeyRow, keyTable } from './key-table'
 import { type Command, rowOf } from './keys'
+import { isSaid, type SaidNeed, unmetOf } from './needs'
 import type { Situation } from './situation'
 
 /** What each command of the table does. */
@@ -63,8 +67,10 @@ const acts: Record<CommandName, (given: Command) => void> = {
   line: ({ key }) => moveLine(key === 'ArrowDown' ? 1 : -1),
   dropLine,
   palette: () => toggleOverlay('palette'),
+  cashier: () => toggleOverlay('cashier'),
   keys: () => toggleOverlay('keys'),
   extend: () => void extendBasket(),
+  buyer: () => toggleTool('buyer'),
   goods: () => toggleTool('goods'),
   takeGoodsAway: () => takeGoodsAway(),
   voucher: () => toggleTool('voucher'),
@@ -88,12 +94,22 @@ const acts: Record<CommandName, (given: Command) => void> = {
   mail: mailLastPapers,
 }
 
-/** Whether the key table allows `command` now. */
-export const isPossible = ({ does }: Command): boolean => rowOf(does).when(situationNow())
-
-/** Runs `command` if the key table allows it now. */
+/** Runs `command`, or says why it cannot act now. */
 export function carryOut(command: Command): void {
-  if (isPossible(command)) acts[command.does](command)
+  const unmet = unmetOf(rowOf(command.does).needs, situationNow())
+  if (unmet) noteIgnoredKey()
+  if (!unmet) acts[command.does](command)
+  else if (isSaid(unmet)) sayWhyNot(unmet)
+}
+
+function sayWhyNot(need: SaidNeed): void {
+  const { notice } = useNotice.getState()
+  const why = counterText.keyNeeds[need]
+  // Digits before a refused price key must not become cash.
+  if (need === 'answer') useDesk.setState({ typed: '' })
+  // An open question stays.
+  const isQuestion = notice?.remedy !== undefined || notice?.others !== undefined
+  notify(isQuestion ? { ...notice, next: why } : { tone: 'warn', what: why, next: '' })
 }
 
 /** The palette's commands that are available now. */
@@ -101,7 +117,7 @@ export function possibleNow(): { row: KeyRow; run: () => void }[] {
   const situation = situationNow()
   const rows: readonly (KeyRow & { does: CommandName })[] = keyTable
   return rows.flatMap(row =>
-    row.inPalette && row.when(situation)
+    row.inPalette && !unmetOf(row.needs, situation)
       ? [{ row, run: () => carryOut({ does: row.does, key: '', at: 0 }) }]
       : [],
   )
@@ -112,15 +128,20 @@ export function situationNow(): Situation {
   const { sale, picks, goods, lastSale } = useTill.getState()
   const house = useHouse.getState()
   const basket = currentBasket()
+  const { notice } = useNotice.getState()
   return {
     canSell: sellingNow().is === 'possible',
     sale: sale.step,
     ticketCount: billOf(basket, picks).ticketCount,
     hasGoods: goods.length > 0,
     hasBasket: basket !== undefined,
+    hasParts: useTender.getState().parts.length > 0,
+    hasOffers: (notice?.others?.length ?? 0) > 0,
+    isCountAsked: notice?.isCount === true,
     hasLastSale: lastSale !== undefined,
     hasPapers: lastPapers() !== undefined,
     isUnprinted: (unprinted() ?? leftToPrint()) !== undefined,
+    isChangingReservation: exchangeNow()?.isReserved === true,
     isExchanging: exchangeNow() !== undefined,
     lineIsChosen: useDesk.getState().line !== undefined,
     hasMorePrices: keysBeyond(currentChoice()?.keys ?? []).length > 0,

@@ -1,7 +1,6 @@
-import { priceKeyCount } from '../../../till/rules/offers'
-import { trainingId } from '../../../transport/training-memory'
+import type { Chord } from '../../../ui/chord'
 import { counterText } from '../../../ui/text'
-import type { Situation } from './situation'
+import type { Need } from './needs'
 
 /**
  * Where the focus is: in a `text` field, whose keys are text; on a `control`, which Enter and arrows belong to;
@@ -16,8 +15,8 @@ export interface KeyRow {
   /** The command's name; `commands.ts` has its action. Commands in the group `everywhere` work on all screens. */
   does: string
   group: KeyGroup
-  /** Any of these runs the command: `F9`, `Ctrl+Enter`, `Shift+F1`, `B`, `?`. Symbols are named as typed. */
-  keys: readonly string[]
+  /** Any of these runs the command: `F9`, `Ctrl+Enter`, `Shift+F1`, `Alt+B`, `?`. Symbols are named as typed. */
+  keys: readonly [Chord, ...Chord[]]
   /** The key caps to display instead of `keys`. */
   shows?: readonly string[]
   says: string
@@ -25,219 +24,102 @@ export interface KeyRow {
   reach: Exclude<FocusPlace, 'apart'>
   /** Whether holding the key down repeats the command. */
   repeats?: boolean
-  /** Whether the command is available now; otherwise the key does nothing. */
-  when(situation: Situation): boolean
+  /** Without one of these, the key says why it does nothing. */
+  needs: readonly Need[]
   /** Whether the palette offers the command. Only for commands that need no further input. */
   inPalette?: boolean
 }
 
-const { commands: says } = counterText
-
-/** A row of the table, by its command's name. */
-const row = <Does extends string>(
+/** A row of the table, by its command's name. A key with Alt works in a text field too. */
+const row = <Does extends keyof typeof counterText.commands>(
   does: Does,
   group: KeyGroup,
-  keys: readonly string[],
-  more: Omit<KeyRow, 'does' | 'group' | 'keys'>,
-) => ({ does, group, keys, ...more })
+  keys: KeyRow['keys'],
+  needs: readonly Need[],
+  more: Partial<Pick<KeyRow, 'shows' | 'reach' | 'repeats' | 'inPalette'>> = {},
+): KeyRow & { does: Does } => ({
+  does,
+  group,
+  keys,
+  needs,
+  says: counterText.commands[does],
+  reach: /^(Alt\+|Ctrl\+|(Shift\+)?F\d)/.test(keys[0]) ? 'text' : 'control',
+  ...more,
+})
 
-export const priceKeyNames = Array.from({ length: priceKeyCount }, (_, index) => `F${index + 1}`)
+const prices = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
+const [, ...laterPrices] = prices
 /** Keys, under the right hand, for a notice's further offers. Enter takes the main offer. */
-export const otherOfferKeys = ['J', 'K', 'L']
-const digits = [...'0123456789']
-const arrows = ['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight']
-const always = () => true
-const canChange = ({ canSell, sale }: Situation) => canSell && sale === 'open'
-const hasTickets = (now: Situation) => canChange(now) && now.ticketCount > 0
-/** False in an exchange, which keeps the prices and the buyer of its order. */
-const hasSale = (now: Situation) => hasTickets(now) && !now.isExchanging
-const hasItems = (now: Situation) => hasTickets(now) || (canChange(now) && now.hasGoods)
-const hasHeld = (now: Situation) => canChange(now) && now.hasBasket
-const seated = (now: Situation) => canChange(now) && now.house === 'seated'
-const canChoose = (now: Situation) => canChange(now) && now.house !== 'none'
+export const otherOfferKeys = ['Alt+J', 'Alt+K', 'Alt+L'] as const
+export const digits = ['0', '1', '2', '3', '4', '5', '6', '7', '8', '9'] as const
+const inPalette = true
+const repeats = true
+const ofSale = ['selling', 'noExchange', 'tickets'] as const
 
 /**
- * Every key of the counter, once: what it does, in which words, and when it applies. The keyboard, the sheet of keys
- * and the command palette all read this table; a new key is a row here, its words in each language, and an entry in
- * `commands.ts`.
+ * Every key of the counter, once: what it does, in which words, and what it needs. The keyboard, the buttons, the sheet
+ * of keys and the command palette all read this table; a new key is a row here, its words in each language, and an entry
+ * in `commands.ts`.
  */
 export const keyTable = [
-  row('price', 'sell', priceKeyNames, {
-    shows: ['F1', '…', 'F8'],
-    says: says.price,
-    reach: 'text',
-    when: canChoose,
+  row('price', 'sell', prices, ['selling', 'event', 'answer'], { shows: ['F1', '…', 'F8'] }),
+  row('takeAway', 'sell', ['Shift+F1', ...laterPrices.map(key => `Shift+${key}` as const)], ['selling'], {
+    shows: ['Shift', 'F1', '…'],
   }),
-  row(
-    'takeAway',
-    'sell',
-    priceKeyNames.map(name => `Shift+${name}`),
-    { shows: ['Shift', 'F1', '…'], says: says.takeAway, reach: 'text', when: canChange },
-  ),
-  row('morePrices', 'sell', ['M'], {
-    says: says.morePrices,
-    reach: 'control',
-    when: now => canChoose(now) && now.hasMorePrices,
-  }),
-  row('type', 'sell', [...digits, '.', ','], {
-    shows: ['0', '…', '9'],
-    says: says.type,
-    reach: 'control',
-    repeats: true,
-    when: canChange,
-  }),
-  row('erase', 'sell', ['Backspace'], { says: says.erase, reach: 'control', repeats: true, when: always }),
-  row('confirm', 'sell', ['Enter'], { says: says.confirm, reach: 'page', when: always }),
-  row('back', 'sell', ['Escape'], { says: says.back, reach: 'text', when: always }),
+  row('morePrices', 'sell', ['Alt+Z'], ['selling', 'event', 'morePrices']),
+  row('type', 'sell', [...digits, '.', ','], ['selling'], { shows: ['0', '…', '9'], repeats }),
+  row('erase', 'sell', ['Backspace'], [], { repeats }),
+  row('confirm', 'sell', ['Enter'], [], { reach: 'page' }),
+  row('back', 'sell', ['Escape'], [], { reach: 'text' }),
 
-  row('search', 'places', ['/'], { says: says.search, reach: 'control', when: always, inPalette: true }),
-  row('move', 'places', arrows, {
+  row('search', 'places', ['/'], [], { inPalette }),
+  row('move', 'places', ['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight'], [], {
     shows: ['↑', '↓', '←', '→'],
-    says: says.move,
     reach: 'page',
-    repeats: true,
-    when: always,
+    repeats,
   }),
-  row('offer', 'places', ['PageUp', 'PageDown'], {
-    shows: ['Page ↑', 'Page ↓'],
-    says: says.offer,
-    reach: 'control',
-    when: ({ house }) => house !== 'none',
-  }),
-  row('next', 'places', ['N'], { says: says.next, reach: 'control', when: ({ hasNext }) => hasNext }),
-  row('best', 'places', ['B'], { says: says.best, reach: 'control', when: seated, inPalette: true }),
-  row('bestBefore', 'places', ['Shift+B'], { says: says.bestBefore, reach: 'control', when: seated }),
-  row('accessible', 'places', ['W'], {
-    says: says.accessible,
-    reach: 'control',
-    when: seated,
-    inPalette: true,
-  }),
-  row('other', 'places', otherOfferKeys, { says: says.other, reach: 'control', when: canChange }),
-  row('zoom', 'places', ['+', '-', 'Z'], {
-    says: says.zoom,
-    reach: 'control',
-    repeats: true,
-    when: ({ house }) => house === 'seated',
-  }),
-  row('line', 'basket', ['Shift+ArrowUp', 'Shift+ArrowDown'], {
+  row('offer', 'places', ['PageUp', 'PageDown'], ['event'], { shows: ['PageUp', 'PageDown'] }),
+  row('next', 'places', ['Alt+N'], ['next']),
+  row('best', 'places', ['Alt+B'], ['selling', 'seats', 'answer'], { inPalette }),
+  row('bestBefore', 'places', ['Shift+ArrowLeft'], ['selling', 'seats']),
+  row('accessible', 'places', ['Alt+W'], ['selling', 'seats', 'answer'], { inPalette }),
+  row('other', 'places', otherOfferKeys, ['selling', 'offer']),
+  row('zoom', 'places', ['+', '-', '*'], ['seats'], { repeats }),
+
+  row('line', 'basket', ['Shift+ArrowUp', 'Shift+ArrowDown'], ['selling', 'tickets'], {
     shows: ['Shift', '↑', '↓'],
-    says: says.line,
-    reach: 'control',
-    repeats: true,
-    when: hasTickets,
+    repeats,
   }),
-  row('dropLine', 'basket', ['Delete'], {
-    says: says.dropLine,
-    reach: 'control',
-    when: ({ lineIsChosen }) => lineIsChosen,
-  }),
-  row('extend', 'basket', ['E'], { says: says.extend, reach: 'control', when: hasHeld, inPalette: true }),
-  row('goods', 'basket', ['A'], {
-    says: says.goods,
-    reach: 'control',
-    when: now => canChange(now) && !now.isExchanging,
-    inPalette: true,
-  }),
-  row('takeGoodsAway', 'basket', ['Shift+A'], {
-    says: says.takeGoodsAway,
-    reach: 'control',
-    when: now => canChange(now) && now.hasGoods,
-  }),
-  row('voucher', 'basket', ['V'], {
-    says: says.voucher,
-    reach: 'control',
-    when: hasSale,
-    inPalette: true,
-  }),
-  row('reprice', 'basket', ['P'], {
-    says: says.reprice,
-    reach: 'control',
-    when: hasTickets,
-    inPalette: true,
-  }),
-  row('ticketLanguage', 'basket', ['T'], {
-    says: says.ticketLanguage,
-    reach: 'control',
-    when: hasSale,
-    inPalette: true,
-  }),
-  row('putAside', 'basket', ['Ctrl+ArrowDown'], {
-    says: says.putAside,
-    reach: 'text',
-    when: hasSale,
-    inPalette: true,
-  }),
-  row('recall', 'basket', ['Ctrl+ArrowUp'], {
-    says: says.recall,
-    reach: 'text',
-    when: now => canChange(now) && !hasItems(now) && !now.isExchanging,
-    inPalette: true,
-  }),
+  row('dropLine', 'basket', ['Delete'], ['line']),
+  row('extend', 'basket', ['Alt+X'], ['selling', 'held'], { inPalette }),
+  row('buyer', 'basket', ['Alt+U'], ['selling', 'noExchange'], { inPalette }),
+  row('goods', 'basket', ['Alt+A'], ['selling', 'noExchange'], { inPalette }),
+  row('takeGoodsAway', 'basket', ['Shift+Backspace'], ['selling', 'goods']),
+  row('voucher', 'basket', ['Alt+V'], ofSale, { inPalette }),
+  row('reprice', 'basket', ['Alt+P'], ['selling', 'tickets'], { inPalette }),
+  row('ticketLanguage', 'basket', ['Alt+Y'], ofSale, { inPalette }),
+  row('putAside', 'basket', ['Ctrl+ArrowDown'], [...ofSale, 'noParts'], { inPalette }),
+  row('recall', 'basket', ['Ctrl+ArrowUp'], ['selling', 'noExchange', 'noItems'], { inPalette }),
 
-  row('card', 'tender', ['F9'], { says: says.card, reach: 'text', when: canChange, inPalette: true }),
-  row('split', 'tender', ['F10'], { says: says.split, reach: 'text', when: hasItems, inPalette: true }),
-  row('gift', 'tender', ['G'], { says: says.gift, reach: 'control', when: hasItems, inPalette: true }),
-  row('reserve', 'tender', ['Ctrl+Enter'], {
-    says: says.reserve,
-    reach: 'text',
-    when: hasSale,
-    inPalette: true,
-  }),
-  row('invoice', 'tender', ['I'], {
-    says: says.invoice,
-    reach: 'control',
-    when: hasSale,
-    inPalette: true,
-  }),
-  row('undo', 'tender', ['Ctrl+Z'], {
-    says: says.undo,
-    reach: 'control',
-    when: now => now.hasLastSale && now.sale === 'open' && !now.isExchanging,
-    inPalette: true,
-  }),
-  row('lastOrder', 'tender', ['C'], {
-    says: says.lastOrder,
-    reach: 'control',
-    when: now => now.hasLastSale && now.sale === 'open',
-    inPalette: true,
-  }),
-  row('printAgain', 'tender', ['Ctrl+P'], {
-    says: says.printAgain,
-    reach: 'text',
-    when: ({ isUnprinted }) => isUnprinted,
-    inPalette: true,
-  }),
-  row('document', 'tender', ['D'], {
-    says: says.document,
-    reach: 'control',
-    when: now => now.hasPapers && now.sale === 'open',
-    inPalette: true,
-  }),
-  row('receipt', 'tender', ['Shift+D'], {
-    says: says.receipt,
-    reach: 'control',
-    when: now => now.hasPapers && now.sale === 'open',
-    inPalette: true,
-  }),
-  row('mail', 'tender', ['Shift+M'], {
-    says: says.mail,
-    reach: 'control',
-    when: now => !trainingId && now.hasPapers && now.sale === 'open' && !hasItems(now),
-    inPalette: true,
-  }),
+  row('card', 'tender', ['F9'], ['selling', 'items', 'answer', 'paidNow'], { inPalette }),
+  row('split', 'tender', ['F10'], ['selling', 'items', 'answer', 'paidNow'], { inPalette }),
+  row('gift', 'tender', ['Alt+G'], ['selling', 'items', 'answer', 'paidNow'], { inPalette }),
+  row('reserve', 'tender', ['Ctrl+Enter'], [...ofSale, 'answer', 'noParts'], { inPalette }),
+  row('invoice', 'tender', ['Alt+I'], [...ofSale, 'answer', 'noParts'], { inPalette }),
+  row('undo', 'tender', ['Ctrl+Z'], ['open', 'noExchange', 'lastSale'], { reach: 'control', inPalette }),
+  row('lastOrder', 'tender', ['Alt+C'], ['open', 'lastSale'], { inPalette }),
+  row('printAgain', 'tender', ['Ctrl+P'], ['unprinted'], { inPalette }),
+  row('document', 'tender', ['Alt+T'], ['open', 'papers'], { inPalette }),
+  row('receipt', 'tender', ['Alt+R'], ['open', 'papers'], { inPalette }),
+  row('mail', 'tender', ['Alt+M'], ['open', 'noTraining', 'papers', 'noItems'], { inPalette }),
 
-  row('tray', 'drawer', ['S'], { says: says.tray, reach: 'control', when: canChange, inPalette: true }),
-  row('handOver', 'drawer', ['Shift+S'], {
-    says: says.handOver,
-    reach: 'control',
-    when: canChange,
-    inPalette: true,
-  }),
-  row('noSale', 'drawer', ['O'], { says: says.noSale, reach: 'control', when: canChange, inPalette: true }),
+  row('tray', 'drawer', ['Alt+S'], ['selling'], { inPalette }),
+  row('handOver', 'drawer', ['Alt+H'], ['selling'], { inPalette }),
+  row('noSale', 'drawer', ['Alt+O'], ['selling'], { inPalette }),
 
-  row('palette', 'everywhere', ['Ctrl+K'], { says: says.palette, reach: 'text', when: always }),
-  row('keys', 'everywhere', ['?'], { says: says.keys, reach: 'control', when: always, inPalette: true }),
-] as const
+  row('palette', 'everywhere', ['Ctrl+K'], []),
+  row('cashier', 'everywhere', ['Alt+Q'], ['noTraining'], { inPalette }),
+  row('keys', 'everywhere', ['?'], [], { inPalette }),
+]
 
 export type CommandName = (typeof keyTable)[number]['does']

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { chordOf } from '../../../ui/chord'
+import { printedKeys } from '../../../ui/kbd'
 import { type KeyRow, keyTable } from './key-table'
-import { capsOf, chordOf, commandOf, isKeptFromBrowser } from './keys'
+import { commandOf, isKeptFromBrowser } from './keys'
 
 const press = (key: string, more: Partial<Parameters<typeof commandOf>[0]> = {}) => ({
   key,
@@ -58,6 +60,20 @@ describe('commandOf', () => {
     expect(commandOf(press('q'), 'page')).toBeUndefined()
   })
 
+  it('takes a letter only with Alt, by its cap on any keyboard, and never with AltGr', () => {
+    for (const letter of 'abcdefghijklmnopqrstuvwxyz')
+      for (const shiftKey of [false, true])
+        expect(commandOf(press(letter, { shiftKey }), 'page')).toBeUndefined()
+    expect(commandOf(press('a', { code: 'KeyQ', altKey: true }), 'text'), 'French').toMatchObject({
+      does: 'goods',
+    })
+    expect(commandOf(press('y', { code: 'KeyZ', altKey: true }), 'page'), 'German').toMatchObject({
+      does: 'ticketLanguage',
+    })
+    expect(commandOf(press('b', { altKey: true, ctrlKey: true }), 'page')).toBeUndefined()
+    expect(commandOf(press('B', { altKey: true, shiftKey: true }), 'page')).toBeUndefined()
+  })
+
   it('finds the search box, and goes back from anywhere', () => {
     expect(commandOf(press('/'), 'control')).toMatchObject({ does: 'search' })
     expect(commandOf(press('/', { shiftKey: true }), 'page')).toMatchObject({ does: 'search' })
@@ -89,5 +105,5 @@ it('names a key as it is typed, and prints it as it stands on keyboards', () => 
   expect(chordOf(press('B', { shiftKey: true }))).toBe('Shift+B')
   expect(chordOf(press('л', { code: 'KeyK', ctrlKey: true }))).toBe('Ctrl+K')
   expect(chordOf(press('ö', { code: 'Semicolon' }))).toBe('ö')
-  expect(capsOf('Ctrl+ArrowDown')).toEqual(['Ctrl', '↓'])
+  expect(printedKeys('Ctrl+ArrowDown')).toBe('Ctrl ↓')
 })

@@ -1,4 +1,4 @@
-import { latinKey } from '../../../ui/latin-key'
+import { type Chord, chordOf, type Press } from '../../../ui/chord'
 import { type CommandName, type FocusPlace, type KeyRow, keyTable } from './key-table'
 
 /** A command of the table, given by one of its keys. */
@@ -9,10 +9,10 @@ export interface Command {
   at: number
 }
 
-type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'altKey' | 'metaKey' | 'repeat'>
+type KeyPress = Press & Pick<KeyboardEvent, 'repeat'>
 
 const rows: readonly (KeyRow & { does: CommandName })[] = keyTable
-const byChord = new Map(rows.flatMap(row => row.keys.map((key, at) => [key, { row, at }] as const)))
+const byChord = new Map(rows.flatMap(row => row.keys.map((key: string, at) => [key, { row, at }] as const)))
 const furthest: Record<FocusPlace, number> = { page: 0, control: 1, text: 2, apart: 3 }
 
 /** The command of a key, or undefined when it is not the counter's. */
@@ -31,21 +31,8 @@ export function rowOf(does: CommandName): KeyRow & { does: CommandName } {
   return row
 }
 
-/** Names a press: `Ctrl+K`, `Shift+F1`, `?`. Symbols omit Shift, which depends on the layout. Command is Ctrl. */
-export function chordOf(press: Omit<KeyPress, 'repeat'>): string {
-  const { ctrlKey, metaKey, altKey, shiftKey } = press
-  const key = latinKey(press)
-  const isLetter = /^[a-z]$/i.test(key)
-  const isSign = key.length === 1 && !isLetter
-  return [
-    (ctrlKey || metaKey) && 'Ctrl',
-    altKey && 'Alt',
-    shiftKey && !isSign && 'Shift',
-    isLetter ? key.toUpperCase() : key,
-  ]
-    .filter(Boolean)
-    .join('+')
-}
+/** The key that stands beside a command's button. */
+export const keyOf = (does: CommandName): Chord => rowOf(does).keys[0]
 
 /**
  * Browser shortcuts to suppress: help, find, reload, the address bar, caret browsing, the menu. The counter uses these
@@ -59,9 +46,9 @@ const browsersOwn = new Set(
 )
 
 /** Whether the page keeps the browser from acting on a key, whatever the counter does with it. */
-export function isKeptFromBrowser(press: Omit<KeyPress, 'repeat'>): boolean {
+export function isKeptFromBrowser(press: Press): boolean {
   const chord = chordOf(press)
-  return browsersOwn.has(chord) || (byChord.has(chord) && chord.includes('Ctrl+'))
+  return browsersOwn.has(chord) || (byChord.has(chord) && /^(Ctrl|Alt)\+/.test(chord))
 }
 
 const apart = '[role="menu"], [role="dialog"][aria-modal="true"], [data-own-keys]'
@@ -73,20 +60,4 @@ export function focusPlace(focused: Element | null): FocusPlace {
   if (focused?.closest(apart)) return 'apart'
   if (focused?.matches(textFields)) return 'text'
   return focused?.matches(controls) ? 'control' : 'page'
-}
-
-/** Splits a chord into key caps as keyboards print them: `Ctrl`, `↑`, `Esc`. */
-export function capsOf(chord: string): string[] {
-  return chord.split(/\+(?=.)/).map(cap => printed[cap] ?? cap)
-}
-
-const printed: Record<string, string> = {
-  ArrowUp: '↑',
-  ArrowDown: '↓',
-  ArrowLeft: '←',
-  ArrowRight: '→',
-  Escape: 'Esc',
-  PageUp: 'Page ↑',
-  PageDown: 'Page ↓',
-  Backspace: '⌫',
 }

@@ -1,4 +1,4 @@
-import { chordOf } from './keys'
+import { chordOf } from '../../../ui/chord'
 
 /** Two presses of the same key within this time count as one. */
 const onePressMs = 500

@@ -12,12 +12,19 @@ export interface Situation {
   hasGoods: boolean
   /** Something is held, so there is a basket. */
   hasBasket: boolean
+  /** A part of a split payment has been entered. */
+  hasParts: boolean
+  /** The message offers something beside what Enter does. */
+  hasOffers: boolean
+  /** The message asks whether digits were a number of tickets. */
+  isCountAsked: boolean
   hasLastSale: boolean
   /** This page's last sale or exchange has documents to open. */
   hasPapers: boolean
   /** A print job of an earlier sale, or an order from the foyer, waits for the cashier to print it. */
   isUnprinted: boolean
   /** Tickets of an order are being exchanged for what is in the basket. */
+  isChangingReservation?: boolean
   isExchanging: boolean
   /** A seat in the basket is chosen for a change of price type. */
   lineIsChosen: boolean

@@ -8,12 +8,12 @@ describe('digits before a price key', () => {
   it('are a count where they cannot be anything else', () => {
     expect(typedCount('', costing(18_00))).toEqual({ means: 'count', count: 1 })
     expect(typedCount('3', empty)).toEqual({ means: 'count', count: 3 })
-    expect(typedCount('10', empty)).toEqual({ means: 'count', count: 10 })
+    expect(typedCount('20', empty)).toEqual({ means: 'count', count: 20 })
     expect(typedCount('3', costing(18_00))).toEqual({ means: 'count', count: 3 })
   })
 
   it('are asked about above ten, and where they look like the cash for the basket', () => {
-    expect(typedCount('40', empty)).toEqual({ means: 'ask', count: 40 })
+    expect(typedCount('40', costing(90_00))).toEqual({ means: 'ask', count: 40 })
     expect(typedCount('50', costing(18_00))).toEqual({ means: 'ask', count: 50 })
     expect(typedCount('10', costing(8_00))).toEqual({ means: 'ask', count: 10 })
     expect(typedCount('8', costing(8_00))).toEqual({ means: 'ask', count: 8 })

@@ -10,7 +10,7 @@ export type TypedCount = { means: 'count'; count: number } | { means: 'cash' } |
 /** Digits that cannot simply be used as a count. */
 export type DoubtfulCount = { means: 'ask'; count: number } | { means: 'none' } | { means: 'too-many' }
 
-/** A larger count needs confirmation. */
+/** Beside something to pay, a larger count needs confirmation. */
 export const mostUnasked = 10
 
 /** `basket`: the total on the screen, for which the customer may already have handed over cash. */
@@ -24,7 +24,8 @@ export function typedCount(
   const count = Number(typed)
   if (count === 0) return { means: 'none' }
   if (count > mostAtOnce) return { means: 'too-many' }
-  return count > mostUnasked || looksLikeCash(typed, basket)
+  // Where there is nothing to pay, digits are no cash.
+  return basket.totalMinor > 0 && (count > mostUnasked || looksLikeCash(typed, basket))
     ? { means: 'ask', count }
     : { means: 'count', count }
 }

@@ -3,8 +3,7 @@ import { isInPart } from '../tender/use-own-keys'
 import { carryOut } from './commands'
 import { keepKeysInTurn } from './in-turn'
 import type { CommandName } from './key-table'
-import { commandOf, focusPlace, rowOf } from './keys'
-import { createStrayWord } from './stray-word'
+import { commandOf, focusPlace } from './keys'
 
 /** The commands that enter tickets or cash. */
 const choosing = new Set<CommandName>(['price', 'takeAway', 'type'])
@@ -13,20 +12,17 @@ const choosing = new Set<CommandName>(['price', 'takeAway', 'type'])
 export function useCounterKeys(): void {
   // Listen before the first paint: a practised cashier presses keys at once.
   useLayoutEffect(() => {
-    const isInWord = createStrayWord()
     const onKeyDown = (event: KeyboardEvent) => {
       // A component that handled the key itself, such as the list of events, has priority.
       if (event.defaultPrevented) return
       const focused = document.activeElement
       const command = commandOf(event, focusPlace(focused))
-      const isOfDrawer = command !== undefined && rowOf(command.does).group === 'drawer'
-      // A name that is typed outside a field must neither move the tray nor open the drawer.
-      const isStray = focusPlace(focused) !== 'text' && isInWord(event, command !== undefined) && isOfDrawer
-      if (!command || isStray) return
+      if (!command) return
       event.preventDefault()
       // The cashier is selling again, so drop the focus. Otherwise the next Enter would press the last used button, and
       // digits would go into an unrelated field. An open form keeps its focus.
-      if (choosing.has(command.does) && focused instanceof HTMLElement && !isInPart(focused)) focused.blur()
+      const isSelling = choosing.has(command.does) || event.altKey
+      if (isSelling && focused instanceof HTMLElement && !isInPart(focused)) focused.blur()
       carryOut(command)
     }
     const stopKeeping = keepKeysInTurn()

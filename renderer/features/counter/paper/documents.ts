@@ -9,7 +9,7 @@ import { isCallFailure } from '../../../transport/failures'
 import { type MadeDocument, showDocument } from '../../../ui/documents'
 
 /** The kinds of document that a customer can get for a sale. */
-export type LastDocument = Exclude<DocumentKind, 'sheets'>
+export type LastDocument = Exclude<DocumentKind, 'refund' | 'sheets'>
 
 /** Whether a document is being made: the tickets of a large group take seconds. */
 export const useMaking = create<{ making: boolean }>(() => ({ making: false }))

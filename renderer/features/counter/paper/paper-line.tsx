@@ -10,6 +10,7 @@ import { classes } from '../../../ui/classes'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { printingText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
+import { keyOf } from '../keys/keys'
 import { documentOf, openDocument, openJobDocument, useMaking } from './documents'
 import { mailLastPapers } from './mailing'
 import { printAgain } from './print-again'
@@ -50,7 +51,7 @@ function Quiet({ job, sale, hasPrinter }: { job: PaperJob | undefined; sale: Sal
       <Button
         kind="quiet"
         size="tight"
-        keys={isOpen ? printingText.documentKey : undefined}
+        keys={isOpen ? keyOf('document') : undefined}
         busy={making}
         aria-label={printingText.asDocument(what)}
         title={printingText.asDocument(what)}
@@ -62,7 +63,7 @@ function Quiet({ job, sale, hasPrinter }: { job: PaperJob | undefined; sale: Sal
         <Button
           kind="quiet"
           size="tight"
-          keys={isOpen ? printingText.mailKey : undefined}
+          keys={isOpen ? keyOf('mail') : undefined}
           aria-label={printingText.mail}
           title={printingText.mail}
           onClick={mailLastPapers}
@@ -111,7 +112,7 @@ function Trouble({ job, jobs }: { job: PaperJob; jobs: readonly PaperJob[] }) {
         {mayPrint(job) && (
           <Button
             size="touch"
-            keys={printingText.againKey}
+            keys={keyOf('printAgain')}
             busy={printing.busy}
             onClick={() => void printing.run()}
           >

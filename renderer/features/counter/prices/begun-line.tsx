@@ -6,6 +6,7 @@ import { dayAndTime, timeOfDay } from '../../../ui/dates'
 import { counterText } from '../../../ui/text'
 import { nextPerformance } from '../events/next-performance'
 import { openNextPerformance } from '../keys/commands'
+import { keyOf } from '../keys/keys'
 
 /** Before the first ticket, warns that the performance has begun and offers the next. The price keys still work. */
 export function BegunLine({ event, now }: { event: HouseFacts['event']; now: number }) {
@@ -28,7 +29,7 @@ export function BegunLine({ event, now }: { event: HouseFacts['event']; now: num
         {begun.allTheSame}
       </p>
       {next && (
-        <Button size="small" keys={begun.key} onClick={openNextPerformance} className="max-w-80">
+        <Button size="small" keys={keyOf('next')} onClick={openNextPerformance} className="max-w-80">
           <span className="truncate">
             {begun.next(
               next.name === event.name ? undefined : next.name,

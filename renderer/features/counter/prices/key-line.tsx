@@ -18,6 +18,7 @@ import { useChoice } from '../choice'
 import { useDesk } from '../desk'
 import { hasBegun } from '../events/begun'
 import { whatExchangeDoes } from '../exchange/words'
+import { keyOf } from '../keys/keys'
 import { typedTender } from '../tender/cash'
 import { useIsEnterTaken } from '../tender/use-own-keys'
 import { useStaleSince } from '../use-selling'
@@ -145,7 +146,7 @@ function FirstStep({ house }: { house: HouseFacts }): ReactNode {
   const usual = chosen && priceFor(chosen.type)
   const at = keys.findIndex(key => key.priceType === usual?.priceType)
   const first = keys[at]
-  const keyName = at < priceKeyCount ? `F${at + 1}` : 'M'
+  const keyName = at < priceKeyCount ? `F${at + 1}` : keyOf('morePrices')
   const event = useEvent(house.event.eventId)
   if (event && eventStanding(event) === 'sold-out') return counterText.soldOutHint
   if (!chosen || !first) return null

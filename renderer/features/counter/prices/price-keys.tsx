@@ -11,6 +11,7 @@ import { pressPrice } from '../acts'
 import { type Choice, useChoice } from '../choice'
 import { type Gathering, useDesk } from '../desk'
 import { behindKeys } from '../keys/in-turn'
+import { keyOf } from '../keys/keys'
 import { useSelling } from '../use-selling'
 import { MorePrices, toggleMorePrices } from './more-prices'
 import { priceInWords, termsInWords } from './price-words'
@@ -80,14 +81,14 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
       {more.length > 0 && (
         <button
           type="button"
-          aria-keyshortcuts="M"
+          aria-keyshortcuts={keyOf('morePrices')}
           aria-expanded={isMorePrices}
           disabled={!canSell || !isOpen}
           onClick={toggleMorePrices}
           className="flex min-h-12.5 min-w-14 shrink-0 flex-col items-start justify-between rounded-control border border-line-strong bg-surface px-1.5 py-1.5 text-left text-meta enabled:hover:bg-hover disabled:text-ink-off"
         >
           <span className="truncate font-semibold">{counterText.morePrices(more.length)}</span>
-          <Kbd>M</Kbd>
+          <Kbd>{keyOf('morePrices')}</Kbd>
         </button>
       )}
     </div>

@@ -28,7 +28,7 @@ export function describeSeat(facts: SeatFacts, index: number): SeatWords {
 }
 
 /** What is special about a seat, and its door. */
-function notesOf(plan: Plan, index: number): string[] {
+export function notesOf(plan: Plan, index: number): string[] {
   const { door, viewNote, insteadOf } = marksOf(plan, index)
   const kind = counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat']
   const replaced = insteadOf?.map(slot => labelOf(plan, areaOf(plan, index).indexOfSlot[slot] ?? -1))
@@ -54,6 +54,8 @@ function stateWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 
       return { state: blockWords(facts, index) }
     case look.overdue:
       return { state: text.overdue }
+    case look.returning:
+      return { state: text.returning }
     case look.unknown:
       return { state: text.unknown }
     case look.notOnSale:

@@ -7,6 +7,7 @@ import { mostAtOnce } from '../../../till/rules/picks'
 import { counterText, mapText } from '../../../ui/text'
 import { canChange } from '../acts'
 import { currentChoice } from '../choice'
+import { useDesk } from '../desk'
 import { stillWantedNow } from '../exchange'
 import { type Chosen, seatsInWords } from './choosing'
 
@@ -34,6 +35,8 @@ export function takeSeats(eventId: string, plan: Plan, { free, notFree }: Chosen
     tell(plan, 0, notFree)
     return
   }
+  // The next price key adds a seat beside these.
+  useDesk.setState({ ticketType: wanted.at(-1)?.ticketType })
   void places.holdFree(wanted, taken => {
     const lost = taken.flatMap(place => seatAt(plan, place) ?? [])
     const got = wanted.filter(seat => !taken.some(place => isSamePlace(place, seat)))

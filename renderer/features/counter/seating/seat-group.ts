@@ -9,6 +9,7 @@ import { type PlaceId, placeOf } from '../../../till/rules/places'
 import { seatedParts } from '../../../till/rules/seat-parts'
 import type { Choice } from '../choice'
 import { type Gathering, type Group, useDesk } from '../desk'
+import { exchangeNow } from '../exchange'
 import { finder } from './find-seats'
 
 /* Helpers for the group of seats that the price keys chose: its basket lines and its position in the house. */
@@ -39,13 +40,19 @@ export function groupLines(group: Group | undefined): TicketLine[] {
   return (currentBasket()?.lines ?? []).filter(line => group.places.some(place => isSamePlace(place, line)))
 }
 
+/** The basket's tickets, and those of a reservation that is getting more. */
+function partyLines(): TicketLine[] {
+  const { order, places } = exchangeNow() ?? {}
+  return [...(places?.length === 0 ? (order?.lines ?? []) : []), ...(currentBasket()?.lines ?? [])]
+}
+
 /** The basket's manually chosen seats of this event and ticket type. Further seats are placed beside them. */
 export function chosenByHand({
   eventId,
   ticketType,
 }: Pick<Gathering, 'eventId' | 'ticketType'>): TicketLine[] {
   const group = useDesk.getState().group
-  return (currentBasket()?.lines ?? []).filter(
+  return partyLines().filter(
     line =>
       line.eventId === eventId &&
       line.ticketType === ticketType &&
@@ -60,7 +67,7 @@ export async function seatsBeside(
   { eventId, ticketType, priceTypes }: Gathering,
 ): Promise<{ wanted: Wanted[]; beside: number } | undefined> {
   const sells = offers.find(({ type }) => type.type === ticketType)?.type.sells
-  const own = (currentBasket()?.lines ?? []).filter(line => line.eventId === eventId && isNumbered(line))
+  const own = partyLines().filter(line => line.eventId === eventId && isNumbered(line))
   if (sells?.by !== 'zones') return undefined
   const { besideOf } = await finder()
   const found = besideOf(seatedParts(house, []), own, { count: priceTypes.length, zones: sells.zones })

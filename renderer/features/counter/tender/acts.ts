@@ -1,9 +1,10 @@
 import { currentBill, devicePayments, payments, useTill } from '../../../till/page-till'
+import { closeTool } from '../basket/basket-tool'
 import { useDesk } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
 import { checkTerms } from '../prices/terms-met'
 import { sellingNow } from '../use-selling'
-import { type Part, tendersOf } from './split'
+import { counterTendersOf, type Part } from './split'
 import { type Panel, showPanel, useTender } from './tender-store'
 
 /* The cashier's payment actions, by key or pointer. Each reads the current stores. */
@@ -18,6 +19,13 @@ function canTender(): boolean {
   )
 }
 
+/** Where parts have been entered, only the split can pay: returns to it, and says so. */
+export function goesOnWithParts(): boolean {
+  const hasParts = useTender.getState().parts.length > 0
+  if (hasParts) closeTool()
+  return hasParts
+}
+
 /** Pays the total by card: stores the order as waiting, then asks the device. Retries after a declined card. */
 export function payByCard(): void {
   const { sale } = useTill.getState()
@@ -25,7 +33,7 @@ export function payByCard(): void {
     devicePayments.askAgain()
     return
   }
-  if (!canTender()) return
+  if (!canTender() || goesOnWithParts()) return
   if (exchangeNow()) {
     exchangeByCard()
     return
@@ -45,18 +53,20 @@ export function togglePanel(panel: Panel): void {
   const isOpen = useTender.getState().panel === panel
   if (!isOpen && !canTender()) return
   useDesk.setState({ typed: '' })
+  closeTool()
   showPanel(isOpen ? 'notes' : panel)
 }
 
 /** Sells with the parts of a split payment. */
 export function payParts(parts: readonly Part[]): void {
   if (!canTender()) return
+  const tenders = counterTendersOf(parts)
   if (exchangeNow()) {
-    settleExchange({ payments: tendersOf(parts) })
+    settleExchange({ payments: tenders })
     return
   }
-  const only = parts.length === 1 ? parts[0]?.method : undefined
-  void payments.take({ way: only ?? 'split', tenders: tendersOf(parts) })
+  const only = tenders.length === 1 ? tenders[0]?.method : undefined
+  void payments.take({ way: only ?? 'split', tenders })
 }
 
 export function reserve(

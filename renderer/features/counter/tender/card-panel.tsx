@@ -5,16 +5,19 @@ import type { DevicePayment } from '../../../till/payment/device-payment'
 import type { DeviceStands, Sale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
+import { unlessDoubtful } from '../../../ui/doubt'
 import { loadedLater } from '../../../ui/loaded-later'
+import { changeDoubt } from '../../../ui/odd-change'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { CardFrame } from './card-frame'
-import { typedNext, typedTender } from './cash'
+import { typedTender } from './cash'
 import { CashReceived } from './cash-received'
 import { DeviceAnswers } from './device-answers'
-import { tendersOf } from './split'
+import { counterTendersOf } from './split'
 import { SplitPanel } from './split-panel'
 import { showPanel, useTender } from './tender-store'
+import { typingKeys } from './typing-keys'
 import { useOwnKeys } from './use-own-keys'
 
 const text = tenderText.card
@@ -94,11 +97,12 @@ function Declined({ payment }: { payment: DevicePayment }) {
       )}
       {inParts ? (
         <SplitPanel
+          useTender={useTender}
           totalMinor={cardMinor}
           currency={currency}
           isShown
           isBusy={false}
-          onPay={parts => void devicePayments.payInstead(tendersOf(parts))}
+          onPay={parts => void devicePayments.payInstead(counterTendersOf(parts))}
         />
       ) : (
         <Instead payment={payment} />
@@ -130,23 +134,25 @@ function Instead({ payment }: { payment: DevicePayment }) {
   const tender = typedTender(typed, cardMinor, currency)
   const payCash = () => {
     if (tender.says !== 'enough') return
-    useDesk.setState({ typed: '' })
-    const { tenderedMinor } = tender
-    void devicePayments.payInstead([{ method: 'cash', amountMinor: cardMinor, tenderedMinor }])
+    const { tenderedMinor, changeMinor } = tender
+    unlessDoubtful(changeDoubt(changeMinor, currency), () => {
+      useDesk.setState({ typed: '' })
+      void devicePayments.payInstead([{ method: 'cash', amountMinor: cardMinor, tenderedMinor }])
+    })
   }
   const letGo = () => void devicePayments.say('not-charged')
   const inParts = () => showPanel('split')
-  useOwnKeys({
+  const root = useOwnKeys<HTMLDivElement>({
     Enter: payCash,
     F9: devicePayments.askAgain,
     F10: inParts,
-    G: () => showPanel('gift'),
-    L: letGo,
+    'Alt+G': () => showPanel('gift'),
+    'Alt+L': letGo,
     ...typingKeys(currency),
   })
   const chargedMinor = cards.reduce((sum, card) => (card.isCharged ? sum + card.amountMinor : sum), 0)
   return (
-    <>
+    <div ref={root} className="contents">
       <CashReceived currency={currency} disabled={false} tender={tender} />
       <Button kind="primary" size="tender" keys="Enter" disabled={tender.says !== 'enough'} onClick={payCash}>
         <span className="grow text-left">{text.cashAll}</span>
@@ -158,28 +164,18 @@ function Instead({ payment }: { payment: DevicePayment }) {
         <Button size="touch" keys="F9" onClick={devicePayments.askAgain}>
           {text.again}
         </Button>
-        <Button size="touch" keys={text.otherWaysKey} onClick={inParts}>
+        <Button size="touch" keys="F10" onClick={inParts}>
           {text.otherWays}
         </Button>
       </div>
-      <Button size="touch" keys="L" onClick={letGo}>
+      <Button size="touch" keys="Alt+L" onClick={letGo}>
         <span>{payment.isCollected ? text.stayReserved : text.letGo}</span>
         {chargedMinor > 0 && (
           <span className="font-normal text-meta">{text.goesBack(formatMoney(chargedMinor, currency))}</span>
         )}
       </Button>
-    </>
+    </div>
   )
-}
-
-/** Keys for typing the cash. The counter's own keys are off while an order waits for its device. */
-function typingKeys(currency: string) {
-  const typing = [...'0123456789', '.', ','].map(key => [
-    key,
-    () => useDesk.setState(({ typed }) => ({ typed: typedNext(typed, key, currency) })),
-  ])
-  const erase = () => useDesk.setState(({ typed }) => ({ typed: typed.slice(0, -1) }))
-  return { ...Object.fromEntries(typing), Backspace: erase } as Record<string, () => void>
 }
 
 function WasItCharged({ payment }: { payment: DevicePayment }) {
@@ -187,7 +183,10 @@ function WasItCharged({ payment }: { payment: DevicePayment }) {
   const yes = () => void devicePayments.say('charged')
   const due = () => void devicePayments.say('refund-due')
   const askAgain = cardDevice.kind === 'driven' ? devicePayments.findOut : undefined
-  const root = useOwnKeys({ Y: yes, X: devicePayments.declined, G: due, F9: askAgain }, true)
+  const root = useOwnKeys(
+    { 'Alt+Y': yes, 'Alt+N': devicePayments.declined, 'Alt+R': due, F9: askAgain },
+    true,
+  )
   const isLast = payment.cards.filter(({ isCharged }) => !isCharged).length < 2
   return (
     <CardFrame
@@ -200,15 +199,15 @@ function WasItCharged({ payment }: { payment: DevicePayment }) {
       <p className="truncate font-semibold">{payment.label}</p>
       <CardsOfSale payment={payment} is="unanswered" />
       <Answer
-        keys="Y"
+        keys="Alt+Y"
         name={text.yes}
         hint={isLast ? text.yesHint : text.yesNextHint}
         kind="primary"
         onClick={yes}
       />
-      <Answer keys="X" name={text.no} hint={text.noHint} onClick={devicePayments.declined} />
+      <Answer keys="Alt+N" name={text.no} hint={text.noHint} onClick={devicePayments.declined} />
       <Answer
-        keys="G"
+        keys="Alt+R"
         name={text.dueBack}
         hint={payment.isCollected ? text.reservedHint : text.dueBackHint}
         onClick={due}

@@ -27,6 +27,7 @@ export function CashReceived({
       <span className="shrink-0">{counterText.received}</span>
       <input
         inputMode="decimal"
+        data-digits-only
         autoComplete="off"
         disabled={disabled}
         // Digits before the first ticket are a count, which the price keys show.

@@ -6,6 +6,7 @@ import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { loadedLater } from '../../../ui/loaded-later'
 import { tenderText } from '../../../ui/text'
+import { useMeantEnter } from '../../../ui/use-meant-enter'
 import { CardFrame } from './card-frame'
 import { Problem } from './panel'
 import { useOwnKeys } from './use-own-keys'
@@ -104,7 +105,16 @@ function Answers(props: {
   const { title, why, amount, onWord, charged, children } = props
   const declined = () => onWord({ says: 'declined' })
   const noAnswer = () => onWord({ says: 'nothing' })
-  const root = useOwnKeys({ Enter: charged.onPress, D: declined, N: noAnswer }, true)
+  const enter = useMeantEnter()
+  const root = useOwnKeys(
+    {
+      Enter: () => enter.isMeant() && charged.onPress(),
+      Escape: declined,
+      'Alt+N': declined,
+      'Alt+U': noAnswer,
+    },
+    true,
+  )
   return (
     <CardFrame
       root={root}
@@ -113,15 +123,16 @@ function Answers(props: {
       why={why}
     >
       {children}
+      {enter.refusal}
       <Button kind="primary" size="tender" keys="Enter" disabled={charged.disabled} onClick={charged.onPress}>
         <span className="grow text-left">{charged.name}</span>
         <span className="tabular-nums">{amount}</span>
       </Button>
       <div className="grid grid-cols-2 gap-1.5">
-        <Button size="touch" keys="D" onClick={declined}>
+        <Button size="touch" keys="Alt+N" onClick={declined}>
           {text.declined}
         </Button>
-        <Button size="touch" keys="N" onClick={noAnswer}>
+        <Button size="touch" keys="Alt+U" onClick={noAnswer}>
           {text.noAnswer}
         </Button>
       </div>

@@ -32,6 +32,7 @@ export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boo
   // Most invoices go to the house's own country.
   const [form, setForm] = useState<InvoiceForm>(() => ({
     ...emptyInvoice,
+    name: useTill.getState().buyer?.name ?? '',
     country: countryOfTimeZone(timeZone),
   }))
   const [choices] = useState(() =>

@@ -9,11 +9,23 @@ import { type OwnKeys, useOwnKeys } from './use-own-keys'
  * is, since Enter would otherwise sell for cash. It ignores keys while hidden (selling is stopped, or a lost answer is
  * being checked).
  */
-export function TenderPanel(props: { title: string; isShown: boolean; keys?: OwnKeys; children: ReactNode }) {
-  const { title, isShown, keys, children } = props
+export function TenderPanel(props: {
+  title: string
+  isShown: boolean
+  keys?: OwnKeys
+  back?: { does(): void; says: string }
+  children: ReactNode
+}) {
+  const {
+    title,
+    isShown,
+    keys,
+    back = { does: () => showPanel('notes'), says: tenderText.back },
+    children,
+  } = props
   const own: OwnKeys = {
     Enter: () => root.current?.querySelector('form')?.requestSubmit(),
-    Escape: () => showPanel('notes'),
+    Escape: back.does,
     ...keys,
   }
   const root = useOwnKeys(isShown ? own : {})
@@ -27,9 +39,9 @@ export function TenderPanel(props: { title: string; isShown: boolean; keys?: Own
           keys={counterText.keys.escape}
           // Touch-sized, but takes only a text line's height: it overlaps the space around it.
           className="-mt-2.5 -mr-1.5 -mb-1.5"
-          onClick={() => showPanel('notes')}
+          onClick={back.does}
         >
-          {tenderText.back}
+          {back.says}
         </Button>
       </header>
       {children}

@@ -1,22 +1,25 @@
-import { Banknote, CreditCard, Gift, X } from 'lucide-react'
-import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { Banknote, CreditCard, Gift, Landmark, X } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
 import { typedMinor } from '#shared/domain/money'
-import { isRefusal } from '#shared/errors/refusals'
-import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
-import { controlLook } from '../../../ui/field'
+import { unlessDoubtful } from '../../../ui/doubt'
+import { changeDoubt } from '../../../ui/odd-change'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
-import { failureSentence } from '../../../ui/text/failures'
-import { useFormAction } from '../keys/use-form-action'
+import { useDesk } from '../desk'
 import { Problem, TenderPanel } from './panel'
-import { cashOf, dueMinor, type Part, withPart } from './split'
-import { showPanel, useTender } from './tender-store'
+import { GiftCode, TransferReference } from './part-forms'
+import { cashOf, dueMinor, fitted, type Part, withCashHanded, withPart } from './split'
+import type { TenderStore } from './tender-store'
 
 const text = tenderText.split
-const icons = { cash: Banknote, card: CreditCard, gift: Gift }
+const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
 
 /** A payment in parts: cash, cards, gift cards, until nothing is due. A gift card alone is one part, too. */
 export function SplitPanel(props: {
+  useTender: TenderStore
+  /** The words of the last button. Default: sell. */
+  confirm?: string
+  takesTransfer?: boolean
   totalMinor: number
   currency: string
   isShown: boolean
@@ -24,18 +27,36 @@ export function SplitPanel(props: {
   cards?: 'one' | 'any'
   onPay(parts: readonly Part[]): void
 }) {
-  const { totalMinor, currency, isShown, isBusy, cards, onPay } = props
-  const { parts, panel } = useTender()
+  const {
+    useTender,
+    totalMinor,
+    currency,
+    isShown,
+    isBusy,
+    cards,
+    takesTransfer,
+    confirm = text.sell,
+    onPay,
+  } = props
+  const showPanel = useTender.show
+  const { parts: entered, panel } = useTender()
+  const fitting = fitted(entered, totalMinor, currency)
   const [typed, setTyped] = useState('')
   const [problem, setProblem] = useState<string>()
   const amount = useRef<HTMLInputElement>(null)
-  const left = dueMinor(parts, totalMinor)
-  const isPaid = left === 0 && parts.length > 0
+  const left = dueMinor(fitting, totalMinor)
+  const isPaid = left === 0 && fitting.length > 0
+  // Once all is covered, digits are the cash that was handed over, as in any other sale.
+  const handed = useDesk(state => (isPaid ? state.typed : ''))
+  const withHanded =
+    handed === '' ? fitting : withCashHanded(fitting, typedMinor(handed, currency) ?? 0, currency)
+  const parts = withHanded ?? fitting
+  const handedProblem = !withHanded && text.notForCash(handed)
 
-  const isGift = panel === 'gift'
+  const isAsking = panel === 'gift' || panel === 'transfer'
   useEffect(() => {
-    if (!isGift) amount.current?.focus()
-  }, [isGift])
+    if (!isAsking && !isPaid && isShown) amount.current?.focus()
+  }, [isAsking, isPaid, isShown])
 
   const add = (further: Parameters<typeof withPart>[2]): boolean => {
     const asked = typed === '' ? undefined : typedMinor(typed, currency)
@@ -51,23 +72,37 @@ export function SplitPanel(props: {
     return true
   }
   const takeBack = (at: number) => {
-    useTender.setState({ parts: parts.filter((_, place) => place !== at) })
+    useTender.setState({ parts: entered.filter((_, place) => place !== at) })
     setProblem(undefined)
   }
   const sell = () => {
-    if (isPaid) onPay(parts)
+    if (!isPaid || !withHanded || isBusy) return
+    unlessDoubtful(changeDoubt(cashOf(parts, currency).changeMinor, currency), () => {
+      useDesk.setState({ typed: '' })
+      onPay(parts)
+    })
+  }
+  const back = () => {
+    if (handed !== '') useDesk.setState({ typed: '' })
+    else if (isAsking || parts.length === 0) showPanel('notes')
+    else takeBack(parts.length - 1)
   }
   const keys = {
     Enter: isPaid ? sell : () => add({ method: 'cash' }),
     F9: () => add({ method: 'card' }),
-    G: () => showPanel('gift'),
+    'Alt+G': () => showPanel('gift'),
+    'Alt+B': takesTransfer ? () => showPanel('transfer') : undefined,
   }
   return (
     <TenderPanel
-      title={isGift ? tenderText.way.gift.name : text.title}
+      title={isAsking ? text.part[panel] : text.title}
       isShown={isShown}
+      back={{
+        does: back,
+        says: isAsking || parts.length === 0 || handed !== '' ? tenderText.back : text.takeLastBack,
+      }}
       // The code of a gift card is looked up in a form of its own.
-      keys={isGift && !isPaid ? (parts.length > 0 ? { F9: keys.F9 } : {}) : keys}
+      keys={isAsking && !isPaid ? (parts.length > 0 ? { F9: keys.F9 } : {}) : keys}
     >
       {parts.length > 0 && (
         <ul className="grid max-h-35 gap-1 overflow-y-auto p-px">
@@ -89,8 +124,12 @@ export function SplitPanel(props: {
         </p>
       )}
       {isPaid ? (
-        <SellParts parts={parts} currency={currency} isBusy={isBusy} onSell={sell} />
-      ) : isGift ? (
+        <SellParts parts={parts} currency={currency} isBusy={isBusy} confirm={confirm} onSell={sell} />
+      ) : panel === 'transfer' ? (
+        <TransferReference
+          onGiven={reference => add({ method: 'transfer', reference }) && showPanel('split')}
+        />
+      ) : isAsking ? (
         <GiftCode
           currency={currency}
           onFound={gift => {
@@ -104,6 +143,7 @@ export function SplitPanel(props: {
             <input
               ref={amount}
               inputMode="decimal"
+              data-digits-only
               autoComplete="off"
               value={typed}
               maxLength={20}
@@ -111,25 +151,29 @@ export function SplitPanel(props: {
               onChange={event => {
                 setTyped(event.target.value.replace(/[^\d.,-]/g, ''))
                 setProblem(undefined)
-                if (/g/i.test(event.target.value)) showPanel('gift')
               }}
               className="min-w-0 grow bg-transparent text-right text-tender tabular-nums outline-none placeholder:font-normal placeholder:text-ink-faint"
             />
           </label>
-          <div className="grid grid-cols-3 gap-1.5">
+          <div className="flex flex-wrap gap-1.5 *:grow">
             <Button size="touch-tight" keys="↵" onClick={() => add({ method: 'cash' })}>
               {text.part.cash}
             </Button>
             <Button size="touch-tight" keys="F9" onClick={() => add({ method: 'card' })}>
               {text.part.card}
             </Button>
-            <Button size="touch-tight" keys="G" onClick={() => showPanel('gift')}>
+            <Button size="touch-tight" keys="Alt+G" onClick={() => showPanel('gift')}>
               {text.part.gift}
             </Button>
+            {takesTransfer && (
+              <Button size="touch-tight" keys="Alt+B" onClick={() => showPanel('transfer')}>
+                {text.part.transfer}
+              </Button>
+            )}
           </div>
         </>
       )}
-      <Problem>{problem}</Problem>
+      <Problem>{handedProblem || problem}</Problem>
     </TenderPanel>
   )
 }
@@ -159,77 +203,23 @@ function PartLine({ part, currency, onTakeBack }: { part: Part; currency: string
   )
 }
 
-function SellParts(props: { parts: readonly Part[]; currency: string; isBusy: boolean; onSell: () => void }) {
-  const { parts, currency, isBusy, onSell } = props
+function SellParts(props: {
+  parts: readonly Part[]
+  currency: string
+  isBusy: boolean
+  confirm: string
+  onSell: () => void
+}) {
+  const { parts, currency, isBusy, confirm, onSell } = props
   const cards = parts.filter(part => part.method === 'card')
   const [card] = cards
   const { changeMinor } = cashOf(parts, currency)
   return (
     <Button kind="primary" size="tender" keys={counterText.keys.enter} busy={isBusy} onClick={onSell}>
       <span className="grow text-left">
-        {card ? text.thenCard(formatMoney(card.amountMinor, currency), cards.length) : text.sell}
+        {card ? text.thenCard(formatMoney(card.amountMinor, currency), cards.length) : confirm}
       </span>
       {changeMinor > 0 && <span>{text.change(formatMoney(changeMinor, currency))}</span>}
     </Button>
-  )
-}
-
-/** Looks up a gift card. Shows any problem in place and keeps the typed code. */
-function GiftCode(props: {
-  currency: string
-  onFound(gift: { code: string; balanceMinor: number; currency: string }): void
-}) {
-  const { currency, onFound } = props
-  const [code, setCode] = useState('')
-  const [problem, setProblem] = useState<string>()
-  const field = useRef<HTMLInputElement>(null)
-  useEffect(() => field.current?.focus(), [])
-  const { state, busy, run } = useFormAction(async () => {
-    const asked = code.trim()
-    if (asked === '') return
-    try {
-      const gift = await terminal.codes.gift({ code: asked })
-      if (gift.currency === currency) onFound(gift)
-      else setProblem(text.otherCurrency(gift.currency))
-    } catch (failure) {
-      if (!isRefusal(failure, 'NOT_FOUND') && !isRefusal(failure, 'BAD_REQUEST')) throw failure
-      setProblem(text.noSuchGift(asked.length > 40 ? `${asked.slice(0, 40)}…` : asked))
-    }
-  })
-  const look = (event: FormEvent) => {
-    event.preventDefault()
-    void run()
-  }
-  return (
-    <form onSubmit={look} className="grid gap-1.5">
-      <label className="grid gap-1 text-label">
-        {text.giftCode}
-        <span className="flex gap-1.5">
-          <input
-            ref={field}
-            value={code}
-            data-takes-scans="known-code"
-            data-scan-enters
-            autoComplete="off"
-            spellCheck={false}
-            onChange={event => {
-              setCode(event.target.value)
-              setProblem(undefined)
-            }}
-            className={`${controlLook} h-11`}
-          />
-          <Button type="submit" size="touch" keys={counterText.keys.enter} busy={busy}>
-            {text.look}
-          </Button>
-        </span>
-      </label>
-      {problem || state.status === 'failed' ? (
-        <Problem>
-          {problem ?? (state.status === 'failed' ? failureSentence(state.failure).what : undefined)}
-        </Problem>
-      ) : (
-        <p className="text-ink-faint text-meta">{text.giftHint}</p>
-      )}
-    </form>
   )
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { cashOf, dueMinor, type Part, tendersOf, withPart } from './split'
+import { cashOf, dueMinor, fitted, type Part, tendersOf, withPart } from './split'
 
 const total = 170_00
 const gift = { code: 'GIFT1', balanceMinor: 50_00, currency: 'EUR' }
@@ -60,4 +60,15 @@ it('tells the terminal a gift card’s code and no balance', () => {
   expect(tendersOf(taking([{ method: 'gift', gift }]))).toEqual([
     { method: 'gift', amountMinor: 50_00, code: 'GIFT1' },
   ])
+})
+
+it('works the parts out again when the total changes', () => {
+  const parts = taking([{ method: 'gift', gift }], [{ method: 'cash' }, 150_00])
+  const paying = (totalMinor: number) => fitted(parts, totalMinor).map(({ amountMinor }) => amountMinor)
+  expect(paying(total)).toEqual([50_00, 120_00])
+  expect(paying(153_00)).toEqual([50_00, 103_00])
+  expect(paying(230_00)).toEqual([50_00, 150_00])
+  expect(dueMinor(fitted(parts, 40_00), 40_00), 'the cash is not needed, and is shown as too much').toBe(
+    -120_00,
+  )
 })

@@ -1,9 +1,15 @@
+import { z } from 'zod'
+import { amountMinor } from '#shared/domain/money'
 import { inCash } from '../../../stores/terminal'
+
 /** A part of a payment, as the cashier put it together. `tenderedMinor`: the cash that was handed over for it. */
-export type Part =
-  | { method: 'cash'; amountMinor: number; tenderedMinor: number }
-  | { method: 'card'; amountMinor: number }
-  | { method: 'gift'; amountMinor: number; code: string; balanceMinor: number }
+export const part = z.discriminatedUnion('method', [
+  z.object({ method: z.literal('cash'), amountMinor, tenderedMinor: amountMinor }),
+  z.object({ method: z.literal('card'), amountMinor }),
+  z.object({ method: z.literal('transfer'), amountMinor, reference: z.string().optional() }),
+  z.object({ method: z.literal('gift'), amountMinor, code: z.string(), balanceMinor: amountMinor }),
+])
+export type Part = z.infer<typeof part>
 
 /** A gift card as it was looked up. */
 export interface LookedUpGift {
@@ -13,11 +19,47 @@ export interface LookedUpGift {
 }
 
 /** Why a part is refused. */
-export type PartRefused = 'no-amount' | 'nothing-due' | 'too-much' | 'one-card' | 'gift-twice' | 'gift-empty'
+export type PartRefused =
+  | 'no-amount'
+  | 'nothing-due'
+  | 'too-much'
+  | 'too-many'
+  | 'one-card'
+  | 'gift-twice'
+  | 'gift-empty'
+
+const mostParts = 10
 
 /** What is left to pay. */
 export function dueMinor(parts: readonly Part[], totalMinor: number): number {
-  return totalMinor - parts.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
+  return totalMinor - parts.reduce((sum, own) => sum + own.amountMinor, 0)
+}
+
+/**
+ * The parts for a total that has changed since they were entered: none pays more than is left, and cash that was change
+ * pays first. A part that is not needed at all stays whole, so that the cashier sees it and gives it back.
+ */
+export function fitted(parts: readonly Part[], totalMinor: number, currency = ''): Part[] {
+  let leftMinor = totalMinor
+  return parts.map(own => {
+    const mostMinor = own.method === 'cash' ? own.tenderedMinor : own.amountMinor
+    const coversAll = mostMinor >= (own.method === 'cash' ? inCash(leftMinor, currency) : leftMinor)
+    const paysMinor =
+      leftMinor <= 0 ? own.amountMinor : coversAll ? leftMinor : Math.min(mostMinor, leftMinor)
+    leftMinor -= paysMinor
+    return { ...own, amountMinor: paysMinor }
+  })
+}
+
+/** The parts, with this sum as what was handed over for the last cash. Undefined if it does not cover such a part. */
+export function withCashHanded(
+  parts: readonly Part[],
+  tenderedMinor: number,
+  currency = '',
+): Part[] | undefined {
+  const last = parts.findLast(({ method }) => method === 'cash')
+  if (!last || tenderedMinor < inCash(last.amountMinor, currency)) return undefined
+  return parts.map(own => (own === last ? { ...own, tenderedMinor } : own))
 }
 
 /** The cash received, and the change due. */
@@ -25,12 +67,12 @@ export function cashOf(
   parts: readonly Part[],
   currency = '',
 ): { tenderedMinor: number; changeMinor: number } {
-  const cash = parts.filter(part => part.method === 'cash')
-  const tenderedMinor = cash.reduce((sum, part) => sum + part.tenderedMinor, 0)
+  const cash = parts.filter(own => own.method === 'cash')
+  const tenderedMinor = cash.reduce((sum, own) => sum + own.tenderedMinor, 0)
   return {
     tenderedMinor,
     changeMinor: cash.reduce(
-      (sum, part) => sum + Math.max(0, part.tenderedMinor - inCash(part.amountMinor, currency)),
+      (sum, own) => sum + Math.max(0, own.tenderedMinor - inCash(own.amountMinor, currency)),
       0,
     ),
   }
@@ -45,7 +87,11 @@ export function cashOf(
 export function withPart(
   parts: readonly Part[],
   totalMinor: number,
-  further: { method: 'cash' } | { method: 'card' } | { method: 'gift'; gift: LookedUpGift },
+  further:
+    | { method: 'cash' }
+    | { method: 'card' }
+    | { method: 'transfer'; reference: string }
+    | { method: 'gift'; gift: LookedUpGift },
   askedMinor?: number,
   cards: 'one' | 'any' = 'any',
   currency = '',
@@ -53,33 +99,43 @@ export function withPart(
   const left = dueMinor(parts, totalMinor)
   const wanted = askedMinor ?? left
   if (left <= 0) return { refused: 'nothing-due' }
+  if (parts.length >= mostParts) return { refused: 'too-many' }
   if (wanted <= 0) return { refused: 'no-amount' }
   if (further.method === 'cash') {
     const tenderedMinor = askedMinor ?? inCash(left, currency)
-    const part: Part = {
+    const cash: Part = {
       method: 'cash',
       amountMinor: tenderedMinor >= inCash(left, currency) ? left : Math.min(wanted, left),
       tenderedMinor,
     }
-    return { parts: [...parts, part] }
+    return { parts: [...parts, cash] }
   }
   if (further.method === 'card') {
     if (cards === 'one' && parts.some(({ method }) => method === 'card')) return { refused: 'one-card' }
     if (wanted > left) return { refused: 'too-much' }
     return { parts: [...parts, { method: 'card', amountMinor: wanted }] }
   }
+  if (further.method === 'transfer') {
+    if (wanted > left) return { refused: 'too-much' }
+    const { method, reference } = further
+    return { parts: [...parts, { method, amountMinor: wanted, ...(reference && { reference }) }] }
+  }
   const { code, balanceMinor } = further.gift
-  if (parts.some(part => part.method === 'gift' && part.code === code)) return { refused: 'gift-twice' }
+  if (parts.some(own => own.method === 'gift' && own.code === code)) return { refused: 'gift-twice' }
   if (balanceMinor <= 0) return { refused: 'gift-empty' }
-  const amountMinor = Math.min(wanted, left, balanceMinor)
-  return { parts: [...parts, { method: 'gift', amountMinor, code, balanceMinor }] }
+  const paysMinor = Math.min(wanted, left, balanceMinor)
+  return { parts: [...parts, { method: 'gift', amountMinor: paysMinor, code, balanceMinor }] }
 }
 
 /** Converts `parts` to the terminal's format. Of several cash parts, the last one carries the change. */
 export function tendersOf(parts: readonly Part[]) {
-  return parts.map(part => {
-    if (part.method === 'gift')
-      return { method: 'gift' as const, amountMinor: part.amountMinor, code: part.code }
-    return part
+  return parts.map(own => {
+    if (own.method === 'gift')
+      return { method: 'gift' as const, amountMinor: own.amountMinor, code: own.code }
+    return own
   })
 }
+
+/** The same for a basket, whose panel offers no transfer. */
+export const counterTendersOf = (parts: readonly Part[]) =>
+  tendersOf(parts).filter(own => own.method !== 'transfer')

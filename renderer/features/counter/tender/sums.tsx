@@ -3,12 +3,12 @@ import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
 import { basketText, counterText, formatMoney, tenderText } from '../../../ui/text'
 
-/** The breakdown of the total: tickets, discounts, fees, goods and included tax. Omits lines that do not apply. */
+/** The breakdown of the total: tickets, discounts, fees and goods. Nothing where the total is the tickets alone. */
 export function Sums({ bill, currency }: { bill: Bill; currency: string }) {
-  const { ticketsMinor, totalMinor, ticketCount, itemCount, goods, discounts, fees, taxes } = bill
+  const { ticketsMinor, totalMinor, ticketCount, itemCount, goods, discounts, fees } = bill
   const cashMinor = inCash(totalMinor, currency)
   const isRounded = cashMinor !== totalMinor
-  if (itemCount === 0 || (!isRounded && discounts.length + fees.length + taxes.length === 0)) return null
+  if (itemCount === 0 || (!isRounded && discounts.length + fees.length === 0)) return null
   return (
     <dl className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-3 text-ink-soft text-meta leading-4.25">
       {ticketCount > 0 && (
@@ -27,25 +27,16 @@ export function Sums({ bill, currency }: { bill: Bill; currency: string }) {
       {goods.length > 0 && (
         <Sum name={basketText.goods.count(goods.length)} value={formatMoney(goodsMinor(goods), currency)} />
       )}
-      {taxes.map(({ name, basisPoints, amountMinor }) => (
-        <Sum
-          key={`${name} ${basisPoints}`}
-          name={tenderText.includes(name)}
-          value={formatMoney(amountMinor, currency)}
-          isFaint
-        />
-      ))}
       {isRounded && <Sum name={tenderText.inCash} value={formatMoney(cashMinor, currency)} />}
     </dl>
   )
 }
 
-function Sum({ name, value, isFaint = false }: { name: string; value: string; isFaint?: boolean }) {
-  const look = isFaint ? 'text-ink-faint' : ''
+function Sum({ name, value }: { name: string; value: string }) {
   return (
     <>
-      <dt className={`truncate ${look}`}>{name}</dt>
-      <dd className={`text-right tabular-nums ${look}`}>{value}</dd>
+      <dt className="truncate">{name}</dt>
+      <dd className="text-right tabular-nums">{value}</dd>
     </>
   )
 }

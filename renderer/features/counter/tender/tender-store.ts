@@ -1,24 +1,43 @@
+import { z } from 'zod'
 import { create } from 'zustand'
 import { useTill } from '../../../till/page-till'
-import { isTillInUse } from '../../../till/till-store'
-import type { Part } from './split'
+import { isTillInUse, recalled } from '../../../till/till-store'
+import { type Part, part } from './split'
 
 /** The tender's content: the banknotes, or the form of another way to pay. */
-export type Panel = 'notes' | 'split' | 'gift' | 'reserve' | 'invoice'
+export type Panel = 'notes' | 'split' | 'gift' | 'transfer' | 'reserve' | 'invoice'
 
 export interface TenderState {
   panel: Panel
-  /** The parts of a split payment entered so far; kept until the sale is made. */
+  /** The parts of a split payment, as they were entered. They stay until somebody removes them, or the sale is over. */
   parts: readonly Part[]
 }
 
 const atRest: TenderState = { panel: 'notes', parts: [] }
 
-export const useTender = create<TenderState>(() => atRest)
+/** The parts that were entered for a payment before the page was reloaded or left. */
+export const partsKept = (about: string): Part[] =>
+  recalled(sessionStorage, storageName(about), z.array(part)) ?? []
+const storageName = (about: string) => `ticketcd.parts.${about}`
 
-export function showPanel(panel: Panel): void {
-  useTender.setState(panel === 'notes' ? atRest : { panel })
+/** The state of one payment's panel. @param about names what is paid */
+export function createTender(about: string, parts = partsKept(about)) {
+  const store = create<TenderState>(() => (parts.length > 0 ? { panel: 'split', parts } : atRest))
+  store.subscribe(now => sessionStorage.setItem(storageName(about), JSON.stringify(now.parts)))
+  return Object.assign(store, {
+    /** While there are parts, the split stands in for the banknotes. */
+    show: (panel: Panel) =>
+      store.setState(now => ({ panel: panel === 'notes' && now.parts.length > 0 ? 'split' : panel })),
+    end: () => store.setState(atRest),
+  })
 }
+export type TenderStore = ReturnType<typeof createTender>
+
+const isPaying = isTillInUse(useTill.getState()) || useTill.getState().sale.step === 'device'
+
+/** The panel of the counter's basket. */
+export const useTender = createTender('basket', isPaying ? undefined : [])
+export const showPanel = useTender.show
 
 // Reset the tender when the customer is finished. Keep it after a refusal, for a retry.
 useTill.subscribe((now, before) => {
@@ -26,5 +45,5 @@ useTill.subscribe((now, before) => {
     (now.sale.step === 'device' && before.sale.step !== 'device') ||
     (before.sale.step !== 'open' && now.lastSale !== before.lastSale) ||
     (isTillInUse(before) && !isTillInUse(now))
-  if (isOver) useTender.setState(atRest)
+  if (isOver) useTender.end()
 })

@@ -1,8 +1,9 @@
 import { useHouse } from '../../../stores/house'
 import { useExchange, useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
+import { Doubt } from '../../../ui/doubt'
 import { loadedBeside } from '../../../ui/loaded-later'
-import { basketText, counterText, formatMoney } from '../../../ui/text'
+import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { useBasketTool } from '../basket/basket-tool'
 import { useDesk } from '../desk'
 import { ExchangeSums, ExchangeTender } from '../exchange/parts'
@@ -27,7 +28,7 @@ const fallbackCurrency = 'EUR'
 
 /** What is to be paid, and the ways to pay it; always at the bottom, never scrolled. */
 export function Tender({ bill }: { bill: Bill }) {
-  const { ticketCount, itemCount, goods } = bill
+  const { itemCount } = bill
   const houseCurrency = useHouse(state => (state.status === 'shown' ? state.house.event.currency : undefined))
   const sale = useTill(state => state.sale)
   const isExchangeAtCard = useExchange(({ exchange }) => exchange?.stands.is === 'card')
@@ -39,7 +40,7 @@ export function Tender({ bill }: { bill: Bill }) {
   return (
     <section
       aria-label={counterText.tender}
-      className="grid shrink-0 grid-cols-1 gap-1.5 low:gap-1 border-line border-t bg-sunken px-4 pt-2.5 pb-3 low:pt-1 low:pb-2"
+      className="grid shrink-0 grid-cols-1 gap-1.5 low:gap-1 border-line border-t bg-sunken px-4 pt-1.5 pb-2.5 low:pt-1 low:pb-2"
     >
       {bill.exchange ? (
         <ExchangeSums bill={bill} currency={currency} />
@@ -47,18 +48,14 @@ export function Tender({ bill }: { bill: Bill }) {
         <Sums bill={bill} currency={currency} />
       )}
       <div className="flex items-end justify-between gap-3 pb-0.5">
-        <p className="pb-1 text-ink-soft">
+        <p className="min-w-0 pb-1 text-ink-soft">
           {bill.exchange ? sumName(bill) : counterText.total}
-          {itemCount > 0 && (
-            <span className="block text-ink-faint text-meta">
-              {[
-                ticketCount > 0 && counterText.tickets(ticketCount),
-                goods.length > 0 && basketText.goods.count(goods.length),
-              ]
-                .filter(Boolean)
-                .join(', ')}
-            </span>
-          )}
+          {itemCount > 0 &&
+            bill.taxes.map(({ name, basisPoints, amountMinor }) => (
+              <span key={`${name} ${basisPoints}`} className="block truncate text-ink-faint text-meta">
+                {tenderText.includes(name)} {formatMoney(amountMinor, currency)}
+              </span>
+            ))}
         </p>
         <output
           aria-label={counterText.total}
@@ -67,6 +64,7 @@ export function Tender({ bill }: { bill: Bill }) {
           {formatMoney(Math.abs(totalMinor), currency)}
         </output>
       </div>
+      <Doubt />
       {isAtDevice ? (
         <CardPanel sale={sale} />
       ) : bill.exchange && (isExchangeAtCard || totalMinor <= 0) ? (
@@ -83,13 +81,13 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
   const panel = useTender(state => state.panel)
   const isOpen = useTill(state => state.sale.step === 'open')
   const typed = useDesk(state => state.typed)
-  // A form is only hidden, and keeps its input, while selling is stopped or a lost answer is being checked.
-  const isForm = panel !== 'notes' && isSelling && bill.itemCount > 0
   // An open basket tool takes digits and Enter, and uses the space of the cash controls.
   const isToolOpen = useBasketTool(
-    ({ tool }) => tool === 'goods' || (tool !== undefined && bill.ticketCount > 0),
+    ({ tool }) => tool === 'goods' || tool === 'buyer' || (tool !== undefined && bill.ticketCount > 0),
   )
-  // In the list of goods, G sells a gift card, and so does not pay with one.
+  // A form is only hidden, and keeps its input, while a tool is open, selling is stopped or a lost answer is being checked.
+  const isForm = panel !== 'notes' && isSelling && bill.itemCount > 0 && !isToolOpen
+  // In the list of goods, Alt+G sells a gift card, and so does not pay with one.
   const isChoosingGoods = useBasketTool(({ tool }) => tool === 'goods')
   const tender = typedTender(typed, bill.totalMinor, currency)
   return (
@@ -102,6 +100,7 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
             <InvoicePanel bill={bill} currency={currency} isShown={isForm} />
           ) : (
             <SplitPanel
+              useTender={useTender}
               totalMinor={bill.totalMinor}
               currency={currency}
               isShown={isForm}

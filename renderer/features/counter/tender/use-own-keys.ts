@@ -1,13 +1,13 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react'
 import { create } from 'zustand'
+import { type ByChord, chordOf, entryFor } from '../../../ui/chord'
 import { hearKeys } from '../../../ui/heard-keys'
-import { latinKey } from '../../../ui/latin-key'
 import { isPaletteOpen } from '../../../ui/overlay'
 import { focusPlace } from '../keys/keys'
 import { answersQuestion } from '../keys/one-press'
 
-/** What keys do while a part is on the screen, by the key's name; letters in capitals. */
-export type OwnKeys = Partial<Record<string, (() => void) | undefined>>
+/** What keys do while a part is on the screen. */
+export type OwnKeys = ByChord<(() => void) | undefined>
 
 interface Part {
   keys: OwnKeys
@@ -26,7 +26,7 @@ const parts: Part[] = []
 
 /**
  * Gives a part of the screen its own keys while it is mounted, ahead of the counter's key table. Dialogs and menus keep
- * all their keys, a text field outside the part keeps all but the function keys, and a focused button keeps Enter.
+ * all their keys, a text field outside the part keeps all but function keys and Alt, and a focused button keeps Enter.
  * Auto-repeats are ignored.
  * @param isQuestion the keys answer a question, so a quick double press must not answer the next question too
  * @returns the ref for the part's root. Text fields inside it pass on Enter, Esc and other non-text keys
@@ -56,15 +56,14 @@ export function useOwnKeys<Root extends HTMLElement = HTMLElement>(
 }
 
 function onKeyDown(event: KeyboardEvent): boolean {
-  if (event.ctrlKey || event.altKey || event.metaKey || isPaletteOpen()) return false
-  const key = latinKey(event)
-  const name = key.length === 1 ? key.toUpperCase() : key
+  if (isPaletteOpen()) return false
+  const name = chordOf(event)
   const focused = document.activeElement
-  const part = parts.findLast(own => own.keys[name] && isHeardBy(own, name, focused))
+  const part = parts.findLast(own => entryFor(own.keys, event) && isHeardBy(own, name, focused))
   if (!part) return false
   if (event.repeat) return true
   if (part.isQuestion) answersQuestion()
-  part.keys[name]?.()
+  entryFor(part.keys, event)?.()
   return true
 }
 
@@ -73,13 +72,13 @@ export function isInPart(element: Element): boolean {
   return parts.some(({ root }) => root.current?.contains(element))
 }
 
-const functionKey = /^F\d+$/
+const typesNothing = /(^|\+)F\d+$|^Alt\+/
 /** Elements that handle Enter themselves. The seat map, a multi-select list, is excluded. */
 const takesEnter = 'button, a, [role="option"], [role="listbox"]:not([aria-multiselectable])'
 
 function isHeardBy({ root }: Part, name: string, focused: Element | null): boolean {
   const place = focusPlace(focused)
   if (place === 'apart' || (name === 'Enter' && focused?.matches(takesEnter))) return false
-  if (place !== 'text' || functionKey.test(name)) return true
+  if (place !== 'text' || typesNothing.test(name)) return true
   return root.current?.contains(focused) === true && name.length > 1 && name !== 'Backspace'
 }

@@ -1,8 +1,11 @@
 import { useTill } from '../../../till/page-till'
+import { ariaKeys } from '../../../ui/chord'
 import { classes } from '../../../ui/classes'
+import { printedKeys } from '../../../ui/kbd'
 import { tenderText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { inTurn } from '../keys/in-turn'
+import { keyOf } from '../keys/keys'
 import { payByCard, togglePanel } from './acts'
 import { useTender } from './tender-store'
 
@@ -18,7 +21,7 @@ export function Ways({ disabled, hasTickets }: { disabled: boolean; hasTickets: 
   const isPaying = useTill(state => state.sale.step !== 'open')
   const isOff = disabled || isPaying
   return (
-    <fieldset aria-label={tenderText.ways} className="flex gap-1.5">
+    <fieldset aria-label={tenderText.ways} className="flex gap-1">
       <WayButton way="card" disabled={isOff} onPress={() => inTurn(payByCard)} />
       {(isExchanging ? ofAnExchange : others).map(way => (
         <WayButton
@@ -33,22 +36,19 @@ export function Ways({ disabled, hasTickets }: { disabled: boolean; hasTickets: 
   )
 }
 
-/** The shortcuts as named for assistive technology. */
-const shortcuts = { card: 'F9', split: 'F10', gift: 'G', reserve: 'Control+Enter', invoice: 'I' }
-
-function WayButton(props: {
-  way: keyof typeof shortcuts
+export function WayButton(props: {
+  way: keyof typeof tenderText.way
   disabled: boolean
   isOn?: boolean
   onPress: () => void
 }) {
   const { way, disabled, isOn, onPress } = props
-  const { name, key } = tenderText.way[way]
+  const key = way === 'transfer' ? 'Alt+B' : keyOf(way)
   return (
     <button
       type="button"
       disabled={disabled}
-      aria-keyshortcuts={shortcuts[way]}
+      aria-keyshortcuts={ariaKeys(key)}
       aria-pressed={isOn}
       onClick={onPress}
       className={classes(
@@ -58,8 +58,10 @@ function WayButton(props: {
           : 'border-line-strong bg-surface enabled:hover:bg-hover',
       )}
     >
-      <span className="whitespace-nowrap font-[550] text-base leading-4.25">{name}</span>
-      <kbd className="font-sans text-key leading-3.5 opacity-80">{key}</kbd>
+      <span className="whitespace-nowrap px-1 font-[550] text-meta leading-4.25">{tenderText.way[way]}</span>
+      <kbd className="font-sans text-key leading-3.5 opacity-80">
+        {printedKeys(key).replace('Enter', '↵')}
+      </kbd>
     </button>
   )
 }

@@ -29,7 +29,7 @@ export function ExercisePanel() {
   useEffect(followSheet, [])
   const show = (at: number) => lesson && useLesson.setState({ lesson: turnedTo(lesson, at) })
   const turn = (by: number) => () => show((lesson?.at ?? 0) + by)
-  usePageKeys({ 'Alt+B': turn(-1), 'Alt+N': turn(1) })
+  usePageKeys({ 'Alt+PageUp': turn(-1), 'Alt+PageDown': turn(1) })
   const row = lesson?.sheet.rows[lesson.at]
   if (!lesson || !row) return null
   const { title, says, hint } = text.exercises[row.exercise]
@@ -73,7 +73,7 @@ export function ExercisePanel() {
         <span title={text.pinHint} className="text-ink-soft text-meta">
           {text.pin(practicePin)}
         </span>
-        <Button kind="quiet" size="tight" keys="Alt N" onMouseDown={keepFocus} onClick={turn(1)}>
+        <Button kind="quiet" size="tight" keys="Alt+PageDown" onMouseDown={keepFocus} onClick={turn(1)}>
           {text.next}
         </Button>
       </div>

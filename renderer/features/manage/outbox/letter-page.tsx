@@ -37,7 +37,7 @@ export function LetterPage({ message, onBack }: { message: MailRow; onBack(): vo
             )}
           </p>
           {letter && (
-            <KeyedButton kind="primary" keys="P" onPress={() => window.print()}>
+            <KeyedButton kind="primary" keys="Alt+P" onPress={() => window.print()}>
               {text.print}
             </KeyedButton>
           )}

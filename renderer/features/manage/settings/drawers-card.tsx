@@ -1,5 +1,5 @@
 import { typedMinor } from '#shared/domain/money'
-import type { DrawerRules } from '#shared/drawer/shift'
+import { type DrawerRules, usualCashOutMinor } from '#shared/drawer/shift'
 import { terminal } from '../../../transport'
 import { CheckBox } from '../../../ui/check-box'
 import { MoneyField } from '../../../ui/money-field'
@@ -13,12 +13,33 @@ const text = drawerText.rules
 
 /** Sets how the house handles its cash. */
 export function DrawersCard({ now, currency }: { now: DrawerRules; currency: string }) {
-  const { isRequired, printsSlips, witnessFromMinor } = now
+  const {
+    isRequired,
+    printsSlips,
+    witnessFromMinor,
+    goesOnAlone = false,
+    cashOutUpToMinor = usualCashOutMinor,
+  } = now
   const witnessFrom = witnessFromMinor === null ? '' : amountText(witnessFromMinor, currency)
-  const { draft, seen, isDirty, set, forget } = useDraft({ isRequired, printsSlips, witnessFrom })
-  const rulesOf = ({ witnessFrom: typed, ...boxes }: typeof draft): DrawerRules => ({
+  const cashOutUpTo = amountText(cashOutUpToMinor, currency)
+  const { draft, seen, isDirty, set, forget } = useDraft({
+    isRequired,
+    printsSlips,
+    goesOnAlone,
+    witnessFrom,
+    cashOutUpTo,
+  })
+  // A rule that was never set stays so until it is changed, since older tills do not know it.
+  const rulesOf = ({
+    witnessFrom: typed,
+    cashOutUpTo: upTo,
+    goesOnAlone: alone,
+    ...boxes
+  }: typeof draft): DrawerRules => ({
     ...boxes,
     witnessFromMinor: typedMinor(typed.trim(), currency) ?? null,
+    cashOutUpToMinor: upTo === cashOutUpTo ? now.cashOutUpToMinor : typedMinor(upTo.trim(), currency),
+    goesOnAlone: alone === goesOnAlone ? now.goesOnAlone : alone,
   })
   const save = useAction(async () => {
     await terminal.drawers.setRules({ seen: rulesOf(seen), wanted: rulesOf(draft) })
@@ -30,13 +51,18 @@ export function DrawersCard({ now, currency }: { now: DrawerRules; currency: str
       title={text.title}
       isDirty={isDirty}
       state={save.state}
-      findProblems={() => (isUnreadable ? { witnessFrom: drawerText.counting.noAmount } : {})}
+      findProblems={() => ({
+        ...(isUnreadable && { witnessFrom: drawerText.counting.noAmount }),
+        ...(typedMinor(draft.cashOutUpTo.trim(), currency) === undefined && {
+          cashOutUpTo: drawerText.counting.noAmount,
+        }),
+      })}
       onSave={save.run}
     >
       {problems => (
         <>
           <div>
-            {(['isRequired', 'printsSlips'] as const).map(name => (
+            {(['isRequired', 'printsSlips', 'goesOnAlone'] as const).map(name => (
               <CheckBox
                 key={name}
                 label={text[name]}
@@ -45,6 +71,14 @@ export function DrawersCard({ now, currency }: { now: DrawerRules; currency: str
               />
             ))}
           </div>
+          <MoneyField
+            name="cashOutUpTo"
+            label={text.cashOutUpTo}
+            currency={currency}
+            value={draft.cashOutUpTo}
+            error={problems.cashOutUpTo}
+            onValue={typed => set({ cashOutUpTo: typed })}
+          />
           <MoneyField
             name="witnessFrom"
             label={text.witnessFrom}

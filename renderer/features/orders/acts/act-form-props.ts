@@ -8,7 +8,6 @@ export interface ActFormProps {
   chosen: readonly TicketLine[]
   /** The goods that are chosen there, by their position in the order. */
   chosenGoods: readonly number[]
-  onChooseAll(): void
   busy: boolean
   onLeave(): void
 }

@@ -1,19 +1,24 @@
-import type { ActName } from '../rules/acts'
+import type { FormName } from '../rules/acts'
 import type { ActFormProps } from './act-form-props'
 import { CollectForm } from './collect-form'
 import { CorrectForm } from './correct-form'
 import { DepositForm } from './deposit-form'
 import { ExtendForm } from './extend-form'
+import { NoteForm } from './note-form'
 import { CancelInvoiceForm, PaidBackForm, ReleaseForm, VoidForm } from './plain-forms'
 import { RefundForm } from './refund-form'
 import { ReprintForm } from './reprint-form'
+import { FewerForm, PartForm, PriceForm } from './reservation-forms'
 import { SettleForm } from './settle-form'
 import { SwapForm } from './swap-form'
 import { TenderedForm } from './tendered-form'
 
-/** Every act has a form except the exchange, which is carried out at the counter. */
-const forms: Record<Exclude<ActName, 'exchange'>, (props: ActFormProps) => React.ReactNode> = {
+const forms: Record<FormName, (props: ActFormProps) => React.ReactNode> = {
   collect: CollectForm,
+  part: PartForm,
+  fewer: FewerForm,
+  price: PriceForm,
+  note: NoteForm,
   deposit: DepositForm,
   settle: SettleForm,
   'paid-back': PaidBackForm,

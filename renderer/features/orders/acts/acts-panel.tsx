@@ -1,44 +1,53 @@
 import { Lock } from 'lucide-react'
-import { use, useEffect, useLayoutEffect, useState } from 'react'
+import { use, useEffect, useLayoutEffect, useReducer, useState } from 'react'
 import { useLocation } from 'wouter'
 import type { OrderView } from '#shared/contract/find-orders'
 import type { TicketLine } from '#shared/domain/order'
 import { keptLines } from '#shared/domain/order-rules'
 import { useDrawerQuestion } from '../../../stores/drawers'
 import { exchanging, useAsking } from '../../../till/page-till'
+import { chordOf } from '../../../ui/chord'
 import { classes } from '../../../ui/classes'
 import { Kbd } from '../../../ui/kbd'
-import { latinKey } from '../../../ui/latin-key'
+import { isPaletteOpen } from '../../../ui/overlay'
 import { counterPath } from '../../../ui/paths'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
-import { type Act, type ActName, actsOf, type WhyNot } from '../rules/acts'
+import type { Choice } from '../order/use-choice'
+import { type Act, type ActName, actsOf, type FormName, type WhyNot } from '../rules/acts'
+import { ticketKey } from '../rules/ticket-key'
 import { ActForm } from './act-form'
-import { ShiftForm } from './shift-form'
+import { ChooseFirst } from './choose-first'
+import { CounterParts } from './counter-parts'
+import { useOpenAct } from './open-act'
 import { StepCard } from './step-card'
 import { steps } from './steps'
 
 const tickMs = 1_000
-const textFields = 'input:not([type=checkbox]), textarea, select'
-/** These acts apply to all tickets unless some are ticked. A refund always needs its tickets chosen. */
-const forAll: ReadonlySet<ActName> = new Set(['exchange', 'reprint', 'swap'])
+/** These acts apply to all tickets unless some are ticked. */
+const forAll: ReadonlySet<ActName> = new Set(['reprint', 'swap'])
+/** These need their tickets chosen. A scanned ticket is theirs, unless others are ticked. */
+const forChosen: ReadonlySet<ActName> = new Set(['refund', 'part', 'fewer', 'price'])
+const isTyping = () =>
+  document.activeElement?.matches('input:not([type=checkbox], [type=radio]), textarea') === true
 
 /** The acts that the order allows now, each with its key. The chosen act's form replaces the list. */
-export function ActsPanel({
-  view,
-  chosen,
-  chosenGoods,
-  onChooseAll,
-}: {
-  view: OrderView
-  chosen: readonly TicketLine[]
-  chosenGoods: readonly number[]
-  onChooseAll(): void
-}) {
+export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice }) {
+  const { orderId } = view.order
+  const { ShiftForm, hasParts } = use(CounterParts)
   const nowMs = useNow(tickMs)
   const [, navigate] = useLocation()
-  const [open, setOpen] = useState<Exclude<ActName, 'exchange'>>()
+  const open = useOpenAct(state => (state.orderId === orderId ? state.name : undefined))
+  const [, redraw] = useReducer((times: number) => times + 1, 0)
+  function setOpen(name: FormName | undefined) {
+    useOpenAct.setState({ orderId, name })
+    // A key that waited for this page comes before React has subscribed to the store, and the next key is for the form.
+    redraw()
+  }
+  /** Digits are choosing the tickets of the open act, so its form waits for Enter. */
+  const [isChoosing, setChoosing] = useState(false)
   const acts = actsOf({ ...view, nowMs })
+  const { tickets: chosen, goods: chosenGoods } = choice
   const meant = chosen.length > 0 ? chosen : keptLines(view.order)
   const step = steps.store()
   const isBusy = step.is === 'sending'
@@ -46,20 +55,31 @@ export function ActsPanel({
   const asking = useAsking(isBusy ? step.step.operationId : undefined)
   // The form closes when its act is no longer possible, because it was done here or elsewhere.
   const opened = acts.find(({ name, whyNot }) => name === open && !whyNot)
+  const isNoneChosen = chosen.length + chosenGoods.length === 0
+  const mustChoose = opened !== undefined && forChosen.has(opened.name) && (isNoneChosen || isChoosing)
 
   useEffect(() => void steps.resume(), [])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each order
+  useEffect(() => {
+    const begun = (['collect', 'deposit'] as const).find(name => hasParts(`${name} ${orderId}`))
+    if (begun) setOpen(begun)
+    return () => useOpenAct.setState(now => (now.orderId === orderId ? { name: undefined } : now))
+  }, [orderId])
 
   // Listen before the first paint: a practised cashier presses keys at once.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey || event.shiftKey) return
-      // Letters are text in a field, and an open form has its own keys.
-      const isFree = !opened && !document.activeElement?.matches(textFields)
-      const act = acts.find(({ key }) => key === latinKey(event).toUpperCase())
-      if (act && isFree) {
+      if (event.defaultPrevented || isPaletteOpen()) return
+      const chord = chordOf(event)
+      const act = acts.find(({ key }) => key === chord && !(key === 'Delete' && isTyping()))
+      if (act) {
         event.preventDefault()
         if (!act.whyNot && !isBusy && !event.repeat) choose(act.name)
-      } else if (event.key === 'Escape') {
+      } else if (/^\d$/.test(chord) && !isTyping() && (!opened || mustChoose)) {
+        event.preventDefault()
+        choice.byDigit(Number(chord))
+        setChoosing(mustChoose)
+      } else if (chord === 'Escape') {
         event.preventDefault()
         if (opened) setOpen(undefined)
         else navigate('/orders')
@@ -71,34 +91,42 @@ export function ActsPanel({
 
   function choose(name: ActName) {
     steps.clear()
-    if (name === 'exchange') exchange()
+    setChoosing(false)
+    if (forChosen.has(name) && isNoneChosen && choice.scanned) choice.toggle(ticketKey(choice.scanned))
+    if (name === 'exchange' || name === 'seats') choosePlaces(meant)
+    else if (name === 'more') choosePlaces([])
     else setOpen(name)
   }
 
   /** The cashier picks the new places at the counter, with its usual map and keys. */
-  function exchange() {
+  function choosePlaces(given: readonly TicketLine[]) {
     const [first] = meant
-    if (first && exchanging.begin(view.order, meant)) navigate(counterPath(first.eventId))
+    if (first && exchanging.begin(view.order, given)) navigate(counterPath(first.eventId))
     else navigate('/counter')
   }
 
+  const form = {
+    view,
+    chosen,
+    chosenGoods,
+    busy: isBusy || isAskedForShift,
+    onLeave: () => setOpen(undefined),
+  }
   return (
     <>
-      {use(ShiftForm)}
+      <ShiftForm />
       {/* Only hidden, so that the act's form keeps its input. */}
       <section hidden={isAskedForShift} className="shrink-0 p-4">
-        {'step' in step && step.step.orderId === view.order.orderId && <StepCard state={step} />}
-        {open && opened && !asking ? (
-          <ActForm
-            key={open}
-            name={open}
-            view={view}
-            chosen={forAll.has(open) ? meant : chosen}
-            chosenGoods={chosenGoods}
-            onChooseAll={onChooseAll}
-            busy={isBusy || isAskedForShift}
-            onLeave={() => setOpen(undefined)}
+        {'step' in step && step.step.orderId === orderId && <StepCard state={step} order={view.order} />}
+        {mustChoose && !asking ? (
+          <ChooseFirst
+            {...form}
+            title={ordersText.acts[opened.name]}
+            onChooseAll={choice.all}
+            onChosen={() => setChoosing(false)}
           />
+        ) : open && opened && !asking ? (
+          <ActForm key={open} name={open} {...form} chosen={forAll.has(open) ? meant : chosen} />
         ) : (
           <>
             <h2 className="mb-2 text-panel">{ordersText.actsTitle}</h2>
@@ -107,7 +135,7 @@ export function ActsPanel({
                 {view.order.status === 'other' ? ordersText.ofLaterRelease : ordersText.noActs}
               </p>
             ) : (
-              <ul className="grid gap-1.5">
+              <ul className="grid gap-1">
                 {acts.map((act, n) => (
                   <li key={act.name}>
                     <ActButton
@@ -119,7 +147,7 @@ export function ActsPanel({
                             ? `${ordersText.acts.exchange} ${ordersText.tickets(meant.length)}…`
                             : ordersText.acts[act.name]
                       }
-                      isFirst={n === 0 && act.name !== 'exchange'}
+                      isFirst={n === 0 && act.name !== 'exchange' && act.name !== 'note'}
                       disabled={isBusy}
                       onPress={() => choose(act.name)}
                     />
@@ -150,7 +178,7 @@ function ActButton(props: {
       aria-keyshortcuts={act.key}
       onClick={onPress}
       className={classes(
-        'flex min-h-13 w-full items-center gap-3 rounded-control border px-3 py-1.5 text-left transition-colors',
+        'flex min-h-11 w-full items-center gap-3 rounded-control border px-3 py-1 text-left transition-colors',
         'disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken',
         isFirst
           ? 'border-accent-line bg-accent-soft enabled:hover:border-accent-fill'

@@ -3,7 +3,10 @@ import type { useSupervisor } from '../../../stores/approvals'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
+import { Doubt } from '../../../ui/doubt'
+import { Kbd } from '../../../ui/kbd'
 import { ordersText } from '../../../ui/text/later'
+import { useMeantEnter } from '../../../ui/use-meant-enter'
 
 /** The target of digits typed while no text field has the focus: the PIN, or else the field that the form marks. */
 const digitFields = ['input[type=password]', 'input[data-takes-digits]']
@@ -28,11 +31,14 @@ export function Form(props: {
   const { title, confirm, kind = 'primary', busy, supervisor, onConfirm, onLeave, children } = props
   const disabled = props.disabled === true || supervisor?.isPinMissing === true
   const form = useRef<HTMLFormElement>(null)
+  const enter = useMeantEnter()
   const asksYes = supervisor?.isNeeded === true
   useEffect(() => {
     const first = asksYes
-      ? 'input[type=password]'
+      ? 'input[type=password], input[name=alone]'
       : 'input[data-takes-digits], input:checked, input, button[type=submit]'
+    // The button that opened the form must not keep the next Enter.
+    if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
     form.current?.querySelector<HTMLElement>(first)?.focus()
   }, [asksYes])
 
@@ -57,13 +63,14 @@ export function Form(props: {
 
   function submit(event: FormEvent) {
     event.preventDefault()
-    if (!disabled && !busy) onConfirm()
+    if (!disabled && !busy && enter.isMeant()) onConfirm()
   }
 
   return (
     <form
       ref={form}
       onSubmit={submit}
+      onKeyDown={event => event.key !== 'Enter' || enter.isMeant() || event.preventDefault()}
       noValidate
       autoComplete="off"
       aria-label={title}
@@ -77,6 +84,8 @@ export function Form(props: {
           <ApprovalFields {...supervisor.fields} />
         </div>
       )}
+      <Doubt />
+      {enter.refusal}
       <div className="flex flex-wrap gap-1.5">
         <Button
           type="submit"
@@ -101,7 +110,7 @@ export function Form(props: {
 export function Choices<T extends string>(props: {
   label: string
   value: T | undefined
-  options: readonly { value: T; label: string; hint?: string | undefined }[]
+  options: readonly { value: T; label: string; hint?: string | undefined; keys?: string | undefined }[]
   columns?: 1 | 2
   onValue(value: T): void
 }) {
@@ -128,10 +137,15 @@ export function Choices<T extends string>(props: {
               onChange={() => onValue(option.value)}
               className="size-4 shrink-0 accent-accent-fill outline-none"
             />
-            <span className="min-w-0">
+            <span className="min-w-0 grow">
               <span className="block text-label">{option.label}</span>
               {option.hint && <span className="block text-ink-soft text-meta">{option.hint}</span>}
             </span>
+            {option.keys && (
+              <span aria-hidden>
+                <Kbd>{option.keys}</Kbd>
+              </span>
+            )}
           </label>
         ))}
       </div>

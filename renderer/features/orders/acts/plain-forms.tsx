@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { depositedMinor } from '#shared/domain/deposits'
 import type { Order, PaymentMethod } from '#shared/domain/order'
 import { capturedMinor, dueBackMinor, keptLines } from '#shared/domain/order-rules'
+import { amountOf } from '#shared/drawer/figures'
 import { isRefusal } from '#shared/errors/refusals'
 import { useSupervisor } from '../../../stores/approvals'
 import { drivesCards } from '../../../stores/card-terminal'
@@ -49,7 +50,7 @@ function drawerText(parts: readonly Part[], currency: string): string | undefine
     .reduce((sum, part) => sum + part.amountMinor, 0)
   const told = [
     cash > 0 && ordersText.handOut(inCash(cash, currency), currency),
-    card > 0 && ordersText[drivesCards() ? 'toDrivenCard' : 'toCard'](card, currency),
+    card > 0 && drivesCards() && ordersText.toDrivenCard(card, currency),
   ].filter(Boolean)
   return told.length > 0 ? told.join(' ') : undefined
 }
@@ -65,16 +66,13 @@ export function VoidForm({ view: { order, limits }, busy, onLeave }: ActFormProp
     .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor }))
   const confirm = () =>
     void steps
-      .run(
-        { orderId, act: 'void', did: ordersText.did.void(number), next: drawerText(parts, currency) },
-        async ids => {
-          const approval = await supervisor.approve(orderId)
-          return terminal.orders.void({ ...ids, approval }).catch((failure: unknown) => {
-            if (isRefusal(failure, 'APPROVAL_NEEDED')) setWasLate(true)
-            throw failure
-          })
-        },
-      )
+      .run({ orderId, act: 'void', did: ordersText.did.void(number) }, async ids => {
+        const approval = await supervisor.approve(orderId)
+        return terminal.orders.void({ ...ids, approval }).catch((failure: unknown) => {
+          if (isRefusal(failure, 'APPROVAL_NEEDED')) setWasLate(true)
+          throw failure
+        })
+      })
       .then(leaveWhenDone(onLeave))
   return (
     <Form
@@ -101,6 +99,7 @@ export function PaidBackForm({ view: { order }, busy, onLeave }: ActFormProps) {
       .filter(({ status }) => status === 'due')
       .map(({ refundId, method, amountMinor }) => ({ id: refundId, method, amountMinor })),
   ]
+  const cardMinor = amountOf(parts.filter(({ method }) => method === 'card'))
   const confirm = () =>
     void steps
       .run(
@@ -117,6 +116,9 @@ export function PaidBackForm({ view: { order }, busy, onLeave }: ActFormProps) {
     >
       <p className="text-ink-soft">{ordersText.paidBackWay}</p>
       <Parts parts={parts} currency={currency} />
+      {cardMinor > 0 && !drivesCards() && (
+        <Callout tone="warn" title={ordersText.toCardFirst(cardMinor, currency)} />
+      )}
     </Form>
   )
 }

@@ -1,19 +1,17 @@
 import { useState } from 'react'
-import { keptGoods, leftForTicketsMinor } from '#shared/domain/goods'
+import { leftForTicketsMinor } from '#shared/domain/goods'
 import { typedMinor } from '#shared/domain/money'
 import type { PaymentMethod } from '#shared/domain/order'
-import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/domain/order-rules'
-import { usualWayBack } from '#shared/domain/way-back'
+import { feesBorneMinor, goodsMinor, refundableMinor } from '#shared/domain/order-rules'
+import { waysBack } from '#shared/domain/way-back'
 import { useSupervisor } from '../../../stores/approvals'
 import { drivesCards } from '../../../stores/card-terminal'
-import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
-import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { amountText, basketText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
-import { placesOf } from '../rules/refund'
+import { brokenTermsMinor, placesOf } from '../rules/refund'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form, Sum } from './form'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
@@ -22,29 +20,27 @@ type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
 const ways: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
 
 /** Refunds the chosen tickets for at most their cost and goods at their price, by default the way they were paid. */
-export function RefundForm({
-  view: { order },
-  chosen,
-  chosenGoods,
-  busy,
-  onLeave,
-  onChooseAll,
-}: ActFormProps) {
+export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActFormProps) {
+  const { order } = view
   const { orderId, currency } = order
   const supervisor = useSupervisor('refund')
   const mostMinor = Math.min(refundableMinor(order, chosen), leftForTicketsMinor(order))
-  const came = usualWayBack(order)
-  const [way, setWay] = useState<Way>(came.method)
+  const brokenMinor = brokenTermsMinor(view, chosen)
+  const offeredMinor = Math.max(0, mostMinor - brokenMinor)
+  /** The way that the cashier has chosen instead of those by which the money came. */
+  const [other, setOther] = useState<{ way: Way; reference: string }>()
   const [typed, setTyped] = useState<string>()
-  const [reference, setReference] = useState(came.reference ?? '')
   const [reason, setReason] = useState('')
   const ticketsMinor =
-    typed === undefined || chosen.length === 0 ? mostMinor : typedMinor(typed.trim(), currency)
+    typed === undefined || chosen.length === 0 ? offeredMinor : typedMinor(typed.trim(), currency)
   const isWrong = ticketsMinor === undefined || ticketsMinor > mostMinor
   const forGoodsMinor = goodsMinor(order.goods?.filter((_, n) => chosenGoods.includes(n)))
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
-  const isNoneChosen = chosen.length === 0 && !hasGoods
+  const came = waysBack(order, amountMinor)
+  const [only] = came.length === 1 ? came : []
+  const way = other?.way ?? only?.to.method
+  const reference = other?.reference ?? (only?.to.method === 'gift' ? only.to.code : '')
   const isDriven = way === 'card' && drivesCards()
   const codeMissing = way === 'gift' && reference.trim() === ''
   const feesMinor = feesBorneMinor(order, chosen)
@@ -53,30 +49,25 @@ export function RefundForm({
     if (ticketsMinor === undefined) return
     const said = reference.trim()
     const to =
-      way === 'cash'
-        ? { method: way }
-        : way === 'gift'
-          ? { method: way, code: said }
-          : { method: way, ...(said && { reference: said }) }
-    const next =
-      way === 'cash'
-        ? ordersText.handOut(inCash(amountMinor, currency), currency)
-        : way === 'card' && !(isDriven && said)
-          ? ordersText[isDriven ? 'toDrivenCard' : 'toCard'](amountMinor, currency)
-          : undefined
+      way === undefined
+        ? undefined
+        : way === 'cash'
+          ? { method: way }
+          : way === 'gift'
+            ? { method: way, code: said }
+            : { method: way, ...(said && { reference: said }) }
+    const did = ordersText.did.returned(inWords(chosen.length, chosenGoods.length))
     void steps
-      .run(
-        { orderId, act: 'refund', did: ordersText.did.refund(amountMinor, currency, way), next },
-        async ids =>
-          terminal.orders.refund({
-            ...ids,
-            approval: await supervisor.approve(orderId),
-            places: placesOf(chosen),
-            ...(hasGoods && { goods: [...chosenGoods] }),
-            amountMinor: ticketsMinor,
-            to: await withStoredCode(to),
-            ...(reason.trim() && { reason: reason.trim() }),
-          }),
+      .run({ orderId, act: 'refund', did }, async ids =>
+        terminal.orders.refund({
+          ...ids,
+          approval: await supervisor.approve(orderId),
+          places: placesOf(chosen),
+          ...(hasGoods && { goods: [...chosenGoods] }),
+          amountMinor: ticketsMinor,
+          to: to && (await withStoredCode(to)),
+          ...(reason.trim() && { reason: reason.trim() }),
+        }),
       )
       .then(leaveWhenDone(onLeave))
   }
@@ -85,28 +76,43 @@ export function RefundForm({
     <Form
       title={`${ordersText.acts.refund}: ${inWords(chosen.length, chosenGoods.length)}`}
       kind="primary"
-      confirm={ordersText.confirm.refund(amountMinor, currency, way)}
-      disabled={isNoneChosen || isWrong || codeMissing}
+      confirm={
+        way
+          ? ordersText.confirm.refund(amountMinor, currency, way)
+          : ordersText.confirm.asPaid(amountMinor, currency)
+      }
+      disabled={isWrong || codeMissing}
       busy={busy}
       supervisor={supervisor}
       onConfirm={confirm}
       onLeave={onLeave}
     >
-      {isNoneChosen && (
-        <Callout tone="warn" title={order.goods ? ordersText.nothingChosen : ordersText.noneChosen}>
-          <Button size="touch" className="mt-1.5" onClick={onChooseAll}>
-            {keptGoods(order).length > 0 ? ordersText.everything : ordersText.allOf(keptLines(order).length)}
-          </Button>
-        </Callout>
-      )}
-      <Choices
+      {brokenMinor > 0 && <Callout tone="warn" title={ordersText.termsBroken(brokenMinor, currency)} />}
+      <Choices<Way | 'as-paid'>
         label={ordersText.method}
-        value={way}
-        options={ways.map(value => ({ value, label: ordersText.methods[value] }))}
-        onValue={value => {
-          setWay(value)
-          setReference(value === came.method ? (came.reference ?? '') : '')
-        }}
+        value={way ?? 'as-paid'}
+        options={[
+          ...(only
+            ? []
+            : [
+                {
+                  value: 'as-paid' as const,
+                  label: ordersText.asPaid,
+                  hint: came
+                    .map(
+                      part =>
+                        `${ordersText.methods[part.to.method]} ${formatMoney(part.amountMinor, currency)}`,
+                    )
+                    .join(', '),
+                },
+              ]),
+          ...ways.map(value => ({ value, label: ordersText.methods[value] })),
+        ]}
+        onValue={value =>
+          setOther(
+            value === 'as-paid' || value === only?.to.method ? undefined : { way: value, reference: '' },
+          )
+        }
       />
       {hasGoods && (
         <Sum name={basketText.goods.count(chosenGoods.length)}>{formatMoney(forGoodsMinor, currency)}</Sum>
@@ -118,7 +124,7 @@ export function RefundForm({
             data-takes-digits
             size="touch"
             inputMode="decimal"
-            value={typed ?? amountText(mostMinor, currency)}
+            value={typed ?? amountText(offeredMinor, currency)}
             onValue={setTyped}
             error={isWrong ? ordersText.amountWrong(mostMinor, currency) : undefined}
             hint={feesMinor > 0 ? ordersText.feesKept(feesMinor, currency) : undefined}
@@ -133,7 +139,7 @@ export function RefundForm({
           onValue={setReason}
         />
       </div>
-      {way !== 'cash' && (
+      {way && way !== 'cash' && (
         <TextField
           label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
           hint={way === 'gift' ? ordersText.codeMissing : isDriven && ordersText.referenceByHand}
@@ -141,7 +147,7 @@ export function RefundForm({
           maxLength={80}
           size="touch"
           value={reference}
-          onValue={setReference}
+          onValue={typedNow => setOther({ way, reference: typedNow })}
         />
       )}
     </Form>

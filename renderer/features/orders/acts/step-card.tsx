@@ -1,15 +1,19 @@
 import type { ReactNode } from 'react'
+import type { Order } from '#shared/domain/order'
+import { dueBackMinor } from '#shared/domain/order-rules'
 import { useAsking } from '../../../till/page-till'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
+import { formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { ordersText } from '../../../ui/text/later'
+import { moneyBackOf } from './money-back'
 import type { StepState } from './step-store'
 import { steps } from './steps'
 
 /** The state of the requested step: under way, done, refused, or being checked. */
-export function StepCard({ state }: { state: StepState }) {
+export function StepCard({ state, order }: { state: StepState; order: Order }) {
   const asking = useAsking(state.is === 'sending' ? state.step.operationId : undefined)
   switch (state.is) {
     case 'none':
@@ -31,6 +35,23 @@ export function StepCard({ state }: { state: StepState }) {
         <Told tone="ok" title={state.step.did} canTidy>
           {state.checked && <p>{ordersText.doneBefore}</p>}
           {state.step.next && <p className="text-ink text-title">{state.step.next}</p>}
+          {moneyBackOf(order, state.step.operationId).map((sentence, n) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: two parts may read the same, and none moves
+            <p key={n} className="text-ink text-title">
+              {sentence}
+            </p>
+          ))}
+          {dueBackMinor(order) > 0 && moneyBackOf(order, state.step.operationId).length === 0 && (
+            <p className="text-ink text-title">{`${ordersText.dueBack}: ${formatMoney(dueBackMinor(order), order.currency)}`}</p>
+          )}
+          {state.step.changeMinor && (
+            <p>
+              {ordersText.changeNow}
+              <span className="block text-change text-ok tabular-nums">
+                {formatMoney(state.step.changeMinor, order.currency)}
+              </span>
+            </p>
+          )}
         </Told>
       )
     case 'not-done':

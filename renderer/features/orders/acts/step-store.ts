@@ -13,6 +13,7 @@ export interface Step {
   operationId: string
   did: string
   next?: string | undefined
+  changeMinor?: number | undefined
 }
 
 /** The state of the page's step. While it is `sending` the outcome is unknown; `refused` and `not-done` are certain. */
@@ -62,15 +63,24 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
      * @param send calls the terminal with the step's id
      */
     async run(
-      what: Pick<Step, 'orderId' | 'did'> & { act: string; next?: Step['next'] | (() => Step['next']) },
+      what: Pick<Step, 'orderId' | 'did' | 'changeMinor'> & {
+        act: string
+        next?: Step['next'] | (() => Step['next'])
+      },
       send: (ids: { orderId: string; operationId: string }) => Promise<Order>,
     ): Promise<void> {
-      const { orderId, act, did, next } = what
+      const { orderId, act, did, changeMinor, next } = what
       const before = store.getState()
       if (before.is === 'sending') return
       if (drawn?.what !== `${orderId} ${act}`) drawn = { what: `${orderId} ${act}`, operationId: newId() }
       const said = typeof next === 'function' ? {} : { next }
-      const step: Step = { orderId, operationId: drawn.operationId, did, ...said }
+      const step: Step = {
+        orderId,
+        operationId: drawn.operationId,
+        did,
+        ...said,
+        ...(changeMinor && { changeMinor }),
+      }
       storage.setItem(storageName, JSON.stringify(step))
       store.setState({ is: 'sending', step }, true)
       const sentFrom = address()

@@ -34,6 +34,7 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
       ? [{ what: 'tickets' as const, name: order.lines.length > 0 ? text.withGifts : text.gifts }]
       : []),
     ...(hasReceipt ? [{ what: 'receipt' as const, name: receiptName(order) }] : []),
+    ...(order.refunds.some(own => own.receipt) ? [{ what: 'refund' as const, name: text.refund }] : []),
     ...(invoice ? [{ what: 'invoice' as const, name: text.invoice }] : []),
   ]
   if (offers.length === 0) return null

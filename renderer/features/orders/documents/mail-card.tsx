@@ -15,7 +15,6 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { MailMessage } from '../../../ui/mail-message'
 import { keysWaitFor } from '../../../ui/next-screen'
-import { printingText } from '../../../ui/text'
 import { ordersText, mailText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
@@ -62,20 +61,14 @@ export function MailCard({ order, mail }: { order: Order; mail: MailList }) {
     // The next keys may be an address, whose letters must not start a refund.
     keysWaitFor(sending.run())
   }
-  usePageKeys({ 'Shift+M': canSend && send })
+  usePageKeys({ 'Alt+M': canSend && send })
   if (!canSend && messages.length === 0) return null
   const buttons = canSend && !isAsking && (
     <span className="flex gap-1.5">
       <Button kind="quiet" size="small" onClick={() => setAsking(true)}>
         {text.otherAddress}
       </Button>
-      <Button
-        ref={sendButton}
-        size="small"
-        icon={<Mail size={14} aria-hidden />}
-        keys={printingText.mailKey}
-        onClick={send}
-      >
+      <Button ref={sendButton} size="small" icon={<Mail size={14} aria-hidden />} keys="Alt+M" onClick={send}>
         {messages.length > 0 ? text.sendAgain : text.send}
       </Button>
     </span>

@@ -1,17 +1,15 @@
 import { ArrowLeft, FileQuestion } from 'lucide-react'
-import { useState } from 'react'
 import { Link } from 'wouter'
 import type { OrderView } from '#shared/contract/find-orders'
 import { depositedMinor } from '#shared/domain/deposits'
-import { keptGoods } from '#shared/domain/goods'
-import { dueBackMinor, keptLines, madeAt, nameOn, returnedMinor } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, madeAt, nameOn } from '#shared/domain/order-rules'
 import { useOrderMail } from '../../../stores/mail'
 import { useTimeZone } from '../../../stores/terminal'
 import { dayAndTime, shortDay } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { KeysWait } from '../../../ui/next-screen'
 import { personPath } from '../../../ui/paths'
-import { StatusTag } from '../../../ui/status-tag'
+import { refundedIn, StatusTag } from '../../../ui/status-tag'
 import { ordersText, peopleText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { ActsPanel } from '../acts/acts-panel'
@@ -19,13 +17,13 @@ import { DocumentsCard } from '../documents/documents-card'
 import { MailCallout, MailCard } from '../documents/mail-card'
 import { Empty } from '../find/find-page'
 import { SearchBar } from '../find/search-bar'
-import { ticketKey } from '../rules/ticket-key'
 import { ChangedElsewhere } from './changed-elsewhere'
 import { GoodsCard } from './goods-card'
 import { MoneyCard } from './money-card'
 import { PaperCallout } from './paper-callout'
 import { TicketsCard } from './tickets-card'
 import { Timeline } from './timeline'
+import { useChoice } from './use-choice'
 import { useOrder } from './use-order'
 
 const minuteMs = 60_000
@@ -61,17 +59,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
   const { order } = view
   const kept = keptLines(order)
   const mail = useOrderMail(order.orderId)
-  const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
-  const goods = keptGoods(order).map(line => order.goods?.indexOf(line) ?? 0)
-  const [tickedGoods, setTickedGoods] = useState<readonly number[]>([])
-  // A single ticket or article needs no tick. With several, only the ticked ones are refunded.
-  const isSingle = kept.length + goods.length === 1
-  const chosen = kept.filter(line => isSingle || ticked.has(ticketKey(line)))
-  const chosenGoods = goods.filter(n => isSingle || tickedGoods.includes(n))
-  const chooseAll = () => {
-    setTicked(new Set(kept.map(ticketKey)))
-    setTickedGoods(goods)
-  }
+  const choice = useChoice(order, code)
   return (
     // On a wide screen seat and price stay near each other.
     <div className="grid min-h-0 grow grid-cols-[minmax(0,--spacing(180))_--spacing(100)] justify-center narrow:grid-cols-[minmax(0,1fr)_--spacing(90)]">
@@ -80,19 +68,29 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <ChangedElsewhere view={view} />
         <PaperCallout order={order} code={code} />
         <MailCallout mail={mail} />
-        {order.lines.length > 0 && (
-          <TicketsCard order={order} chosen={new Set(chosen.map(ticketKey))} onChosen={setTicked} />
+        {order.note && (
+          <p
+            dir="auto"
+            className="wrap-anywhere shrink-0 select-text rounded-control border border-accent-line bg-accent-soft px-3 py-2"
+          >
+            <strong className="font-semibold">{ordersText.note.name}:</strong> {order.note}
+          </p>
         )}
-        <GoodsCard order={order} chosen={chosenGoods} onChosen={isSingle ? undefined : setTickedGoods} />
+        {order.lines.length > 0 && <TicketsCard order={order} choice={choice} />}
+        <GoodsCard
+          order={order}
+          chosen={choice.goods}
+          onChosen={choice.isSingle ? undefined : choice.setGoods}
+        />
         <MoneyCard order={order} />
-        <DocumentsCard order={order} chosen={chosen.length > 0 ? chosen : kept} />
+        <DocumentsCard order={order} chosen={choice.tickets.length > 0 ? choice.tickets : kept} />
         {mail && <MailCard order={order} mail={mail} />}
       </div>
       <aside
         aria-label={ordersText.actsTitle}
         className="flex min-h-0 flex-col overflow-y-auto border-line border-l bg-surface border-r"
       >
-        <ActsPanel view={view} chosen={chosen} chosenGoods={chosenGoods} onChooseAll={chooseAll} />
+        <ActsPanel view={view} choice={choice} />
         <Timeline view={view} />
       </aside>
     </div>
@@ -104,9 +102,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
   const now = useNow(minuteMs)
   const { number, status, sellerName, terminalId, invoice, reservedUntil, currency } = order
   const due = dueBackMinor(order)
-  const back = returnedMinor({ refunds: order.refunds.filter(({ isDeposit }) => !isDeposit) })
-  const refunded =
-    back === 0 ? undefined : keptLines(order).length + keptGoods(order).length === 0 ? 'all' : 'partly'
+  const refunded = refundedIn(order)
   return (
     <div className="flex shrink-0 items-start justify-between gap-4">
       <div className="min-w-0">
@@ -141,6 +137,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
           <time dateTime={madeAt(order)}>{dayAndTime(madeAt(order), now, timeZone)}</time>
           {' · '}
           {ordersText.by(sellerName, terminalId)}
+          {order.splitFrom && ` · ${ordersText.change.splitFrom(order.splitFrom)}`}
         </p>
       </div>
       <p className="shrink-0 text-figure">

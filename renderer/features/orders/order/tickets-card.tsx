@@ -1,4 +1,3 @@
-import { keptGoods } from '#shared/domain/goods'
 import { seatOnPaper } from '#shared/domain/moved-tickets'
 import type { NamedPlace, Order, TicketLine } from '#shared/domain/order'
 import { isSamePlace, keptLines } from '#shared/domain/order-rules'
@@ -8,12 +7,14 @@ import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
+import { Kbd } from '../../../ui/kbd'
 import { Money } from '../../../ui/money'
 import { named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { placeWords } from '../rules/place-words'
 import { ticketKey } from '../rules/ticket-key'
+import type { Choice } from './use-choice'
 
 const minuteMs = 60_000
 
@@ -24,19 +25,15 @@ interface Shown {
 }
 
 /** The order's tickets, by event. Those that it still has can be ticked for an act. */
-export function TicketsCard({
-  order,
-  chosen,
-  onChosen,
-}: {
-  order: Order
-  chosen: ReadonlySet<string>
-  onChosen(chosen: ReadonlySet<string>): void
-}) {
+export function TicketsCard({ order, choice }: { order: Order; choice: Choice }) {
+  const chosen = new Set(choice.tickets.map(ticketKey))
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
   const kept = keptLines(order)
-  const hasBoxes = hasValidTickets(order) && kept.length > 0 && kept.length + keptGoods(order).length > 1
+  const hasBoxes =
+    (hasValidTickets(order) || (order.status === 'reserved' && !order.invoice)) &&
+    kept.length > 0 &&
+    !choice.isSingle
   const all = kept.map(ticketKey)
   return (
     <Card
@@ -53,7 +50,7 @@ export function TicketsCard({
               ref={box => {
                 if (box) box.indeterminate = chosen.size > 0 && chosen.size < kept.length
               }}
-              onChange={() => onChosen(new Set(chosen.size === kept.length ? [] : all))}
+              onChange={() => choice.setTickets(new Set(chosen.size === kept.length ? [] : all))}
               className="size-4 accent-accent-fill"
             />
           </label>
@@ -78,10 +75,12 @@ export function TicketsCard({
                 onPaper={gone ? undefined : seatOnPaper(order, line)}
                 currency={order.currency}
                 hasBoxes={hasBoxes}
+                isScanned={ticketKey(line) === (choice.scanned && ticketKey(choice.scanned)) && !gone}
                 {...(hasBoxes &&
                   !gone && {
                     chosen: chosen.has(ticketKey(line)),
-                    onToggle: () => onChosen(toggled(chosen, ticketKey(line))),
+                    onToggle: () => choice.toggle(ticketKey(line)),
+                    digit: kept.indexOf(line) + 1,
                   })}
               />
             ))}
@@ -98,6 +97,8 @@ function TicketRow({
   onPaper,
   currency,
   hasBoxes,
+  isScanned,
+  digit = 10,
   chosen,
   onToggle,
 }: {
@@ -107,6 +108,9 @@ function TicketRow({
   onPaper: NamedPlace | undefined
   currency: string
   hasBoxes: boolean
+  isScanned: boolean
+  /** The key that ticks it. */
+  digit?: number
   chosen?: boolean
   onToggle?: () => void
 }) {
@@ -125,7 +129,7 @@ function TicketRow({
           'grid h-11 items-center gap-x-3 px-4',
           // Reserve a column for check boxes only if there are any; otherwise prices align with the sums below.
           hasBoxes
-            ? 'grid-cols-[minmax(0,1fr)_auto_--spacing(22)_--spacing(21)_--spacing(4)]'
+            ? 'grid-cols-[minmax(0,1fr)_auto_--spacing(22)_--spacing(21)_--spacing(11)]'
             : 'grid-cols-[minmax(0,1fr)_auto_--spacing(22)_--spacing(21)]',
           onToggle && 'transition-colors hover:bg-hover/60',
         )}
@@ -136,29 +140,36 @@ function TicketRow({
             {about.filter(Boolean).join(' · ')}
           </span>
         </span>
-        {gone ? <Tag>{ordersText.gone[gone]}</Tag> : <span />}
+        {gone ? (
+          <Tag>{ordersText.gone[gone]}</Tag>
+        ) : isScanned ? (
+          <Tag tone="accent">{ordersText.scanned}</Tag>
+        ) : (
+          <span />
+        )}
         <span className="truncate text-ink-soft text-meta">{named(priceName)}</span>
         <span className={classes('text-right text-label', gone && 'text-ink-faint line-through')}>
           <Money minor={priceMinor} currency={currency} />
         </span>
         {onToggle && (
-          <input
-            type="checkbox"
-            aria-label={ordersText.choose(`${named(title)}, ${named(priceName)}`)}
-            checked={chosen ?? false}
-            onChange={onToggle}
-            className="size-4 accent-accent-fill"
-          />
+          <span className="flex items-center justify-end gap-1.5">
+            {digit < 10 && (
+              <span aria-hidden>
+                <Kbd>{String(digit)}</Kbd>
+              </span>
+            )}
+            <input
+              type="checkbox"
+              aria-label={ordersText.choose(`${named(title)}, ${named(priceName)}`)}
+              checked={chosen ?? false}
+              onChange={onToggle}
+              className="size-4 accent-accent-fill"
+            />
+          </span>
         )}
       </Row>
     </li>
   )
-}
-
-function toggled(chosen: ReadonlySet<string>, key: string): ReadonlySet<string> {
-  const next = new Set(chosen)
-  if (!next.delete(key)) next.add(key)
-  return next
 }
 
 /** The tickets that the order still has, then the others with what happened to them. */

@@ -35,7 +35,7 @@ export function Timeline({ view }: { view: OrderView }) {
                 <Dot tone={toneOf(happening)} />
               </span>
               <div className="min-w-0">
-                <p className="text-label">{ordersText.what[happening.what] ?? ordersText.otherStep}</p>
+                <p className="text-label">{titleOf(happening)}</p>
                 {detailsOf(happening, view.order.currency, at => dayAndTime(at, now, timeZone)).map(line => (
                   <p key={line} className="text-ink-soft text-meta">
                     {line}
@@ -57,6 +57,11 @@ export function Timeline({ view }: { view: OrderView }) {
   )
 }
 
+function titleOf({ what, refunds }: Happening): string {
+  const isDue = what === 'refund' && refunds.some(({ status }) => status === 'due')
+  return isDue ? ordersText.returnedAndDue : (ordersText.what[what] ?? ordersText.otherStep)
+}
+
 function toneOf({ what }: Happening): Tone {
   if (what === 'sold' || what === 'sale') return 'ok'
   if (what === 'payment-begun' || what === 'payment-refund-due') return 'warn'
@@ -72,7 +77,7 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
   const differenceMinor = detailOf(record, 'exchange')?.differenceMinor
   const until = detailOf(record, 'reservation-extended')?.until
   const number = detailOf(record, 'swap')?.with
-  const any = detailOf(record, ...orderActionNames) ?? {}
+  const any = detailOf(record, ...orderActionNames) ?? { alone: undefined }
   const word = 'lastWord' in any ? any.lastWord : undefined
   const reason =
     ('reason' in any && any.reason) || word?.reason || refunds.find(refund => refund.reason)?.reason
@@ -80,13 +85,16 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
     tickets !== undefined && detail.tickets(tickets),
     ...new Set(moved.slice(0, movesNamed).map(one => detail.moved(placeWords(one.from), placeWords(one.to)))),
     ...payments.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
-    ...refunds.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
+    ...refunds.map(({ amountMinor, method, status }) =>
+      (status === 'due' ? ordersText.isDueBack : detail.money)(amountMinor, currency, method),
+    ),
     from && to && detail.corrected(ordersText.methods[from], ordersText.methods[to]),
     fromMinor !== undefined && toMinor !== undefined && detail.tendered(fromMinor, toMinor, currency),
     until && detail.until(when(until)),
     differenceMinor !== undefined && detail.difference(differenceMinor, currency),
     number && detail.with(number),
     word?.by && detail.word[word.by],
+    any.alone && detail.alone(any.alone),
     approver && detail.approved(approver),
     reason && detail.reason(translated(reason)),
   ].flatMap(line => line || [])

@@ -2,10 +2,17 @@ import type { OrderView } from '#shared/contract/find-orders'
 import { keptGoods } from '#shared/domain/goods'
 import type { Order, Payment } from '#shared/domain/order'
 import { dueBackMinor, keptLines, openCard } from '#shared/domain/order-rules'
+import type { Chord } from '../../../ui/chord'
 
 /** What can be done with an order after it was made. */
 export type ActName =
   | 'collect'
+  | 'part'
+  | 'fewer'
+  | 'more'
+  | 'price'
+  | 'seats'
+  | 'note'
   | 'deposit'
   | 'settle'
   | 'paid-back'
@@ -20,31 +27,40 @@ export type ActName =
   | 'release'
   | 'cancel-invoice'
 
+/** These acts choose places, so they are carried out at the counter. */
+type AtCounter = 'exchange' | 'seats' | 'more'
+export type FormName = Exclude<ActName, AtCounter>
+
 /** Why this user cannot do an act now, although it applies to this kind of order. */
-export type WhyNot = { why: 'too-late'; limitMs: number } | { why: 'not-plain' } | { why: 'exchanged' }
+export type WhyNot = { why: 'too-late'; limitMs: number } | { why: 'not-plain' | 'exchanged' | 'due-first' }
 
 export interface Act {
   name: ActName
-  /** A letter that sells nothing at the counter. Letters from a scanner are intercepted earlier. */
-  key: string
+  key: Chord
   whyNot?: WhyNot
 }
 
-const keys: Record<ActName, string> = {
-  collect: 'T',
-  deposit: 'A',
-  settle: 'T',
-  'paid-back': 'D',
-  exchange: 'X',
-  refund: 'R',
-  reprint: 'P',
-  void: 'V',
-  tendered: 'C',
-  correct: 'M',
-  swap: 'S',
-  extend: 'E',
-  release: 'L',
-  'cancel-invoice': 'I',
+const keys: Record<ActName, Chord> = {
+  collect: 'Alt+T',
+  part: 'Alt+H',
+  fewer: 'Delete',
+  more: 'Alt+W',
+  price: 'Alt+P',
+  seats: 'Alt+X',
+  note: 'Alt+N',
+  deposit: 'Alt+A',
+  settle: 'Alt+T',
+  'paid-back': 'Alt+B',
+  exchange: 'Alt+X',
+  refund: 'Alt+R',
+  reprint: 'Alt+P',
+  void: 'Alt+V',
+  tendered: 'Alt+C',
+  correct: 'Alt+W',
+  swap: 'Alt+S',
+  extend: 'Alt+U',
+  release: 'Alt+L',
+  'cancel-invoice': 'Alt+I',
 }
 
 /**
@@ -56,7 +72,8 @@ export function actsOf({
   limits,
   nowMs,
 }: Pick<OrderView, 'order' | 'limits'> & { nowMs: number }): Act[] {
-  return namesFor(order).map(name => {
+  const note = order.status === 'other' || order.erasedAt ? [] : (['note'] as const)
+  return [...namesFor(order), ...note].map(name => {
     const whyNot = whyNow(name, order, limits, nowMs)
     return { name, key: keys[name], ...(whyNot && { whyNot }) }
   })
@@ -68,10 +85,10 @@ function namesFor(order: Order): ActName[] {
   switch (order.status) {
     case 'reserved':
       return [
-        'collect',
         ...due,
+        'collect',
         'deposit',
-        ...(order.invoice ? (['cancel-invoice'] as const) : (['extend', 'release'] as const)),
+        ...(order.invoice ? (['cancel-invoice'] as const) : changesOf(order)),
       ]
     case 'paying':
       return [...settle]
@@ -95,12 +112,20 @@ function namesFor(order: Order): ActName[] {
   }
 }
 
+const changesOf = ({ lines }: Order): ActName[] => [
+  ...(lines.length > 1 ? (['part', 'fewer'] as const) : []),
+  ...(['more', 'price', 'seats', 'extend', 'release'] as const),
+]
+
 /** Whether a numbered seat is among the tickets: other places are all alike, and nobody swaps them. */
 function hasSeats(order: Order): boolean {
   return keptLines(order).some(({ placeLabel, areaName }) => placeLabel !== areaName)
 }
 
 function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs: number): WhyNot | undefined {
+  // The customer would otherwise pay and be paid at once.
+  if (['collect', 'deposit', 'more', 'part'].includes(name) && dueBackMinor(order) > 0)
+    return { why: 'due-first' }
   if (name === 'void' && order.exchanges) return { why: 'exchanged' }
   if (name === 'void' && order.refunds.length > 0) return { why: 'not-plain' }
   if (name === 'correct' || name === 'tendered') {

@@ -1,4 +1,24 @@
-import type { Place } from '#shared/domain/order'
+import type { OrderView } from '#shared/contract/find-orders'
+import type { Place, TicketLine } from '#shared/domain/order'
+import { keptLines } from '#shared/domain/order-rules'
+import { isForOne, shortfallMinor } from '#shared/domain/price-terms'
 
 export const placesOf = (lines: readonly Place[]) =>
   lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+
+/** What the other tickets cost more once these have come back, because their party or group is too small then. */
+export function brokenTermsMinor(
+  { order, priceLists = [] }: Pick<OrderView, 'order' | 'priceLists'>,
+  back: readonly TicketLine[],
+): number {
+  const shortfallOf = (lines: readonly TicketLine[]) =>
+    shortfallMinor(
+      lines,
+      line =>
+        priceLists
+          .find(own => own.eventId === line.eventId && own.ticketType === line.ticketType)
+          ?.prices.find(price => price.priceMinor > 0 && isForOne(price))?.priceMinor,
+    )
+  const kept = keptLines(order)
+  return Math.max(0, shortfallOf(kept.filter(line => !back.includes(line))) - shortfallOf(kept))
+}

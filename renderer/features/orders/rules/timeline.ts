@@ -36,24 +36,29 @@ export function timelineOf({
   const name = (username: string) => people[username] ?? username
   const happened = steps.map(step => happeningOf(order, step, name, said[step.operationId] ?? {}))
   const known = new Set(steps.map(({ operationId }) => operationId))
-  return [beginningOf(order), ...happened, ...unrecorded(order, known, name)].sort((one, other) =>
-    one.at < other.at ? 1 : one.at > other.at ? -1 : 0,
-  )
+  return [beginningOf(order), ...happened, ...unrecorded(order, known, name)]
+    .reverse()
+    .sort((one, other) => (one.at < other.at ? 1 : one.at > other.at ? -1 : 0))
 }
 
 function beginningOf(order: Order): Happening {
   const { orderId, sellerName, terminalId, payments, lines } = order
   const what = howItBegan(order)
+  const wasChanged = order.steps?.some(({ action }) =>
+    isAction(action, 'reservation-changed', 'reservation-split'),
+  )
   return {
     id: orderId,
-    at: madeAt(order),
+    // A card's payment has the time at which it was charged.
+    at: what === 'payment-begun' ? order.startedAt : madeAt(order),
     what,
     who: sellerName,
     terminalId,
     refunds: [],
     said: {},
     payments: what === 'sold' || what === 'payment-begun' ? payments.filter(isOf(orderId)) : [],
-    tickets: lines.length || undefined,
+    // The order no longer says how many tickets a changed reservation began with.
+    tickets: (!wasChanged && lines.length) || undefined,
   }
 }
 

@@ -17,6 +17,9 @@ type Draft = Record<keyof PersonFields, string>
 const longest = { address: 300, accessNeeds: 300, notes: 2_000 }
 const longFields = Object.keys(longest) as (keyof typeof longest)[]
 
+/** What was typed for each customer and not saved. It is there again after a visit to another screen. */
+const unsaved = new Map<string, Partial<Draft>>()
+
 function draftOf(person: Profile): Draft {
   const { name, email = '', phone = '', language = '', address = '', accessNeeds = '', notes = '' } = person
   return { name, email, phone, language, address, accessNeeds, notes }
@@ -30,7 +33,8 @@ export function DetailsCard(props: {
 }) {
   const { person, reload, onEdited } = props
   const seen = draftOf(person)
-  const [typed, setTyped] = useState<Partial<Draft>>({})
+  const [typed, setTyped] = useState(() => unsaved.get(person.username) ?? {})
+  useEffect(() => void unsaved.set(person.username, typed), [person.username, typed])
   const [isSaved, setSaved] = useState(false)
   const draft = { ...seen, ...typed }
   const changes = Object.entries(typed).filter(([field, value]) => value !== seen[field as keyof Draft])

@@ -4,9 +4,11 @@ import { Link } from 'wouter'
 import type { BuyerName } from '#shared/contract/find-orders'
 import type { PersonView } from '#shared/contract/people'
 import { isRefusal } from '#shared/errors/refusals'
+import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { personPath } from '../../../ui/paths'
@@ -139,12 +141,41 @@ export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps
             onClose={() => setSearching(false)}
           />
         ) : offered?.length ? (
-          <p className="wrap-anywhere text-warn">{text.likely(offered.map(one => one.name))}</p>
+          <>
+            <p className="text-warn">{text.likely}</p>
+            {offered.map(one => (
+              <LikelyDouble key={one.username} person={one} />
+            ))}
+          </>
         ) : (
           doubles.length === 0 && <p className="text-ink-soft">{text.none}</p>
         )}
         {!question && <FailureCallout state={state} />}
       </div>
     </Card>
+  )
+}
+
+/** Somebody who may be the same person, with what tells the two apart. */
+function LikelyDouble({ person: { username, name, email, phone } }: { person: BuyerName }) {
+  const timeZone = useTimeZone()
+  const { answer } = useAnswer(
+    useCallback(() => terminal.orders.find({ of: { by: 'buyer', username } }), [username]),
+  )
+  const last = answer?.rows
+    .map(({ madeAt }) => madeAt)
+    .sort()
+    .at(-1)
+  const visit =
+    answer && (last ? peopleText.doubles.lastOrder(dayAndYear(last, timeZone)) : peopleText.noOrders)
+  return (
+    <p className="wrap-anywhere">
+      <Link href={personPath(username)} className="text-accent hover:underline">
+        <bdi>{name}</bdi>
+      </Link>
+      <span className="block text-ink-soft text-meta">
+        {[email, phone, visit].filter(Boolean).join(' · ')}
+      </span>
+    </p>
   )
 }

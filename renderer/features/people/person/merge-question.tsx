@@ -33,7 +33,7 @@ export function MergeQuestion({ double, question, onConfirm, onClose }: MergeQue
         {next}
       </Callout>
       <div className="flex flex-wrap gap-2">
-        <KeyedButton size="small" keys="Alt+Shift+M" onPress={onConfirm}>
+        <KeyedButton size="small" keys="Alt+Y" onPress={onConfirm}>
           {peopleText.doubles.confirm}
         </KeyedButton>
         <Button size="small" keys="Esc" autoFocus onClick={onClose}>

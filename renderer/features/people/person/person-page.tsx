@@ -1,6 +1,9 @@
 import { useCallback, useState } from 'react'
 import { useLocation } from 'wouter'
+import { knownLanguage } from '#shared/languages/index'
 import { useTimeZone } from '../../../stores/terminal'
+import { useTill } from '../../../till/page-till'
+import { isTillInUse } from '../../../till/till-store'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Tag } from '../../../ui/chip'
@@ -27,6 +30,7 @@ export function PersonPage({ username }: { username: string }) {
   const [, navigate] = useLocation()
   const timeZone = useTimeZone()
   const isManager = useIsManager()
+  const isSelling = useTill(state => isTillInUse(state) || state.sale.step !== 'open')
   const [isEdited, setEdited] = useState(false)
   const {
     answer: view,
@@ -49,10 +53,25 @@ export function PersonPage({ username }: { username: string }) {
   }
   const { person, doubles } = view
   const goTo = (part: string) => () => navigate(`${personPath(person.username)}/${part}`)
+  // A sale that is under way keeps its buyer.
+  const canSell = !isEdited && !isSelling
+  const sellTo = () => {
+    const { username: buyer, name, accessNeeds } = person
+    useTill.setState({
+      buyer: { username: buyer, name, accessNeeds },
+      language: knownLanguage(person.language),
+    })
+    navigate('/counter')
+  }
   const actions = (
     <>
       {person.presenter && <Tag>{text.organiser}</Tag>}
       {view.maySignIn && <Tag>{buyerText.hasPassword}</Tag>}
+      {canSell && (
+        <KeyedButton kind="primary" keys="Alt+S" onPress={sellTo}>
+          {text.sellTo}
+        </KeyedButton>
+      )}
       {isManager && (
         <>
           <KeyedButton keys="Alt+X" onPress={goTo('export')}>

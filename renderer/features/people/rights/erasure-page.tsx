@@ -42,7 +42,7 @@ export function ErasurePage({ username }: { username: string }) {
     <>
       <PrintButton />
       {!done && erasure.open.length === 0 && (
-        <KeyedButton kind="danger" keys="Alt+Shift+L" busy={erasing.busy} onPress={() => void erasing.run()}>
+        <KeyedButton kind="danger" keys="Alt+Y" busy={erasing.busy} onPress={() => void erasing.run()}>
           {text.now}
         </KeyedButton>
       )}

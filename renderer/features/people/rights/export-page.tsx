@@ -2,6 +2,7 @@ import { Download } from 'lucide-react'
 import { useCallback } from 'react'
 import type { PersonExport } from '#shared/contract/people'
 import type { Order } from '#shared/domain/order'
+import { dueBackMinor } from '#shared/domain/order-rules'
 import type { Profile } from '#shared/domain/profile'
 import { languageNames } from '#shared/languages/index'
 import { useTimeZone } from '../../../stores/terminal'
@@ -11,8 +12,9 @@ import { saveFile } from '../../../ui/documents'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { personPath } from '../../../ui/paths'
-import { named, stateWords } from '../../../ui/text'
-import { peopleText as text } from '../../../ui/text/later'
+import { refundedIn, statusWords } from '../../../ui/status-tag'
+import { named } from '../../../ui/text'
+import { ordersText, peopleText as text } from '../../../ui/text/later'
 import { answeredWhen, wordFor } from '../consent-words'
 import { SubPage } from '../sub-page'
 import { useAnswer } from '../use-answer'
@@ -109,7 +111,8 @@ function orderLine(order: Order, timeZone: string): string {
   return [
     number,
     dayAndYear(startedAt, timeZone),
-    stateWords[status],
+    statusWords(status, refundedIn(order)),
+    dueBackMinor(order) > 0 && ordersText.dueBack,
     ...events,
     total,
     typed && isolated(typed),

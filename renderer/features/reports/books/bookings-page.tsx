@@ -48,7 +48,7 @@ export function BookingsPage({ opening }: { opening: Period }) {
     const name = [books.accountsText.fileName, ...new Set([rows[0]?.[0], rows.at(-1)?.[0]]), page.currency]
     saveFile(csv, `${name.join('_')}.csv`)
   }
-  usePageKeys({ S: save })
+  usePageKeys({ 'Alt+S': save })
 
   return (
     <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:h-auto print:overflow-visible print:p-0">
@@ -59,7 +59,7 @@ export function BookingsPage({ opening }: { opening: Period }) {
       >
         <Stamp page={page} onAgain={again} />
         <Button
-          keys="S"
+          keys="Alt+S"
           icon={<Download size={15} aria-hidden />}
           className="print:hidden"
           disabled={rows.length === 0}

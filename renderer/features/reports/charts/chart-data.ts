@@ -32,6 +32,8 @@ export interface Points extends Described {
   most?: number
   /** What the labels mean, if they are bare numbers. */
   by?: string
+  /** Says that the chart leaves rows out. */
+  cut?: string
 }
 
 /** A grid of weekdays and hours. */
@@ -43,6 +45,8 @@ export interface Heat extends Described {
 
 /** A chart's data, without colours or sizes. */
 export type ChartData = Points | Heat
+
+export const cutOf = (data: ChartData) => (data.as === 'heat' ? undefined : data.cut)
 
 export interface ChartSource {
   name: ReportName
@@ -76,6 +80,7 @@ export function chartOf(source: ChartSource): ChartData | undefined {
   const [by] = plan.by.map(key => columnOf(name, key)).filter(({ kind }) => kind === 'count')
   const more = {
     ...(value.kind === 'share' && { most: 1 }),
+    ...(points.length < all.length && { cut: reportsText.chart.mostOf(points.length, all.length) }),
     ...(by && { by: booksText.headings[by.heading] }),
   }
   return { as: plan.as, points, text, exact, description, ...more }

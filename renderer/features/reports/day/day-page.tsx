@@ -22,9 +22,11 @@ import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
 import { useHouseMoment, useTelling } from '../use-house'
 import { rowsOf } from '../use-reports'
+import { AloneCard } from './alone-card'
 import { SafeCard } from './safe-card'
 import { ShiftsCard } from './shifts-card'
 import { CardsCard, MovementsCard, WithoutShiftCard } from './tables'
+import { Totals } from './totals'
 import { useDay } from './use-day'
 import { Verdict } from './verdict'
 
@@ -55,7 +57,7 @@ function ChosenDay({ opening }: { opening: Period }) {
   const day = daysOf(asked.period ?? opening, today).until
   const show = (next: string) => next <= today && ask({ ...asked, period: { from: next, until: next } })
   const [earlier, later] = [() => show(plusDays(day, -1)), () => show(plusDays(day, 1))]
-  usePageKeys({ 'Alt+PageUp': earlier, 'Alt+PageDown': later, P: () => window.print() })
+  usePageKeys({ 'Alt+PageUp': earlier, 'Alt+PageDown': later, 'Alt+P': () => window.print() })
   if (!drawers) return null
   const currency = asked.currency ?? drawers.currency
   return (
@@ -93,7 +95,7 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
       >
         <CurrencyField currency={currency} currencies={[currency, ...(page?.currencies ?? [])]} />
         <Stamp page={page} onAgain={again} />
-        <Button keys="P" className="print:hidden" onClick={() => window.print()}>
+        <Button keys="Alt+P" className="print:hidden" onClick={() => window.print()}>
           {text.print}
         </Button>
       </ReportHead>
@@ -101,7 +103,9 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
         <FailureCallout state={state} />
         {day && (
           <>
+            <Totals day={day} />
             <Verdict day={day} />
+            <AloneCard day={day} people={drawers.people} onApproved={again} />
             <ShiftsCard day={day} people={drawers.people} onApproved={again} />
             <div className="grid grid-cols-1 gap-3 xl:grid-cols-2 print:grid-cols-2">
               <SafeCard day={day} rules={drawers.rules} onMoved={again} />
@@ -111,7 +115,7 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
               <CardsCard day={day} />
               <WithoutShiftCard day={day} />
             </div>
-            <MovementsCard day={day} people={drawers.people} />
+            <MovementsCard day={day} people={drawers.people} onReversed={again} />
             <div className="hidden break-inside-avoid grid-cols-2 gap-12 pt-14 print:grid">
               {text.signatures.map(who => (
                 <p key={who} className="border-ink border-t pt-1 text-meta">

@@ -1,5 +1,7 @@
 import type { ReportValue } from '#shared/contract/reports'
 import type { CardDay } from '#shared/domain/card-terminal'
+import { sum } from '#shared/domain/worth'
+import type { DoneAlone } from '#shared/drawer/alone'
 import { amountOf, merged } from '#shared/drawer/figures'
 import type { Movement } from '#shared/drawer/movement'
 import { type Closing, differenceMinor } from '#shared/drawer/report'
@@ -26,6 +28,10 @@ export interface Day {
   unclosed: readonly Shift[]
   movements: readonly Movement[]
   taken: readonly Taken[]
+  /** What cashiers did without a supervisor. */
+  alone?: readonly DoneAlone[] | undefined
+  /** What customers were still to get back at its end. */
+  dueMinor?: number
   /** What the books say is in the safe, and the difference that a count of it found on this day. */
   safe: { atEndMinor: number; nowMinor: number; differenceMinor: number }
 }
@@ -99,3 +105,31 @@ export function floatsLeft({ closings, currency }: Day): [drawer: number, minor:
 }
 
 const inOrderOfClosing = (closings: readonly Closing[]) => closings.toSorted((one, other) => one.z - other.z)
+
+/** The day's takings, less refunds, and the cash differences of its closed trays. */
+export function totalsOf({ taken, closings, currency }: Day) {
+  const by = (method: string) => amountOf(taken.filter(own => own.method === method))
+  const differences = closings.filter(({ shift }) => shift.drawer !== safe).flatMap(differencesOf)
+  const offMinor = sum(differences.map(own => (own.currency === currency ? own.minor : 0)))
+  return {
+    allMinor: amountOf(taken),
+    cashMinor: by('cash'),
+    cardMinor: by('card'),
+    differenceMinor: offMinor,
+  }
+}
+
+/** What a movement adds to its tray and to the safe; undefined where it does not touch one. */
+export function endsOf({ kind, from, to, amountMinor }: Movement): {
+  trayMinor: number | undefined
+  safeMinor: number | undefined
+} {
+  const at = (isSafe: boolean) => {
+    const touches = (end: Movement['from']) => end !== undefined && (end.drawer === safe) === isSafe
+    return touches(to) ? amountMinor : touches(from) ? -amountMinor : undefined
+  }
+  const safeMinor = at(true)
+  // A float and takings lie in a tray that is between shifts.
+  const isBetween = kind === 'float' || kind === 'takings'
+  return { safeMinor, trayMinor: isBetween ? -(safeMinor ?? 0) : at(false) }
+}

@@ -9,9 +9,11 @@ export const tones = {
   difference: 'warn',
   safe: 'warn',
   machine: 'warn',
+  alone: 'warn',
   uncounted: 'warn',
   going: 'warn',
   unapproved: 'ok',
+  due: 'warn',
   accepted: 'ok',
   right: 'ok',
   rebooked: 'ok',
@@ -34,6 +36,9 @@ const urgency = Object.keys(tones)
 export function findingsOf(day: Day): Finding[] {
   const found = [...ofOpenShifts(day), ...ofClosings(day), ...ofMachines(day), ...ofLooseCash(day)]
   if (day.safe.differenceMinor !== 0) found.push({ is: 'safe', minor: day.safe.differenceMinor })
+  const alone = day.alone?.filter(({ approved }) => !approved).length
+  if (alone) found.push({ is: 'alone', of: alone })
+  if (day.dueMinor) found.push({ is: 'due', minor: day.dueMinor })
   const isSettled = found.every(({ is }) => is === 'rebooked')
   if (isSettled)
     found.push({

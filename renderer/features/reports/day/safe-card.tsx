@@ -76,7 +76,7 @@ function BankBag({ day: { currency, safe }, rules, onMoved }: SafeProps) {
     },
   })
   const fields = useRef<HTMLFormElement>(null)
-  usePageKeys({ B: () => fields.current?.querySelector('input')?.focus() })
+  usePageKeys({ 'Alt+B': () => fields.current?.querySelector('input')?.focus() })
   return (
     <form
       ref={fields}
@@ -86,7 +86,7 @@ function BankBag({ day: { currency, safe }, rules, onMoved }: SafeProps) {
       className="grid gap-2 border-line border-t px-4 py-3 print:hidden"
     >
       <h3 className="flex items-center gap-2 text-label">
-        {text.bag} <Kbd>B</Kbd>
+        {text.bag} <Kbd>Alt+B</Kbd>
       </h3>
       <div className="grid grid-cols-2 items-start gap-2">
         <MoneyField label={text.amount} currency={currency} {...form.field('amount')} />

@@ -13,6 +13,7 @@ import type { Column } from '../../../ui/table'
 import { dayPageText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { moneyText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { type Day, sectionOf } from './figures'
 
@@ -23,7 +24,7 @@ interface Row {
   closing?: Closing
 }
 
-/** The day's shifts with their counts. A approves the first that waits. */
+/** The day's shifts with their counts. Alt+A approves the first that waits. */
 export function ShiftsCard(props: { day: Day; people: Record<string, string>; onApproved(): void }) {
   const { day, people, onApproved } = props
   const { currency, closings, unclosed, taken } = day
@@ -33,13 +34,13 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
     onApproved()
   })
   const next = closings.find(({ approved }) => !approved)
-  usePageKeys({ A: next && (() => approve(next)) })
+  usePageKeys({ 'Alt+A': next && (() => approve(next)) })
 
   const nameOf = (username: string) => people[username] ?? username
   const status = ({ shift, closing }: Row) => {
     if (!closing) return <Tag tone="warn">{text.states[shift.state]}</Tag>
     if (closing.approved) return <Tag tone="ok">{text.approvedBy(nameOf(closing.approved.by))}</Tag>
-    const keys = closing === next ? 'A' : undefined
+    const keys = closing === next ? 'Alt+A' : undefined
     return (
       <>
         <span className="hidden print:inline">{text.notApproved}</span>
@@ -92,7 +93,21 @@ function Named({ shift, closing, cashier }: Row & { cashier: string }) {
         {[dayPageText.drawer(shift.drawer), closing && text.report(closing.z)].filter(Boolean).join(' · ')}
       </Link>{' '}
       <span className="text-ink-soft">{cashier}</span>
+      <p className="text-meta text-warn">{noticed({ shift, ...(closing && { closing }) }).join(' · ')}</p>
       {closing?.note && <p className="wrap-anywhere text-ink-soft text-meta">{closing.note}</p>}
     </>
   )
+}
+
+/** What a supervisor looks for in a shift: counts that were done again, spot counts, voids, and openings without a sale. */
+function noticed({ shift: { counts, spotCounts = [], currency }, closing }: Row): string[] {
+  const money = (minor = 0) => moneyText(minor, currency)
+  const { voids } = (closing && sectionOf(closing, currency)) ?? {}
+  const openings = closing?.report.openings ?? 0
+  return [
+    ...(counts.length > 1 ? [text.recounted(counts.map(({ cash }) => money(cash[currency])))] : []),
+    ...spotCounts.map(({ differenceMinor: offMinor }) => text.spotCounted(money(offMinor))),
+    ...(voids ? [text.voids(voids.count, money(-voids.amountMinor))] : []),
+    ...(openings > 0 ? [text.openings(openings)] : []),
+  ]
 }

@@ -1,10 +1,18 @@
 import { valueInWords } from '#shared/domain/reports'
-import type { Movement } from '#shared/drawer/movement'
-import { accountsText, booksText, cardTerminalText, dayPageText as text } from '../../../ui/text/later'
+import { isReversible, type Movement } from '#shared/drawer/movement'
+import { safe } from '#shared/drawer/shift'
+import { ReverseButton } from '../../../ui/reverse-button'
+import {
+  accountsText,
+  booksText,
+  cardTerminalText,
+  drawerPaperText,
+  dayPageText as text,
+} from '../../../ui/text/later'
 import { valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-house'
-import { type Cards, cardsByTill, type Day, type Taken, withoutShift } from './figures'
+import { type Cards, cardsByTill, type Day, endsOf, type Taken, withoutShift } from './figures'
 
 const { headings } = booksText
 const till = {
@@ -67,15 +75,30 @@ export function WithoutShiftCard({ day }: { day: Day }) {
   )
 }
 
-export function MovementsCard({ day, people }: { day: Day; people: Record<string, string> }) {
+export function MovementsCard({
+  day,
+  people,
+  onReversed,
+}: {
+  day: Day
+  people: Record<string, string>
+  onReversed(): void
+}) {
   const told = useTelling(day.currency)
   const who = ({ by, witness }: Movement) =>
     [by, witness].flatMap(name => (name ? (people[name] ?? name) : [])).join(', ')
-  const what = ({ kind, drawer, reason }: Movement) =>
-    [accountsText.movements[kind], text.drawer(drawer), reason].filter(Boolean).join(' · ')
-  // What a promoter pays back counts against what was paid out.
-  const amountOf = ({ kind, to, amountMinor }: Movement) =>
-    kind === 'promoter' && to ? -amountMinor : amountMinor
+  const what = ({ kind, drawer, reason, reverses }: Movement) =>
+    [reverses && drawerPaperText.reversal, accountsText.movements[kind], text.drawer(drawer), reason]
+      .filter(Boolean)
+      .join(' · ')
+  // A tray's movement can be taken back until its shift is closed.
+  const isOpen = ({ drawer, from, to }: Movement) =>
+    drawer === safe || day.unclosed.some(({ number }) => number === from?.number || number === to?.number)
+  const reverse = (row: Movement) =>
+    isOpen(row) &&
+    isReversible(row, day.movements) && (
+      <ReverseButton day={row.day} number={row.number} onDone={onReversed} />
+    )
   return (
     <TableCard<Movement>
       title={text.movements.title}
@@ -88,7 +111,9 @@ export function MovementsCard({ day, people }: { day: Day; people: Record<string
         },
         { id: 'what', title: headings.what, className: 'wrap-anywhere', cell: what },
         { id: 'who', title: text.movements.who, cell: who },
-        moneyColumn(headings.amount, day.currency, amountOf),
+        moneyColumn(drawerPaperText.drawer, day.currency, row => endsOf(row).trayMinor),
+        moneyColumn(text.drawer(safe), day.currency, row => endsOf(row).safeMinor),
+        { id: 'reverse', title: '', align: 'end', cell: reverse },
       ]}
       rows={day.movements}
       rowKey={row => String(row.number)}

@@ -39,6 +39,8 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       movements: closed.answer.movements.filter(
         own => own.currency === currency && (own.day === day || own.kind === 'bank-bag'),
       ),
+      alone: closed.answer.alone?.filter(own => own.day === day && own.currency === currency),
+      dueMinor: Number(rowsOf(page, 'owed').find(([account]) => account === 'dueBack')?.[1] ?? 0),
       taken: takenIn(rowsOf(page, 'by-shift')),
       safe: { atEndMinor, nowMinor, differenceMinor },
     })

@@ -23,7 +23,7 @@ import { saveFile } from '../../../ui/documents'
 import { MenuPanel, menuItemLook } from '../../../ui/menu'
 import { catalogueOf, language } from '../../../ui/text/language'
 import { booksText, reportsText } from '../../../ui/text/later'
-import type { ChartData } from '../charts/chart-data'
+import { type ChartData, cutOf } from '../charts/chart-data'
 import type { Asked } from '../rules/asked'
 import type { Days } from '../rules/days'
 import { narrowedTo } from '../rules/narrowed'
@@ -75,15 +75,16 @@ export function ExportMenu({ page, name, pageName = name, when, event, days, cha
       when: booksLanguage === language ? when : subjectIn(books, asked, days, event),
     }
   }
+  const about = [event, asked.eventType, ...narrowedTo(asked)].filter(Boolean).join(' ')
   const save = async (ending: FileEnding, content: BlobPart | Promise<BlobPart>) =>
-    saveFile(await content, fileNameOf({ name, event, days, revision }, ending))
+    saveFile(await content, fileNameOf({ name, event: about, days, revision }, ending))
   const csv = async () => csvOf(name, rows, await report())
   const parquet = async () => parquetOf(await report())
   const picture = (data: ChartData) =>
     pictureOf(
       data,
       booksText.reports[name].question,
-      [house, when, reportsText.stamp.revision(revision)].filter(Boolean).join(' · '),
+      [house, when, cutOf(data), reportsText.stamp.revision(revision)].filter(Boolean).join(' · '),
     )
   const { ticketcd: desktop } = window
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {
@@ -91,7 +92,7 @@ export function ExportMenu({ page, name, pageName = name, when, event, days, cha
     setMaking(true)
     await menuClosed()
     const pdf = await pageAsPdf().finally(() => setMaking(false))
-    if (pdf) saveFile(pdf, fileNameOf({ name: pageName, event, days, revision }, 'pdf'))
+    if (pdf) saveFile(pdf, fileNameOf({ name: pageName, event: about, days, revision }, 'pdf'))
   }
   return (
     <Menu.Root>

@@ -8,7 +8,7 @@ interface Told {
   name: ReportName
   /** Absent if the report shows the current state instead of a period. */
   days: Days | undefined
-  /** The one event that it is about. */
+  /** The event, and whatever else narrows the report. */
   event?: string | undefined
   revision: number
 }

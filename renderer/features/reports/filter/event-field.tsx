@@ -27,12 +27,12 @@ export function EventField({ label, none, events, eventId, onEvent }: EventField
       items={events}
       value={chosen}
       onValueChange={event => onEvent(event?.eventId)}
-      itemToStringLabel={event => event.name}
+      itemToStringLabel={event => `${event.name}, ${event.when}`}
       isItemEqualToValue={(one, other) => one.eventId === other.eventId}
       limit={mostListed}
       autoHighlight
     >
-      <div className="relative w-56">
+      <div className="relative w-64">
         <Combobox.Input
           aria-label={label}
           placeholder={none}

@@ -62,7 +62,7 @@ export function ClosedSheet({ of, first, onBack }: SheetProps) {
   const told = useTelling(of.currency)
   const by = useDrawers()?.people[of.by] ?? of.by
   const promoter = presentersOf(first.lines)
-  usePageKeys({ P: () => window.print(), Escape: onBack })
+  usePageKeys({ 'Alt+P': () => window.print(), Escape: onBack })
   return (
     <>
       <ReportHead
@@ -73,7 +73,7 @@ export function ClosedSheet({ of, first, onBack }: SheetProps) {
         <Button keys="Esc" className="print:hidden" onClick={onBack}>
           {text.back}
         </Button>
-        <Button keys="P" kind="primary" className="print:hidden" onClick={() => window.print()}>
+        <Button keys="Alt+P" kind="primary" className="print:hidden" onClick={() => window.print()}>
           {text.print}
         </Button>
       </ReportHead>

@@ -1,5 +1,6 @@
 import { type Draft, type Line, rowOf } from '#shared/drawer/settlement'
 import { Card } from '../../../ui/card'
+import { language } from '../../../ui/text/language'
 import { reportsText } from '../../../ui/text/later'
 import { moneyText, type Telling } from '../rules/value-text'
 import { ReportTable } from '../table/report-table'
@@ -31,7 +32,7 @@ export function Sums({ of }: { of: Draft }) {
   return (
     <dl className="grid gap-2">
       {line(text.net, netMinor)}
-      {line(`${text.share}, ${shareBasisPoints / 100} %`, shareMinor)}
+      {line(`${text.share}, ${(shareBasisPoints / 100).toLocaleString(language)} %`, shareMinor)}
       {costsMinor > 0 && line([text.costs, costsFor].filter(Boolean).join(': '), -costsMinor)}
       {line(dueMinor < 0 ? text.owed : text.payOut, Math.abs(dueMinor))}
     </dl>

@@ -68,7 +68,11 @@ export function Payout({ closed, choice, told, onClosed }: PayoutProps) {
               <TextField label={text.costsFor} maxLength={160} value={costsFor} onValue={setCostsFor} />
             </div>
           </div>
-          {isReadable && <Sums of={draft} />}
+          {isReadable ? (
+            <Sums of={draft} />
+          ) : (
+            <p className="hidden print:block">{percent === undefined ? text.noShare : text.noAmount}</p>
+          )}
         </div>
         {isReadable && hasNews(draft) && <CloseForm {...{ draft, onClosed }} eventIds={choice.eventIds} />}
       </Card>

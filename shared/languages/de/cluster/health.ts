@@ -91,6 +91,7 @@ export const healthText: Catalogue['healthText'] = {
   backup: {
     question: 'Letzte Sicherung?',
     none: 'Nie',
+    failing: { says: 'Es werden keine Sicherungen gemacht', next: 'Die Seite Sicherungen nennt den Grund.' },
     noneWhy: 'Es gibt keine geprüfte Sicherung',
     next: 'Sichern Sie jetzt. Sie können weiter verkaufen.',
     soon: 'Noch keine',

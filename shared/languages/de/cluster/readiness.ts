@@ -111,9 +111,11 @@ export const readinessText: Catalogue['readinessText'] = {
     backups: {
       ready: ({ figure = 0 }) => `Die letzte geprüfte Sicherung ist ${duration(figure)} alt`,
       wrong: ({ figure = 0, state }) =>
-        state === 'none'
-          ? 'Es gibt keine geprüfte Sicherung'
-          : `Die letzte geprüfte Sicherung ist ${duration(figure)} alt`,
+        state === 'failing'
+          ? 'Es werden keine Sicherungen gemacht'
+          : state === 'none'
+            ? 'Es gibt keine geprüfte Sicherung'
+            : `Die letzte geprüfte Sicherung ist ${duration(figure)} alt`,
       next: 'Ein Admin sichert unter Cluster → Sicherungen. Sie können weiter verkaufen.',
       unanswered: 'Die Sicherungen ließen sich nicht prüfen',
     },
@@ -144,18 +146,21 @@ export const readinessText: Catalogue['readinessText'] = {
     },
     shift: {
       ready: ({ state, figure }) =>
-        state === 'none' ? 'Diese Kasse nimmt Bargeld ohne Schicht an' : `Lade ${figure} ist in dieser Kasse`,
+        state === 'none'
+          ? 'Diese Kasse nimmt Bargeld ohne Schicht an'
+          : `Kassenlade ${figure} ist in dieser Kasse`,
       wrong: ({ state, figure }) =>
         state === 'none'
           ? 'Diese Kasse hat keine offene Schicht und nimmt kein Bargeld an'
-          : `Die Schicht der Lade ${figure} ist vorbei`,
-      next: 'Öffnen Sie eine Schicht unter Lade.',
+          : `Die Schicht der Kassenlade ${figure} ist vorbei`,
+      next: 'Öffnen Sie eine Schicht unter Kassenlade.',
       unanswered: 'Die Schicht dieser Kasse ließ sich nicht prüfen',
     },
     unclosed: {
       ready: () => 'Alle Schichten früherer Tage sind abgeschlossen',
-      wrong: finding => `Die Schicht eines früheren Tages ist nicht abgeschlossen: Lade ${listed(finding)}`,
-      next: 'Zählen und schließen Sie sie unter Lade. Sie können weiter verkaufen.',
+      wrong: finding =>
+        `Die Schicht eines früheren Tages ist nicht abgeschlossen: Kassenlade ${listed(finding)}`,
+      next: 'Zählen und schließen Sie sie unter Kassenlade. Sie können weiter verkaufen.',
       unanswered: 'Die früheren Schichten ließen sich nicht prüfen',
     },
     printer: {

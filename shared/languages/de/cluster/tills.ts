@@ -28,6 +28,12 @@ export const tillsText: Catalogue['tillsText'] = {
     `${till} verkauft sofort nicht mehr und braucht dann eine neue Einladung. Verkauftes bleibt verkauft. Wurde der Computer gestohlen, widerrufen Sie auch den Ticketschlüssel unter Verwaltung → Einstellungen.`,
   confirm: till => `${till} aussperren`,
   keep: 'Abbrechen',
+  switchOn: {
+    title: 'Das Neue dieser Version einschalten?',
+    why: 'Etwa das Ändern von Reservierungen. Aktualisieren Sie zuerst alle Kassen: Danach verkauft keine Kasse mit älterer Version. Das geht auch später, unter Cluster → Kassen.',
+    now: 'Einschalten',
+    later: 'Später',
+  },
   level: {
     title: 'Stufe des Hauses',
     below: (house, release) =>

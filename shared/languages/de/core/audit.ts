@@ -195,7 +195,7 @@ export const audit = {
   'A movement that somebody made has one audit record that says the same, and such a record has its movement.':
     'Zu jeder Geldbewegung, die jemand gemacht hat, gibt es einen gleichlautenden Protokolleintrag, und umgekehrt.',
   "A terminal's ledger names a shift exactly while that shift is open, with its tray in that terminal.":
-    'Eine Kasse nennt eine Schicht genau so lange, wie diese offen und ihre Lade in dieser Kasse ist.',
+    'Eine Kasse nennt eine Schicht genau so lange, wie diese offen und ihre Kassenlade in dieser Kasse ist.',
   "A settlement's hash seals all that it says and is in the audit trail, and no settlement is gone.":
     'Die Prüfsumme einer Abrechnung versiegelt alles darin und steht im Protokoll, und keine Abrechnung fehlt.',
   'its settlement is not there': 'die Abrechnung dazu fehlt',

@@ -102,7 +102,7 @@ export const schema = {
   'What its tickets and goods cost after discounts, with fees.':
     'Der Preis der Tickets und Waren nach Rabatten, mit Gebühren.',
   'What the drawer has more than amount_minor, for want of smaller coins.':
-    'Was die Lade durch Rundung mehr hat als amount_minor.',
+    'Was die Kassenlade durch Rundung mehr hat als amount_minor.',
   'What the ticket says of the place, such as Row F, seat 9.':
     'Die gespeicherte Bezeichnung des Platzes mit Reihe und Nummer.',
   'What the till is called.': 'Der Name der Kasse.',
@@ -160,7 +160,7 @@ export const schema = {
   'The count of each closed shift, by currency.': 'Die Zählung jeder abgeschlossenen Schicht, nach Währung.',
   'The number of its Z report.': 'Die Nummer des Z-Berichts.',
   'The number of its shift.': 'Die Nummer der Schicht.',
-  'cash for a tray, or safe.': 'cash für eine Lade, safe für den Tresor.',
+  'cash for a tray, or safe.': 'cash für eine Kassenlade, safe für den Tresor.',
   'The cash that was counted, without the float and the movements.':
     'Das gezählte Bargeld ohne Anfangsbestand und Bewegungen.',
   'Gift cards that a manager issued or cancelled, without a sale.':

@@ -17,7 +17,9 @@ export const exchangeText: Catalogue['exchangeText'] = {
   comesBack: 'Kommt zurück',
   noneYet: 'Noch kein neuer Platz gewählt',
   noneYetHint: n =>
-    isOne(n) ? 'Anklicken, oder B für den besten.' : `Anklicken, oder B für die besten ${count(n)} zusammen.`,
+    isOne(n)
+      ? 'Anklicken, oder Alt+B für den besten.'
+      : `Anklicken, oder Alt+B für die besten ${count(n)} zusammen.`,
   noneStandingHint: 'F1 fügt einen Vollpreis hinzu, oder + neben einem Preis.',
   newTickets: n => counted(n, 'neues Ticket', 'neue Tickets'),
   oldTickets: n => `${tickets(n)} zurück`,
@@ -29,18 +31,17 @@ export const exchangeText: Catalogue['exchangeText'] = {
   exchangeNow: 'tauscht um, nichts zu zahlen',
   giveBack: 'Erstatten',
   gives: (minor, currency, method) =>
-    `tauscht um und erstattet ${formatMoney(minor, currency)} ${inMethod[method]}`,
+    `tauscht um und erstattet ${formatMoney(minor, currency)} ${method ? inMethod[method] : 'wie bezahlt'}`,
   forCash: (minor, currency) => `tauscht um, bar passend ${formatMoney(minor, currency)}`,
   waysBack: 'Wohin das Geld zurückgeht',
   inWay: methodWords,
-  wayKeys: { cash: undefined, card: 'F9', gift: 'G', transfer: undefined },
   fewer: (given, taken) => ({
     what: `Erst ${count(taken)} von ${count(given)} neuen Tickets gewählt.`,
     next: 'Wählen Sie die übrigen, oder tauschen Sie trotzdem um.',
   }),
   fewerDo: (given, taken) => `${count(given)} gegen ${count(taken)} tauschen`,
   card: {
-    why: 'Die neuen Plätze sind gehalten. Der Umtausch gilt, sobald Sie die Zahlung bestätigen.',
+    why: 'Die neuen Plätze sind gehalten. Der Umtausch gilt, sobald Sie die Zahlung bestätigen. Ist die Karte schon belastet, bestätigen Sie nur.',
     isCharged: amount => `${amount} wurden belastet, doch noch ist nichts umgetauscht`,
     isChargedWhy:
       'Versuchen Sie den Umtausch erneut, oder erstatten Sie am Kartenterminal und wählen Sie neu.',
@@ -58,7 +59,19 @@ export const exchangeText: Catalogue['exchangeText'] = {
   done: n => `${tickets(n)} umgetauscht`,
   doneChecked: n => `Die Antwort ging verloren, doch es hat geklappt: ${tickets(n)} umgetauscht`,
   changeDue: 'Rückgeld',
-  handBack: method => (method === 'cash' ? 'Auszahlen' : `Erstattet ${inMethod[method]}`),
+  handOut: 'Auszahlen',
+  goesBackOn: (sum, method) => `${sum} gehen ${inMethod[method]} zurück`,
+  asPaid: 'wie bezahlt',
+  reservation: {
+    of: number => `Änderung der Reservierung ${number}`,
+    chooseMore: 'weitere Tickets wählen',
+    nothingNow: 'Jetzt zu zahlen',
+    thenCosts: 'Die Reservierung kostet dann',
+    confirm: 'Reservierung ändern',
+    does: 'ändert die Reservierung',
+    done: 'Reservierung geändert',
+    costs: sum => `jetzt ${sum}`,
+  },
   paidExact: 'Differenz bezahlt',
   even: 'Nichts zu zahlen',
   dismiss: 'Schließen',

@@ -2,7 +2,7 @@ import type { Catalogue } from '../..'
 import { count, seats } from '../format'
 
 export const mapText: Catalogue['mapText'] = {
-  keys: 'Die Pfeiltasten gehen von Platz zu Platz, Enter oder Leertaste nimmt einen, Umschalt+Enter alle ab dem letzten. Plus und Minus zoomen; Z zeigt den Block, dann den Platz, dann wieder den ganzen Saal.',
+  keys: 'Die Pfeiltasten gehen von Platz zu Platz, Enter oder Leertaste nimmt einen, Umschalt+Enter alle ab dem letzten. Plus und Minus zoomen; * zeigt den Block, dann den Platz, dann wieder den ganzen Saal.',
   goToSection: 'Zum Block',
   showAll: 'Alle zeigen',
   bringOut: name => `Im Plan hervorheben: ${name}`,

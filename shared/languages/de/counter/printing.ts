@@ -51,7 +51,6 @@ const documentNames = { tickets: 'Tickets', receipt: 'Reservierung', invoice: 'R
 export const printingText: Catalogue['printingText'] = {
   label: 'Druck',
   again: 'Drucken',
-  againKey: 'Strg P',
   leave: 'Nicht drucken',
   all: n => `Alle ${count(n)} drucken`,
   leaveAll: 'Keinen drucken',
@@ -59,9 +58,7 @@ export const printingText: Catalogue['printingText'] = {
   others: n =>
     `Sehen Sie auch für ${isOne(n) ? 'einen weiteren Verkauf' : `${count(n)} weitere Verkäufe`} am Drucker nach.`,
   document: 'PDF',
-  documentKey: 'D',
   mail: 'Per E-Mail senden',
-  mailKey: '⇧ M',
   asDocument: what => `${documentNames[what]} als PDF`,
   ticketsOf: number => `Tickets von ${number} als PDF`,
   noJob: (what, hasPrinter) =>

@@ -66,6 +66,7 @@ export const hallsText: Catalogue['hallsText'] = {
     unsaved: 'Speichert…',
     restore: 'Entwurf aus dieser Fassung beginnen',
     notSaved: 'Nicht gespeichert',
+    keptHere: 'Ihre Änderungen bleiben auf diesem Computer und werden gespeichert, sobald es geht.',
     leftOver: {
       shown: {
         title: 'Ihre ungespeicherten Änderungen sind wieder da.',

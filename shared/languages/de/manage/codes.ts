@@ -64,7 +64,7 @@ export const codesText: Catalogue['codesText'] = {
     title: 'Geschenkkarten',
     listTitle: 'Alle Geschenkkarten',
     intro:
-      'Codes mit Guthaben, die jede Kasse annimmt. Verkauft werden sie an der Kasse mit A; hier verschenken Sie sie.',
+      'Codes mit Guthaben, die jede Kasse annimmt. Verkauft werden sie an der Kasse mit Alt+A; hier verschenken Sie sie.',
     none: 'Noch keine Geschenkkarten. Stellen Sie rechts die erste aus.',
     noneFound: text => `Keine Geschenkkarte beginnt mit „${text}“.`,
     columns: { code: 'Code', left: 'Guthaben', issued: 'Ausgestellt mit' },
@@ -88,7 +88,7 @@ export const codesText: Catalogue['codesText'] = {
     title: 'Artikel',
     listTitle: 'Alle Artikel',
     intro:
-      'Was die Kasse neben Tickets verkauft, etwa Programmhefte. A öffnet dort die Liste, 1 bis 9 wählen.',
+      'Was die Kasse neben Tickets verkauft, etwa Programmhefte. Alt+A öffnet dort die Liste, 1 bis 9 wählen.',
     none: 'Noch keine Artikel. Legen Sie rechts den ersten an.',
     name: 'Name',
     price: 'Preis',

@@ -63,7 +63,7 @@ export const settingsText: Catalogue['settingsText'] = {
     roundsEuro: 'Barzahlungen in Euro auf fünf Cent runden',
     hasTax: 'Jeder Preis und die Gebühr enthalten Steuer',
     taxName: 'Name der Steuer',
-    taxNameHint: 'Zum Beispiel MwSt.',
+    taxNameHint: 'Etwa MwSt. Belege ergänzen den Satz.',
     rate: 'Satz',
     rateHint: 'Prozent des Nettopreises.',
   },
@@ -92,7 +92,7 @@ export const settingsText: Catalogue['settingsText'] = {
     model: name => `Der Drucker meldet sich als ${name}.`,
     printsTickets: 'Nach jedem Verkauf Tickets drucken',
     printsReceipt: 'Nach jedem Verkauf einen Beleg drucken',
-    opensDrawer: 'Lade öffnen, wenn Bargeld fließt',
+    opensDrawer: 'Kassenlade öffnen, wenn Bargeld fließt',
     test: 'Testseite drucken',
     tested: 'Testseite gesendet.',
     states: {

@@ -13,10 +13,12 @@ export const setupText: Catalogue['setupText'] = {
     ticket: 'Testticket drucken',
     ticketAsPdf: 'Testticket als PDF',
     printed: 'Das Testticket ist gesendet. Heben Sie es für den Scanner auf.',
-    drawer: 'Lade öffnen',
+    drawer: 'Kassenlade öffnen',
     reason: 'Test bei der Einrichtung',
-    opened: 'Der Befehl ist gesendet. Bleibt die Lade zu, prüfen Sie ihr Schloss und ihr Kabel zum Drucker.',
-    notOpened: 'Der Drucker antwortet nicht, daher blieb die Lade zu. Prüfen Sie Strom, Kabel und Adresse.',
+    opened:
+      'Der Befehl ist gesendet. Bleibt die Kassenlade zu, prüfen Sie ihr Schloss und ihr Kabel zum Drucker.',
+    notOpened:
+      'Der Drucker antwortet nicht, daher blieb die Kassenlade zu. Prüfen Sie Strom, Kabel und Adresse.',
   },
   scanner: {
     field: 'Hier klicken, dann das Testticket scannen',

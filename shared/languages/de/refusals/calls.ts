@@ -45,8 +45,8 @@ export const callSentences: Sentences<typeof callRefusals> = {
     ),
   HOUSE_NOT_RAISED: () =>
     says(
-      'Kassen mit älterer Version könnten das nicht lesen; es wurde nicht gespeichert.',
-      'Aktualisieren Sie alle Kassen. Ein Admin hebt dann die Stufe des Hauses unter Cluster → Kassen.',
+      'Das ist neu und noch nicht eingeschaltet; es wurde nicht gespeichert.',
+      'Sind alle Kassen aktualisiert, schaltet ein Admin es unter Cluster → Kassen ein.',
     ),
   UNREADABLE: ({ key }) =>
     says(

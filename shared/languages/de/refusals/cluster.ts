@@ -100,10 +100,15 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
     ),
   INVITATION_UNUSABLE: ({ reason }) => unusableInvitation[reason],
   QUORUM_AT_RISK: ({ answering, needed }) =>
-    says(
-      `Das würde den Verkauf stoppen: Nur ${counted(answering, 'Knoten antwortet', 'Knoten antworten')}, und ${needed} sind nötig.`,
-      `${unchanged} Holen Sie zuerst die stummen Knoten zurück, oder fügen Sie neue hinzu.`,
-    ),
+    answering === 0 && needed === 1
+      ? says(
+          'Das würde den Verkauf stoppen: Der Cluster hat nur diesen einen Knoten.',
+          `${unchanged} Fügen Sie zuerst zwei weitere Knoten hinzu.`,
+        )
+      : says(
+          `Das würde den Verkauf stoppen: Nur ${counted(answering, 'Knoten antwortet', 'Knoten antworten')}, und ${needed} sind nötig.`,
+          `${unchanged} Holen Sie zuerst die stummen Knoten zurück, oder fügen Sie neue hinzu.`,
+        ),
   OLDER_TILLS: ({ terminalIds }) =>
     says(
       `An ${listOf(terminalIds)} läuft noch eine ältere Version.`,

@@ -5,12 +5,14 @@ import { says } from './phrases'
 export const drawerSentences: Sentences<typeof drawerRefusals> = {
   NO_SHIFT: ({ why }) =>
     says(
-      why === 'none' ? 'In dieser Kasse ist keine Lade.' : 'Der Geschäftstag dieser Lade ist vorbei.',
+      why === 'none'
+        ? 'In dieser Kasse ist keine Kassenlade.'
+        : 'Der Geschäftstag dieser Kassenlade ist vorbei.',
       'Öffnen Sie eine Schicht, um Bargeld anzunehmen oder auszuzahlen.',
     ),
   SHIFT_IS: ({ drawer, state, terminalId }) =>
     says(
-      `${drawer === 0 ? 'Der Tresor' : `Lade ${drawer}`} ${
+      `${drawer === 0 ? 'Der Tresor' : `Kassenlade ${drawer}`} ${
         {
           open: terminalId ? `ist in Kasse ${terminalId}` : 'ist nicht gezählt',
           paused: 'hat eine unterbrochene Schicht',
@@ -19,7 +21,12 @@ export const drawerSentences: Sentences<typeof drawerRefusals> = {
           over: 'hat die Schicht eines früheren Tages',
         }[state]
       }.`,
-      'Sehen Sie unter Lade nach.',
+      'Sehen Sie unter Kassenlade nach.',
+    ),
+  HOLDS_LESS: ({ isSafe }) =>
+    says(
+      `Laut den Büchern liegt nicht so viel ${isSafe ? 'im Tresor' : 'in der Kassenlade'}.`,
+      'Prüfen Sie den Betrag.',
     ),
   WITNESS_NEEDED: () =>
     says('Dafür braucht es einen Zeugen.', 'Bitten Sie eine andere Aufsicht um ihre PIN.'),

@@ -30,6 +30,16 @@ export const orderSentences: Sentences<typeof orderRefusals> = {
       'Die Leitung kann den Auftrag stattdessen erstatten.',
     ),
   IN_THE_PAST: () => says('Diese Zeit ist vorbei.', 'Wählen Sie eine spätere.'),
+  NO_TICKET_LEFT: () =>
+    says(
+      'In der Reservierung bliebe kein Ticket.',
+      'Wählen Sie weniger, oder geben Sie sie ganz frei oder kassieren Sie sie ganz.',
+    ),
+  DEPOSIT_TOO_LARGE_TO_SPLIT: () =>
+    says(
+      'Die Anzahlung ist höher, als jeder der Teile kostet.',
+      'Nichts ist geändert. Kassieren Sie jetzt den Rest für alle Tickets, oder wählen Sie mehr davon.',
+    ),
   DEPOSIT_TOO_HIGH: ({ restMinor, currency }) =>
     says(
       `Nur noch ${formatMoney(restMinor, currency)} sind offen.`,

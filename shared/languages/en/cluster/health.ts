@@ -47,7 +47,7 @@ export const healthText = {
     unknown: 'The first test write is in progress.',
   },
   mayFail: {
-    question: 'What can still fail?',
+    question: 'What may fail while selling goes on?',
     computers: (howMany: number) => computers(howMany),
     nodes: (howMany: number) => nodes(howMany),
     nothing: 'Nothing',
@@ -87,6 +87,7 @@ export const healthText = {
   backup: {
     question: 'Last backup?',
     none: 'Never',
+    failing: { says: 'Backups are not being made', next: 'The page Backups says why.' },
     noneWhy: 'There is no verified backup',
     next: 'Take one now. You can keep selling.',
     soon: 'Not yet',

@@ -113,9 +113,11 @@ const checks: Record<ReadinessCheck, CheckText> = {
   backups: {
     ready: ({ figure = 0 }) => `The last verified backup is ${duration(figure)} old`,
     wrong: ({ figure = 0, state }) =>
-      state === 'none'
-        ? 'There is no verified backup'
-        : `The last verified backup is ${duration(figure)} old`,
+      state === 'failing'
+        ? 'Backups are not being made'
+        : state === 'none'
+          ? 'There is no verified backup'
+          : `The last verified backup is ${duration(figure)} old`,
     next: 'An admin takes one under Cluster → Backups. You can keep selling.',
     unanswered: 'The backups could not be checked',
   },

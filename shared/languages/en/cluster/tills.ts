@@ -29,6 +29,12 @@ export const tillsText = {
   confirm: (till: string) => `Shut out ${till}`,
   keep: 'Cancel',
 
+  switchOn: {
+    title: 'Switch on what is new in this version?',
+    why: 'For example, changing a reservation. Update all tills first: afterwards a till with an older version cannot sell. You can also do it later, under Cluster → Tills.',
+    now: 'Switch on',
+    later: 'Later',
+  },
   level: {
     title: 'Level of the house',
     below: (house: number, release: number) =>

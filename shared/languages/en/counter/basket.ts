@@ -4,10 +4,8 @@ import { counted } from '../format'
 export const basketText = {
   tools: 'Basket tools',
   extend: 'Extend',
-  extendKey: 'E',
 
   voucher: 'Discount',
-  voucherKey: 'V',
   voucherCode: 'Voucher or discount code',
   voucherHint: 'Scan it, or type it and press Enter',
   apply: 'Apply',
@@ -16,11 +14,9 @@ export const basketText = {
 
   goods: {
     title: 'Article or gift card',
-    key: 'A',
     count: (n: number) => counted(n, 'article', 'articles'),
     each: (price: string) => `${price} each`,
     gift: 'Gift card',
-    giftKey: 'G',
     noAmount: 'Type a sum.',
     printedCode: 'Pre-printed code',
     printedCodeHint: 'Empty: the till prints one',
@@ -40,7 +36,6 @@ export const basketText = {
 
   price: {
     tool: 'Price',
-    key: 'P',
     title: 'Another price',
     of: (seat: string) => `Another price for ${seat}`,
     ofAll: 'Another price for each ticket',
@@ -70,12 +65,10 @@ export const basketText = {
   },
 
   putAside: 'Put aside',
-  putAsideKey: 'Ctrl ↓',
   forWhom: 'For whom?',
   forWhomMissing: 'Say who will come back for it.',
   nameTooLong: (most: number) => `At most ${most} characters.`,
 
-  recallKey: 'Ctrl ↑',
   recallTitle: 'Put aside',
   recallNone: 'Nothing is put aside.',
   recallOne: (name: string) => `Recall the basket of ${name}`,

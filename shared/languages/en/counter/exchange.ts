@@ -29,7 +29,9 @@ export const exchangeText = {
   comesBack: 'Coming back',
   noneYet: 'No new seat chosen yet',
   noneYetHint: (n: number) =>
-    isOne(n) ? 'Click one, or B for the best.' : `Click them, or B for the best ${count(n)} together.`,
+    isOne(n)
+      ? 'Click one, or Alt+B for the best.'
+      : `Click them, or Alt+B for the best ${count(n)} together.`,
   noneStandingHint: 'F1 adds an adult, or press + beside a price.',
 
   newTickets: (n: number) => counted(n, 'new ticket'),
@@ -41,12 +43,11 @@ export const exchangeText = {
   exchange: 'Exchange',
   exchangeNow: 'exchanges, nothing to pay',
   giveBack: 'Give back',
-  gives: (minor: number, currency: string, method: PaymentMethod) =>
-    `exchanges and gives ${money(minor, currency)} back ${way[method]}`,
+  gives: (minor: number, currency: string, method?: PaymentMethod) =>
+    `exchanges and gives ${money(minor, currency)} back ${method ? way[method] : 'as it was paid'}`,
   forCash: (minor: number, currency: string) => `exchanges for exact cash, ${money(minor, currency)}`,
   waysBack: 'Where the money goes back',
   inWay: methodWords,
-  wayKeys: { cash: undefined, card: 'F9', gift: 'G', transfer: undefined },
 
   fewer: (given: number, taken: number) => ({
     what: `Only ${count(taken)} of ${count(given)} new tickets ${isOne(taken) ? 'is' : 'are'} chosen.`,
@@ -55,7 +56,7 @@ export const exchangeText = {
   fewerDo: (given: number, taken: number) => `Exchange ${count(given)} for ${count(taken)}`,
 
   card: {
-    why: 'The new places are held. The tickets are exchanged once you confirm the charge.',
+    why: 'The new places are held. The tickets are exchanged once you confirm the charge. If the card has been charged already, only confirm it.',
     isCharged: (amount: string) => `${amount} was charged, but nothing is exchanged yet`,
     isChargedWhy: 'Try the exchange again, or refund the card at the card terminal and choose again.',
     isDrivenWhy: 'Try the exchange again, or give the money back.',
@@ -73,7 +74,19 @@ export const exchangeText = {
   done: (n: number) => counted(n, 'ticket exchanged', 'tickets exchanged'),
   doneChecked: (n: number) => `The answer was lost, but it went through: ${tickets(n)} exchanged`,
   changeDue: 'Change due',
-  handBack: (method: PaymentMethod) => (method === 'cash' ? 'Hand out' : `Refunded ${way[method]}`),
+  handOut: 'Hand out',
+  goesBackOn: (sum: string, method: PaymentMethod) => `${sum} goes back ${way[method]}`,
+  asPaid: 'as paid',
+  reservation: {
+    of: (number: string) => `Changing reservation ${number}`,
+    chooseMore: 'choose the further tickets',
+    nothingNow: 'To pay now',
+    thenCosts: 'The reservation then costs',
+    confirm: 'Change the reservation',
+    does: 'changes the reservation',
+    done: 'Reservation changed',
+    costs: (sum: string) => `now ${sum}`,
+  },
   paidExact: 'Difference paid',
   even: 'Nothing to pay',
   dismiss: 'Dismiss',

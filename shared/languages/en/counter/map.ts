@@ -2,7 +2,7 @@ import { count, seats } from '../format'
 
 /** The strings of the seat map. */
 export const mapText = {
-  keys: 'Arrow keys move from seat to seat, Enter or Space takes one, Shift+Enter takes all from the last one to here. Plus and minus zoom; Z shows the section, then the seat, then the whole house again.',
+  keys: 'Arrow keys move from seat to seat, Enter or Space takes one, Shift+Enter takes all from the last one to here. Plus and minus zoom; * shows the section, then the seat, then the whole house again.',
   goToSection: 'Go to section',
   showAll: 'Show all',
   bringOut: (name: string) => `Highlight on the map: ${name}`,

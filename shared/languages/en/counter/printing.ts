@@ -45,7 +45,6 @@ const documentNames: Record<LastDocument, string> = {
 export const printingText = {
   label: 'Printing',
   again: 'Print',
-  againKey: 'Ctrl P',
   leave: 'Leave it',
   all: (n: number) => `Print all ${count(n)}`,
   leaveAll: 'Leave them',
@@ -55,9 +54,7 @@ export const printingText = {
       ? 'Another sale needs a look at the printer.'
       : `${count(n)} other sales need a look at the printer.`,
   document: 'PDF',
-  documentKey: 'D',
   mail: 'Send by e-mail',
-  mailKey: '⇧ M',
   asDocument: (what: LastDocument) => `${documentNames[what]} as PDF`,
   ticketsOf: (number: string) => `Tickets of ${number} as PDF`,
   /** Shown when nothing was printed automatically. */

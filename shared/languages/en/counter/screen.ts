@@ -63,6 +63,7 @@ export const counterText = {
     ours: 'In this basket',
     asked: 'Put aside at this till, or one moment',
     heldBy: (terminalId: string) => `Held by ${terminalId}`,
+    returning: 'The customer’s present seat',
     heldHere: 'Held in another window of this till',
     other: 'Held by another till',
     blocked: 'Blocked by the house',
@@ -140,10 +141,12 @@ export const counterText = {
     bestBefore: 'Back to the seats offered before',
     accessible: 'One wheelchair place, the others next to it',
     other: 'The second, third or fourth offer of a message',
+    buyer: 'Choose the customer',
     zoom: 'Zoom the map in, out, or to the seat',
     line: 'Choose a seat in the basket; a price key changes its price',
     dropLine: 'Release the chosen seat',
     palette: 'Find an event, an order, a customer or an action',
+    cashier: 'Change the cashier by PIN',
     keys: 'Show all keys',
     extend: 'Give the basket its full time again',
     goods: 'Article or gift card',
@@ -164,7 +167,7 @@ export const counterText = {
     receipt: 'The last sale’s receipt as PDF',
     mail: 'Send the last sale by e-mail',
     ticketLanguage: 'Tickets in another language',
-    tray: 'Put the drawer in, or take it out',
+    tray: 'Start, pause or resume the shift',
     handOver: 'Hand over: put another drawer in',
     noSale: 'Open the drawer without a sale',
   },
@@ -186,7 +189,6 @@ export const counterText = {
     since: (time: string, minutes: number) =>
       minutes < 90 ? `Began at ${time}, ${minutes} min ago.` : `Began at ${time}.`,
     allTheSame: 'The price keys still sell it.',
-    key: 'N',
     next: (name: string | undefined, when: string) => (name ? `${name}, ${when}` : `Next: ${when}`),
   },
   soldOutHint: 'Sold out. Offer another date or another event.',
@@ -303,11 +305,18 @@ export const counterText = {
 
   // Notices
   notice: 'Notice',
-  noSeatsBefore: { what: 'These are the first seats that were offered.', next: 'B offers the next ones.' },
+  noSeatsBefore: {
+    what: 'These are the first seats that were offered.',
+    next: 'Alt+B offers the next ones.',
+  },
   noSuchPrice: (ticketName: string, priceName: string) => ({
     what: `${ticketName} has no price for ${priceName}.`,
     next: 'Choose another price or ticket.',
   }),
+  strayEnter: {
+    what: 'That Enter may have been a slip, so nothing was booked.',
+    next: 'Look at the screen, and press it again if it is right.',
+  },
   keysForgotten: {
     what: 'The last keys did nothing: they came before the answer.',
     next: 'Look at the basket, then press them again.',
@@ -318,6 +327,28 @@ export const counterText = {
     what: `One sale can have at most ${tickets(n)}.`,
     next: 'Sell these first, then the rest.',
   }),
+  /** Why a key does nothing now, by what it needs. */
+  keyNeeds: {
+    event: 'Choose an event first.',
+    seats: 'This key needs an event with numbered seats.',
+    morePrices: 'This event has no prices beyond F8.',
+    next: 'There is no next performance to go to.',
+    offer: 'Nothing is offered for this key now.',
+    answer: 'Answer this first. Your last key did nothing.',
+    tickets: 'This key needs a ticket in the basket.',
+    goods: 'There is no article or gift card in the basket.',
+    items: 'There is nothing to pay yet.',
+    noItems: 'Finish this sale first, or put it aside.',
+    held: 'No places are being held.',
+    line: 'Choose a seat in the basket first, with Shift and ↓.',
+    noParts: 'A part has been paid already. Take the rest, or remove the part.',
+    paidNow: 'A reservation is paid when it is collected. Enter changes it.',
+    noExchange: 'This key does nothing during an exchange.',
+    lastSale: 'Nothing has been sold in this window yet.',
+    papers: 'There is no last sale with tickets or a receipt.',
+    unprinted: 'Nothing is waiting to be printed.',
+    noTraining: 'This key does nothing in a training.',
+  },
   /** Digits before a price key. */
   counts: {
     none: {

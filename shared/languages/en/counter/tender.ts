@@ -1,17 +1,18 @@
 import type { PaymentMethod } from '../../../domain/order'
 import { methodWords } from '../common'
-import { isOne } from '../format'
+import { isOne, listOf } from '../format'
 
 /** The strings of the tender: ways to pay, card results, and undoing a sale. */
 export const tenderText = {
   training: 'Training card device: no card is charged',
   ways: 'Ways to pay',
   way: {
-    card: { name: 'Card', key: 'F9' },
-    split: { name: 'Split', key: 'F10' },
-    gift: { name: 'Gift card', key: 'G' },
-    reserve: { name: 'Reserve', key: 'Ctrl ↵' },
-    invoice: { name: 'Invoice', key: 'I' },
+    card: 'Card',
+    split: 'Split',
+    gift: 'Gift card',
+    transfer: 'Transfer',
+    reserve: 'Reserve',
+    invoice: 'Invoice',
   },
   back: 'Back',
   toPay: 'Still to pay',
@@ -24,6 +25,7 @@ export const tenderText = {
   card: {
     title: 'Card terminal',
     keyIn: (amount: string) => `Key ${amount} into the card terminal`,
+    otherOpen: 'Another card payment is open at the counter. Finish that first.',
     keyInWhy: 'The places are kept for this customer until you enter what it answered.',
     beside: (cash: string) =>
       `There is also ${cash} cash: put it in the drawer once the card has gone through.`,
@@ -50,7 +52,6 @@ export const tenderText = {
     saysNoWhy: 'The places are still kept for this customer. Try this card again, another card, or cash.',
     inHand: (cash: string) => `You already have the ${cash} cash in your hand.`,
     otherWays: 'Split',
-    otherWaysKey: 'F10',
     cashAll: 'Cash instead',
     again: 'Card again',
     letGo: 'Release the places',
@@ -98,12 +99,17 @@ export const tenderText = {
     part: methodWords,
     amount: 'Amount of this part',
     all: 'all of it',
+    takeLastBack: 'Remove the last part',
+    notForCash: (typed: string) => `${typed} covers no part in cash. Esc clears it.`,
     takeBack: (name: string) => `Remove ${name}`,
     giftCode: 'Gift card code',
     giftHint: 'Scan the card, or type its code and press Enter',
     look: 'Look up',
     leaves: (left: string) => `${left} left on it`,
     change: (change: string) => `change ${change}`,
+    take: 'Take payment',
+    reference: 'Reference of the transfer (optional)',
+    add: 'Add',
     sell: 'Sell',
     thenCard: (amount: string, cards: number) =>
       cards > 1 ? `Card terminal, first ${amount}` : `Card terminal, ${amount}`,
@@ -113,7 +119,8 @@ export const tenderText = {
     refused: {
       'no-amount': 'A part must be more than zero.',
       'nothing-due': 'Everything is paid: press Enter to sell, or remove a part.',
-      'too-much': 'A card cannot pay more than is still due.',
+      'too-much': 'Only cash can be more than is still due.',
+      'too-many': 'A payment has at most ten parts. Remove one, and pay the rest in one.',
       'one-card': 'Only one card per exchange: pay the rest in cash or with a gift card.',
       'gift-twice': 'This gift card is already one of the parts.',
       'gift-empty': 'Nothing is left on this gift card. Pay another way.',
@@ -167,13 +174,13 @@ export const tenderText = {
 
   // After the sale
   lastPaid: 'Last sale, paid',
+  paidBy: (methods: PaymentMethod[]) =>
+    `by ${listOf(methods.map(method => methodWords[method].toLowerCase()))}`,
   lastReserved: (until: string) => `Reserved until ${until}`,
   lastInvoiced: (number: string, due: string) => `Invoice ${number}, due ${due}`,
   deposited: (sum: string) => `${sum} deposit`,
   notPaidYet: 'not paid yet',
   undo: 'Undo',
-  undoKey: 'Ctrl Z',
-  correctKey: 'C',
   undoAsk: (number: string) => `Undo ${number}?`,
   undoDo: 'Undo the sale',
   undoKeep: 'Keep it',

@@ -65,6 +65,7 @@ export const hallsText = {
     unsaved: 'Saving…',
     restore: 'Begin a draft with this version',
     notSaved: 'Not saved',
+    keptHere: 'Your changes are kept on this computer, and are saved as soon as that is possible.',
     leftOver: {
       shown: { title: 'Your unsaved changes are back.', body: 'Undo shows the plan without them.' },
       'under-undo': {

@@ -67,7 +67,7 @@ export const codesText = {
     title: 'Gift cards',
     listTitle: 'All gift cards',
     intro:
-      'Codes with money on them, accepted at every till. Sell them at the counter with A; here you give them away.',
+      'Codes with money on them, accepted at every till. Sell them at the counter with Alt+A; here you give them away.',
     none: 'No gift cards yet. Issue the first one on the right.',
     noneFound: (text: string) => `No gift card begins with “${text}”.`,
     columns: { code: 'Code', left: 'Balance', issued: 'Issued with' },
@@ -93,7 +93,7 @@ export const codesText = {
     title: 'Articles',
     listTitle: 'All articles',
     intro:
-      'What the counter sells beside tickets, such as programmes. A opens the list there, and 1 to 9 choose.',
+      'What the counter sells beside tickets, such as programmes. Alt+A opens the list there, and 1 to 9 choose.',
     none: 'No articles yet. Add the first one on the right.',
     name: 'Name',
     price: 'Price',

@@ -69,7 +69,7 @@ export const settingsText = {
     roundsEuro: 'Round cash in euro to five cents',
     hasTax: 'Tax is included in every price and in the fee',
     taxName: 'Name of the tax',
-    taxNameHint: 'For example VAT 9 %.',
+    taxNameHint: 'For example VAT. Papers add the rate.',
     rate: 'Rate',
     rateHint: 'Percentage of the price before tax.',
   },

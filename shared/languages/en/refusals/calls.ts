@@ -42,8 +42,8 @@ export const callSentences: Sentences<typeof callRefusals> = {
     next: 'Update this till, or use one that is up to date.',
   }),
   HOUSE_NOT_RAISED: () => ({
-    what: 'Tills of an older version could not read this, so it was not saved.',
-    next: 'Update all tills. An admin then raises the house’s level under Cluster → Tills.',
+    what: 'This is new, and not switched on yet, so it was not saved.',
+    next: 'When all tills are updated, an admin switches it on under Cluster → Tills.',
   }),
   UNREADABLE: ({ key }) => ({
     what: `The value of “${key}” in the cluster cannot be read.`,

@@ -117,10 +117,16 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
     next: 'Check its network connection, or choose another address.',
   }),
   INVITATION_UNUSABLE: ({ reason }) => unusableInvitation[reason],
-  QUORUM_AT_RISK: ({ answering, needed }) => ({
-    what: `This would stop selling: only ${isOne(answering) ? 'one node answers' : `${answering} nodes answer`}, and ${needed} are needed.`,
-    next: 'Nothing was changed. First bring back the nodes that do not answer, or add new ones.',
-  }),
+  QUORUM_AT_RISK: ({ answering, needed }) =>
+    answering === 0 && needed === 1
+      ? {
+          what: 'This would stop selling: the cluster has only this one node.',
+          next: 'Nothing was changed. Add two more nodes first.',
+        }
+      : {
+          what: `This would stop selling: only ${isOne(answering) ? 'one node answers' : `${answering} nodes answer`}, and ${needed} are needed.`,
+          next: 'Nothing was changed. First bring back the nodes that do not answer, or add new ones.',
+        },
   OLDER_TILLS: ({ terminalIds }) => ({
     what: `An older version is still running at ${terminalIds.join(', ')}.`,
     next: 'Update or close it there, then try again.',

@@ -30,6 +30,14 @@ export const orderSentences: Sentences<typeof orderRefusals> = {
     what: 'This time has passed.',
     next: 'Choose a later time.',
   }),
+  NO_TICKET_LEFT: () => ({
+    what: 'No ticket would be left in the reservation.',
+    next: 'Choose fewer, or release or collect it as a whole.',
+  }),
+  DEPOSIT_TOO_LARGE_TO_SPLIT: () => ({
+    what: 'The deposit is more than either part costs.',
+    next: 'Nothing has changed. Take the rest for all tickets now, or choose more of them.',
+  }),
   DEPOSIT_TOO_HIGH: ({ restMinor, currency }) => ({
     what: `Only ${formatMoney(restMinor, currency)} is still to pay.`,
     next: 'Take a smaller deposit, or take the whole payment and hand over.',

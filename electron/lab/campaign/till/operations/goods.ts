@@ -95,7 +95,7 @@ const operations: readonly Operation[] = [
       const amountMinor = 1 + window.random.below(restMinor(reserved) >> 1)
       const payment = { method: 'cash', amountMinor, tenderedMinor: amountMinor } as const
       await change(window, 'take a deposit', reserved.orderId, step =>
-        selling.deposit(seller, { ...step, payment }),
+        selling.deposit(seller, { ...step, payments: [payment] }),
       )
     },
   },

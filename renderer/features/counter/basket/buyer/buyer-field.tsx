@@ -2,14 +2,16 @@ import { UserRound, X } from 'lucide-react'
 import { useEffect, useId, useRef, useState } from 'react'
 import type { BuyerName } from '#shared/contract/find-orders'
 import { useCustomers } from '../../../../stores/customers'
-import { basketActs, useTill } from '../../../../till/page-till'
+import { useTill } from '../../../../till/page-till'
 import { Button, IconButton } from '../../../../ui/button'
 import { classes } from '../../../../ui/classes'
 import { controlLook } from '../../../../ui/field'
+import { Kbd } from '../../../../ui/kbd'
 import { loadedBeside } from '../../../../ui/loaded-later'
 import { PasswordMark } from '../../../../ui/password-mark'
 import { buyerText } from '../../../../ui/text'
 import { failureSentence } from '../../../../ui/text/failures'
+import { keyOf } from '../../keys/keys'
 import { useFormAction } from '../../keys/use-form-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
 import { closeTool, toggleTool, useBasketTool } from '../basket-tool'
@@ -23,7 +25,7 @@ export function BuyerField() {
   const isOpen = useBasketTool(state => state.tool === 'buyer')
   if (isOpen) return <BuyerSearch onClose={closeTool} />
   return (
-    <div className="flex h-9 low:h-7 shrink-0 items-center gap-2 border-line border-t pr-2 pl-4">
+    <div className="flex h-7 shrink-0 items-center gap-2 border-line border-t pr-2 pl-4">
       <UserRound size={16} aria-hidden className="shrink-0 text-ink-faint" />
       {buyer ? (
         <>
@@ -35,6 +37,11 @@ export function BuyerField() {
             className="min-w-0 grow truncate rounded-key text-left text-label hover:underline"
           >
             {buyer.name}
+            {buyer.accessNeeds && (
+              <span title={buyer.accessNeeds} className="pl-2 font-semibold text-meta text-warn">
+                {buyer.accessNeeds}
+              </span>
+            )}
           </button>
           <IconButton
             label={buyerText.remove(buyer.name)}
@@ -51,11 +58,27 @@ export function BuyerField() {
           onClick={() => toggleTool('buyer')}
           className="rounded-key text-ink-soft text-label hover:text-ink hover:underline"
         >
-          {buyerText.add}
+          {buyerText.add} <Kbd>{keyOf('buyer')}</Kbd>
         </button>
       )}
       <TicketLanguage />
     </div>
+  )
+}
+
+/** At an empty basket: the customer first, and then her tickets. */
+export function BuyerButton() {
+  if (useTill(state => state.buyer !== undefined)) return null
+  return (
+    <Button
+      kind="quiet"
+      size="small"
+      icon={<UserRound size={16} aria-hidden />}
+      keys={keyOf('buyer')}
+      onClick={() => toggleTool('buyer')}
+    >
+      {buyerText.add}
+    </Button>
   )
 }
 
@@ -68,10 +91,8 @@ function BuyerSearch({ onClose }: { onClose(): void }) {
   const { found, failure } = useCustomers(text)
   const input = useRef<HTMLInputElement>(null)
   const listId = useId()
-  // The till must hold a basket before it can have a buyer.
-  const { state, busy, run } = useFormAction(async ({ username, name, language }: BuyerName) => {
-    if ((await basketActs.hold()) === undefined) return
-    useTill.setState({ buyer: { username, name } })
+  const { state, busy, run } = useFormAction(async ({ username, name, language, accessNeeds }: BuyerName) => {
+    useTill.setState({ buyer: { username, name, accessNeeds } })
     takeLanguageOf(language)
     onClose()
   })

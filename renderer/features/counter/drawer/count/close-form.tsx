@@ -6,19 +6,21 @@ import { createTryIds } from '../../../../stores/try-ids'
 import { terminal } from '../../../../transport'
 import { Button } from '../../../../ui/button'
 import { Card } from '../../../../ui/card'
+import { Doubt, unlessDoubtful } from '../../../../ui/doubt'
 import { FailureCallout } from '../../../../ui/failure-callout'
 import { TextField } from '../../../../ui/field'
 import { MoneyField } from '../../../../ui/money-field'
 import { closedShiftPath } from '../../../../ui/paths'
-import { amountText, counterText, formatMoney } from '../../../../ui/text'
+import { amountText, formatMoney } from '../../../../ui/text'
 import { drawerPaperText, drawerText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
 import { useChecked } from '../../../../ui/use-form'
 import { useOwnKeys } from '../../tender/use-own-keys'
 
 const text = drawerText.closing
+const closeKey = 'Alt+Z'
 
-/** Closes a counted shift. With a difference and no note it asks once more, since one Enter too many is common. */
+/** Closes a counted shift. Enter, which led through the count, does not: a closed shift never opens again. */
 export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: boolean; onAgain(): void }) {
   const { currency } = shift
   const [, navigate] = useLocation()
@@ -27,7 +29,6 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
   const restMinor = typedMinor(rest.trim(), currency)
   const isRestGood = restMinor !== undefined && restMinor <= cashMinor
   const [note, setNote] = useState('')
-  const [isAsked, setAsked] = useState(false)
 
   const [tries] = useState(createTryIds)
   const { state, busy, run } = useAction(async () => {
@@ -36,9 +37,13 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
   })
   const { problems, submit } = useChecked(
     () => (isRestGood ? {} : { rest: text.badRest(formatMoney(cashMinor, currency)) }),
-    () => (isRight || isAsked || note.trim() ? run() : setAsked(true)),
+    () => unlessDoubtful(!isRight && !note.trim() && text.withoutNote, run),
   )
-  const root = useOwnKeys<HTMLFormElement>({ F2: onAgain })
+  const root = useOwnKeys<HTMLFormElement>({
+    F2: onAgain,
+    [closeKey]: () => busy || root.current?.requestSubmit(),
+    Enter: () => root.current?.querySelector<HTMLElement>('[name=note]')?.focus(),
+  })
   useLayoutEffect(() => {
     const field = root.current?.querySelector<HTMLInputElement>(isRight ? 'input' : '[name=note]')
     field?.focus()
@@ -70,15 +75,14 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
           value={note}
           onValue={setNote}
         />
-        <p role="status" className={isAsked ? 'text-warn' : 'text-ink-soft'}>
-          {isAsked ? text.withoutNote : text.forGood}
-        </p>
+        <p className="text-ink-soft">{text.forGood}</p>
+        <Doubt />
         <FailureCallout state={state} />
         <div className="flex flex-wrap justify-end gap-1.5">
           <Button size="touch" keys="F2" onClick={onAgain}>
             {text.again}
           </Button>
-          <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={busy}>
+          <Button type="submit" kind="primary" size="touch" keys={closeKey} busy={busy}>
             {text.close}
           </Button>
         </div>

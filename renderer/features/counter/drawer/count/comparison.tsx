@@ -4,7 +4,7 @@ import { sum } from '#shared/domain/worth'
 import { cashSections, otherCountSections } from '#shared/drawer/paper/cash'
 import { writerOf } from '#shared/drawer/paper/writer'
 import { differenceMinor } from '#shared/drawer/report'
-import { CashVerdict } from '../cash-verdict'
+import { CardsVerdict, CashVerdict } from '../cash-verdict'
 import { Figures } from '../report/figures'
 import { paperWords } from '../words'
 import { CloseForm } from './close-form'
@@ -17,6 +17,9 @@ interface ComparisonProps {
   children: ReactNode
 }
 
+/** The count may have been scrolled to its last line. */
+const showTop = (element: HTMLElement | null) => void element?.scrollIntoView()
+
 /** What the drawer should hold, beside what was counted, and what may explain a difference. */
 export function Comparison({ house, result: { shift, report, causes }, onAgain, children }: ComparisonProps) {
   const words = paperWords(house)
@@ -28,8 +31,9 @@ export function Comparison({ house, result: { shift, report, causes }, onAgain, 
     vouchers === redeemed &&
     cardMachines.every(({ terminalId, amountMinor }) => amountMinor === cardsExpected[terminalId])
   return (
-    <div className="grid grid-cols-2 items-start gap-3">
+    <div ref={showTop} className="grid scroll-mt-20 grid-cols-2 items-start gap-3">
       <div className="grid gap-3">
+        <CardsVerdict shift={shift} />
         {report.sections.map(section => {
           const { currency } = section
           const [cash] = cashSections(shift, section, writerOf(words, currency))

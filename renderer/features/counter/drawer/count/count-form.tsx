@@ -7,8 +7,8 @@ import { Money } from '../../../../ui/money'
 import { drawerPaperText, drawerText } from '../../../../ui/text/later'
 import { type Problems, useChecked } from '../../../../ui/use-form'
 import { useOwnKeys } from '../../tender/use-own-keys'
-import { countedOf, figureOf, isBlank, linesOf } from '../rules/typed-count'
-import { CountLine } from './count-line'
+import { countedOf, figureOf, groupsOf, isBlank, isRare, linesOf } from '../rules/typed-count'
+import { CountLine, lineGrid } from './count-line'
 import type { CountDraft } from './use-count-draft'
 
 const text = drawerText.counting
@@ -23,7 +23,7 @@ interface CountFormProps {
   children: ReactNode
 }
 
-/** A column of notes and coins. Enter goes to the next line, and after the last one sends the count. */
+/** Notes and coins. Enter goes to the next line, and after the last one sends the count. */
 export function CountForm({
   toCount,
   draft: { typed, isSum },
@@ -50,7 +50,7 @@ export function CountForm({
     field?.select()
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other way to count has other fields
-  useLayoutEffect(() => focus(fields()[0]), [isSum])
+  useLayoutEffect(() => focus(fields()[lines.findIndex(line => !isRare(line))]), [isSum])
 
   function onKeyDown(event: KeyboardEvent) {
     const by = event.key === 'ArrowUp' ? -1 : event.key === 'ArrowDown' || event.key === 'Enter' ? 1 : 0
@@ -71,20 +71,32 @@ export function CountForm({
       noValidate
       autoComplete="off"
       aria-label={text.form}
-      className="grid grid-cols-2 items-start gap-3"
+      className="grid grid-cols-[minmax(0,2fr)_minmax(0,1fr)] items-start gap-3"
     >
-      <Card className="gap-0.5 px-4 py-3">
-        {lines.map(line => (
-          <CountLine
-            key={line.name}
-            line={line}
-            typed={typed}
-            readOnly={busy}
-            problem={problems[line.name]}
-            onValue={value => onType({ typed: { ...typed, [line.name]: value } })}
-          />
+      <div className="grid grid-cols-2 items-start gap-3">
+        {groupsOf(lines).map(({ name, own }) => (
+          <Card key={own[0]?.name} title={text.groups[name]} className={name === 'other' ? 'col-span-2' : ''}>
+            <div className="grid gap-1 px-3 py-2">
+              {name !== 'other' && (
+                <p aria-hidden className={`${lineGrid} text-right text-ink-faint text-meta`}>
+                  <span className="col-start-2">{text.quantity}</span>
+                  <span>{text.value}</span>
+                </p>
+              )}
+              {own.map(line => (
+                <CountLine
+                  key={line.name}
+                  line={line}
+                  typed={typed}
+                  readOnly={busy}
+                  problem={problems[line.name]}
+                  onValue={value => onType({ typed: { ...typed, [line.name]: value } })}
+                />
+              ))}
+            </div>
+          </Card>
         ))}
-      </Card>
+      </div>
       <div className="sticky top-0 grid gap-3">
         <Card className="gap-2 p-4">
           <p className="text-ink-soft text-meta">{drawerPaperText.counted}</p>

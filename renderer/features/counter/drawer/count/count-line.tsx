@@ -8,6 +8,8 @@ import { cashMinorOf, figureOf, type Line, type Typed } from '../rules/typed-cou
 
 const text = drawerText.counting
 
+export const lineGrid = 'grid grid-cols-[--spacing(12)_--spacing(15)_minmax(0,1fr)] items-center gap-x-2'
+
 function labelOf(line: Line): string {
   switch (line.is) {
     case 'piece':
@@ -15,7 +17,7 @@ function labelOf(line: Line): string {
     case 'sum':
       return text.cashIn(line.currency)
     case 'vouchers':
-      return drawerPaperText.vouchers
+      return text.vouchers
     case 'machine':
       return drawerPaperText.cardMachine(line.terminalId)
   }
@@ -37,7 +39,11 @@ export function CountLine({ line, typed, readOnly, problem, onValue }: CountLine
   const error = figureOf(line, typed) === undefined ? (isAmount ? text.noAmount : text.noQuantity) : problem
   const minor = cashMinorOf(line, typed)
   return (
-    <div className="grid grid-cols-[minmax(0,1fr)_--spacing(24)_minmax(0,1fr)] items-center gap-x-3">
+    <div
+      className={
+        line.is === 'piece' ? lineGrid : 'grid grid-cols-[minmax(0,1fr)_--spacing(28)_0] items-center gap-x-2'
+      }
+    >
       <label htmlFor={id} className="figures text-right text-label">
         {labelOf(line)}
       </label>
@@ -51,10 +57,10 @@ export function CountLine({ line, typed, readOnly, problem, onValue }: CountLine
         aria-invalid={error ? true : undefined}
         aria-describedby={error ? `${id}-error` : undefined}
         onChange={event => onValue(event.target.value)}
-        className={classes(controlLook, 'figures h-7 text-right')}
+        className={classes(controlLook, 'figures h-9 text-right text-label')}
       />
       <span className="text-right text-ink-soft">
-        {minor > 0 && <Money minor={minor} currency={line.currency} />}
+        {minor > 0 && line.is === 'piece' && <Money minor={minor} currency={line.currency} />}
       </span>
       {error && (
         <p id={`${id}-error`} role="alert" className="col-span-3 text-center text-danger text-meta">

@@ -54,13 +54,13 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
     void run(sent)
   }
 
-  // From the first figure on, no window may sell into the tray. If this fails, the count itself takes the tray out.
-  const isTakenOut = useRef(shift.drawer === safe || shift.state === 'counting')
+  // From the first figure on, the shift is paused, so it can still be resumed. If this fails, the count itself takes the tray out.
+  const isTakenOut = useRef(shift.drawer === safe || shift.state !== 'open')
   function onType(part: Partial<CountDraft>) {
     change({ ...part, sent: undefined })
     if (isTakenOut.current || !isLive || !part.typed) return
     isTakenOut.current = true
-    terminal.drawers.takeOut({ operationId: newId(), shift: mark, to: 'counting' }).catch(() => {})
+    terminal.drawers.takeOut({ operationId: newId(), shift: mark, to: 'paused' }).catch(() => {})
   }
   function countAgain() {
     change({ sent: undefined })

@@ -15,7 +15,7 @@ import { drawerPaperText, drawerText as text } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
 import { useOwnKeys } from '../../tender/use-own-keys'
 import { useSelling } from '../../use-selling'
-import { CashVerdict } from '../cash-verdict'
+import { CardsVerdict, CashVerdict } from '../cash-verdict'
 import { ScrollingPage } from '../scrolling-page'
 import { useAnswer } from '../use-answer'
 import { dayInWords, drawerName, paperWords } from '../words'
@@ -37,7 +37,10 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
   const mayCorrect = isManager && closing && !isCorrecting
   const mayApprove = mayCorrect && !closing.approved
   const correct = () => setCorrecting(true)
-  useOwnKeys({ A: mayApprove ? () => void run() : undefined, M: mayCorrect ? correct : undefined })
+  useOwnKeys({
+    'Alt+A': mayApprove ? () => void run() : undefined,
+    'Alt+M': mayCorrect ? correct : undefined,
+  })
   const isDriven = useTerminal(({ welcome }) => welcome?.cardDevice === 'driven')
   const { titles, numbered } = drawerPaperText
   return (
@@ -53,17 +56,18 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
           {closing.report.sections.map(section => (
             <CashVerdict key={section.currency} shift={closing.shift} section={section} />
           ))}
+          <CardsVerdict shift={closing.shift} />
           {isCorrecting ? (
             <Correction house={house} closing={closing} onLeave={() => setCorrecting(false)} />
           ) : (
             <PaperButtons paper={{ is: 'z', shift }}>
               {mayApprove && (
-                <Button kind="primary" size="touch" keys="A" busy={busy} onClick={() => void run()}>
+                <Button kind="primary" size="touch" keys="Alt+A" busy={busy} onClick={() => void run()}>
                   {text.approve}
                 </Button>
               )}
               {mayCorrect && (
-                <Button size="touch" keys="M" onClick={correct}>
+                <Button size="touch" keys="Alt+M" onClick={correct}>
                   {text.movement.correct}
                 </Button>
               )}

@@ -29,17 +29,17 @@ export function PaperButtons({ paper, children }: { paper: DrawerPaperName; chil
     if (as === 'roll') await terminal.paper.printDrawerPaper(step)
     else showDocument(await terminal.paper.drawerPdf(step))
   })
-  useOwnKeys({ P: hasPrinter ? () => void run('roll') : undefined, D: () => void run('pdf') })
+  useOwnKeys({ 'Alt+P': hasPrinter ? () => void run('roll') : undefined, 'Alt+V': () => void run('pdf') })
   return (
     <>
       <div className="flex flex-wrap items-center gap-1.5 print:hidden">
         {children}
         {hasPrinter && (
-          <Button size="touch" keys="P" onClick={() => void run('roll')}>
+          <Button size="touch" keys="Alt+P" onClick={() => void run('roll')}>
             {text.print}
           </Button>
         )}
-        <Button size="touch" keys="D" onClick={() => void run('pdf')}>
+        <Button size="touch" keys="Alt+V" onClick={() => void run('pdf')}>
           {printingText.document}
         </Button>
         <p role="status" className={job && needsHelp(job) ? 'pl-2 text-warn' : 'pl-2 text-ink-soft'}>

@@ -21,6 +21,10 @@ export function movementKinds({ number, shift }: Drawer, { here }: DrawersState,
   return kinds.sort((one, other) => Number(other === 'bank-bag') - Number(one === 'bank-bag'))
 }
 
+/** Whether a kind of movement brings cash into this drawer. */
+export const bringsCash = (kind: MadeKind, { number }: Drawer): boolean =>
+  movementWays[kind].to === 'drawer' || (number === safe && movementWays[kind].to === 'safe')
+
 /** What a user at this till may do with a drawer. The terminal checks it again. */
 export function allowedWith(drawer: Drawer, house: DrawersState, user: User) {
   const { number, shift } = drawer
@@ -30,12 +34,15 @@ export function allowedWith(drawer: Drawer, house: DrawersState, user: User) {
   const isInTill = tillOf(shift) !== undefined
   const isAtHand = isManager || (isTray && (!isInTill || house.here === number))
   const isLive = shift !== undefined && standing !== 'provisional' && isAtHand
+  const kinds = standing === 'provisional' ? [] : movementKinds(drawer, house, user)
   return {
     open: isTray && standing === 'closed',
     putIn: standing === 'paused',
     takeOut: isLive && isInTill,
     takeOver: isLive && isTray && isManager && shift.cashier !== user.username,
-    move: standing !== 'provisional' && movementKinds(drawer, house, user).length > 0,
+    cashIn: kinds.some(kind => bringsCash(kind, drawer)),
+    cashOut: kinds.some(kind => !bringsCash(kind, drawer)),
+    spot: isLive && isTray && standing !== 'counting',
     noSale: house.here === number,
     interim: isLive,
     count: isLive,

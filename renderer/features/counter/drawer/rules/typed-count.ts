@@ -1,6 +1,6 @@
 import type { ToCount } from '#shared/contract/drawers'
 import { typedMinor } from '#shared/domain/money'
-import { piecesOf } from '#shared/drawer/pieces'
+import { kindOfPiece, piecesOf } from '#shared/drawer/pieces'
 import type { Counted } from '#shared/drawer/shift'
 import { typedCount } from '../../../../ui/number-field'
 
@@ -41,6 +41,23 @@ export function linesOf(
       (terminalId): Line => ({ is: 'machine', name: `machine ${terminalId}`, currency: own, terminalId }),
     ),
   ]
+}
+
+const kindOf = (line: Line) => (line.is === 'piece' ? kindOfPiece(line.valueMinor, line.currency) : undefined)
+
+/** A count begins below the notes that a counter hardly ever sees. */
+export const isRare = (line: Line): boolean => kindOf(line) === 'rare-note'
+
+/** The lines in their order, cut into notes, coins and the rest. */
+export function groupsOf(lines: readonly Line[]) {
+  const groups: { name: 'notes' | 'coins' | 'other'; own: Line[] }[] = []
+  for (const line of lines) {
+    const name = kindOf(line) === undefined ? 'other' : kindOf(line) === 'coin' ? 'coins' : 'notes'
+    const last = groups.at(-1)
+    if (last?.name === name) last.own.push(line)
+    else groups.push({ name, own: [line] })
+  }
+  return groups
 }
 
 const textOf = ({ name }: Line, typed: Typed) => typed[name]?.trim() ?? ''

@@ -42,7 +42,7 @@ export function HallEditor({ plan, licensedCapacity, onPlan }: HallEditorProps) 
   useKeys(editor, [showProblem])
 
   return (
-    <div ref={editor.rootRef} className="flex size-full min-h-0 min-w-0 flex-col">
+    <div ref={editor.rootRef} data-takes-letters className="flex size-full min-h-0 min-w-0 flex-col">
       <Toolbar {...{ editor, latest }} />
       <div className="grid min-h-0 grow grid-cols-[1fr_auto] grid-rows-1">
         <div className="relative grid min-w-0">

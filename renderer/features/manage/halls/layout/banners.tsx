@@ -14,12 +14,12 @@ import type { EditingState } from './editing'
 
 const text = hallsText.layout
 
-export function FailureBanner({ failure }: { failure: unknown }) {
+export function FailureBanner({ failure, isKept = false }: { failure: unknown; isKept?: boolean }) {
   if (failure === undefined) return null
   const { what, next } = failureSentence(failure)
   return (
     <Banner tone="danger" title={what}>
-      {next}
+      {isKept ? text.keptHere : next}
     </Banner>
   )
 }

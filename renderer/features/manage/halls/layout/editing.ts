@@ -49,6 +49,7 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId, keep
   let queue: Promise<unknown> = Promise.resolve()
   let mayEdit = true
   let isShown = false
+  let hasKept = false
   /** The saves that got no answer. The cluster may have one of them all the same. */
   const unanswered = new Set<string | undefined>()
 
@@ -77,7 +78,10 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId, keep
   function keep() {
     const state = store.getState()
     const plan = shownPlan(state)
-    if (plan) keeper.write(isUnsaved(state) ? { plan, basedOn: state.stored?.textId } : undefined)
+    // A window that has nothing of its own to keep leaves alone what another window has kept.
+    if (plan && (isUnsaved(state) || hasKept))
+      keeper.write(isUnsaved(state) ? { plan, basedOn: state.stored?.textId } : undefined)
+    hasKept = plan !== undefined && isUnsaved(state)
   }
 
   /** Saves now, and again later if that fails. */
@@ -129,7 +133,9 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId, keep
 
   function takeUpLeftOver(newest: HallPlan, textId: string | undefined) {
     const kept = keeper.read()
-    if (!kept || JSON.stringify(kept.plan) === JSON.stringify(newest)) return
+    if (!kept) return
+    hasKept = true
+    if (JSON.stringify(kept.plan) === JSON.stringify(newest)) return
     const isNewest = kept.basedOn === textId
     store.setState({ leftOver: isNewest ? 'shown' : 'under-undo' })
     show(isNewest ? [newest, kept.plan] : [kept.plan, newest], 1)
@@ -144,10 +150,14 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId, keep
     enter() {
       isShown = true
       open()
+      // Another window may have left a plan unsaved since this one last showed it.
+      const state = store.getState()
+      if (state.stored && !isUnsaved(state)) takeUpLeftOver(state.stored.plan, state.stored.textId)
     },
     /** Saves what is left, and then lets others edit. */
     leave() {
       isShown = false
+      store.setState({ leftOver: undefined })
       void save()
     },
     change(plan: HallPlan) {

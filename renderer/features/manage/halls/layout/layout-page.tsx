@@ -93,7 +93,7 @@ function Layout(found: FoundLayout) {
               <LevelCallout why={text.notRaised} onRaised={publishing.run} />
             </div>
           ) : (
-            <FailureBanner failure={failure} />
+            <FailureBanner failure={failure} isKept={isUnsaved(state)} />
           )}
           {state.leftOver && !isTried && <LeftOver is={state.leftOver} />}
           {isPublished && isTried && <Published id={id} layout={layout} />}

@@ -40,8 +40,8 @@ export function MovedGuests({ eventId, planName, isMoving, guests, onChanged }: 
   })
   const opening = useAction(() => openTickets(eventId, printed))
   useKeys({
-    P: owing.length > 0 && (() => setAsked(owing)),
-    L: guests.length > 0 && (() => window.print()),
+    'Alt+P': owing.length > 0 && (() => setAsked(owing)),
+    'Alt+L': guests.length > 0 && (() => window.print()),
     Enter: asked !== undefined && (() => printing.run(asked)),
     Escape: () => setAsked(undefined),
   })
@@ -80,7 +80,7 @@ export function MovedGuests({ eventId, planName, isMoving, guests, onChanged }: 
             {owing.length > 0 && (
               <Button
                 kind="primary"
-                keys="P"
+                keys="Alt+P"
                 icon={<Printer size={16} aria-hidden />}
                 onClick={() => setAsked(owing)}
               >
@@ -88,7 +88,7 @@ export function MovedGuests({ eventId, planName, isMoving, guests, onChanged }: 
               </Button>
             )}
             {guests.length > 0 && (
-              <Button keys="L" onClick={() => window.print()}>
+              <Button keys="Alt+L" onClick={() => window.print()}>
                 {text.printList}
               </Button>
             )}

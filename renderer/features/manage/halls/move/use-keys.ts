@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react'
-import { latinKey } from '../../../../ui/latin-key'
+import { type ByChord, entryFor } from '../../../../ui/chord'
 
 const takesKeys =
   'input:not([type=checkbox], [type=radio]), textarea, select, [role$=dialog] *, [role=menu] *'
@@ -21,18 +21,18 @@ window.addEventListener('keydown', notePress, { capture: true })
 window.addEventListener('pointerdown', notePress, { capture: true })
 
 /**
- * Runs a page's action for a key, wherever the focus is, unless the focused control uses that key itself. Letters are
- * named in upper case. A key that is held down counts once, except an arrow. So does a double press of Enter, which
+ * Runs a page's action for a key, wherever the focus is, unless the focused control uses that key itself.
+ * A key that is held down counts once, except an arrow. So does a double press of Enter, which
  * would otherwise accept proposals that nobody has read.
  */
-export function useKeys(actions: Partial<Record<string, (() => unknown) | false>>): void {
+export function useKeys(actions: ByChord<(() => unknown) | false>): void {
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const { key, repeat } = event
-      if (event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey) return
+      if (event.defaultPrevented) return
       const focused = document.activeElement
       if (focused?.matches(takesKeys) || (key === 'Enter' && focused?.matches(takesEnter))) return
-      const action = actions[key] ?? actions[latinKey(event).toUpperCase()]
+      const action = entryFor(actions, event)
       if (!action) return
       event.preventDefault()
       if (key === 'Enter' && isEnterAgain) return

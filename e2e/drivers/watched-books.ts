@@ -1,0 +1,17 @@
+import { keyspace, prefixEnd } from '../../electron/keyspace/index'
+import { connectTo } from './cluster'
+import type { Till } from './till'
+
+/** Follows all changes of orders, places and drawers from now on. */
+export async function watchBooks(till: Till) {
+  const keys = connectTo(till.endpoints)
+  const { revision } = await keys.range('a', 'b')
+  const prefixes = [keyspace.order, keyspace.claim, keyspace.drawer].map(kind => kind.prefix())
+  const compare = prefixes.map(
+    key => ({ key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: revision + 1 }) as const,
+  )
+  return {
+    areUnchanged: async () => (await keys.txn({ compare, success: [] })).succeeded,
+    [Symbol.dispose]: () => keys.close(),
+  }
+}

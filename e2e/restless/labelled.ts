@@ -1,0 +1,58 @@
+import type { Judged } from './moment'
+import type { Press } from './press'
+import { palette } from './promised'
+
+const keyOf = ({ does }: Press) => ('key' in does ? does.key : undefined)
+const isWord = ({ does }: Press) => 'type' in does && /^\p{L}/u.test(does.type)
+
+/** Rule: money, places and trays change only after a key whose label said so. */
+export function needsItsKey(judged: Judged): string | undefined {
+  return byWord(judged) ?? byDeadKey(judged) ?? partsLost(judged) ?? digitsLeft(judged)
+}
+
+/** A word outside a field is a search. Neither it nor the Enter behind it books anything. */
+function byWord({ before, now, presses }: Judged): string | undefined {
+  const isOutside = [palette, ''].includes(before.glance.focus)
+  const begunInSearch = before.glance.focus === palette || (presses[0] && isWord(presses[0]))
+  const isSearch = presses.every(
+    (press, n) => isWord(press) || (keyOf(press) === 'Enter' && n === presses.length - 1),
+  )
+  if (!isOutside || !begunInSearch || !isSearch || presses.length === 0) return undefined
+  const [step] = now.books.steps.slice(before.books.steps.length)
+  if (step) return `a word was typed outside a field, and the till booked: ${step.action}`
+  const more = now.books.held.tickets - before.books.held.tickets
+  return more === 0
+    ? undefined
+    : `a word was typed outside a field, and ${Math.abs(more)} places changed hands`
+}
+
+/** A key that the screen offers as a way to pay must not leave the next Enter to take cash. */
+function byDeadKey({ before, now, presses }: Judged): string | undefined {
+  const keys = presses.map(keyOf).join(' ')
+  const label = before.glance.labels.F9
+  if (!label || before.glance.parts > 0) return undefined
+  const tookCash = keys === 'F9 Enter' && now.books.cashMinor > before.books.cashMinor
+  const didNothing = keys === 'F9' && now.glance.text === before.glance.text && now.glance.alerts.length === 0
+  return tookCash || didNothing ? `F9 says “${label}”, and asked for no card` : undefined
+}
+
+/** Only Esc, a click or the end of the sale takes the parts of a split away. */
+function partsLost({ before, now, presses }: Judged): string | undefined {
+  const mayRemove = presses.some(
+    press => !('type' in press.does) && !['Alt+v', 'Enter'].includes(keyOf(press) ?? ''),
+  )
+  const isSameSale = now.desk.made === before.desk.made && now.desk.tickets > 0
+  return isSameSale && !mayRemove && now.glance.parts < before.glance.parts
+    ? 'a part of the payment is gone, and no key took it back'
+    : undefined
+}
+
+/** Digits end with their sale. */
+function digitsLeft({ before, now, presses }: Judged): string | undefined {
+  const last = presses.at(-1)
+  const isSold = now.desk.made > before.desk.made && now.desk.tickets === 0 && last && keyOf(last) === 'Enter'
+  const isOneEnter = before.desk.tickets > 0 && presses.filter(press => keyOf(press) === 'Enter').length === 1
+  return isSold && isOneEnter && now.desk.typed !== ''
+    ? `the digits ${now.desk.typed} outlived their sale`
+    : undefined
+}

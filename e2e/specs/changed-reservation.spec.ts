@@ -1,0 +1,98 @@
+import { countKeys } from '../drivers/counted-keys'
+import { scan } from '../drivers/scanner'
+import { watchBooks } from '../drivers/watched-books'
+import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
+import { openCounter } from '../pages/counter-page'
+import { OrdersPage } from '../pages/orders-page'
+
+test(
+  'a reservation loses a ticket, gets a child, a note and a further seat, and is collected in two parts',
+  journey,
+  async ({ till }) => {
+    const counter = await openCounter(till)
+    const { page, lastSale } = counter
+    const { acts } = new OrdersPage(page)
+    const hand = countKeys(page)
+    const { press } = hand
+    await counter.openEvent('The Salt Road') // an adult is €38, a child €19
+    await press('4', 'F1', 'Control+Enter', ...'Quigley', 'Enter')
+    await expect(lastSale).toContainText('not paid yet')
+    const path = (await lastSale.getByRole('link').getAttribute('href')) ?? ''
+    const open = async () => {
+      await page.evaluate(path => location.assign(path), path)
+      await expect(acts).toContainText('Fewer tickets')
+    }
+    await open()
+
+    const before = hand.pressed
+    await press('4', 'Delete', 'Enter')
+    await expect(acts).toContainText('The reservation now costs €114.00')
+    expect(hand.pressed - before).toBeLessThanOrEqual(4)
+    await press('3', 'Alt+p', 'F2', 'Enter')
+    await expect(acts).toContainText('The reservation now costs €95.00')
+    await press('Alt+n', ...'Comes late', 'Enter')
+    await expect(page.getByRole('main')).toContainText('Comes late')
+
+    await press('Alt+w')
+    await expect(page.getByText(/^Changing reservation/)).toBeVisible()
+    await press('F1', 'Enter')
+    await expect(counter.basket).toContainText(/Reservation changed.*€133/)
+
+    await open()
+    await press('1', 'Alt+h', 'Enter')
+    await expect(acts).toContainText('Cash, exact€38.00')
+    await press('5', '0', 'Enter')
+    await expect(acts).toContainText(/is paid: Cash.*€12\.00/)
+    await open()
+    await press('Alt+t')
+    await expect(acts).toContainText('Cash, exact€95.00')
+  },
+)
+
+test('money for a card is due back until the cashier confirms it, also after a reload', async ({ till }) => {
+  const counter = await openCounter(till, 'manager')
+  const { page, lastSale, tender } = counter
+  const { press } = countKeys(page)
+  await counter.openEvent('Night Freight')
+  await press('F1', 'F1', 'F9')
+  await expect(tender).toContainText('into the card terminal')
+  await press('Enter')
+  await expect(lastSale).toContainText('€32 by card')
+  await lastSale.getByRole('link').click()
+  await expect(new OrdersPage(page).act(/^Refund/)).toBeVisible()
+  await press('1', 'Alt+r', 'Enter')
+  const task = page.getByText('Refund €16.00 at the card terminal', { exact: true })
+  await expect(task).toBeVisible()
+  await page.reload()
+  await expect(task).toBeVisible()
+  await expect(page.getByRole('main')).toContainText('due back')
+  await expect(page.getByRole('main')).not.toContainText(/refunded/i)
+  await press('Shift+F10')
+  await expect(task).toBeHidden()
+  await expect(page.getByRole('main')).toContainText(/refunded/i)
+})
+
+test('a scan does not answer a question, and a cashier takes the till over with her PIN', async ({
+  startTill,
+}) => {
+  const till = await startTill({ demo: true, nodes: 1 })
+  const counter = await openCounter(till, 'manager')
+  const { page, tender } = counter
+  const { press } = countKeys(page)
+  await counter.openEvent('Night Freight')
+  using books = await watchBooks(till)
+  await press('F1')
+  await page.keyboard.type('9999', { delay: 60 })
+  await press('Enter')
+  await expect(tender).toContainText('in change.')
+  await scan(page, '4006381333931')
+  await expect(page.getByText(/product/i)).toBeVisible()
+
+  await press('Alt+q')
+  await expect(page.getByLabel('PIN', { exact: true })).toBeFocused()
+  await press(...'2468', 'Enter')
+  await expect(page.getByRole('button', { name: /Nora Keane/ })).toBeVisible()
+  await counter.expectTotal('€16.00')
+  expect(await books.areUnchanged()).toBe(true)
+})

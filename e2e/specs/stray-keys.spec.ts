@@ -1,0 +1,163 @@
+import type { Page } from '@playwright/test'
+import { giveGiftCard } from '../drivers/gift-card'
+import { pressTwice } from '../drivers/hand-speed'
+import { watchBooks } from '../drivers/watched-books'
+import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
+import { openCounter } from '../pages/counter-page'
+import { OrdersPage } from '../pages/orders-page'
+
+const standing = 'Night Freight' // an adult is €16
+
+async function press({ keyboard }: Page, ...keys: string[]) {
+  for (const key of keys) await keyboard.press(key)
+}
+
+test('a surname and Enter find a guest, and never sell, void or move a drawer', journey, async ({ till }) => {
+  const counter = await openCounter(till, 'manager')
+  const { page } = counter
+  const search = page.getByRole('dialog', { name: 'Find or do' })
+  const go = (path: string) => page.evaluate(hash => location.assign(hash), path)
+  await counter.openEvent('The Salt Road')
+  await press(page, 'F1', 'Enter')
+  const number = await counter.orderNumber()
+  const order = (await counter.lastSale.getByRole('link').getAttribute('href')) ?? ''
+  const atCounter = new URL(page.url()).hash
+  await press(page, 'F1')
+  await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
+  using books = await watchBooks(till)
+
+  for (const [path, heading, names] of [
+    [atCounter, 'The Salt Road', ['burke', 'Walsh', "O'Brien", 'Best']],
+    [order, number, ['vaughan']],
+    ['#/drawer', /Drawer/, ['smith']],
+  ] as const)
+    for (const name of names) {
+      await go(path)
+      await expect(page.getByRole('heading', { level: 1, name: heading })).toBeVisible()
+      await page.keyboard.type(name)
+      await expect(search.getByRole('combobox')).toHaveValue(name)
+      await expect(search).not.toContainText('Looking…')
+      await press(page, 'Enter')
+      if (await search.isVisible()) await press(page, 'Escape')
+      await expect(search).toBeHidden()
+    }
+  await go(atCounter)
+  await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
+  expect(await books.areUnchanged()).toBe(true)
+
+  await test.step('a seat is typed, and a key that cannot act says why', async () => {
+    const [seat = ''] = await counter.seatsHeld()
+    await counter.empty()
+    await press(page, 'Escape', 'Alt+v')
+    await expect(counter.notice).toContainText('This key needs a ticket in the basket.')
+    await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 60 })
+    await press(page, 'Enter')
+    await expect.poll(() => counter.seatsHeld()).toEqual([seat])
+    await counter.empty()
+    await press(page, ...'tansey', 'Enter')
+    await expect(page.getByRole('main')).toContainText('Mr Tansey')
+  })
+})
+
+test('the parts of a split outlast a voucher and a reload, and go back the way they came', async ({
+  till,
+}) => {
+  ;(await giveGiftCard(till)).close()
+  const counter = await openCounter(till, 'manager')
+  const { page, tender } = counter
+  await counter.openEvent(standing)
+  await press(page, '4', 'F1', 'Alt+g')
+  await page.getByLabel('Gift card code').fill('GIFT-25')
+  await press(page, 'Enter')
+  await expect(tender).toContainText('Still to pay€39.00')
+  await press(page, 'Alt+v')
+  await page.getByLabel('Voucher or discount code').fill('WEIGH10')
+  await press(page, 'Enter')
+  await expect(tender).toContainText('Still to pay€32.60')
+  await page.reload()
+  await expect(tender).toContainText('Still to pay€32.60')
+
+  // Digits after the last part are the note that was handed over, and end with their sale.
+  await press(page, 'Enter', '5', '0', 'Enter')
+  await expect(counter.lastSale).toContainText('€17.40')
+  await press(page, 'F1', 'F1')
+  await counter.expectTotal('€32.00')
+  await counter.empty()
+
+  const orders = new OrdersPage(page)
+  await counter.lastSale.getByRole('link').click()
+  await orders.act(/^Refund/).click()
+  await orders.act(/^All 4/).click()
+  await orders.act(/^Give back €57.60 as it was paid/).click()
+  await expect(orders.acts).toContainText('€25.00 refunded on a gift card.Give back €32.60 from the drawer.')
+})
+
+test('a customer comes first, F9 pays her reservation by card, and odd sums get a question', async ({
+  startTill,
+}) => {
+  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+  const { page, basket, tender } = counter
+  await counter.openEvent(standing)
+  await press(page, 'Alt+u', ...'brid.ahern@', 'Enter')
+  await expect(basket).toContainText('Uses the hearing loop')
+  await press(page, '2', '0', 'F2', '2', 'F1')
+  await counter.expectTotal('€192.00')
+  await press(page, 'Control+Enter', 'Enter')
+  await expect(counter.lastSale).toContainText('not paid yet')
+  await counter.lastSale.getByRole('link').click()
+  await expect(page.getByRole('link', { name: 'Bríd Ahern' })).toBeVisible()
+  await press(page, 'Alt+t', 'F9')
+  await expect(tender).toContainText('Key €192.00 into the card terminal')
+  await press(page, 'Enter')
+  await expect(counter.lastSale).toContainText('Last sale, paid')
+
+  await press(page, 'F1', ...'999999', 'Enter', 'Enter')
+  await expect(tender).toContainText('That makes €999,983.00 in change.')
+  await counter.expectTotal('€16.00')
+  await press(page, 'Escape', 'Escape', 'Alt+s')
+  await page.getByLabel('Float').fill('20')
+  await press(page, 'Enter', 'Enter')
+  await expect(basket).toContainText('Is there really €20.00 in the drawer?')
+  await press(page, 'Alt+y')
+  await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
+  await counter.empty()
+
+  await page.getByRole('link', { name: 'Drawer', exact: true }).click()
+  await page.getByRole('button', { name: /^Cash out/ }).click()
+  await page.getByLabel('Amount').fill('45')
+  await page.getByLabel('Reason').fill('milk')
+  await press(page, 'Enter')
+  await expect(page.getByText('By the books, the drawer does not hold that much.')).toBeVisible()
+  await press(page, 'Enter', 'Alt+y')
+  await expect(page.getByRole('row', { name: /milk/ })).toContainText('€45.00')
+  await press(page, 'Alt+z')
+  await expect(page.getByRole('row', { name: /milk/ })).toHaveCount(2)
+})
+
+test('one Enter too many, or one at a dialog, takes no money', async ({ startTill }) => {
+  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+  const { page, tender, lastSale } = counter
+  await counter.openEvent(standing)
+  await press(page, 'F1', 'Alt+v')
+  await page.getByLabel('Voucher or discount code').fill('WEIGH10')
+  await pressTwice(page, 'Enter')
+  await expect(counter.notice).toContainText('may have been a slip')
+  await counter.expectTotal('€14.40')
+
+  await press(page, 'Alt+q')
+  const dialog = page.getByRole('dialog', { name: 'Change cashier' })
+  await expect(dialog.getByRole('button', { name: /^Close/ })).toBeFocused()
+  await press(page, 'Enter')
+  await expect(dialog).toBeHidden()
+  await counter.expectTotal('€14.40')
+
+  await press(page, 'F10', '5', 'Enter', 'F9')
+  await expect(tender).toContainText('Card terminal')
+  await pressTwice(page, 'Enter')
+  await expect(tender).toContainText('Key €9.40 into the card terminal')
+  // Nor does the Enter of the next guest's keys confirm this card.
+  await press(page, 'F1', '5', '0', 'Enter', 'Alt+n')
+  await expect(tender).toContainText('The card was declined')
+  await expect(lastSale).toBeHidden()
+})

@@ -1,0 +1,72 @@
+import { goodsFlowsOf } from '#shared/domain/goods'
+import type { Order, Refund } from '#shared/domain/order'
+import { nameOn } from '#shared/domain/order-rules'
+import { flowsOf } from '#shared/domain/ticket-flows'
+import { sum } from '#shared/domain/worth'
+import { amountOf } from '#shared/drawer/figures'
+import { type BillPaper, common } from './bill'
+import type { PaperHouse } from './house'
+import { wordingOf } from './wording'
+
+/**
+ * The receipt of money that went back: for which seats, how much, with what tax, and a line to sign.
+ * @param receipt its number; by default the order's last
+ * @returns undefined if nothing was paid back
+ */
+export function refundPaper(order: Order, house: PaperHouse, receipt?: string): BillPaper | undefined {
+  const { text, formatMoney, named, shortDate, timeOfDay } = wordingOf(house)
+  const given = order.refunds.filter(own => own.receipt).sort((one, other) => one.at.localeCompare(other.at))
+  const last = given.findLast(own => own.receipt === (receipt ?? own.receipt))
+  if (!last?.receipt) return undefined
+  const steps = new Set<string | undefined>(
+    given.flatMap(own => (own.receipt === last.receipt ? own.operationId : [])),
+  )
+  const isOfSteps = ({ operationId }: Partial<Pick<Refund, 'operationId'>>) => steps.has(operationId)
+  const refunds = order.refunds.filter(isOfSteps)
+  const flows = flowsOf(order).filter(isOfSteps)
+  const lines = flows.flatMap(({ kind, line, quantity }) => (kind === 'refund' && quantity < 0 ? line : []))
+  const goods = goodsFlowsOf(order).filter(isOfSteps)
+  const returned = { lines, goods: goods.length > 0 ? goods.map(({ line }) => line) : undefined }
+  const bill = common(
+    {
+      ...order,
+      ...returned,
+      status: 'sold',
+      payments: [],
+      refunds: refunds.map(own => ({ ...own, lines: [] })),
+    },
+    house,
+  )
+
+  const money = (minor: number) => formatMoney(minor, order.currency)
+  const listedMinor = sum([...lines, ...(returned.goods ?? [])].map(({ priceMinor }) => priceMinor))
+  const backMinor = amountOf(refunds)
+  const taxes = new Map<string, number>()
+  for (const { tax, taxMinor } of [
+    ...flows.map(({ worth }) => ({ tax: order.taxes[0], taxMinor: worth.taxMinor })),
+    ...goods.map(({ line, taxMinor }) => ({ tax: line.tax, taxMinor })),
+  ]) {
+    const name = tax && text.includes(named(tax.name), tax.basisPoints)
+    if (name) taxes.set(name, (taxes.get(name) ?? 0) - taxMinor)
+  }
+  const name = nameOn(order)
+  return {
+    ...bill,
+    title: text.refundReceipt,
+    number: last.receipt,
+    facts: [
+      { label: text.order, value: order.number },
+      { label: text.date, value: `${shortDate(last.at)}, ${timeOfDay(last.at)}` },
+      { label: text.till, value: last.receipt.slice(0, last.receipt.lastIndexOf('-')) },
+    ],
+    billTo: name ? [name] : [],
+    sums:
+      backMinor < listedMinor
+        ? [{ name: text.notRefunded, amount: `−${money(listedMinor - backMinor)}` }]
+        : [],
+    total: { name: text.refundTotal, amount: money(backMinor) },
+    taxes: [...taxes].map(([tax, minor]) => ({ name: tax, amount: money(minor) })),
+    toSign: text.customerSigns,
+    closing: last.reason ?? '',
+  }
+}

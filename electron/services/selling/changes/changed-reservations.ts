@@ -1,0 +1,72 @@
+import { largestGroup } from '#shared/contract/group'
+import type { Input } from '#shared/contract/service'
+import type { Order, TicketLine } from '#shared/domain/order'
+import { withLinesInstead } from '#shared/domain/order-rules'
+import {
+  atPrice,
+  requirePricesMet,
+  unmetPrice,
+  withPartyShares,
+  withSharesOf,
+} from '#shared/domain/price-terms'
+import { isComp } from '#shared/domain/yes'
+import { Refusal } from '#shared/errors/refusals'
+import type { ReplicaState } from '../../../replica'
+import type { Uses } from '../../uses'
+import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'
+import { freeToAll } from '../places/free-to-all'
+import type { Seller } from '../seller'
+import { withDepositsBack } from './deposits'
+import { basketOf } from './exchanges'
+import { requireNoInvoice } from './invoices'
+import { requireKept, requireStatus } from './refunds'
+import type { PlanStep } from './step-plan'
+
+type Change = Pick<Input<'orders', 'changeReservation'>, 'without' | 'retype'> & { basket?: OpenBasket }
+
+/**
+ * Takes tickets out of a reservation, adds those of a basket, or gives some another price type. Deposits above the new
+ * total are due back.
+ * @throws Refusal `PRICE_NOT_MET` if a group or a party becomes too small for its price; `NO_TICKET_LEFT`
+ */
+export function changeReservationPlan(
+  { connection, replica, baskets }: Uses<'connection' | 'replica'> & { baskets: OpenBaskets },
+  by: Seller,
+  { without = [], retype, basket }: Change,
+): PlanStep {
+  return async (order, numbers) => {
+    requireStatus(order, 'reserved')
+    requireNoInvoice(order)
+    if (basket && basket.stored.currency !== order.currency) throw new Refusal('ONE_CURRENCY', {})
+    const gone = requireKept(order, [...without, ...(retype?.places ?? [])])
+    const retyped = gone
+      .slice(without.length)
+      .map(line => withPriceType(replica.state, line, retype?.priceType))
+    const added = withSharesOf(gone.slice(0, without.length), basket?.stored.lines ?? [])
+    const changed: Order = {
+      ...order,
+      ...withLinesInstead(order, gone, [...withPartyShares(retyped), ...added]),
+    }
+    const { lines, totalMinor, currency } = changed
+    if (lines.length === 0) throw new Refusal('NO_TICKET_LEFT', {})
+    if (lines.length > largestGroup)
+      throw new Refusal('LIMIT_EXCEEDED', { name: 'one basket', limit: largestGroup })
+    // A part that was split off a group is below the group's terms from its beginning.
+    requirePricesMet(lines, unmetPrice(order.lines) ? order.lines : [])
+    const { order: after, others = [] } = await withDepositsBack(connection, by, changed, numbers)
+    return {
+      order: after,
+      action: 'reservation-changed',
+      detail: { tickets: lines.length, totalMinor, currency },
+      others: basket ? [basketOf(baskets, basket), ...others] : others,
+    }
+  }
+}
+
+/** @throws Refusal `NOT_FOUND` if the ticket's type has no such price */
+function withPriceType(state: ReplicaState, line: TicketLine, priceType = line.priceType): TicketLine {
+  const { prices = [] } = state.houses.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value ?? {}
+  const price = prices.find(own => own.priceType === priceType)
+  if (!price) throw new Refusal('NOT_FOUND', { what: 'price', id: priceType })
+  return { ...atPrice(line, price), ...(isComp({ priceType, prices }, freeToAll(state)) && { isComp: true }) }
+}

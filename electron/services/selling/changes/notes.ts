@@ -1,0 +1,15 @@
+import { Refusal } from '#shared/errors/refusals'
+import type { PlanStep } from './step-plan'
+
+/** Sets an order's note. The audit trail does not get its words, since an erasure must be able to remove them. */
+export function notePlan({ note, seen }: { note: string; seen: string }): PlanStep {
+  return order => {
+    if ((order.note ?? '') !== seen) throw new Refusal('EDITED_MEANWHILE', { what: order.number })
+    return {
+      order: { ...order, note: note || undefined },
+      action: 'note-set',
+      detail: {},
+      isUnattended: true,
+    }
+  }
+}

@@ -1,0 +1,119 @@
+import type { Input } from '#shared/contract/service'
+import { depositedMinor } from '#shared/domain/deposits'
+import type { Order, Place } from '#shared/domain/order'
+import { withoutLines } from '#shared/domain/order-rules'
+import { Refusal } from '#shared/errors/refusals'
+import { put } from '../../../cluster/txn'
+import { claimsOf, keyspace } from '../../../keyspace'
+import { houseCharges } from '../../../replica'
+import { instantOf } from '../../clock'
+import { requireNoInvoice } from '../changes/invoices'
+import { requireKept, requireStatus } from '../changes/refunds'
+import { opsOf } from '../changes/step-plan'
+import { dealOfSale } from '../journal/deals'
+import type { Approved } from '../seller'
+import type { OrderMaker } from './make-order'
+import { commitTxn, type Sale } from './order-transactions'
+import type { SalesOptions } from './sale'
+
+/**
+ * Makes a new reservation of some tickets of another one. It is made as any order is, so it has a number and an audit
+ * record. The same transaction compares and rewrites the old reservation, so no place is ever free.
+ */
+export function splitReservation(
+  options: SalesOptions,
+  orders: OrderMaker,
+  by: Approved,
+  { orderId, newOrderId, places }: Input<'orders', 'splitReservation'>,
+): Promise<Order> {
+  const { connection, replica, terminalId, clock } = options
+  const read = async () => {
+    const kv = await connection.get(keyspace.order.key(orderId))
+    const whole = kv && keyspace.order.edit(kv)
+    if (!kv || !whole || whole.status === 'abandoned')
+      throw new Refusal('NOT_FOUND', { what: 'order', id: orderId })
+    return { kv, whole, ...partsOf(whole, places) }
+  }
+  const make = async () => {
+    let parts = await read()
+    return orders.make(newOrderId, () => {
+      const { kv, whole, stays, goes } = parts
+      const {
+        number: splitFrom,
+        note,
+        reservedUntil: until = whole.startedAt,
+        customerName,
+        customerPhone,
+      } = whole
+      const { lines, fees, taxes, totalMinor } = goes
+      const keeps = { splitFrom, note, fees, taxes, totalMinor }
+      const making = { status: 'reserved', until, customerName, customerPhone, keeps } as const
+      const { currency, buyer, language } = whole
+      return {
+        deal: dealOfSale(lines, { currency, making }),
+        plan(latest) {
+          const at = instantOf(clock)
+          const record = latest.ledger.lastAudit + 1
+          const step = {
+            operationId: newOrderId,
+            action: 'reservation-split',
+            at,
+            by: by.username,
+            terminalId,
+            record,
+          }
+          const after = {
+            ...stays,
+            operations: [...whole.operations, newOrderId],
+            steps: [...(whole.steps ?? []), step],
+          }
+          // The new order writes these claims anew.
+          const taken = claimsOf({ ...whole, lines })
+          const changed = opsOf(whole, after).filter(op => op.op !== 'delete' || !taken.has(op.key))
+          const sale: Sale = {
+            orderId: newOrderId,
+            terminalId,
+            seller: by.username,
+            sellerName: by.name,
+            startedAt: at,
+            at,
+            currency,
+            buyer,
+            language,
+            lines,
+            making,
+            charges: houseCharges(replica.state),
+            // The voucher's one use stays with the old reservation.
+            discounts: goes.discounts.map(({ code: _counted, ...discount }) => discount),
+            others: [
+              {
+                key: kv.key,
+                modRevision: kv.modRevision,
+                ops: [put(kv.key, keyspace.order.encode(after)), ...changed],
+              },
+            ],
+          }
+          return commitTxn(options, latest, sale)
+        },
+        async refused() {
+          parts = await read()
+          return undefined
+        },
+      }
+    })
+  }
+  return orders.once(newOrderId, make, order => order.splitFrom !== undefined)
+}
+
+/** The reservation without these tickets, and the bill of these tickets alone. Each keeps its discount and fee. */
+function partsOf(whole: Order, places: readonly Place[]) {
+  requireStatus(whole, 'reserved')
+  requireNoInvoice(whole)
+  const leaving = requireKept(whole, places)
+  const staying = whole.lines.filter(line => !leaving.includes(line))
+  if (staying.length === 0) throw new Refusal('NO_TICKET_LEFT', {})
+  const { discountMinor: _left, ...bill } = withoutLines(whole, leaving)
+  const stays: Order = { ...whole, ...bill }
+  if (depositedMinor(whole) > stays.totalMinor) throw new Refusal('DEPOSIT_TOO_LARGE_TO_SPLIT', {})
+  return { stays, goes: withoutLines({ ...whole, goods: undefined }, staying) }
+}

@@ -1,0 +1,14 @@
+import type { Press } from '../../ui/chord'
+
+/** What takes letters itself. A field for sums does not, and the hall's drawing board is a field. */
+const fields =
+  'input:not([type=checkbox], [type=radio], [data-digits-only]), textarea, select, [role=menu], [role=menu] *'
+const overScreen = '[role$=dialog], [data-takes-letters]'
+
+/** Whether a key types a letter. Ctrl and Alt together are AltGr. */
+const isLetter = ({ key, ctrlKey, altKey, metaKey }: Press): boolean =>
+  /^\p{L}$/u.test(key) && ctrlKey === altKey && !metaKey
+
+/** Whether a key types a letter that no field would get. */
+export const isStrayLetter = (press: Press): boolean =>
+  isLetter(press) && !document.activeElement?.matches(fields) && !document.querySelector(overScreen)

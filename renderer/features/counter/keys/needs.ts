@@ -1,0 +1,41 @@
+import { trainingId } from '../../../transport/training-memory'
+import type { Situation } from './situation'
+
+/** What a command may need. Each language says, under the same name, why a key does nothing without it. */
+const needs = {
+  event: now => now.house !== 'none',
+  seats: now => now.house === 'seated',
+  morePrices: now => now.hasMorePrices,
+  next: now => now.hasNext,
+  offer: now => now.hasOffers,
+  answer: now => !now.isCountAsked,
+  tickets: now => now.ticketCount > 0,
+  goods: now => now.hasGoods,
+  items: now => now.ticketCount > 0 || now.hasGoods,
+  noItems: now => now.ticketCount === 0 && !now.hasGoods,
+  held: now => now.hasBasket,
+  line: now => now.lineIsChosen,
+  noParts: now => !now.hasParts,
+  /** An exchange keeps the prices and the buyer of its order. */
+  noExchange: now => !now.isExchanging,
+  paidNow: now => !now.isChangingReservation,
+  lastSale: now => now.hasLastSale,
+  papers: now => now.hasPapers,
+  unprinted: now => now.isUnprinted,
+  noTraining: () => !trainingId,
+} satisfies Record<string, (now: Situation) => boolean>
+
+/** Without these, the line under the house or a banner says already why nothing is sold. */
+const evident = {
+  open: now => now.sale === 'open',
+  selling: now => now.canSell && now.sale === 'open',
+} satisfies Record<string, (now: Situation) => boolean>
+
+export type SaidNeed = keyof typeof needs
+export type Need = SaidNeed | keyof typeof evident
+
+/** The first of these needs that is not met. */
+export const unmetOf = (wanted: readonly Need[], now: Situation): Need | undefined =>
+  wanted.find(need => !{ ...needs, ...evident }[need](now))
+
+export const isSaid = (need: Need): need is SaidNeed => need in needs

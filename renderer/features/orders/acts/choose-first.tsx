@@ -1,0 +1,28 @@
+import { keptGoods } from '#shared/domain/goods'
+import { keptLines } from '#shared/domain/order-rules'
+import { Button } from '../../../ui/button'
+import { ordersText } from '../../../ui/text/later'
+import type { ActFormProps } from './act-form-props'
+import { Form } from './form'
+
+/** Stands before the form of an act that needs its tickets chosen. Digits go on choosing them until Enter. */
+export function ChooseFirst(props: ActFormProps & { title: string; onChooseAll(): void; onChosen(): void }) {
+  const { view, chosen, chosenGoods, title, onChooseAll, onChosen, onLeave } = props
+  return (
+    <Form
+      title={title}
+      confirm={ordersText.goOn}
+      busy={false}
+      disabled={chosen.length + chosenGoods.length === 0}
+      onConfirm={onChosen}
+      onLeave={onLeave}
+    >
+      <p className="text-ink-soft">{view.order.goods ? ordersText.nothingChosen : ordersText.noneChosen}</p>
+      <Button size="touch" keys="0" onClick={onChooseAll}>
+        {keptGoods(view.order).length > 0
+          ? ordersText.everything
+          : ordersText.allOf(keptLines(view.order).length)}
+      </Button>
+    </Form>
+  )
+}

@@ -1,0 +1,8 @@
+import { create } from 'zustand'
+import type { FormName } from '../rules/acts'
+
+/** The act whose form is open, and its order. */
+export const useOpenAct = create<{ orderId: string; name: FormName | undefined }>(() => ({
+  orderId: '',
+  name: undefined,
+}))

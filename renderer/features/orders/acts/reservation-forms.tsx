@@ -1,0 +1,159 @@
+import { useState } from 'react'
+import { navigate } from 'wouter/use-hash-location'
+import { depositedMinor } from '#shared/domain/deposits'
+import type { Price } from '#shared/domain/event'
+import type { Order } from '#shared/domain/order'
+import { keptLines, withLinesInstead, withoutLines } from '#shared/domain/order-rules'
+import { atPrice, withPartyShares } from '#shared/domain/price-terms'
+import { isRefusal } from '#shared/errors/refusals'
+import { useSupervisor } from '../../../stores/approvals'
+import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
+import { Money } from '../../../ui/money'
+import { orderPath } from '../../../ui/paths'
+import { formatMoney, named } from '../../../ui/text'
+import { ordersText } from '../../../ui/text/later'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { placesOf } from '../rules/refund'
+import type { ActFormProps } from './act-form-props'
+import { Choices, Form, Sum } from './form'
+import { useOpenAct } from './open-act'
+import { leaveWhenDone, steps } from './steps'
+
+const text = ordersText.change
+type Change = Pick<Parameters<typeof terminal.orders.changeReservation>[0], 'without' | 'retype'>
+
+/** The frame of a change: what the reservation costs afterwards, and what becomes of its deposit. */
+function ChangeForm(
+  props: ActFormProps & {
+    title: string
+    confirm: string
+    totalMinor: number
+    change: Change | undefined
+    children?: React.ReactNode
+  },
+) {
+  const { view, title, confirm, totalMinor, change, busy, onLeave, children } = props
+  const { orderId, currency } = view.order
+  const backMinor = Math.max(0, depositedMinor(view.order) - totalMinor)
+  // Only the terminal knows which free tickets are given away.
+  const [comps, setComps] = useState(0)
+  const supervisor = useSupervisor('reservation-changed', { backMinor, comps })
+  const send = () =>
+    void steps
+      .run({ orderId, act: JSON.stringify(change), did: text.did(totalMinor, currency) }, async ids =>
+        terminal.orders
+          .changeReservation({ ...ids, ...change, approval: await supervisor.approve(orderId) })
+          .catch((failure: unknown) => {
+            if (isRefusal(failure, 'APPROVAL_NEEDED')) setComps(1)
+            throw failure
+          }),
+      )
+      .then(leaveWhenDone(onLeave))
+  return (
+    <Form {...{ title, confirm, busy, supervisor, onLeave }} disabled={!change} onConfirm={send}>
+      {children}
+      <Sum name={text.thenCosts}>
+        <Money minor={totalMinor} currency={currency} />
+      </Sum>
+      {backMinor > 0 && <Callout tone="warn" title={text.depositBack(backMinor, currency)} />}
+    </Form>
+  )
+}
+
+/** Takes the chosen tickets out of a reservation. */
+export function FewerForm(props: ActFormProps) {
+  const { view, chosen } = props
+  const isAll = chosen.length === view.order.lines.length
+  return (
+    <ChangeForm
+      {...props}
+      title={ordersText.acts.fewer}
+      confirm={ordersText.confirm.release(chosen.length)}
+      totalMinor={withoutLines(view.order, chosen).totalMinor}
+      change={isAll ? undefined : { without: placesOf(chosen) }}
+    >
+      {isAll && <Callout tone="warn" title={text.noneLeft} />}
+    </ChangeForm>
+  )
+}
+
+/** Gives the chosen tickets another price type. The function keys choose it. */
+export function PriceForm(props: ActFormProps) {
+  const { view, chosen } = props
+  const { order, priceLists = [] } = view
+  const pricesOf = ({ eventId, ticketType }: Order['lines'][number]) =>
+    priceLists.find(own => own.eventId === eventId && own.ticketType === ticketType)?.prices ?? []
+  const isAmong = (prices: Price[], { priceType }: Price) => prices.some(own => own.priceType === priceType)
+  const offered = chosen
+    .map(pricesOf)
+    .reduce((all, own) => all.filter(price => isAmong(own, price)), chosen[0] ? pricesOf(chosen[0]) : [])
+  const [priceType, setPriceType] = useState<string>()
+  const keyAt = (n: number) => (n < 8 ? `F${n + 1}` : undefined)
+  usePageKeys(
+    Object.fromEntries(offered.map((price, n) => [keyAt(n), () => setPriceType(price.priceType)])),
+    { keepsFocus: true },
+  )
+  const retyped = chosen.map(line => {
+    const price = pricesOf(line).find(own => own.priceType === priceType)
+    return price ? atPrice(line, price) : line
+  })
+  return (
+    <ChangeForm
+      {...props}
+      title={`${ordersText.acts.price}: ${ordersText.tickets(chosen.length)}`}
+      confirm={ordersText.acts.price}
+      totalMinor={withLinesInstead(order, chosen, withPartyShares(retyped)).totalMinor}
+      change={priceType ? { retype: { places: placesOf(chosen), priceType } } : undefined}
+    >
+      <Choices
+        label={text.priceType}
+        value={priceType}
+        options={offered.map((price, n) => ({
+          value: price.priceType,
+          label: named(price.name),
+          hint: formatMoney(price.priceMinor, order.currency),
+          keys: keyAt(n),
+        }))}
+        onValue={setPriceType}
+      />
+    </ChangeForm>
+  )
+}
+
+/** Makes two reservations of one, and goes on to take the money for the chosen tickets. */
+export function PartForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
+  const { orderId, currency } = order
+  const later = keptLines(order).filter(line => !chosen.includes(line))
+  const laterMinor = withoutLines(order, chosen).totalMinor
+  // The deposit stays in this order. It waits with the later tickets, unless it is more than they cost.
+  const isDepositUsedNow = depositedMinor(order) > laterMinor
+  async function split() {
+    const places = placesOf(isDepositUsedNow ? later : chosen)
+    await steps.run(
+      { orderId, act: JSON.stringify(places), did: text.didSplit(later.length) },
+      ({ operationId }) => terminal.orders.splitReservation({ orderId, newOrderId: operationId, places }),
+    )
+    const done = steps.store.getState()
+    if (done.is !== 'done') return
+    const paidNow = isDepositUsedNow ? orderId : done.step.operationId
+    useOpenAct.setState({ orderId: paidNow, name: 'collect' })
+    navigate(orderPath(paidNow))
+  }
+  return (
+    <Form
+      title={ordersText.acts.part}
+      confirm={text.takeNow(chosen.length)}
+      {...{ busy, onLeave }}
+      onConfirm={() => void split()}
+    >
+      <p className="text-ink-soft">
+        {text.splitWhy} {text.later(later.length)}: {formatMoney(laterMinor, currency)}.
+      </p>
+      {depositedMinor(order) > 0 && <p>{text.depositCounts(isDepositUsedNow)}</p>}
+      <Sum name={ordersText.tickets(chosen.length)}>
+        <Money minor={order.totalMinor - laterMinor} currency={currency} />
+      </Sum>
+    </Form>
+  )
+}

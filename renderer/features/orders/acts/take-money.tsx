@@ -1,0 +1,68 @@
+import { type ReactNode, use } from 'react'
+import type { Order } from '#shared/domain/order'
+import { useExchange, useTill } from '../../../till/page-till'
+import type { OrderTender } from '../../../till/payment/pay-panel'
+import { lastSaleOf } from '../../../till/payment/sale'
+import { Button } from '../../../ui/button'
+import { ordersText } from '../../../ui/text/later'
+import { CounterParts } from './counter-parts'
+import { askCard, steps } from './steps'
+
+interface TakeMoneyProps {
+  order: Order
+  act: 'collect' | 'deposit'
+  title: string
+  totalMinor: number
+  busy: boolean
+  isOff?: boolean
+  /** What the page says once the money is taken. */
+  did(methods: OrderTender['method'][]): string
+  send(step: { orderId: string; operationId: string; payments: OrderTender[] }): Promise<Order>
+  onLeave(): void
+  children: ReactNode
+}
+
+/** The frame of an act that takes money, around the counter's payment panel. The counter asks the card terminal. */
+export function TakeMoney({
+  order,
+  act,
+  title,
+  totalMinor,
+  busy,
+  isOff = false,
+  did,
+  send,
+  onLeave,
+  children,
+}: TakeMoneyProps) {
+  const { PayPanel } = use(CounterParts)
+  const { orderId, number, currency } = order
+  async function pay(payments: OrderTender[], changeMinor: number) {
+    const methods = [...new Set(payments.map(({ method }) => method))]
+    const told = methods.includes('card')
+      ? { did: ordersText.did.atCard(number) }
+      : { did: did(methods), changeMinor }
+    await steps.run({ orderId, act, ...told }, ids => send({ ...ids, payments }))
+    const step = steps.store.getState()
+    const isDone = step.is === 'done'
+    if (isDone && step.order.status !== 'paying') {
+      useExchange.setState({ done: undefined })
+      useTill.setState({ lastSale: lastSaleOf({ order: step.order, changeMinor }, false) })
+    }
+    askCard()
+    if (isDone) onLeave()
+    return isDone
+  }
+  return (
+    <section aria-label={title} className="grid grid-cols-1 gap-3">
+      <header className="flex items-center justify-between gap-2">
+        <h2 className="text-panel">{title}</h2>
+        <Button kind="quiet" size="small" keys={ordersText.keys.escape} onClick={onLeave}>
+          {ordersText.leave}
+        </Button>
+      </header>
+      {children}
+      <PayPanel about={`${act} ${orderId}`} {...{ totalMinor, currency, isOff }} isBusy={busy} onPay={pay} />
+    </section>
+  )
+}

@@ -1,0 +1,49 @@
+import { useState } from 'react'
+import { keptGoods } from '#shared/domain/goods'
+import { scannedPaper } from '#shared/domain/moved-tickets'
+import type { Order } from '#shared/domain/order'
+import { keptLines } from '#shared/domain/order-rules'
+import { scannedTicket } from '#shared/domain/ticket-code'
+import { ticketKey } from '../rules/ticket-key'
+
+/** The tickets and goods that the next act is for. The ticket whose `code` was scanned is marked, but not chosen. */
+export function useChoice(order: Order, code: string | undefined) {
+  const kept = keptLines(order)
+  const goods = keptGoods(order).map(line => order.goods?.indexOf(line) ?? 0)
+  const scanned = scannedKey(order, code)
+  const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
+  const [tickedGoods, setTickedGoods] = useState<readonly number[]>([])
+  // A single ticket or article needs no tick.
+  const isSingle = kept.length + goods.length === 1
+  const tickets = kept.filter(line => isSingle || ticked.has(ticketKey(line)))
+  const chosenGoods = goods.filter(n => isSingle || tickedGoods.includes(n))
+  const set = (all: boolean) => {
+    setTicked(new Set(all ? kept.map(ticketKey) : []))
+    setTickedGoods(all ? goods : [])
+  }
+  const toggle = (key: string) =>
+    setTicked(now => new Set(now.has(key) ? [...now].filter(own => own !== key) : [...now, key]))
+  return {
+    tickets,
+    goods: chosenGoods,
+    isSingle,
+    scanned: kept.find(line => ticketKey(line) === scanned),
+    toggle,
+    setGoods: setTickedGoods,
+    setTickets: setTicked,
+    all: () => set(true),
+    /** A digit ticks the ticket at that place of the list, and 0 ticks everything. */
+    byDigit(digit: number) {
+      const line = kept[digit - 1]
+      if (digit === 0) set(tickets.length + chosenGoods.length < kept.length + goods.length)
+      else if (line) toggle(ticketKey(line))
+    },
+  }
+}
+export type Choice = ReturnType<typeof useChoice>
+
+function scannedKey(order: Order, code: string | undefined): string | undefined {
+  const ticket = code === undefined ? undefined : scannedTicket(code)
+  const paper = ticket && scannedPaper(order, ticket)
+  return paper && paper.is !== 'given-up' ? ticketKey(paper.line) : undefined
+}

@@ -1,0 +1,22 @@
+import { dayPageText } from '../../../ui/text/later'
+import { Tiles } from '../../../ui/tiles'
+import { moneyText } from '../rules/value-text'
+import { type Day, totalsOf } from './figures'
+
+const text = dayPageText.totals
+
+export function Totals({ day }: { day: Day }) {
+  const { allMinor, cashMinor, cardMinor, differenceMinor } = totalsOf(day)
+  const tile = (name: string, minor: number) => ({ name, value: moneyText(minor, day.currency) })
+  return (
+    <Tiles
+      tiles={[
+        tile(text.all, allMinor),
+        tile(text.cash, cashMinor),
+        tile(text.cards, cardMinor),
+        tile(text.other, allMinor - cashMinor - cardMinor),
+        { ...tile(text.difference, differenceMinor), isBad: differenceMinor !== 0 },
+      ]}
+    />
+  )
+}

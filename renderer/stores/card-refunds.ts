@@ -1,0 +1,44 @@
+import { create } from 'zustand'
+import { newId } from '#shared/domain/ids'
+import type { Order } from '#shared/domain/order'
+import { amountOf } from '#shared/drawer/figures'
+import { drivesCards } from './card-terminal'
+
+/** Money that the cashier must key into the card terminal. `only` is the step that made it due. */
+export interface CardRefund {
+  orderId: string
+  number: string
+  only: string
+  amountMinor: number
+  currency: string
+  /** The id of the step that confirms it. */
+  operationId: string
+}
+
+const storageName = 'ticketcd.card-refunds'
+const memory: Storage | undefined = globalThis.sessionStorage
+
+/** The card refunds that this window's steps have made due, the oldest first. */
+export const useCardRefunds = create<{ refunds: readonly CardRefund[] }>(() => ({
+  refunds: JSON.parse(memory?.getItem(storageName) ?? '[]'),
+}))
+useCardRefunds.subscribe(({ refunds }) => memory?.setItem(storageName, JSON.stringify(refunds)))
+
+/** What a step has made due to cards, and nobody has confirmed yet. */
+export const dueToCardsMinor = ({ refunds }: Order, operationId: string): number =>
+  amountOf(
+    refunds.filter(own => own.operationId === operationId && own.method === 'card' && own.status === 'due'),
+  )
+
+export function noteCardRefund(order: Order, only: string): void {
+  const amountMinor = dueToCardsMinor(order, only)
+  if (amountMinor === 0 || drivesCards()) return
+  const { orderId, number, currency } = order
+  const refund = { orderId, number, only, amountMinor, currency, operationId: newId() }
+  useCardRefunds.setState(({ refunds }) => ({
+    refunds: [...refunds.filter(own => own.only !== only), refund],
+  }))
+}
+
+export const forgetCardRefund = (only: string): void =>
+  useCardRefunds.setState(({ refunds }) => ({ refunds: refunds.filter(own => own.only !== only) }))

@@ -1,0 +1,70 @@
+import { useLayoutEffect, useRef } from 'react'
+import { create } from 'zustand'
+import { Callout } from './banner'
+import { Button } from './button'
+import { chordOf } from './chord'
+import { hearKeys, isModifier } from './heard-keys'
+import { commonText } from './text'
+
+const yesKey = 'Alt+Y'
+
+const useDoubt = create<{
+  doubt?: { question: string; act(): unknown; onNo?: (() => void) | undefined } | undefined
+}>(() => ({}))
+const forget = () => useDoubt.setState({ doubt: undefined })
+
+/** Acts at once, unless there is a question. Then `Doubt` shows that, and only its own key acts. `onNo` clears the wrong input. */
+export function unlessDoubtful(
+  question: string | false | undefined,
+  act: () => unknown,
+  onNo?: () => void,
+): void {
+  if (question) useDoubt.setState({ doubt: { question, act, onNo } })
+  else act()
+}
+
+/** The place of the question in a form. Enter does not answer it, and any other input withdraws it. */
+export function Doubt() {
+  const doubt = useDoubt(state => state.doubt)
+  const root = useRef<HTMLDivElement>(null)
+  const yes = () => {
+    forget()
+    doubt?.act()
+  }
+  const no = () => {
+    forget()
+    doubt?.onNo?.()
+  }
+  useLayoutEffect(() => forget, [])
+  useLayoutEffect(() => {
+    if (!doubt || !root.current?.checkVisibility()) return
+    const elsewhere = ({ target }: Event) => root.current?.contains(target as Node) || forget()
+    window.addEventListener('pointerdown', elsewhere, { capture: true })
+    const stopHearing = hearKeys('question', event => {
+      const chord = chordOf(event)
+      if (chord === yesKey) yes()
+      else if (chord === 'Backspace') forget()
+      else if (chord !== 'Enter' && !isModifier(event)) no()
+      return [yesKey, 'Enter', 'Escape'].includes(chord)
+    })
+    return () => {
+      stopHearing()
+      window.removeEventListener('pointerdown', elsewhere, { capture: true })
+    }
+  })
+  if (!doubt) return null
+  return (
+    <div ref={root}>
+      <Callout tone="warn" title={doubt.question}>
+        <span className="mt-1.5 flex flex-wrap gap-1.5">
+          <Button keys={yesKey} onClick={yes}>
+            {commonText.doubt.yes}
+          </Button>
+          <Button keys="Escape" onClick={no}>
+            {commonText.doubt.no}
+          </Button>
+        </span>
+      </Callout>
+    </div>
+  )
+}

@@ -138,7 +138,7 @@ it('shows refunds apart, gift cards as a debt, the day against advance sales, an
     Cash: expect.arrayContaining(['Expected €520.00', 'Difference, short −€5.00', 'To the safe €365.00']),
     'Notes and coins': ['10 €50.00 €500.00', '3 €5.00 €15.00'],
     Counts: expect.arrayContaining(['Count 1 €465.00', 'Count 2 €515.00']),
-    'Card machine at T02': ['Expected €1,200.00', 'Counted €1,205.00', 'Difference, over €5.00'],
+    'Card terminal at T02': ['Expected €1,200.00', 'Counted €1,205.00', 'Difference, over €5.00'],
     Record: expect.arrayContaining(['Running total €1,234,567.89', hash('c'), 'Version 0.9.0']),
   })
 })

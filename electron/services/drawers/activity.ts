@@ -10,7 +10,10 @@ export function activityOf({ shift, report }: Interim, { posted, movements }: Sh
   const paid = posted
     .filter(({ posting }) => posting.money.length > 0)
     .map(({ orderId, orderNumber: number, at = shift.openedAt, posting: { money, currency } }) => ({
-      ...{ orderId, number, at, currency },
+      orderId,
+      number,
+      at,
+      currency,
       methods: [...new Set(money.map(({ method }) => method))],
       amountMinor: amountOf(money),
     }))

@@ -41,6 +41,7 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
   await expect(banner).toContainText(/Since \d\d:\d\d:\d\d\. Missing: node-\d and node-\d\./)
 
   await test.step('nothing is sold, and the tender says why in its own place', async () => {
+    await expect(page.getByText(/Last updated \d+ s ago\. Places may have changed since/)).toBeVisible()
     await expect(counter.pay).toBeDisabled()
     await expect(counter.pay).toContainText(/Selling is stopped\s*since \d\d:\d\d/)
     for (const key of ['F1', 'Enter', 'F9', 'F10']) await page.keyboard.press(key)
@@ -48,8 +49,7 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
     await counter.expectTotal('€38.00')
   })
 
-  await test.step('reading goes on, and says how old it is', async () => {
-    await expect(page.getByText(/Last updated \d+ s ago\. Places may have changed since/)).toBeVisible()
+  await test.step('reading goes on', async () => {
     await counter.goToRow('Balcony, row T')
     await expect(counter.seat('2')).toBeAttached()
     await counter.search('night')

@@ -3,9 +3,10 @@ import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
 test('an admin invites a till, which enters the code on its first screen and sells with the others, until it is shut out and comes back', async ({
-  till,
   startTill,
 }) => {
+  // An earlier spec may have raised the shared house.
+  const till = await startTill({ demo: true, nodes: 1 })
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Cluster' }).click()

@@ -149,3 +149,33 @@ test(
     })
   },
 )
+
+test('a card that is answered from the count is on that shift’s report', async ({ startTill }) => {
+  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+  const { page, tender } = counter
+  const { press } = countKeys(page)
+  const toDrawer = () => page.getByRole('link', { name: 'Drawer', exact: true }).click()
+  await counter.openEvent('Night Freight')
+  await press('Alt+s')
+  await expect(page.getByLabel('Float')).toBeFocused()
+  await press('Enter')
+  await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
+  await press('F1', 'F9')
+  await expect(tender).toContainText('into the card terminal')
+
+  await toDrawer()
+  await page.getByRole('button', { name: /^Count and close/ }).click()
+  await expect(page.getByText('Card payment without an answer')).toBeVisible()
+  await page.getByLabel('€50', { exact: true }).fill('3')
+  await expect(page.getByRole('link', { name: /^Drawer 1/ }).first()).toContainText('Paused')
+  await press('Control+Enter')
+  await expect(page.getByText('A card payment is still open. Once you compare')).toBeVisible()
+  await press('Escape', 'F6')
+  await tender
+    .getByRole('button', { name: /charged/i })
+    .first()
+    .click()
+  await expect(counter.lastSale).toContainText('by card')
+  await toDrawer()
+  await expect(page.getByRole('main')).toContainText('By card€16.00')
+})

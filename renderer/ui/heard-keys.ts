@@ -1,4 +1,4 @@
-import { noteKey } from './stray-enter'
+import { forgetKeys, noteKey } from './stray-enter'
 
 /*
  * The listeners that get a key before the screen does, wherever the focus is. They run in this order, regardless of
@@ -43,6 +43,7 @@ const withdrawn = new WeakSet<Event>()
 /** These keys were a scanner's. A listener that has kept them for later does not replay them. */
 export function withdraw(events: readonly KeyboardEvent[]): void {
   for (const event of events) withdrawn.add(event)
+  forgetKeys()
 }
 
 /**

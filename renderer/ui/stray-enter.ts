@@ -12,7 +12,8 @@ let leadAt: number | undefined
 let wasIgnored = false
 let handled: Event | undefined
 
-function forget() {
+/** Whatever keys came before, the next Enter is meant: after a click, and after a scanner's keys. */
+export function forgetKeys(): void {
   leadAt = undefined
   wasIgnored = false
 }
@@ -26,7 +27,7 @@ export function noteKey(event: KeyboardEvent, first?: KeyboardEvent): void {
   handled = event
   wasIgnored = false
   if (!first) leadAt = isEnter || key === 'F9' ? timeStamp : undefined
-  window.addEventListener('pointerdown', forget, { capture: true, once: true })
+  window.addEventListener('pointerdown', forgetKeys, { capture: true, once: true })
 }
 
 /** The key that is being handled did nothing, so an Enter behind it is meant for something that is not there. */

@@ -28,7 +28,7 @@ export function useAppKeys(): void {
     // Must run last, because the screens check `defaultPrevented`.
     const last = (event: KeyboardEvent) => {
       const isForCounter = /^(F[1-9]|\d)$/.test(event.key) && focusPlace(document.activeElement) !== 'text'
-      if (isForCounter && !event.defaultPrevented) noteIgnoredKey()
+      if (isForCounter && !event.defaultPrevented && !event.repeat) noteIgnoredKey()
       if (isKeptFromBrowser(event)) event.preventDefault()
     }
     const stopHearing = hearKeys('shell', event => {

@@ -146,6 +146,8 @@ export const drawerText: Catalogue['drawerText'] = {
   stillOpen: {
     title: 'Noch offen',
     payment: (order, sum) => `Kartenzahlung ohne Antwort: ${order}, ${sum}`,
+    doubt:
+      'Eine Kartenzahlung ist noch offen. Nach dem Vergleich kommt sie nicht mehr auf diesen Z-Bericht. Trotzdem vergleichen?',
     answer: 'Klären',
     basket: name => `Geparkt für ${name}`,
     recall: 'Holen',

@@ -136,6 +136,8 @@ export const drawerText = {
   stillOpen: {
     title: 'Still open',
     payment: (order: string, sum: string) => `Card payment without an answer: ${order}, ${sum}`,
+    doubt:
+      'A card payment is still open. Once you compare, it can no longer get onto this Z report. Compare all the same?',
     answer: 'Answer',
     basket: (name: string) => `Put aside for ${name}`,
     recall: 'Recall',

@@ -7,6 +7,7 @@ import { drivesCards } from '../../../../stores/card-terminal'
 import { useTerminal } from '../../../../stores/terminal'
 import { terminal } from '../../../../transport'
 import { CardTerminalDay } from '../../../../ui/card-terminal-day'
+import { Doubt, unlessDoubtful } from '../../../../ui/doubt'
 import { FailureCallout } from '../../../../ui/failure-callout'
 import { cardTerminalText, drawerPaperText, drawerText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
@@ -68,6 +69,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
   }
 
   const provisional = house.provisional.find(count => count.shift.number === shift.number)
+  const isCardOpen = toCount.openPayments.length > 0 && shift.state !== 'counting'
   const stillOpen = <StillOpen shift={shift} payments={toCount.openPayments} />
   return (
     <ScrollingPage
@@ -84,7 +86,14 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
           )}
         </Comparison>
       ) : (
-        <CountForm toCount={toCount} draft={draft} busy={busy} onType={onType} onCounted={send}>
+        <CountForm
+          toCount={toCount}
+          draft={draft}
+          busy={busy}
+          onType={onType}
+          onCounted={counted => unlessDoubtful(isCardOpen && drawerText.stillOpen.doubt, () => send(counted))}
+        >
+          <Doubt />
           {shift.drawer !== safe && shift.state !== 'counting' && (
             <p className="text-ink-soft">{text.endsSelling}</p>
           )}

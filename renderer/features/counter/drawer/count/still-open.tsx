@@ -1,8 +1,10 @@
 import { useLocation } from 'wouter'
 import type { ToCount } from '#shared/contract/drawers'
-import type { Shift } from '#shared/drawer/shift'
+import { newId } from '#shared/domain/ids'
+import { markOf, type Shift } from '#shared/drawer/shift'
 import { useAside } from '../../../../stores/aside'
 import { useBaskets } from '../../../../stores/baskets'
+import { useDrawers } from '../../../../stores/drawers'
 import { usePaper } from '../../../../stores/paper'
 import { useTerminal } from '../../../../stores/terminal'
 import { devicePayments } from '../../../../till/page-till'
@@ -31,11 +33,15 @@ export function StillOpen({ shift, payments }: { shift: Shift; payments: ToCount
   const jobs = paper.known && soldAt(ownTill) ? paper.jobs.filter(mayPrint) : []
   const printing = useAction(async (jobId: string) => void (await terminal.paper.retry({ jobId })))
 
-  function answer(orderId: string) {
+  const isTillEmpty = useDrawers()?.here === undefined
+  const answering = useAction(async (orderId: string) => {
+    // The payment belongs on this shift's Z report, so its tray goes back in first.
+    if (shift.state === 'paused' && soldAt(ownTill) && isTillEmpty)
+      await terminal.drawers.putIn({ operationId: newId(), shift: markOf(shift) })
     const order = paying.find(own => own.orderId === orderId && own.status === 'paying')
     navigate(order ? '/counter' : orderPath(orderId))
     if (order) void devicePayments.takeUp(order)
-  }
+  })
   function recall() {
     navigate('/counter')
     toggleTool('recall')
@@ -46,7 +52,7 @@ export function StillOpen({ shift, payments }: { shift: Shift; payments: ToCount
       says: text.payment(number, formatMoney(amountMinor, currency)),
       does: text.answer,
       key: 'F6',
-      settle: () => answer(orderId),
+      settle: () => void answering.run(orderId),
     })),
     ...baskets.map(({ basketId, customerName = '' }) => ({
       id: basketId,
@@ -79,6 +85,7 @@ export function StillOpen({ shift, payments }: { shift: Shift; payments: ToCount
         ))}
       </ul>
       <FailureCallout state={printing.state} />
+      <FailureCallout state={answering.state} />
     </Card>
   )
 }

@@ -8,7 +8,7 @@ import { npmStart } from '../drivers/npm-start'
 import { testFolder } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
 import { onlyIn } from '../hosts'
-import { openCounter } from '../pages/counter-page'
+import { CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 const desktop = onlyIn('desktop', 'a browser closes and reloads its own windows')
@@ -63,6 +63,15 @@ test(
       2,
     )
     expect(await (await app.browserWindow(back)).evaluate(window => window.getBounds())).toEqual(place)
+    await back.keyboard.press('Escape')
+    const again = new CounterPage(back)
+    await again.openEvent('Night Freight')
+    for (const key of ['F1', 'F9']) await back.keyboard.press(key)
+    await expect(again.tender).toContainText('into the card terminal')
+    await chooseInMenu(app, 'Quit')
+    await expect(back.getByRole('alertdialog')).toContainText('A card payment still waits for your answer')
+    await back.getByRole('button', { name: 'Keep it open' }).click()
+    await expect(back.getByRole('alertdialog')).toBeHidden()
     await quit(back, 'Stop every till')
     expect(await exit).toBe(0)
     expect(await readRunning(till.dataDir)).toBeUndefined()

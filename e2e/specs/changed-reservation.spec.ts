@@ -38,8 +38,16 @@ test(
     await expect(page.getByText(/^Changing reservation/)).toBeVisible()
     await press('F1', 'Enter')
     await expect(counter.basket).toContainText(/Reservation changed.*€133/)
+    await press('F1')
+    await counter.expectTotal('€38.00')
+    await expect(counter.basket).not.toContainText('€133')
+    await counter.empty()
 
     await open()
+    await expect(page.getByRole('main')).toContainText('now 4 tickets for €133.00')
+    await press('Alt+t', 'Alt+v')
+    await expect(acts).toContainText('A code counts only in the basket')
+    await press('Escape')
     await press('1', 'Alt+h', 'Enter')
     await expect(acts).toContainText('Cash, exact€38.00')
     await press('5', '0', 'Enter')
@@ -71,6 +79,7 @@ test('money for a card is due back until the cashier confirms it, also after a r
   await press('Shift+F10')
   await expect(task).toBeHidden()
   await expect(page.getByRole('main')).toContainText(/refunded/i)
+  await expect(page.getByRole('main')).not.toContainText('a moment ago')
 })
 
 test('a scan does not answer a question, and a cashier takes the till over with her PIN', async ({

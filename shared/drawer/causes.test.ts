@@ -15,12 +15,28 @@ const paid = (orderNumber: string, row: Omit<Figures['money'][number], 'count'>,
     posting: { ...totalOf([{ money: [{ count: 1, ...row }] as Figures['money'] }]), currency },
   }) as Posted
 
+/** A ticket that came back while its money stayed, or with a negative amount the later payment of that money. */
+const owed = (orderNumber: string, heldMinor: number) => {
+  const tickets =
+    heldMinor > 0
+      ? [{ eventId: 'e', priceType: 'adult', way: 'back' as const, count: 1, amountMinor: -heldMinor }]
+      : []
+  return {
+    orderId: orderNumber,
+    orderNumber,
+    posting: { ...totalOf([{ tickets, heldMinor }]), currency: 'EUR' },
+  } as Posted
+}
+
 const records = {
   posted: [
     paid('cash', { method: 'cash', way: 'in', amountMinor: 34_00 }),
     paid('francs', { method: 'cash', way: 'in', amountMinor: 34_00 }, 'CHF'),
     paid('card', { method: 'card', way: 'in', amountMinor: 34_00 }),
     paid('back', { method: 'cash', way: 'out', amountMinor: -17_00 }),
+    owed('due', 38_00),
+    owed('settled', 38_00),
+    owed('settled', -38_00),
   ],
   movements: [{ number: 3, currency: 'EUR', amountMinor: 50_00, from: shift } as Movement],
   openings: 0,
@@ -32,6 +48,8 @@ it.each([
   [17_00, [{ is: 'refund', orderNumber: 'back' }]],
   [50_00, [{ is: 'movement', number: 3 }, { is: 'piece' }]],
   [-50_00, [{ is: 'piece', valueMinor: 50_00 }]],
+  [-38_00, [{ is: 'refund-due', orderNumber: 'due' }]],
+  [38_00, []],
   [-33_99, []],
   [0, []],
 ])('explains a difference of %i', (differenceMinor, causes) => {

@@ -1,5 +1,6 @@
 import { z } from 'zod'
-import { amountOf } from './figures'
+import { sum } from '../domain/worth'
+import { amountOf, turnoverMinor } from './figures'
 import { movedInto } from './movement'
 import { piecesOf } from './pieces'
 import type { Posted, ShiftRecords } from './report'
@@ -16,6 +17,8 @@ export const cause = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('card-sale'), ...ofOrder }),
   /** Perhaps it was not paid out, or paid out twice, or in another way than it was booked. */
   z.looseObject({ is: z.literal('refund'), ...ofOrder }),
+  /** Cash is missing: perhaps this refund, which the books still call due, was paid from the drawer. */
+  z.looseObject({ is: z.literal('refund-due'), ...ofOrder }),
   /** Perhaps the cash was never moved. */
   z.looseObject({ is: z.literal('movement'), number: z.number() }),
   /** Perhaps one note or coin was miscounted, or given as wrong change. */
@@ -44,6 +47,13 @@ export function causesOf(
       return is ? [{ is, orderId, orderNumber }] : []
     }),
   )
+  const due = posted.filter(
+    ({ posting, orderId }) =>
+      posting.currency === currency &&
+      turnoverMinor(posting) < 0 &&
+      posting.heldMinor === -differenceMinor &&
+      heldFor(orderId, posted) >= valueMinor,
+  )
   const outsideMinor = amountOf(
     outside.flatMap(({ posting }) =>
       posting.currency === currency ? posting.money.filter(({ method }) => method === 'cash') : [],
@@ -56,10 +66,17 @@ export function causesOf(
     ...movements
       .filter(own => own.currency === currency && movedInto(shift, own) === -differenceMinor)
       .map(({ number }): Cause => ({ is: 'movement', number })),
+    ...due
+      .slice(-ordersAtMost)
+      .map(({ orderId, orderNumber }): Cause => ({ is: 'refund-due', orderId, orderNumber })),
     ...orders.slice(0, ordersAtMost),
     ...(piecesOf(currency).includes(valueMinor) ? [{ is: 'piece' as const, valueMinor }] : []),
   ]
 }
+
+/** What the shift has come to owe the customer of an order, and has not paid back. */
+const heldFor = (orderId: string, posted: readonly Posted[]) =>
+  sum(posted.map(own => (own.orderId === orderId ? own.posting.heldMinor : 0)))
 
 const likely: Record<string, 'cash-sale' | 'card-sale' | 'refund'> = {
   'short cash in': 'cash-sale',

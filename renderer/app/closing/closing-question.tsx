@@ -1,7 +1,9 @@
 import { AlertDialog } from '@base-ui/react/alert-dialog'
 import { leavingMs } from '#shared/domain/leaving'
 import { leaveBasket } from '../../features/counter/leave-basket'
+import { useBaskets } from '../../stores/baskets'
 import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { floatingLook } from '../../ui/floating-look'
@@ -32,6 +34,7 @@ function hide() {
 /** Shown when somebody quits, or closes the last window of the till that runs the nodes. */
 export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
   const { state, busy, run } = useAction((answer: () => Promise<void>) => answer())
+  const paying = useBaskets(state => state.paying)
   return (
     <AlertDialog.Root open onOpenChange={isOpen => isOpen || void run(stayOpen)}>
       <AlertDialog.Portal>
@@ -44,6 +47,9 @@ export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
           <AlertDialog.Description className="text-ink-soft">
             {text.body} {tills.length > 0 && text.selling(tills)}
           </AlertDialog.Description>
+          {paying.length > 0 && (
+            <Callout tone="warn" title={text.cardOpen(paying.map(({ number }) => number))} />
+          )}
           <FailureCallout state={state} />
           <div className="flex flex-wrap justify-end gap-2">
             <Button kind="danger" onClick={() => void run(end)}>

@@ -47,9 +47,9 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
   const isCounter = location.startsWith('/counter')
   const onlyFinds = useOverlay(state => state.onlyFinds)
   const seats = (isCounter ? seatsNamed(text) : []).map(
-    ({ name, area, hold }): Entry => ({
+    ({ name, area, taken, hold }): Entry => ({
       id: `seats-${area}`.replaceAll(/\W+/g, '-'),
-      title: paletteText.hold(name),
+      title: taken ? paletteText.notFree(taken) : paletteText.hold(name),
       detail: area,
       run: then(hold),
     }),
@@ -104,7 +104,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
     }),
   )
   const all: Group[] = [
-    { heading: paletteText.freeSeats, entries: seats },
+    { heading: paletteText.seats, entries: seats },
     ...things,
     { heading: paletteText.actions, entries: actions.filter(({ title }) => matches(title)) },
     { heading: paletteText.screens, entries: places.filter(({ title }) => matches(title)) },

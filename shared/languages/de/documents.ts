@@ -6,7 +6,7 @@ export const documentsText: Catalogue['documentsText'] = {
   tickets: chosen => (isOne(chosen) ? 'Ticket' : tickets(chosen)),
   sheets: 'Drei je Seite',
   refund: 'Erstattungsbeleg',
-  receipt: { paid: 'Beleg', reserved: 'Reservierung' },
+  receipt: { paid: 'Beleg', reserved: 'Reservierung', deposit: 'Anzahlungsbeleg' },
   gifts: 'Geschenkkarten',
   withGifts: 'Tickets und Geschenkkarten',
   invoice: 'Rechnung',

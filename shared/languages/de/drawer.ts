@@ -166,6 +166,7 @@ export const drawerText: Catalogue['drawerText'] = {
     orders: {
       'cash-sale': 'bar gebucht. Wurde mit Karte bezahlt?',
       'card-sale': 'mit Karte gebucht. Wurde bar bezahlt?',
+      'refund-due': 'Die Erstattung ist noch offen. Wurde sie bar ausgezahlt?',
       refund: 'Wurde die Erstattung so ausgezahlt, wie sie gebucht ist?',
     },
   },

@@ -181,6 +181,7 @@ export const ordersText: Catalogue['ordersText'] = {
   detail: {
     tickets,
     money: (minor, currency, method) => `${formatMoney(minor, currency)} ${inMethod[method]}`,
+    now: (n, minor, currency) => `jetzt ${tickets(n)} für ${formatMoney(minor, currency)}`,
     corrected: (from, to) => `${to} statt ${from}`,
     tendered: (fromMinor, toMinor, currency) =>
       `${formatMoney(toMinor, currency)} statt ${formatMoney(fromMinor, currency)}`,

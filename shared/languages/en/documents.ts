@@ -7,7 +7,7 @@ export const documentsText = {
   tickets: (chosen: number) => (isOne(chosen) ? 'Ticket' : ordersText.tickets(chosen)),
   sheets: 'Three on a page',
   refund: 'Refund receipt',
-  receipt: { paid: 'Receipt', reserved: 'Reservation' },
+  receipt: { paid: 'Receipt', reserved: 'Reservation', deposit: 'Deposit receipt' },
   gifts: 'Gift cards',
   withGifts: 'Tickets and gift cards',
   invoice: 'Invoice',

@@ -157,6 +157,7 @@ export const drawerText = {
     orders: {
       'cash-sale': 'booked as cash. Was it paid by card?',
       'card-sale': 'booked as card. Was it paid in cash?',
+      'refund-due': 'its refund is still due. Was it paid out in cash?',
       refund: 'was its refund paid out as it was booked?',
     },
   },

@@ -198,6 +198,8 @@ export const ordersText = {
     tickets,
     money: (minor: number, currency: string, method: PaymentMethod) =>
       `${formatMoney(minor, currency)} ${inMethod[method]}`,
+    now: (n: number, minor: number, currency: string) =>
+      `now ${tickets(n)} for ${formatMoney(minor, currency)}`,
     corrected: (from: string, to: string) => `${from} to ${to}`,
     tendered: (fromMinor: number, toMinor: number, currency: string) =>
       `${formatMoney(fromMinor, currency)} to ${formatMoney(toMinor, currency)}`,

@@ -86,7 +86,7 @@ export function BasketPanel() {
       ) : toldSale && toldSale.orderId === corrected ? (
         <CashCorrection sale={toldSale} />
       ) : done ? (
-        <ExchangedStrip done={done} />
+        <ExchangedStrip done={done} hasNext={hasNext} />
       ) : (
         toldSale && <LastSaleStrip key={toldSale.orderId} sale={toldSale} hasNext={hasNext} />
       )}

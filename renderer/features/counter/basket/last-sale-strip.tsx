@@ -11,6 +11,7 @@ import { orderPath } from '../../../ui/paths'
 import { basketText, counterText, formatMoney, stateWords, tenderText } from '../../../ui/text'
 import { keyOf } from '../keys/keys'
 import { useIsKeyPressed } from '../keys/use-is-key-pressed'
+import { BriefStrip } from './brief-strip'
 import { correctCash } from './correcting'
 
 /**
@@ -40,20 +41,14 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
   )
   const methods =
     sale.as === 'paid' ? tenderText.paidBy([...new Set(sale.back.map(({ method }) => method))]) : ''
-  // The next customer's tickets need the room.
   if (hasNext)
     return (
-      <section
-        role="status"
-        aria-label={counterText.lastSale}
-        className="flex h-6 shrink-0 items-center gap-1.5 border-line border-b bg-sunken px-4 text-ink-soft text-meta"
-      >
-        <span className="min-w-0 grow truncate">{titleOf(sale, timeZone)}</span>
-        <Link href={orderPath(orderId)} className="shrink-0 underline underline-offset-2 hover:text-ink">
-          {number}
-        </Link>
-        {hasChange && !isUnpaid && <span className="font-semibold text-ink tabular-nums">{sum}</span>}
-      </section>
+      <BriefStrip
+        label={counterText.lastSale}
+        title={titleOf(sale, timeZone)}
+        sum={hasChange && !isUnpaid ? formatMoney(changeMinor, currency) : ''}
+        {...{ orderId, number }}
+      />
     )
   return (
     <section

@@ -7,11 +7,12 @@ import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { orderPath } from '../../../ui/paths'
 import { exchangeText, formatMoney } from '../../../ui/text'
+import { BriefStrip } from '../basket/brief-strip'
 import { LostCard, Questions } from '../basket/lost-card'
 import { useIsKeyPressed } from '../keys/use-is-key-pressed'
 
 /** Shows the change or refund from the last exchange, until the next sale. */
-export function ExchangedStrip({ done }: { done: Exchanged }) {
+export function ExchangedStrip({ done, hasNext }: { done: Exchanged; hasNext: boolean }) {
   const { orderId, number, tickets, differenceMinor, changeMinor, back, reservedMinor, currency, checked } =
     done
   const isReserved = reservedMinor !== undefined
@@ -36,6 +37,8 @@ export function ExchangedStrip({ done }: { done: Exchanged }) {
   const title = isReserved ? exchangeText.reservation.done : exchangeText.done(tickets)
   // Cash is large, like a sale's change: the cashier says it aloud and counts it out.
   const isLarge = !useIsKeyPressed()
+  const sum = cashMinor > 0 ? formatMoney(cashMinor, currency) : ''
+  if (hasNext) return <BriefStrip label={title} {...{ title, orderId, number, sum }} />
   return (
     <section
       role="status"
@@ -54,14 +57,14 @@ export function ExchangedStrip({ done }: { done: Exchanged }) {
           {` · ${what}`}
         </p>
       </div>
-      {cashMinor > 0 && (
+      {sum && (
         <p
           className={classes(
             'shrink-0 text-ok tabular-nums',
             isLarge ? 'order-last basis-full text-change' : 'text-title',
           )}
         >
-          {formatMoney(cashMinor, currency)}
+          {sum}
         </p>
       )}
       <IconButton

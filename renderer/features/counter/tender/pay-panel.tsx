@@ -30,7 +30,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
   const panel = useTender(state => state.panel)
   const typed = useDesk(state => state.typed)
   const enter = useMeantEnter()
-  const [isCardOpen, setCardOpen] = useState(false)
+  const [problem, setProblem] = useState<string>()
   useEffect(() => clearDigits, [])
   const tender = typedTender(typed, totalMinor, currency)
   const isLocked = isBusy || isOff
@@ -40,7 +40,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
     // The counter would show the other customer's card first, and its Enter would confirm that one.
     const mustWait =
       tenders.some(({ method }) => method === 'card') && useTill.getState().sale.step === 'device'
-    setCardOpen(mustWait)
+    setProblem(mustWait ? tenderText.card.otherOpen : undefined)
     if (mustWait) return
     if (await onPay(tenders, cashOf(parts, currency).changeMinor)) useTender.end()
   }
@@ -66,13 +66,14 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
     [keyOf('split')]: open('split'),
     [keyOf('gift')]: open('gift'),
     'Alt+B': open('transfer'),
+    [keyOf('voucher')]: () => setProblem(tenderText.noCodeOnOrder),
   }
   const root = useOwnKeys(isLocked ? {} : { ...typingKeys(currency), ...(panel === 'notes' && ways) })
   return (
     <section ref={root} aria-label={counterText.tender} className="grid grid-cols-1 gap-1.5">
       <Doubt />
       {enter.refusal}
-      <Problem>{isCardOpen ? tenderText.card.otherOpen : undefined}</Problem>
+      <Problem>{problem}</Problem>
       {panel === 'notes' ? (
         <>
           <QuickNotes

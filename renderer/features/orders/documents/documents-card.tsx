@@ -62,5 +62,7 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
   )
 }
 
-const receiptName = ({ status, invoice }: Order) =>
-  status === 'reserved' && !invoice ? text.receipt.reserved : text.receipt.paid
+const receiptName = ({ status, invoice, payments }: Order) =>
+  text.receipt[
+    status !== 'reserved' || invoice ? 'paid' : payments.some(own => own.receipt) ? 'deposit' : 'reserved'
+  ]

@@ -1,23 +1,25 @@
 import { useEffect, useRef, useState } from 'react'
 import type { OrderView } from '#shared/contract/find-orders'
 import type { OrderStep } from '#shared/domain/order'
+import { useUser } from '../../../stores/session'
+import { useTerminal } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { ordersText } from '../../../ui/text/later'
-import { steps } from '../acts/steps'
 
-/** Says that somebody else changed the order while it was open. The page already shows the new state. */
+/** Says that somebody else, or another till, changed the order while it was open. The page already shows the new state. */
 export function ChangedElsewhere({ view: { order, people } }: { view: OrderView }) {
   const known = useRef(order.steps?.length ?? 0)
   const [news, setNews] = useState<OrderStep>()
-  const own = steps.store(state => ('step' in state ? state.step.operationId : undefined))
+  const username = useUser()?.username
+  const till = useTerminal(({ welcome }) => welcome?.terminalId)
 
   useEffect(() => {
     const all = order.steps ?? []
     const last = all.length > known.current ? all.at(-1) : undefined
     known.current = all.length
-    if (last && last.operationId !== own) setNews(last)
-  }, [order, own])
+    if (last && (last.by !== username || last.terminalId !== till)) setNews(last)
+  }, [order, username, till])
 
   if (!news) return null
   const { action, by, terminalId } = news

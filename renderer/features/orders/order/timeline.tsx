@@ -77,12 +77,16 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
   const differenceMinor = detailOf(record, 'exchange')?.differenceMinor
   const until = detailOf(record, 'reservation-extended')?.until
   const number = detailOf(record, 'swap')?.with
+  const changed = detailOf(record, 'reservation-changed')
   const any = detailOf(record, ...orderActionNames) ?? { alone: undefined }
   const word = 'lastWord' in any ? any.lastWord : undefined
   const reason =
     ('reason' in any && any.reason) || word?.reason || refunds.find(refund => refund.reason)?.reason
   return [
-    tickets !== undefined && detail.tickets(tickets),
+    tickets !== undefined &&
+      (changed?.totalMinor === undefined
+        ? detail.tickets(tickets)
+        : detail.now(tickets, changed.totalMinor, currency)),
     ...new Set(moved.slice(0, movesNamed).map(one => detail.moved(placeWords(one.from), placeWords(one.to)))),
     ...payments.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
     ...refunds.map(({ amountMinor, method, status }) =>

@@ -4,7 +4,6 @@ import { Link } from 'wouter'
 import type { DrawersState } from '#shared/contract/drawers'
 import { safe } from '#shared/drawer/shift'
 import { useDrawers } from '../../../stores/drawers'
-import { useTerminal } from '../../../stores/terminal'
 import { Button, IconButton } from '../../../ui/button'
 import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
@@ -85,14 +84,9 @@ function ChosenDay({ opening }: { opening: Period }) {
 
 function OneDay({ of, currency, drawers }: { of: string; currency: string; drawers: DrawersState }) {
   const { day, page, state, again } = useDay(of, currency, drawers)
-  const house = useTerminal(({ welcome }) => welcome?.venueName)
   return (
     <>
-      <ReportHead
-        title={text.title}
-        about={text.about}
-        when={[house, dayAndYear(of, 'UTC')].filter(Boolean).join(', ')}
-      >
+      <ReportHead title={text.title} about={text.about} when={dayAndYear(of, 'UTC')}>
         <CurrencyField currency={currency} currencies={[currency, ...(page?.currencies ?? [])]} />
         <Stamp page={page} onAgain={again} />
         <Button keys="Alt+P" className="print:hidden" onClick={() => window.print()}>

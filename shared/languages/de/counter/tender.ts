@@ -19,6 +19,8 @@ export const tenderText: Catalogue['tenderText'] = {
   inCash: 'Bar, gerundet',
   includes: name => `Inkl. ${name}`,
   off: (name, code) => (code ? `${name} · ${code}` : name),
+  noCodeOnOrder:
+    'Ein Code gilt nur im Warenkorb, vor dem Reservieren. Mit Alt+G nehmen Sie eine Geschenkkarte an.',
   card: {
     title: 'Kartenterminal',
     keyIn: amount => `${amount} am Kartenterminal eingeben`,

@@ -22,6 +22,8 @@ export const tenderText = {
   off: (name: string, code: string | undefined) => (code ? `${name} · ${code}` : name),
 
   // A card on its device
+  noCodeOnOrder:
+    'A code counts only in the basket, before the tickets are reserved. Alt+G takes a gift card.',
   card: {
     title: 'Card terminal',
     keyIn: (amount: string) => `Key ${amount} into the card terminal`,

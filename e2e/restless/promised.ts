@@ -41,7 +41,9 @@ function priceOf(promises: Glance['promises'], key: string): number | undefined 
  * the last look at the screen, which a quick cashier relies on.
  */
 export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | undefined {
-  if (seen.parts > 0) return undefined
+  // The form of a split takes digits and the ways to pay, wherever the focus is.
+  if (seen.parts > 0 || (!desk.field && seen.fields.some(({ label }) => label === opens.F10)))
+    return undefined
   if ('type' in does) return typedInto(desk, does.type)
   if ('click' in does && /^F[1-8]$/.test(does.click) && seen.isSelling && desk.card === 'none' && !desk.field)
     return priceKey(desk, does.click, priceOf(seen.promises, does.click))

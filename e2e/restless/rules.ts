@@ -87,7 +87,7 @@ function agrees({ now: { glance, desk, books } }: Judged): string | undefined {
 
 /** Whether the last-sale strip shows something false or outdated about the order. */
 function bannerLies({ status, totalMinor, payments }: Order, told: string): boolean {
-  if (/^Reserved|not paid yet/.test(told)) return status !== 'reserved'
+  if (/^Reserved|not paid yet/.test(told)) return status !== 'reserved' && status !== 'paying'
   const changes = payments.map(({ tenderedMinor = 0, amountMinor }) =>
     Math.max(0, tenderedMinor - amountMinor),
   )

@@ -1,5 +1,6 @@
 import { once } from 'node:events'
-import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
+import { connect, createServer, type Server, type Socket } from 'node:net'
+import { drawPorts } from '../cluster/local/ports'
 
 /** `requests`: from the client to the server; `answers`: the other way. */
 export type Direction = 'requests' | 'answers'
@@ -96,8 +97,9 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
     else server.resume()
   }
 
-  let server = await listen(accept, 0)
-  const { port } = server.address() as AddressInfo
+  // The system would lend a port of its own choice to an outgoing connection while the proxy refuses.
+  const [port = 0] = await drawPorts(1)
+  let server = await listen(accept, port)
   const cut = (chosen: (pair: Pair) => boolean = () => true) => {
     for (const pair of [...pairs].filter(chosen)) {
       // A socket that is already closing its side cannot be reset: Node then keeps its handle, and the process, for ever.

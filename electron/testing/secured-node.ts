@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -9,6 +8,7 @@ import { Etcd3, Range } from 'etcd3'
 import type { KeyPair } from '../cluster/certificates'
 import '../cluster/connection/no-name-for-addresses'
 import { obtainEtcd } from '../cluster/local'
+import { drawPorts } from '../cluster/local/ports'
 import { defaultCacheDir } from '../data-folder'
 import { quietLog } from './log'
 
@@ -62,7 +62,7 @@ export async function startSecuredNode(options: SecuredNodeOptions = {}): Promis
   if (quotaBytes !== undefined) secured.push(`--quota-backend-bytes=${quotaBytes}`)
 
   const scheme = certificate ? 'https' : 'http'
-  const [port, peerPort, webPort] = await freePorts()
+  const [port, peerPort, webPort] = await drawPorts(3)
   if (hidesMeasurements) secured.push(`--listen-client-http-urls=${scheme}://127.0.0.1:${webPort}`)
   const [endpoint, peer] = [`${scheme}://127.0.0.1:${port}`, `http://127.0.0.1:${peerPort}`]
   const node = spawn(
@@ -102,16 +102,6 @@ async function untilServing(log: NodeJS.ReadableStream): Promise<void> {
       })
       .on('close', () => reject(new Error(`etcd did not start: ${said.slice(-3).join('\n')}`)))
   })
-}
-
-async function freePorts(): Promise<number[]> {
-  const servers = [createServer(), createServer(), createServer()].map(server =>
-    server.listen(0, '127.0.0.1'),
-  )
-  await Promise.all(servers.map(server => once(server, 'listening')))
-  const ports = servers.map(server => (server.address() as AddressInfo).port)
-  await Promise.all(servers.map(server => once(server.close(), 'close')))
-  return ports
 }
 
 /** Changes other users' permissions, as root. */

@@ -19,7 +19,7 @@ import type { Approved } from '../services/selling/seller'
 import { type Expiry, keepTime } from '../services/selling/time/expiry'
 import { createPasswordKeeper } from '../services/users/password-keeper'
 import { createPins } from '../services/users/pins'
-import { caughtUp } from './caught-up'
+import { caughtUp, withHeartbeat } from './caught-up'
 import type { TestCluster } from './cluster'
 import { smallHouse } from './house'
 import { quietLog } from './log'
@@ -69,6 +69,8 @@ export async function startTerminal(
   const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'box-office-terminal-')))
   const connection = cluster.connection(namespace, { seed: id, ...(endpoints && { endpoints }) })
   const replica = createReplica({ connection, log: quietLog, now: () => clock.now() })
+  const reached = replica.reached.bind(replica)
+  replica.reached = revision => withHeartbeat(connection, reached(revision))
   const book = createBook({ connection, terminalId: id, clock, ...(version && { version }) })
   const parts = { connection, replica, terminalId: id, clock, book, log: quietLog }
   const { provisionalCounts, givenNumbers } = keptIn(dataDir)
@@ -140,7 +142,7 @@ export async function startTerminal(
       replica.close()
       connection.close()
     },
-    caughtUp: () => caughtUp(connection, replica),
+    caughtUp: () => caughtUp(connection, { reached }),
     async [Symbol.asyncDispose]() {
       expiry.close()
       customers.close()

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { MailServer } from '#shared/domain/mail'
 import { auditKeyspace } from '../../audit/audit-keyspace'
+import { drawPorts } from '../../cluster/local/ports'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { admin, openMailHouse } from '../../testing/mail-house'
 import {
-  freePorts,
   hasMailServers,
   needsMailServers,
   startMailServer,
@@ -156,7 +156,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
   it('sends at once what has failed, when the setting is mended', async () => {
     await using house = await openMailHouse()
     const till = await house.startTill()
-    const [closed = 0] = await freePorts(1)
+    const [closed = 0] = await drawPorts(1)
     await till.use(plainAt(closed))
     const message = await house.queue()
     await poll(message.stored).toMatchObject({ state: 'waiting', problem: { cause: 'unreachable' } })
@@ -211,7 +211,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
       return [sending?.cause, mailbox?.cause]
     }
     const mailbox = undefined
-    const [closed = 0] = await freePorts(1)
+    const [closed = 0] = await drawPorts(1)
     expect(await tried({})).toEqual([undefined, undefined])
     expect(await tried({ encryption: 'tls', port: server.ports.tls, mailbox })).toEqual([
       undefined,

@@ -1,5 +1,6 @@
 import { once } from 'node:events'
-import { type AddressInfo, createServer, type Socket } from 'node:net'
+import { createServer, type Socket } from 'node:net'
+import { drawPorts } from '../../cluster/local/ports'
 
 /**
  * A printer's network port on loopback. It serves one connection; the data of others waits until that one is closed.
@@ -20,8 +21,8 @@ export async function openPort(on: { packet(bytes: Uint8Array): void; hangUp(): 
     })
     serve()
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const { port } = server.address() as AddressInfo
+  const [port = 0] = await drawPorts(1)
+  await once(server.listen(port, '127.0.0.1'), 'listening')
 
   return {
     number: port,

@@ -2,13 +2,14 @@ import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
-import { type AddressInfo, connect, createServer } from 'node:net'
+import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import PostalMime, { type Email } from 'postal-mime'
 import type { MailServer } from '#shared/domain/mail'
 import { makeAuthority, makeNodeCertificate } from '../../cluster/certificates'
+import { drawPorts } from '../../cluster/local/ports'
 import { account, dovecotConfiguration, eximConfiguration, type Places } from './configuration'
 
 export { account }
@@ -35,7 +36,7 @@ export interface TestMailServer extends AsyncDisposable {
 /** Starts Exim and Dovecot with their own configuration, in a temporary folder and on free ports of the loopback. */
 export async function startMailServer(): Promise<TestMailServer> {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-mail-'))
-  const [starttls = 0, tls = 0, imap = 0] = await freePorts(3)
+  const [starttls = 0, tls = 0, imap = 0] = await drawPorts(3)
   const places = { folder, ports: { starttls, tls, imap } }
   const validity = { from: new Date(Date.now() - 3_600_000), until: new Date(Date.now() + 86_400_000) }
   const authority = await makeAuthority('Test mail', validity)
@@ -94,14 +95,6 @@ export async function startMailServer(): Promise<TestMailServer> {
     beReady: () => writeFile(inFolder('ready'), ''),
     [Symbol.asyncDispose]: stop,
   }
-}
-
-export async function freePorts(count: number): Promise<number[]> {
-  const probes = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
-  await Promise.all(probes.map(probe => once(probe, 'listening')))
-  const ports = probes.map(probe => (probe.address() as AddressInfo).port)
-  await Promise.all(probes.map(probe => once(probe.close(), 'close')))
-  return ports
 }
 
 const isListening = (port: number) =>

@@ -90,12 +90,12 @@ export const faults: Readonly<Record<string, Fault>> = {
     edits: [
       {
         file: 'renderer/features/counter/tender/split-panel.tsx',
-        now: "useDesk.setState({ typed: '' })\n      onPay(parts)",
+        now: 'clearDigits()\n        onPay(parts)',
         was: 'onPay(parts)',
       },
       {
         file: 'renderer/features/counter/desk.ts',
-        now: "if (isTillInUse(before) && !isTillInUse(now)) useDesk.setState({ typed: '' })",
+        now: 'if (isTillInUse(before) && !isTillInUse(now)) clearDigits()',
         was: '',
       },
     ],

@@ -91,7 +91,8 @@ function bannerLies({ status, totalMinor, payments }: Order, told: string): bool
   const changes = payments.map(({ tenderedMinor = 0, amountMinor }) =>
     Math.max(0, tenderedMinor - amountMinor),
   )
-  const true_ = [totalMinor, ...payments.map(({ tenderedMinor = 0 }) => tenderedMinor), ...changes]
+  const changeMinor = changes.reduce((all, own) => all + own, 0)
+  const true_ = [totalMinor, changeMinor, totalMinor + changeMinor]
   const sums = [...told.matchAll(/€([\d,]+(?:\.\d\d)?)/g)].map(
     ([, sum = '']) => Number(sum.replace(',', '')) * 100,
   )

@@ -87,8 +87,9 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   const documents = documentsOf({
     ...options,
     signer: ticketKey.signer,
-    isCopy: order => isReceiptCopy({ ...options, journal }, order),
-    handOut: order => spool.handedOut(jobOf(options, order, [], { receipt: true })),
+    isCopy: (order, isRefund) => isReceiptCopy({ ...options, journal }, order, isRefund),
+    handOut: (order, isRefund) =>
+      spool.handedOut(jobOf(options, order, [], { receipt: true, ...(isRefund && { isRefund }) })),
   })
   const epoch = randomUUID()
   let changes = 0

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/domain/ids'
 import { seatMinor, sellSeats, startPrintingTill } from '../../testing/printing-till'
@@ -28,3 +29,28 @@ it('gives out each receipt once as the original, on the roll or as a document, a
   await page.paper.pdf({ orderId: order.orderId, what: 'receipt' })
   expect(await markOfNext(order.orderId)).toBe('COPY')
 })
+
+it.skipIf(spawnSync('pdftotext', ['-v']).error)(
+  'keeps the original of a refund’s receipt when the order’s is opened (needs pdftotext)',
+  async () => {
+    await using till = await startPrintingTill({ printsTickets: false })
+    const { page } = till
+    // A printer would print the refund's receipt by itself.
+    await page.paper.setPrinter({ operationId: newId(), printer: null })
+    const { orderId, lines } = (await sellSeats(page, 0, 1)).order
+    const places = lines.slice(1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+    await page.orders.refund({
+      orderId,
+      operationId: newId(),
+      places,
+      amountMinor: seatMinor,
+      to: { method: 'cash' },
+    })
+    async function isCopy(what: 'receipt' | 'refund') {
+      const input = Buffer.from((await page.paper.pdf({ orderId, what })).base64, 'base64')
+      return spawnSync('pdftotext', ['-', '-'], { input, encoding: 'utf8' }).stdout.includes('COPY')
+    }
+    await isCopy('receipt')
+    expect([await isCopy('refund'), await isCopy('refund')]).toEqual([false, true])
+  },
+)

@@ -7,7 +7,7 @@ import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeysWait } from '../../ui/next-screen'
 import { closeOverlay } from '../../ui/overlay'
-import { approvalText, appText } from '../../ui/text'
+import { approvalText, appText, commonText } from '../../ui/text'
 import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
 import { OverlayDialog } from '../overlay-dialog'
@@ -29,7 +29,7 @@ export function CashierDialog() {
         <>
           {answer && <p className="text-ink-soft">{text.nobody}</p>}
           <Button size="touch" keys="Escape" onClick={closeOverlay}>
-            {appText.keySheet.close}
+            {commonText.close}
           </Button>
         </>
       )}

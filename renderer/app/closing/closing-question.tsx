@@ -12,23 +12,27 @@ import { useAction } from '../../ui/use-action'
 
 const stayOpen = async () => void (await terminal.system.stayOpen({}))
 
-async function end() {
-  await terminal.system.end({})
-  window.close()
-}
-
 /** Every window shows the question, and one answer closes them all. */
 const windows = new BroadcastChannel('ticketcd.closing')
-windows.onmessage = close
+windows.onmessage = hide
 
-async function close() {
-  await Promise.race([leaveBasket(), new Promise(resolve => setTimeout(resolve, leavingMs))])
+const keepBasket = () => Promise.race([leaveBasket(), new Promise(resolve => setTimeout(resolve, leavingMs))])
+
+async function hide() {
+  await keepBasket()
   window.close()
 }
 
-function hide() {
+function hideAll() {
   windows.postMessage('close')
-  void close()
+  void hide()
+}
+
+async function end() {
+  windows.postMessage('close')
+  await keepBasket()
+  await terminal.system.end({})
+  window.close()
 }
 
 /** Shown when somebody quits, or closes the last window of the till that runs the nodes. */
@@ -55,7 +59,7 @@ export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
             <Button kind="danger" onClick={() => void run(end)}>
               {text.end}
             </Button>
-            <Button onClick={hide}>{text.hide}</Button>
+            <Button onClick={hideAll}>{text.hide}</Button>
             <Button kind="primary" busy={busy} autoFocus onClick={() => void run(stayOpen)}>
               {text.stay}
             </Button>

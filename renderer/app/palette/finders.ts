@@ -4,6 +4,7 @@ import { terminal } from '../../transport'
 import { dayAndTime } from '../../ui/dates'
 import type { Finder } from '../../ui/finder'
 import { counterPath, orderPath, personPath } from '../../ui/paths'
+import { refundedOf, statusWords } from '../../ui/status-tag'
 import { commonText, formatMoney, paletteText } from '../../ui/text'
 
 /** Enough results of one kind to choose from; typing more narrows the search. */
@@ -38,7 +39,18 @@ const orders = (heading: string, isOpen: boolean): Finder => ({
     return rows
       .filter(({ status }) => (status === 'reserved') === isOpen)
       .slice(0, mostOfAKind)
-      .map(({ orderId, number, buyer, customerName, events: [event], totalMinor, currency }) => {
+      .map(row => {
+        const {
+          orderId,
+          number,
+          status,
+          buyer,
+          customerName,
+          events: [event],
+          totalMinor,
+          currency,
+        } = row
+        const refunded = refundedOf(row)
         const name = customerName ?? buyer?.name
         const sum = formatMoney(totalMinor, currency)
         return {
@@ -47,7 +59,11 @@ const orders = (heading: string, isOpen: boolean): Finder => ({
           detail: [event && when(event.eventStart), event?.eventName, name && number]
             .filter(Boolean)
             .join(' · '),
-          aside: isOpen ? paletteText.reserved(sum) : sum,
+          aside: isOpen
+            ? paletteText.reserved(sum)
+            : status === 'sold' && !refunded
+              ? sum
+              : `${sum} · ${statusWords(status, refunded)}`,
           path: orderPath(orderId),
         }
       })

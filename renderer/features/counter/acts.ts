@@ -18,12 +18,13 @@ import { type Adding, noSuchPriceNotice, noticeOf, type Remedy } from '../../til
 import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
 import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
 import { type PlaceId, placeOf } from '../../till/rules/places'
+import { isTillInUse } from '../../till/till-store'
 import { unlessDoubtful } from '../../ui/doubt'
 import { changeDoubt } from '../../ui/odd-change'
 import { isStrayEnter } from '../../ui/stray-enter'
 import { counterText, named } from '../../ui/text'
 import { type Choice, currentChoice } from './choice'
-import { useDesk } from './desk'
+import { clearDigits, useDesk } from './desk'
 import {
   exchangeAndGiveBack,
   exchangeForCash,
@@ -75,11 +76,11 @@ function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
   const { totalMinor, currency } = currentBill()
   const meant = typedCount(typed, { totalMinor, currency })
   if (meant.means === 'count' || meant.means === 'cash') {
-    if (meant.means === 'count') useDesk.setState({ typed: '' })
+    if (meant.means === 'count') clearDigits()
     add({ ...wish, count: meant.means === 'count' ? meant.count : 1 })
     return
   }
-  useDesk.setState({ typed: '' })
+  clearDigits()
   notify(countNotice(meant, typed, wish, currentChoice()?.house.event.currency))
 }
 
@@ -190,7 +191,7 @@ async function refusePrice(
   const { typed } = useDesk.getState()
   const { totalMinor, currency } = currentBill()
   const meant = typedCount(typed, { totalMinor, currency })
-  if (meant.means !== 'cash') useDesk.setState({ typed: '' })
+  if (meant.means !== 'cash') clearDigits()
   const prices = choice.offers.flatMap(offer => offer.type.prices)
   const party = prices.find(own => own.priceType === priceType)?.party ?? 1
   const priceTypes = Array<string>(party * ('count' in meant ? meant.count : 1)).fill(priceType)
@@ -229,7 +230,10 @@ export function confirm(): void {
   if (useTill.getState().sale.step === 'not-sold') payments.moneyReturned()
   else if (notice?.remedy) remedy(notice.remedy)
   else if (isStrayEnter() && currentBill().itemCount > 0) notify({ tone: 'warn', ...counterText.strayEnter })
-  else {
+  else if (typed !== '' && !isTillInUse(useTill.getState()) && !exchangeNow()) {
+    clearDigits()
+    notify({ tone: 'warn', ...counterText.nothingToPay })
+  } else {
     const { totalMinor, currency, exchange } = currentBill()
     if (exchange && totalMinor <= 0) {
       if (canChange()) exchangeAndGiveBack()
@@ -253,7 +257,7 @@ export function payCash(tenderedMinor: number): void {
       useDesk.setState({ typed: changeMinor >= 0 ? '' : amountText(tenderedMinor, currency) })
       if (changeMinor >= 0) void payments.pay(tenderedMinor)
     },
-    () => useDesk.setState({ typed: '' }),
+    clearDigits,
   )
 }
 
@@ -304,7 +308,7 @@ function sellAt({ totalMinor, tenderedMinor, currency }: Remedy & { does: 'sell-
   // Use the amount typed since the notice appeared, else the cash handed over before.
   const given =
     typed !== '' && tender.says === 'enough' ? tender.tenderedMinor : inCash(tenderedMinor, currency)
-  useDesk.setState({ typed: '' })
+  clearDigits()
   void payments.pay(given, totalMinor)
 }
 
@@ -341,7 +345,7 @@ export function back(): void {
   const focused = document.activeElement
   const isElsewhere = focusPlace(focused) === 'text' && !focused?.matches(cashField)
   if (isElsewhere && focused instanceof HTMLElement) focused.blur()
-  else if (typed !== '') useDesk.setState({ typed: '' })
+  else if (typed !== '') clearDigits()
   else if (notice) notify(undefined)
   else if (line) useDesk.setState({ line: undefined })
   else if (focused instanceof HTMLElement && focused !== document.body) focused.blur()

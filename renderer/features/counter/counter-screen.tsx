@@ -13,7 +13,7 @@ import { ExchangeStrip } from './exchange/parts'
 import { HousePanel } from './house/house-panel'
 import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
-import { leaveEvent } from './seating/seat-keys'
+import { enterEvent } from './seating/seat-keys'
 import { Exercises } from './training/exercises'
 
 const DrawerLine = loadedLater(async () => (await import('./drawer/drawer-line')).DrawerLine)
@@ -36,7 +36,7 @@ export function CounterScreen() {
   useEventInFront(eventId, open)
   useEffect(() => {
     if (eventId === undefined) return
-    leaveEvent()
+    enterEvent(eventId)
     showHouse(eventId)
   }, [eventId])
   useEffect(resumeTill, [])

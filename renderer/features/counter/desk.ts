@@ -60,6 +60,8 @@ const clearDesk: DeskState = {
 
 export const useDesk = create<DeskState>(() => clearDesk)
 
+export const clearDigits = (): void => useDesk.setState({ typed: '' })
+
 /** Clears the choices made for the previous event. */
 export function clearChoice(): void {
   const { typed, asking, isWalking } = useDesk.getState()
@@ -75,7 +77,10 @@ export function followTill(onNextCustomer: () => void): () => void {
   const stops = [
     useTill.subscribe((now, before) => {
       // Digits end with their sale.
-      if (isTillInUse(before) && !isTillInUse(now)) useDesk.setState({ typed: '' })
+      if (isTillInUse(before) && !isTillInUse(now)) clearDigits()
+      // At an empty basket they were a count. If no price key has used it, it must not become the guest's cash.
+      const isByPriceKey = now.picks.length + useDesk.getState().asking.length > 0
+      if (!isTillInUse(before) && isTillInUse(now) && !isByPriceKey) clearDigits()
       if (before.orderId !== undefined && now.orderId === undefined && !isTillInUse(now)) onNextCustomer()
     }),
     useExchange.subscribe((now, before) => {
@@ -86,5 +91,5 @@ export function followTill(onNextCustomer: () => void): () => void {
       if (now.gathering !== before.gathering && now.gathering) undoing.goOn()
     }),
   ]
-  return allOf([...stops, () => useDesk.setState({ typed: '' })])
+  return allOf([...stops, clearDigits])
 }

@@ -115,6 +115,9 @@ export const ordersText: Catalogue['ordersText'] = {
     did: (minor, currency) => `Die Reservierung kostet jetzt ${formatMoney(minor, currency)}`,
     depositCounts: isNow =>
       `Die Anzahlung wird auf die ${isNow ? 'jetzt abgeholten' : 'späteren'} Tickets angerechnet.`,
+    allChosen: 'Das sind alle Tickets. Wählen Sie weniger, oder kassieren Sie alle mit Alt+T.',
+    depositTooLarge:
+      'Die Anzahlung ist höher als jeder der beiden Teile. Wählen Sie mehr Tickets oder weniger.',
     splitWhy: 'Aus der Reservierung werden zwei, auf denselben Namen.',
     later: n => `${tickets(n)} später`,
     takeNow: n => `Weiter: ${tickets(n)} kassieren`,
@@ -134,7 +137,7 @@ export const ordersText: Catalogue['ordersText'] = {
     `${formatMoney(minor, currency)} gegeben, ${formatMoney(changeMinor, currency)} Rückgeld`,
   lastFour: digits => `•••• ${digits}`,
   paymentStatus: {
-    pending: 'noch keine Antwort',
+    pending: 'noch offen',
     captured: undefined,
     refunded: 'erstattet',
     'refund-due': 'zu erstatten',
@@ -147,6 +150,7 @@ export const ordersText: Catalogue['ordersText'] = {
     sold: 'Verkauft',
     reserved: 'Reserviert',
     invoiced: 'In Rechnung gestellt',
+    begun: 'Verkauf begonnen',
     'payment-begun': 'Kartenzahlung begonnen',
     sale: 'Bezahlt',
     deposit: 'Angezahlt',
@@ -233,7 +237,7 @@ export const ordersText: Catalogue['ordersText'] = {
     seats: 'Andere Plätze oder ein anderer Termin.',
     note: 'Für alle, die den Auftrag öffnen.',
     deposit: 'Ein Teil jetzt, der Rest später.',
-    settle: 'Das Terminal gab keine Antwort. Was geschah?',
+    settle: 'Die Kartenzahlung ist noch offen. Wie endete sie?',
     'paid-back': 'Das Geld jetzt zurückgeben.',
     reprint: 'Alle oder einige. Die alten werden ungültig.',
     refund: 'Alle oder einige Tickets, jede Zahlart.',
@@ -327,6 +331,8 @@ export const ordersText: Catalogue['ordersText'] = {
     'not-charged': { name: 'Nicht belastet', hint: 'Der Auftrag bleibt, wie er ist.' },
     'refund-due': { name: 'Karte belastet', hint: 'Nichts wurde umgetauscht: Das Geld ist zu erstatten.' },
   },
+  cashBeside: (minor, currency) =>
+    `Wurde die Karte belastet, werden auch ${formatMoney(minor, currency)} in bar gebucht: Sie gehören in die Kassenlade.`,
   whoseWord: 'Woher wissen Sie das?',
   words: { device: 'Aus Anzeige oder Beleg des Terminals', supervisor: 'Ich habe nachgesehen' },
   reprintWhy:

@@ -127,6 +127,8 @@ export const ordersText = {
     did: (minor: number, currency: string) => `The reservation now costs ${formatMoney(minor, currency)}`,
     depositCounts: (isNow: boolean): string =>
       `The deposit is taken off the ${isNow ? 'tickets that are collected now' : 'later tickets'}.`,
+    allChosen: 'These are all of its tickets. Choose fewer, or press Alt+T to take the money for all.',
+    depositTooLarge: 'The deposit is more than either part costs. Choose more tickets, or fewer.',
     splitWhy: 'The reservation becomes two, under the same name.',
     later: (n: number) => `${tickets(n)} later`,
     takeNow: (n: number) => `Go on to pay ${tickets(n)}`,
@@ -146,7 +148,7 @@ export const ordersText = {
     `${formatMoney(minor, currency)} given, ${formatMoney(changeMinor, currency)} change`,
   lastFour: (digits: string) => `•••• ${digits}`,
   paymentStatus: {
-    pending: 'no answer yet',
+    pending: 'still open',
     captured: undefined,
     refunded: 'paid back',
     'refund-due': 'due back',
@@ -160,6 +162,7 @@ export const ordersText = {
     sold: 'Sold',
     reserved: 'Reserved',
     invoiced: 'Put on an invoice',
+    begun: 'Sale begun',
     'payment-begun': 'Card payment started',
     sale: 'Paid',
     deposit: 'Deposit paid',
@@ -190,7 +193,7 @@ export const ordersText = {
     'seats-moved': 'Moved with the performance to a new plan',
     'brought-back': 'Recovered after the cluster had lost it',
   } satisfies Record<
-    'sold' | 'reserved' | 'invoiced' | Exclude<OrderActionName, 'reservation' | 'invoice-issued'>,
+    'sold' | 'reserved' | 'invoiced' | 'begun' | Exclude<OrderActionName, 'reservation' | 'invoice-issued'>,
     string
   > as Record<string, string>,
   otherStep: 'Changed',
@@ -258,7 +261,7 @@ export const ordersText = {
     seats: 'Other seats, or another date.',
     note: 'For whoever opens this order next.',
     deposit: 'A part now, the rest later.',
-    settle: 'The card terminal gave no answer. Say what it did.',
+    settle: 'The card payment is still open. Say how it ended.',
     'paid-back': 'Give the money back now.',
     reprint: 'All or some. The old tickets become invalid.',
     refund: 'All or some tickets, any payment method.',
@@ -352,6 +355,8 @@ export const ordersText = {
     'not-charged': { name: 'It did not charge', hint: 'The order stays as it is.' },
     'refund-due': { name: 'It charged the card', hint: 'Nothing was exchanged: the money is due back.' },
   },
+  cashBeside: (minor: number, currency: string) =>
+    `If the card was charged, ${formatMoney(minor, currency)} cash is booked with it: see that it goes into the drawer.`,
   whoseWord: 'How do you know?',
   words: { device: 'From the card terminal’s display or slip', supervisor: 'I looked it up' },
   reprintWhy:

@@ -51,9 +51,9 @@ export function documentsOf(options: {
   signer(): Signer
   readOrder(orderId: string): Promise<Order>
   /** Whether the order's receipt has to be marked as a copy. */
-  isCopy(order: Order): boolean
+  isCopy(order: Order, isRefund: boolean): boolean
   /** Notes that the original of the order's receipt leaves the till as a document. */
-  handOut(order: Order): Promise<void>
+  handOut(order: Order, isRefund: boolean): Promise<void>
 }): Documents {
   const { replica, book, signing, signer, readOrder, isCopy, handOut } = options
   const houseOf = (order: Order) => {
@@ -71,7 +71,7 @@ export function documentsOf(options: {
   const receiptOf = async (
     order: Order,
     refund?: { number?: string | undefined },
-    asCopy = isCopy(order),
+    asCopy = isCopy(order, refund !== undefined),
   ): Promise<BillPaper> => {
     const house = houseOf(order)
     return {
@@ -86,8 +86,8 @@ export function documentsOf(options: {
     receiptOf(
       order,
       refund,
-      isCopy(order) ||
-        (await handOut(order).then(
+      isCopy(order, refund !== undefined) ||
+        (await handOut(order, refund !== undefined).then(
           () => false,
           () => true,
         )),

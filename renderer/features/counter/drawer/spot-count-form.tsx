@@ -6,7 +6,7 @@ import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { unlessDoubtful } from '../../../ui/doubt'
 import { MoneyField } from '../../../ui/money-field'
 import { counterText, formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
@@ -57,7 +57,6 @@ export function SpotCountForm({ shift, onLeave }: { shift: Shift; onLeave(): voi
         currency={currency}
         autoFocus
       />
-      <Doubt />
       <FormFoot
         failure={action.state.status === 'failed' ? failureSentence(action.state.failure) : undefined}
         onLeave={onLeave}

@@ -5,7 +5,7 @@ import { currentBill, exchanging, notify, useExchange, useTill } from '../../../
 import { stillWanted } from '../../../till/rules/exchange-bill'
 import { orderPath } from '../../../ui/paths'
 import { exchangeText } from '../../../ui/text'
-import { useDesk } from '../desk'
+import { clearDigits } from '../desk'
 import { checkTerms } from '../prices/terms-met'
 
 /** The exchange that this counter works on at this moment. */
@@ -33,7 +33,7 @@ export function settleExchange(settlement: Partial<Settlement>, isSure = false):
   const exchange = exchangeNow()
   if (!exchange || currentBill().ticketCount === 0 || !checkTerms()) return
   if (!isSure && !isMeant(() => settleExchange(settlement, true))) return
-  useDesk.setState({ typed: '' })
+  clearDigits()
   void exchanging.settle({ payments: [], ...settlement })
 }
 

@@ -6,13 +6,13 @@ import { noticeOf } from '../../../till/rules/notices'
 import { basketText } from '../../../ui/text'
 import { canChange } from '../acts'
 import { closeTool } from '../basket/basket-tool'
-import { useDesk } from '../desk'
+import { clearDigits, useDesk } from '../desk'
 
 /** Adds an article, as many times as the digits say that were typed before anything else was chosen. */
 export function addArticle(article: Omit<Piece, 'kind'>): void {
   const { typed } = useDesk.getState()
   const isCount = currentBill().itemCount === 0 && /^[1-9]\d{0,2}$/.test(typed)
-  if (isCount) useDesk.setState({ typed: '' })
+  if (isCount) clearDigits()
   addGoods(Array(isCount ? Number(typed) : 1).fill({ ...article, kind: 'article' }))
 }
 

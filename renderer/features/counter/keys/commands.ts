@@ -24,7 +24,7 @@ import { toggleTool } from '../basket/basket-tool'
 import { correctCash } from '../basket/correcting'
 import { nextTicketLanguage } from '../basket/ticket-language'
 import { currentChoice } from '../choice'
-import { useDesk } from '../desk'
+import { clearDigits, useDesk } from '../desk'
 import { toggleQuestion, trayInOrOut } from '../drawer/acts'
 import { nextPerformance } from '../events/next-performance'
 import { searchFieldId } from '../events/search-field'
@@ -106,7 +106,7 @@ function sayWhyNot(need: SaidNeed): void {
   const { notice } = useNotice.getState()
   const why = counterText.keyNeeds[need]
   // Digits before a refused price key must not become cash.
-  if (need === 'answer') useDesk.setState({ typed: '' })
+  if (need === 'answer') clearDigits()
   // An open question stays.
   const isQuestion = notice?.remedy !== undefined || notice?.others !== undefined
   notify(isQuestion ? { ...notice, next: why } : { tone: 'warn', what: why, next: '' })

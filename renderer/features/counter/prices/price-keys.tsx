@@ -99,7 +99,8 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
 function useTypedCount(): string | undefined {
   const typed = useDesk(state => state.typed)
   const { itemCount } = useBill()
-  return itemCount === 0 && /^\d+$/.test(typed) ? typed : undefined
+  const isOpen = useTill(({ sale }) => sale.step === 'open')
+  return isOpen && itemCount === 0 && /^\d+$/.test(typed) ? typed : undefined
 }
 
 /** A price's terms in the little room that a key has: the size of its party, or `10+`. */

@@ -12,8 +12,10 @@ import { offerForZone, priceFor } from '../../../till/rules/offers'
 import { listedPrice } from '../../../till/rules/picks'
 import { type PlaceId, placeOf } from '../../../till/rules/places'
 import type { Wish } from '../../../till/rules/wishes'
+import { isTillInUse } from '../../../till/till-store'
 import { type Choice, currentChoice } from '../choice'
 import { clearChoice, type Gathering, type Group, useDesk } from '../desk'
+import { exchangeNow } from '../exchange'
 import { finder } from './find-seats'
 import { givenBack } from './give-back'
 import { chosenByHand, groupLines, groupOf, sameWish, seatingIn, seatsBeside } from './seat-group'
@@ -36,10 +38,17 @@ export function groupSize(): number {
   return groupLines(group).length + wished
 }
 
-/** On a switch of event: holds the seats still gathered for the old event, and clears all other choices. */
-export function leaveEvent(): void {
+let shownEventId: string | undefined
+
+/**
+ * On showing an event: holds the seats still gathered for the event before, and clears all other choices. A cashier who
+ * comes back to her sale from another screen keeps its zone and its group.
+ */
+export function enterEvent(eventId: string): void {
+  const isSameSale = eventId === shownEventId && isTillInUse(useTill.getState()) && !exchangeNow()
+  shownEventId = eventId
   holdNow()
-  clearChoice()
+  if (!isSameSale) clearChoice()
 }
 
 /** Requests `count` more seats at a price, together with the seats that the keys chose before. */

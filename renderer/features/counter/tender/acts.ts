@@ -1,6 +1,6 @@
 import { currentBill, devicePayments, payments, useTill } from '../../../till/page-till'
 import { closeTool } from '../basket/basket-tool'
-import { useDesk } from '../desk'
+import { clearDigits } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
 import { checkTerms } from '../prices/terms-met'
 import { sellingNow } from '../use-selling'
@@ -38,7 +38,7 @@ export function payByCard(): void {
     exchangeByCard()
     return
   }
-  useDesk.setState({ typed: '' })
+  clearDigits()
   const { totalMinor } = currentBill()
   // A total of zero needs no card device.
   const tender =
@@ -52,7 +52,7 @@ export function payByCard(): void {
 export function togglePanel(panel: Panel): void {
   const isOpen = useTender.getState().panel === panel
   if (!isOpen && !canTender()) return
-  useDesk.setState({ typed: '' })
+  clearDigits()
   closeTool()
   showPanel(isOpen ? 'notes' : panel)
 }

@@ -9,7 +9,7 @@ import { unlessDoubtful } from '../../../ui/doubt'
 import { loadedLater } from '../../../ui/loaded-later'
 import { changeDoubt } from '../../../ui/odd-change'
 import { formatMoney, tenderText } from '../../../ui/text'
-import { useDesk } from '../desk'
+import { clearDigits, useDesk } from '../desk'
 import { CardFrame } from './card-frame'
 import { typedTender } from './cash'
 import { CashReceived } from './cash-received'
@@ -135,10 +135,14 @@ function Instead({ payment }: { payment: DevicePayment }) {
   const payCash = () => {
     if (tender.says !== 'enough') return
     const { tenderedMinor, changeMinor } = tender
-    unlessDoubtful(changeDoubt(changeMinor, currency), () => {
-      useDesk.setState({ typed: '' })
-      void devicePayments.payInstead([{ method: 'cash', amountMinor: cardMinor, tenderedMinor }])
-    })
+    unlessDoubtful(
+      changeDoubt(changeMinor, currency),
+      () => {
+        clearDigits()
+        void devicePayments.payInstead([{ method: 'cash', amountMinor: cardMinor, tenderedMinor }])
+      },
+      clearDigits,
+    )
   }
   const letGo = () => void devicePayments.say('not-charged')
   const inParts = () => showPanel('split')
@@ -198,6 +202,11 @@ function WasItCharged({ payment }: { payment: DevicePayment }) {
     >
       <p className="truncate font-semibold">{payment.label}</p>
       <CardsOfSale payment={payment} is="unanswered" />
+      {payment.cashMinor > 0 && (
+        <p className="font-semibold text-meta">
+          {text.besideUnanswered(formatMoney(payment.cashMinor, payment.currency))}
+        </p>
+      )}
       <Answer
         keys="Alt+Y"
         name={text.yes}

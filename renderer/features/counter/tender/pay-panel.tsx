@@ -9,7 +9,7 @@ import { changeDoubt } from '../../../ui/odd-change'
 import { QuickNotes } from '../../../ui/quick-notes'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { useMeantEnter } from '../../../ui/use-meant-enter'
-import { useDesk } from '../desk'
+import { clearDigits, useDesk } from '../desk'
 import { keyOf } from '../keys/keys'
 import { typedTender } from './cash'
 import { CashReceived } from './cash-received'
@@ -21,7 +21,6 @@ import { typingKeys } from './typing-keys'
 import { useOwnKeys } from './use-own-keys'
 import { WayButton } from './ways'
 
-const clearDigits = () => useDesk.setState({ typed: '' })
 const forms = ['split', 'gift', 'transfer'] as const
 
 /** The counter's ways to pay, with its keys, for money that is taken on an order's page. */

@@ -5,7 +5,7 @@ import { Button, IconButton } from '../../../ui/button'
 import { unlessDoubtful } from '../../../ui/doubt'
 import { changeDoubt } from '../../../ui/odd-change'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
-import { useDesk } from '../desk'
+import { clearDigits, useDesk } from '../desk'
 import { Problem, TenderPanel } from './panel'
 import { GiftCode, TransferReference } from './part-forms'
 import { cashOf, dueMinor, fitted, type Part, withCashHanded, withPart } from './split'
@@ -77,13 +77,17 @@ export function SplitPanel(props: {
   }
   const sell = () => {
     if (!isPaid || !withHanded || isBusy) return
-    unlessDoubtful(changeDoubt(cashOf(parts, currency).changeMinor, currency), () => {
-      useDesk.setState({ typed: '' })
-      onPay(parts)
-    })
+    unlessDoubtful(
+      changeDoubt(cashOf(parts, currency).changeMinor, currency),
+      () => {
+        clearDigits()
+        onPay(parts)
+      },
+      clearDigits,
+    )
   }
   const back = () => {
-    if (handed !== '') useDesk.setState({ typed: '' })
+    if (handed !== '') clearDigits()
     else if (isAsking || parts.length === 0) showPanel('notes')
     else takeBack(parts.length - 1)
   }

@@ -31,6 +31,10 @@ const forChosen: ReadonlySet<ActName> = new Set(['refund', 'part', 'fewer', 'pri
 const isTyping = () =>
   document.activeElement?.matches('input:not([type=checkbox], [type=radio]), textarea') === true
 
+/** In the form of a reservation's change, digits go on choosing tickets, unless it asks for a PIN. */
+const digitsChoose = (name: ActName) =>
+  forChosen.has(name) && name !== 'refund' && !document.querySelector('input[type=password]')
+
 /** The acts that the order allows now, each with its key. The chosen act's form replaces the list. */
 export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice }) {
   const { orderId } = view.order
@@ -75,7 +79,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       if (act) {
         event.preventDefault()
         if (!act.whyNot && !isBusy && !event.repeat) choose(act.name)
-      } else if (/^\d$/.test(chord) && !isTyping() && (!opened || mustChoose)) {
+      } else if (/^\d$/.test(chord) && !isTyping() && (!opened || mustChoose || digitsChoose(opened.name))) {
         event.preventDefault()
         choice.byDigit(Number(chord))
         setChoosing(mustChoose)

@@ -128,6 +128,8 @@ export function PartForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
   const laterMinor = withoutLines(order, chosen).totalMinor
   // The deposit stays in this order. It waits with the later tickets, unless it is more than they cost.
   const isDepositUsedNow = depositedMinor(order) > laterMinor
+  const nowMinor = order.totalMinor - laterMinor - (isDepositUsedNow ? depositedMinor(order) : 0)
+  const whyNot = later.length === 0 ? text.allChosen : nowMinor < 0 && text.depositTooLarge
   async function split() {
     const places = placesOf(isDepositUsedNow ? later : chosen)
     await steps.run(
@@ -144,16 +146,23 @@ export function PartForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
     <Form
       title={ordersText.acts.part}
       confirm={text.takeNow(chosen.length)}
+      disabled={Boolean(whyNot)}
       {...{ busy, onLeave }}
       onConfirm={() => void split()}
     >
-      <p className="text-ink-soft">
-        {text.splitWhy} {text.later(later.length)}: {formatMoney(laterMinor, currency)}.
-      </p>
-      {depositedMinor(order) > 0 && <p>{text.depositCounts(isDepositUsedNow)}</p>}
-      <Sum name={ordersText.tickets(chosen.length)}>
-        <Money minor={order.totalMinor - laterMinor} currency={currency} />
-      </Sum>
+      {whyNot ? (
+        <Callout tone="warn" title={whyNot} />
+      ) : (
+        <>
+          <p className="text-ink-soft">
+            {text.splitWhy} {text.later(later.length)}: {formatMoney(laterMinor, currency)}.
+          </p>
+          {depositedMinor(order) > 0 && <p>{text.depositCounts(isDepositUsedNow)}</p>}
+          <Sum name={ordersText.openSum}>
+            <Money minor={nowMinor} currency={currency} />
+          </Sum>
+        </>
+      )}
     </Form>
   )
 }

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { isCollected, openCard } from '#shared/domain/order-rules'
 import { mayCall } from '#shared/domain/roles'
+import { amountOf } from '#shared/drawer/figures'
 import { useUser } from '../../../stores/session'
 import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'
@@ -24,6 +25,7 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
   // Unless the order is `paying`, the card has bought nothing, so any charge must be refunded.
   const isAsked = order.status !== 'paying'
   const card = openCard(order)
+  const cashMinor = amountOf(order.payments.filter(own => own.method === 'cash' && own.status === 'pending'))
   const possible = outcomes.filter(one => !isAsked || one !== 'charged')
   const texts = {
     ...ordersText.outcomes,
@@ -56,6 +58,7 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
       <Sum name={ordersText.methods.card}>
         <Money minor={card?.amountMinor ?? 0} currency={currency} />
       </Sum>
+      {cashMinor > 0 && <p>{ordersText.cashBeside(cashMinor, currency)}</p>}
       <Choices<Outcome>
         label={ordersText.outcome}
         columns={1}

@@ -64,7 +64,7 @@ function titleOf({ what, refunds }: Happening): string {
 
 function toneOf({ what }: Happening): Tone {
   if (what === 'sold' || what === 'sale') return 'ok'
-  if (what === 'payment-begun' || what === 'payment-refund-due') return 'warn'
+  if (what === 'begun' || what === 'payment-begun' || what === 'payment-refund-due') return 'warn'
   if (what === 'reserved' || what === 'invoiced' || what === 'reservation-extended') return 'accent'
   return 'neutral'
 }

@@ -1,9 +1,10 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { keptGoods } from '#shared/domain/goods'
 import { scannedPaper } from '#shared/domain/moved-tickets'
 import type { Order } from '#shared/domain/order'
 import { keptLines } from '#shared/domain/order-rules'
 import { scannedTicket } from '#shared/domain/ticket-code'
+import { steps } from '../acts/steps'
 import { ticketKey } from '../rules/ticket-key'
 
 /** The tickets and goods that the next act is for. The ticket whose `code` was scanned is marked, but not chosen. */
@@ -13,6 +14,16 @@ export function useChoice(order: Order, code: string | undefined) {
   const scanned = scannedKey(order, code)
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
   const [tickedGoods, setTickedGoods] = useState<readonly number[]>([])
+  // Ticks end with their step, so that the next step takes only what is chosen for it.
+  useEffect(
+    () =>
+      steps.store.subscribe(({ is }) => {
+        if (is !== 'done') return
+        setTicked(new Set())
+        setTickedGoods([])
+      }),
+    [],
+  )
   // A single ticket or article needs no tick.
   const isSingle = kept.length + goods.length === 1
   const tickets = kept.filter(line => isSingle || ticked.has(ticketKey(line)))

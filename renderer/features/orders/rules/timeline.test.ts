@@ -31,9 +31,9 @@ describe('the beginning of an order', () => {
   })
 
   it('is a payment that was waited for, until its last word and after', () => {
-    expect(timeline(anOrder({ status: 'paying' }))).toMatchObject([{ what: 'payment-begun' }])
+    expect(timeline(anOrder({ status: 'paying' }))).toMatchObject([{ what: 'begun' }])
     const steps = [step('step-1', 'payment-not-charged', '2026-11-21T19:00:00Z')]
-    expect(timeline(anOrder({ status: 'released', steps })).at(-1)).toMatchObject({ what: 'payment-begun' })
+    expect(timeline(anOrder({ status: 'released', steps })).at(-1)).toMatchObject({ what: 'begun' })
   })
 })
 

@@ -4,7 +4,7 @@ import type { MovedSeat, Order, OrderStep, Payment, Refund } from '#shared/domai
 import { madeAt } from '#shared/domain/order-rules'
 
 /** How an order began. */
-export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'payment-begun'
+export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'begun'
 
 /** One entry of an order's history, as data; the page puts it into words. */
 export interface Happening {
@@ -49,14 +49,14 @@ function beginningOf(order: Order): Happening {
   )
   return {
     id: orderId,
-    // A card's payment has the time at which it was charged.
-    at: what === 'payment-begun' ? order.startedAt : madeAt(order),
+    // The order does not keep the time at which its card was asked for, so it begins with its first ticket.
+    at: what === 'begun' ? order.startedAt : madeAt(order),
     what,
     who: sellerName,
     terminalId,
     refunds: [],
     said: {},
-    payments: what === 'sold' || what === 'payment-begun' ? payments.filter(isOf(orderId)) : [],
+    payments: what === 'sold' || what === 'begun' ? payments.filter(isOf(orderId)) : [],
     // The order no longer says how many tickets a changed reservation began with.
     tickets: (!wasChanged && lines.length) || undefined,
   }
@@ -70,7 +70,7 @@ function howItBegan(order: Order): Beginning {
   if (invoice) return 'invoiced'
   if (!payments.some(isOf(orderId))) return 'reserved'
   const waited = status === 'paying' || steps.some(({ action }) => isAction(action, ...settlements))
-  return waited ? 'payment-begun' : 'sold'
+  return waited ? 'begun' : 'sold'
 }
 
 /** The actions that settle a card payment. For an order that began with one, `sale` means "charged". */

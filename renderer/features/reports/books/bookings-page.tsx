@@ -51,7 +51,7 @@ export function BookingsPage({ opening }: { opening: Period }) {
   usePageKeys({ 'Alt+S': save })
 
   return (
-    <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:h-auto print:overflow-visible print:p-0">
+    <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:block print:h-auto print:space-y-3 print:overflow-visible print:p-0">
       <ReportHead
         title={booksText.reports.bookings.question}
         about={booksText.reports.bookings.about}

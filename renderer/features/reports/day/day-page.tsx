@@ -60,7 +60,7 @@ function ChosenDay({ opening }: { opening: Period }) {
   if (!drawers) return null
   const currency = asked.currency ?? drawers.currency
   return (
-    <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:h-auto print:overflow-visible print:p-0">
+    <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
       <fieldset className="order-2 flex items-center gap-2 print:hidden">
         <legend className="sr-only">{text.day}</legend>
         <IconButton label={text.earlier} onClick={earlier}>
@@ -93,7 +93,8 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
           {text.print}
         </Button>
       </ReportHead>
-      <div className="order-3 grid grid-cols-1 gap-3">
+      {/* On paper these are blocks: Chromium prints the rows of a grid over each other after a page break. */}
+      <div className="order-3 grid grid-cols-1 gap-3 print:block print:space-y-3">
         <FailureCallout state={state} />
         {day && (
           <>
@@ -101,11 +102,11 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
             <Verdict day={day} />
             <AloneCard day={day} people={drawers.people} onApproved={again} />
             <ShiftsCard day={day} people={drawers.people} onApproved={again} />
-            <div className="grid grid-cols-1 gap-3 xl:grid-cols-2 print:grid-cols-2">
+            <div className="grid grid-cols-1 gap-3 xl:grid-cols-2 print:break-inside-avoid print:grid-cols-2">
               <SafeCard day={day} rules={drawers.rules} onMoved={again} />
               <OwedCard rows={rowsOf(page, 'owed')} day={of} currency={currency} />
             </div>
-            <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-2 print:grid-cols-1">
+            <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-2 print:block print:space-y-3">
               <CardsCard day={day} />
               <WithoutShiftCard day={day} />
             </div>

@@ -278,6 +278,10 @@ export const counterText: Catalogue['counterText'] = {
     what: `${ticketName} hat keinen Preis für ${priceName}.`,
     next: 'Wählen Sie einen anderen Preis oder ein anderes Ticket.',
   }),
+  nothingToPay: {
+    what: 'Der Warenkorb ist leer; der Betrag wurde verworfen.',
+    next: 'Alt+C korrigiert das Bargeld des letzten Verkaufs.',
+  },
   strayEnter: {
     what: 'Dieses Enter war vielleicht ein Versehen; nichts ist gebucht.',
     next: 'Drücken Sie es noch einmal, wenn der Bildschirm stimmt.',

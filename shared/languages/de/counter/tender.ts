@@ -49,6 +49,7 @@ export const tenderText: Catalogue['tenderText'] = {
     settling: 'Wird im Auftrag gespeichert',
     saysNo: amount => `Karte abgelehnt: ${amount} sind nicht bezahlt`,
     saysNoWhy: 'Die Plätze bleiben belegt. Versuchen Sie diese Karte erneut, eine andere oder Bargeld.',
+    besideUnanswered: cash => `Ja bucht auch ${cash} in bar: Sie gehören in die Kassenlade.`,
     inHand: cash => `Die ${cash} in bar haben Sie schon in der Hand.`,
     otherWays: 'Teilen',
     cashAll: 'Doch bar',

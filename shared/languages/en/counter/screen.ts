@@ -313,6 +313,10 @@ export const counterText = {
     what: `${ticketName} has no price for ${priceName}.`,
     next: 'Choose another price or ticket.',
   }),
+  nothingToPay: {
+    what: 'The basket is empty, so that sum was dropped.',
+    next: 'Alt+C corrects the cash of the last sale.',
+  },
   strayEnter: {
     what: 'That Enter may have been a slip, so nothing was booked.',
     next: 'Look at the screen, and press it again if it is right.',

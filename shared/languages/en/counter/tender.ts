@@ -52,6 +52,7 @@ export const tenderText = {
     settling: 'Saving it to the order',
     saysNo: (amount: string) => `The card was declined: ${amount} is not paid`,
     saysNoWhy: 'The places are still kept for this customer. Try this card again, another card, or cash.',
+    besideUnanswered: (cash: string) => `Yes also books ${cash} cash: see that it goes into the drawer.`,
     inHand: (cash: string) => `You already have the ${cash} cash in your hand.`,
     otherWays: 'Split',
     cashAll: 'Cash instead',

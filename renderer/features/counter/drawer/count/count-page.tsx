@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { CountResult, DrawersState, ToCount } from '#shared/contract/drawers'
 import { newId } from '#shared/domain/ids'
+import { isOddFloat } from '#shared/drawer/plausible'
 import { type Counted, markOf, type Shift, safe } from '#shared/drawer/shift'
 import { useBaskets } from '../../../../stores/baskets'
 import { drivesCards } from '../../../../stores/card-terminal'
@@ -9,6 +10,7 @@ import { terminal } from '../../../../transport'
 import { CardTerminalDay } from '../../../../ui/card-terminal-day'
 import { Doubt, unlessDoubtful } from '../../../../ui/doubt'
 import { FailureCallout } from '../../../../ui/failure-callout'
+import { formatMoney } from '../../../../ui/text'
 import { cardTerminalText, drawerPaperText, drawerText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
 import { useSelling } from '../../use-selling'
@@ -70,6 +72,16 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
 
   const provisional = house.provisional.find(count => count.shift.number === shift.number)
   const isCardOpen = toCount.openPayments.length > 0 && shift.state !== 'counting'
+  function doubtOf({ cash }: Counted) {
+    const minor = cash[shift.currency] ?? 0
+    const isOdd = shift.drawer !== safe && isOddFloat(minor, undefined, shift.currency)
+    return [
+      isOdd && drawerText.opening.doubt(formatMoney(minor, shift.currency)),
+      isCardOpen && drawerText.stillOpen.doubt,
+    ]
+      .filter(Boolean)
+      .join(' ')
+  }
   const stillOpen = <StillOpen shift={shift} payments={toCount.openPayments} />
   return (
     <ScrollingPage
@@ -91,7 +103,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
           draft={draft}
           busy={busy}
           onType={onType}
-          onCounted={counted => unlessDoubtful(isCardOpen && drawerText.stillOpen.doubt, () => send(counted))}
+          onCounted={counted => unlessDoubtful(doubtOf(counted), () => send(counted))}
         >
           <Doubt />
           {shift.drawer !== safe && shift.state !== 'counting' && (

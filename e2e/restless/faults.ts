@@ -52,7 +52,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   },
   'surname-sells': {
     tells: 'the letters of a surname are keys of the counter, and Enter sells what they have held',
-    foundAs: /a word was typed outside a field/,
+    foundAs: /a word was typed outside a field|the keys promised .*Find an event/,
     edits: [
       {
         file: 'renderer/app/keys/use-app-keys.ts',

@@ -90,6 +90,10 @@ test('a scan does not answer a question, and a cashier takes the till over with 
   const { page, tender } = counter
   const { press } = countKeys(page)
   await counter.openEvent('Night Freight')
+  await press('F1', 'Enter')
+  await counter.orderNumber()
+  await press('Control+z', 'Enter')
+  await expect(counter.basket).toContainText('Give back €16.00')
   using books = await watchBooks(till)
   await press('F1')
   await page.keyboard.type('9999', { delay: 60 })
@@ -102,6 +106,7 @@ test('a scan does not answer a question, and a cashier takes the till over with 
   await expect(page.getByLabel('PIN', { exact: true })).toBeFocused()
   await press(...'2468', 'Enter')
   await expect(page.getByRole('button', { name: /Nora Keane/ })).toBeVisible()
+  await expect(counter.basket).not.toContainText('Give back')
   await counter.expectTotal('€16.00')
   expect(await books.areUnchanged()).toBe(true)
 })

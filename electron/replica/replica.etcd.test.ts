@@ -5,13 +5,14 @@ import type { Connection } from '../cluster/model'
 import { put, remove } from '../cluster/txn'
 import { seededRandom } from '../demo/random'
 import { keyspace, slotPart } from '../keyspace'
+import { caughtUp } from '../testing/caught-up'
 import type { TestCluster } from '../testing/cluster'
 import { startFaultProxy } from '../testing/fault-proxy'
 import { openSmallHouse, smallHouse } from '../testing/house'
 import { quietLog } from '../testing/log'
 import { seed, soaking } from '../testing/seed'
 import { workerCluster } from '../testing/worker-cluster'
-import { createReplica, type Replica } from './index'
+import { createReplica } from './index'
 import { apply, keptKinds } from './projections'
 import { emptyState, nothingTouched, type ReplicaState } from './state'
 import { houseView, summarise } from './views'
@@ -45,12 +46,6 @@ async function freshState(connection: Connection, revision: number): Promise<Rep
       for (const kv of page.kvs)
         apply(state, { type: 'put', key: kv.key, kv, revision: kv.modRevision }, nothingTouched())
   return state
-}
-
-async function caughtUp(replica: Replica, connection: Connection): Promise<number> {
-  const { revision } = await connection.range('', '\0', { limit: 1 })
-  await replica.reached(revision)
-  return revision
 }
 
 describe('the replica', () => {
@@ -87,9 +82,9 @@ describe('the replica', () => {
       await Promise.all(Array.from({ length: 3 }, () => scribble(direct, random)))
       proxy.cut()
       // Now and then, let the replica catch up before the next cut.
-      if (cut % 10 === 0) await caughtUp(replica, direct)
+      if (cut % 10 === 0) await caughtUp(direct, replica)
     }
-    await caughtUp(replica, direct)
+    await caughtUp(direct, replica)
     expect(shown(replica.state)).toEqual(shown(await freshState(direct, replica.state.revision)))
     expect(pictures).toEqual([...pictures].sort((a, b) => a - b))
     replica.close()
@@ -109,7 +104,7 @@ describe('the replica', () => {
     }
     const sell = (slot: number) => put(claimKey(slot), saleBy('T02'))
     await connection.txn({ compare: [], success: [sell(0), sell(1)] })
-    await caughtUp(replica, connection)
+    await caughtUp(connection, replica)
 
     const items = follow()
     let states = await floorOf(items)
@@ -139,14 +134,14 @@ describe('the replica', () => {
     const orderKey = keyspace.order.key('o1')
     const broken = [claimKey(5), keyspace.ticketType.key(eventId, hall.ticketType), orderKey, 'nonsense:1']
     await connection.txn({ compare: [], success: broken.map(key => put(key, '{"v":1,"half')) })
-    await caughtUp(replica, connection)
+    await caughtUp(connection, replica)
     expect([...replica.state.unreadable.keys()].sort()).toEqual([...broken].sort())
     expect(
       houseView(replica.state, eventId)?.areas.find(({ area }) => area.areaId === floor.areaId)?.states[5],
     ).toBe('b')
     expect(summarise(replica.state.houses.get(eventId), now())?.left).toBe(219)
     await connection.txn({ compare: [], success: broken.map(remove) })
-    await caughtUp(replica, connection)
+    await caughtUp(connection, replica)
     expect(replica.state.unreadable.size).toBe(0)
     replica.close()
   })

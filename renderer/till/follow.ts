@@ -79,6 +79,14 @@ function followLastSale({ useTill, undoing }: Till, orders: Orders) {
       useTill.setState({ lastSale: undefined })
       undoing.goOn()
     }),
+    // The next cashier must not read “Give back” and pay it a second time.
+    useSession.subscribe((now, before) => {
+      const isSame =
+        now.status === 'signed-in' &&
+        before.status === 'signed-in' &&
+        now.user.username === before.user.username
+      if (before.status === 'signed-in' && !isSame) undoing.dismiss()
+    }),
     // Cancel an unconfirmed undo when selling continues: the next Enter is meant for the new sale.
     useTill.subscribe((now, before) => {
       const isPicked = now.picks !== before.picks && now.picks.length > 0

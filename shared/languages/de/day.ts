@@ -24,6 +24,10 @@ export const dayPageText: Catalogue['dayPageText'] = {
         `Die Aufträge ergeben ${sum} ${isLess ? 'weniger' : 'mehr'} als Z-Bericht ${of}.`,
       next: 'Unterschreiben Sie nicht. Ein Admin startet die Prüfung unter Cluster.',
     },
+    card: {
+      says: ({ of }) => `Die Kartenzahlung zu Auftrag ${of} wartet noch auf ihre Antwort.`,
+      next: 'Beantworten Sie sie im Verkauf, bevor Sie unterschreiben: Sie kann die Einnahmen erhöhen.',
+    },
     difference: {
       says: ({ of, sum, isLess }) => `Z-Bericht ${of} hat ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
       next: 'Sehen Sie die Schicht an, und fragen Sie nach. Mit der Freigabe nehmen Sie die Differenz an.',
@@ -67,6 +71,11 @@ export const dayPageText: Catalogue['dayPageText'] = {
       next: 'Die Differenz hat ihre eigene Buchung. Es ist nichts mehr zu tun.',
     },
     right: { says: () => 'Alles stimmt.', next: 'Es ist nichts mehr zu tun.' },
+    corrected: {
+      says: ({ of, sum, isLess }) =>
+        `Eine Korrektur zu Z-Bericht ${of} hat ${sum} ${isLess ? 'aus dem Tresor genommen' : 'in den Tresor gelegt'}.`,
+      next: '',
+    },
     rebooked: {
       says: ({ of }) => `Eine Zahlung aus Z-Bericht ${of} wurde später auf eine andere Zahlart umgebucht.`,
       next: '',
@@ -74,7 +83,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },
   },
   totals: {
-    all: 'Einnahmen',
+    all: 'Nach Erstattungen',
     cash: 'Bar',
     cards: 'Karten',
     other: 'Sonstige',
@@ -100,7 +109,13 @@ export const dayPageText: Catalogue['dayPageText'] = {
   },
   cards: { title: 'Karten nach Kasse', machine: 'Gerät', none: 'Niemand hat mit Karte bezahlt.' },
   withoutShift: { title: 'Ohne Schicht eingenommen', none: 'Nichts.' },
-  movements: { title: 'Bewegungen', when: 'Wann', who: 'Wer', none: 'Ohne Verkauf floss kein Bargeld.' },
+  movements: {
+    ofZ: z => `Z-Bericht ${z}`,
+    title: 'Bewegungen',
+    when: 'Wann',
+    who: 'Wer',
+    none: 'Ohne Verkauf floss kein Bargeld.',
+  },
   safe: {
     title: 'Tresor und Anfangsbestände',
     float: number => `Für morgen in Kassenlade ${number}`,

@@ -105,7 +105,8 @@ export const drawerText: Catalogue['drawerText'] = {
     recorded: 'Die Bewegung ist gebucht',
     correct: 'Korrigieren',
     back: 'Zurück',
-    corrects: z => `Z-Bericht ${z} bleibt, wie er ist. Die Korrektur nennt ihn und wird im Tresor gebucht.`,
+    corrects: z =>
+      `Z-Bericht ${z} bleibt, wie er ist. Die Korrektur nennt seine Schicht und wird im Tresor gebucht.`,
   },
   spot: {
     cash: 'Bargeld in der Kassenlade',

@@ -35,6 +35,10 @@ export const dayPageText = {
       ({ of, sum, isLess }) => `The orders have ${sum} ${isLess ? 'less' : 'more'} than Z report ${of}.`,
       'Do not sign. Ask an admin to run the proof under Cluster.',
     ),
+    card: finding(
+      ({ of }) => `The card payment of order ${of} still waits for its answer.`,
+      'Answer it at the counter before you sign: it may add to the takings.',
+    ),
     difference: finding(
       about => `The cash of Z report ${about.of} is ${shortOrOver(about)}.`,
       'View the shift and ask its cashier. Approve it to accept the difference.',
@@ -72,6 +76,11 @@ export const dayPageText = {
       'The difference has its own booking line. Nothing is left to do.',
     ),
     right: finding(() => 'Everything adds up.', 'Nothing is left to do.'),
+    corrected: finding(
+      ({ of, sum, isLess }) =>
+        `A correction of Z report ${of} has ${isLess ? `taken ${sum} out of` : `put ${sum} into`} the safe.`,
+      '',
+    ),
     rebooked: finding(({ of }) => `A payment of Z report ${of} was later booked to another method.`, ''),
     empty: finding(() => 'No money moved on this day.', ''),
   },
@@ -106,7 +115,13 @@ export const dayPageText = {
   },
   cards: { title: 'Cards by till', machine: 'Terminal', none: 'Nobody paid by card.' },
   withoutShift: { title: 'Taken without a shift', none: 'Nothing.' },
-  movements: { title: 'Movements', when: 'When', who: 'Who', none: 'No cash moved without a sale.' },
+  movements: {
+    ofZ: (z: number) => `Z report ${z}`,
+    title: 'Movements',
+    when: 'When',
+    who: 'Who',
+    none: 'No cash moved without a sale.',
+  },
   safe: {
     title: 'Safe and floats',
     float: (number: number) => `Float for tomorrow in drawer ${number}`,

@@ -98,7 +98,7 @@ export const drawerText = {
     correct: 'Correct',
     back: 'Back',
     corrects: (z: number) =>
-      `Z report ${z} stays as it is. The correction names it, and is booked in the safe.`,
+      `Z report ${z} stays as it is. The correction names its shift, and is booked in the safe.`,
   },
   spot: { cash: 'Cash in the drawer', hint: 'The shift goes on. The count is recorded.' },
   activity: {

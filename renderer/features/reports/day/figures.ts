@@ -32,6 +32,8 @@ export interface Day {
   alone?: readonly DoneAlone[] | undefined
   /** What customers were still to get back at its end. */
   dueMinor?: number
+  /** The numbers of this till's orders whose card payment has no answer yet. */
+  openCards?: readonly string[]
   /** What the books say is in the safe, and the difference that a count of it found on this day. */
   safe: { atEndMinor: number; nowMinor: number; differenceMinor: number }
 }
@@ -97,9 +99,11 @@ export function cardsByTill({ taken, closings, cardDays = [], currency }: Day): 
   return [...tills.values()]
 }
 
-/** What each tray's last shift of the day left in it, by the tray's number. */
-export function floatsLeft({ closings, currency }: Day): [drawer: number, minor: number][] {
-  const trays = inOrderOfClosing(closings).filter(({ shift }) => shift.drawer !== safe)
+/** What each tray's last shift of the day left in it, by the tray's number. A tray that is in use again has no float. */
+export function floatsLeft({ closings, unclosed, currency }: Day): [drawer: number, minor: number][] {
+  const trays = inOrderOfClosing(closings).filter(
+    ({ shift }) => shift.drawer !== safe && unclosed.every(({ drawer }) => drawer !== shift.drawer),
+  )
   const last = new Map(trays.map(({ shift, rest }) => [shift.drawer, rest[currency] ?? 0]))
   return [...last].sort(([one], [other]) => one - other)
 }

@@ -108,3 +108,21 @@ it('takes tomorrow’s float from a tray’s last shift', () => {
     [1, 80_00],
   ])
 })
+
+it('names no float for a tray that is in use again', () => {
+  expect(floatsLeft(day({ unclosed: [shift({ number: 3 })] }))).toEqual([])
+})
+
+it('does not call a day right while a card payment waits', () => {
+  expect(found({ openCards: ['T01-000007'] })).toEqual([{ is: 'card', of: 'T01-000007' }])
+})
+
+it('names a correction beside the difference that it is for', () => {
+  const movement = { kind: 'correction-in', amountMinor: 5_00, to: { drawer: 0 }, corrects: shift() }
+  expect(
+    found({ closings: [closing({ cash: 135_00, approved })], movements: [movement] as never }),
+  ).toMatchObject([
+    { is: 'accepted', of: 7, minor: -5_00 },
+    { is: 'corrected', of: 7, minor: 5_00 },
+  ])
+})

@@ -1,11 +1,13 @@
+import { sum } from '#shared/domain/worth'
 import { amountOf } from '#shared/drawer/figures'
 import { safe } from '#shared/drawer/shift'
-import { apartFromOrders, cardsByTill, type Day, differencesOf, withoutShift } from './figures'
+import { apartFromOrders, cardsByTill, type Day, differencesOf, endsOf, withoutShift } from './figures'
 
 /** The things that can be said of a day, the most urgent first, each with how bad it is. */
 export const tones = {
   unclosed: 'danger',
   disagrees: 'danger',
+  card: 'warn',
   difference: 'warn',
   safe: 'warn',
   machine: 'warn',
@@ -16,11 +18,12 @@ export const tones = {
   due: 'warn',
   accepted: 'ok',
   right: 'ok',
+  corrected: 'ok',
   rebooked: 'ok',
   empty: 'ok',
 } as const
 
-/** `of` is the number of a drawer, the number of a Z report, a count of shifts, or a till's name. */
+/** `of` is the number of a drawer, the number of a Z report, a count of shifts, a till's name, or an order's number. */
 export interface Finding {
   is: keyof typeof tones
   of?: number | string
@@ -39,7 +42,8 @@ export function findingsOf(day: Day): Finding[] {
   const alone = day.alone?.filter(({ approved }) => !approved).length
   if (alone) found.push({ is: 'alone', of: alone })
   if (day.dueMinor) found.push({ is: 'due', minor: day.dueMinor })
-  const isSettled = found.every(({ is }) => is === 'rebooked')
+  for (const of of day.openCards ?? []) found.push({ is: 'card', of })
+  const isSettled = found.every(({ is }) => is === 'rebooked' || is === 'corrected')
   if (isSettled)
     found.push({
       is: day.taken.length + day.closings.length + day.movements.length === 0 ? 'empty' : 'right',
@@ -64,6 +68,9 @@ function ofClosings(day: Day): Finding[] {
     const own = differencesOf(closing).map(
       (difference): Finding => ({ is: approved ? 'accepted' : 'difference', of, ...difference }),
     )
+    const corrections = day.movements.filter(({ corrects }) => corrects?.number === closing.shift.number)
+    const correctedMinor = sum(corrections.map(movement => endsOf(movement).safeMinor ?? 0))
+    if (correctedMinor !== 0) own.push({ is: 'corrected', of, minor: correctedMinor })
     const apart = apartFromOrders(closing, day)
     const minor = amountOf(apart)
     // A payment that is booked to another method after the closing leaves the sum as it was.

@@ -87,8 +87,17 @@ export function MovementsCard({
   const told = useTelling(day.currency)
   const who = ({ by, witness }: Movement) =>
     [by, witness].flatMap(name => (name ? (people[name] ?? name) : [])).join(', ')
-  const what = ({ kind, drawer, reason, reverses }: Movement) =>
-    [reverses && drawerPaperText.reversal, accountsText.movements[kind], text.drawer(drawer), reason]
+  const corrected = (number: number) => {
+    const closing = day.closings.find(({ shift }) => shift.number === number)
+    return closing ? text.movements.ofZ(closing.z) : drawerPaperText.shiftNumbered(number)
+  }
+  const what = ({ kind, drawer, reason, reverses, corrects }: Movement) =>
+    [
+      reverses && drawerPaperText.reversal,
+      accountsText.movements[kind],
+      corrects ? corrected(corrects.number) : text.drawer(drawer),
+      reason,
+    ]
       .filter(Boolean)
       .join(' · ')
   // A tray's movement can be taken back until its shift is closed.

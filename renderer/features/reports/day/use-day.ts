@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { DrawersState } from '#shared/contract/drawers'
 import { safe } from '#shared/drawer/shift'
+import { useBaskets } from '../../../stores/baskets'
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
 import { plusDays } from '../rules/days'
@@ -20,6 +21,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     async () => ({ ...(await terminal.drawers.days({ from: day, until: plusDays(day, 1) })), open }),
     `${page?.revision} ${open.map(({ number, state }) => `${number} ${state}`)}`,
   )
+  const paying = useBaskets(state => state.paying)
   const [shown, setShown] = useState<Day>()
   useEffect(() => {
     if (!page || !closed.answer) return
@@ -46,7 +48,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     })
   }, [page, closed.answer, day, currency, drawers.today])
   return {
-    day: shown,
+    day: shown && { ...shown, openCards: shown.isOver ? [] : paying.map(({ number }) => number) },
     page,
     state: state.status === 'failed' ? state : closed.state,
     again() {

@@ -227,6 +227,7 @@ test('nothing that was typed or chosen for one thing counts for the next', async
     await press(page, 'Enter')
     await acts.getByRole('button', { name: /^Cash, exact/ }).click()
     await expect(acts).toContainText('Fewer tickets')
+    await expect(acts).not.toContainText('Extend')
     await press(page, '1', '2', 'Alt+h')
     await expect(acts).toContainText('The deposit is more than either part costs.')
     await press(page, '3')

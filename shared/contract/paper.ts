@@ -198,6 +198,8 @@ export const paperContract = {
         orderId: id,
         what: documentKind,
         places: places.optional(),
+        /** For a refund's receipt: its number. Without one it is the last. */
+        receipt: id.optional(),
       }),
     )
     .output(z.looseObject({ fileName: z.string(), base64: z.string() }))

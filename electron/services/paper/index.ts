@@ -28,7 +28,7 @@ import { printNow, printSlipNow } from './for-visitors'
 import { openPrintJournal, piecesOf } from './journal'
 import { jobOf } from './order-job'
 import { type Printable, pieceOf } from './printable'
-import { isReceiptCopy } from './receipt-copies'
+import { isReceiptCopy, lastReceipt } from './receipt-copies'
 import { createSettings, type Printing } from './settings'
 import { createSpool } from './spool'
 import { linesAt, stepPaper } from './step-paper'
@@ -87,9 +87,12 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
   const documents = documentsOf({
     ...options,
     signer: ticketKey.signer,
-    isCopy: (order, isRefund) => isReceiptCopy({ ...options, journal }, order, isRefund),
-    handOut: (order, isRefund) =>
-      spool.handedOut(jobOf(options, order, [], { receipt: true, ...(isRefund && { isRefund }) })),
+    isCopy: (order, refund) => isReceiptCopy({ ...options, journal }, order, refund),
+    handOut: (order, refund) =>
+      spool.handedOut({
+        ...jobOf(options, order, [], { receipt: true, ...(refund && { isRefund: true }) }),
+        receiptNumber: lastReceipt(order, refund?.number)?.number,
+      }),
   })
   const epoch = randomUUID()
   let changes = 0

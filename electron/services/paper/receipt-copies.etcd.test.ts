@@ -52,5 +52,18 @@ it.skipIf(spawnSync('pdftotext', ['-v']).error)(
     }
     await isCopy('receipt')
     expect([await isCopy('refund'), await isCopy('refund')]).toEqual([false, true])
+
+    const first = (await page.orders.get({ orderId })).refunds[0]?.receipt ?? ''
+    const rest = lines.slice(0, 1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+    await page.orders.refund({
+      orderId,
+      operationId: newId(),
+      places: rest,
+      amountMinor: seatMinor,
+      to: { method: 'cash' },
+    })
+    const earlier = await page.paper.pdf({ orderId, what: 'refund', receipt: first })
+    expect(earlier.fileName).toBe(`refund-${first}.pdf`)
+    expect(await isCopy('refund')).toBe(false)
   },
 )

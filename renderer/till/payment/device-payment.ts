@@ -16,6 +16,7 @@ export const devicePayment = z.object({
   number: z.string(),
   currency,
   totalMinor: amountMinor,
+  isDeposit: z.boolean().optional(),
   cardMinor: amountMinor,
   /** Each card's amount, charged cards first. The first uncharged card is the current one. */
   cards: z.array(z.object({ amountMinor, isCharged: z.boolean() })),
@@ -46,6 +47,7 @@ export function devicePaymentOf(order: Order): DevicePayment {
     number,
     currency: code,
     totalMinor: askedMinor(order),
+    ...(card?.isDeposit && { isDeposit: true }),
     lines,
     ...(goods && { goods }),
     paymentId: card?.paymentId ?? orderId,

@@ -14,6 +14,8 @@ import type { Signer } from '../code/signature'
 import { billPdf, ticketsPdf } from '../drawing/pdf'
 import type { StoredJob } from '../journal'
 import type { Printable } from '../printable'
+import type { OfRefund } from '../receipt-copies'
+import { asServed } from './as-served'
 import { type BillPaper, invoicePaper, receiptPaper } from './bill'
 import { giftPaper, giftsOf } from './gift'
 import { type PaperHouse, paperHouse } from './house'
@@ -40,6 +42,7 @@ export interface Documents extends Service<'paper', 'sheets'> {
     orderId: string
     what: DocumentKind
     places?: Place[] | undefined
+    receipt?: string | undefined
   }): Promise<{ fileName: string; base64: string }>
 }
 
@@ -51,9 +54,9 @@ export function documentsOf(options: {
   signer(): Signer
   readOrder(orderId: string): Promise<Order>
   /** Whether the order's receipt has to be marked as a copy. */
-  isCopy(order: Order, isRefund: boolean): boolean
+  isCopy(order: Order, refund: OfRefund | undefined): boolean
   /** Notes that the original of the order's receipt leaves the till as a document. */
-  handOut(order: Order, isRefund: boolean): Promise<void>
+  handOut(order: Order, refund: OfRefund | undefined): Promise<void>
 }): Documents {
   const { replica, book, signing, signer, readOrder, isCopy, handOut } = options
   const houseOf = (order: Order) => {
@@ -67,27 +70,27 @@ export function documentsOf(options: {
   })
   const giftOf = (order: Order, position: number) =>
     giftPaper(order, position, forGuest(order, houseOf(order)))
-  /** @param refund the receipt is a refund's own: that with this number, or the last */
   const receiptOf = async (
     order: Order,
-    refund?: { number?: string | undefined },
-    asCopy = isCopy(order, refund !== undefined),
+    refund?: OfRefund,
+    asCopy = isCopy(order, refund),
   ): Promise<BillPaper> => {
     const house = houseOf(order)
     return {
-      ...((refund && refundPaper(order, house, refund.number)) ?? receiptPaper(order, house)),
+      ...((refund && refundPaper(order, house, refund.number)) ??
+        receiptPaper(asServed(replica.state, order), house)),
       ...(asCopy && { copy: catalogues[house.language].drawerPaperText.copy }),
       signatures: await receiptSignatures(signing, order, house),
       madeWith: book.version && wordingOf(house).text.version(book.version),
     }
   }
   /** If the disk cannot note that the original is out, the customer gets a copy. */
-  const receiptToHandOut = async (order: Order, refund?: object) =>
+  const receiptToHandOut = async (order: Order, refund?: OfRefund) =>
     receiptOf(
       order,
       refund,
-      isCopy(order, refund !== undefined) ||
-        (await handOut(order, refund !== undefined).then(
+      isCopy(order, refund) ||
+        (await handOut(order, refund).then(
           () => false,
           () => true,
         )),
@@ -149,7 +152,7 @@ export function documentsOf(options: {
       const bytes = await ticketsPdf(papers, true)
       return { fileName: `tickets-${papers[0]?.orderNumber}-etc.pdf`, base64: bytes.toString('base64') }
     },
-    async pdf({ orderId, what, places }) {
+    async pdf({ orderId, what, places, receipt }) {
       const order = withEventsNow(replica.state, await readOrder(orderId))
       if (what === 'tickets' || what === 'sheets') {
         const paid = paidPricesMinor(order)
@@ -166,7 +169,7 @@ export function documentsOf(options: {
       const paper =
         kind === 'invoice'
           ? invoicePaper(order, houseOf(order))
-          : await receiptToHandOut(order, kind === 'refund' ? {} : undefined)
+          : await receiptToHandOut(order, kind === 'refund' ? { number: receipt } : undefined)
       if (!paper) throw new Refusal('NOT_FOUND', { what: 'invoice', id: order.number })
       const bytes = await billPdf(paper)
       return { fileName: `${kind}-${paper.number}.pdf`, base64: bytes.toString('base64') }

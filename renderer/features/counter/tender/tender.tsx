@@ -49,7 +49,11 @@ export function Tender({ bill }: { bill: Bill }) {
       )}
       <div className="flex items-end justify-between gap-3 pb-0.5">
         <p className="min-w-0 pb-1 text-ink-soft">
-          {bill.exchange ? sumName(bill) : counterText.total}
+          {bill.exchange
+            ? sumName(bill)
+            : isAtDevice && sale.payment.isDeposit
+              ? tenderText.deposit
+              : counterText.total}
           {itemCount > 0 &&
             bill.taxes.map(({ name, basisPoints, amountMinor }) => (
               <span key={`${name} ${basisPoints}`} className="block truncate text-ink-faint text-meta">

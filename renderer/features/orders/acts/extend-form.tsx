@@ -21,7 +21,7 @@ export function ExtendForm({ view: { order }, busy, onLeave }: ActFormProps) {
     { value: 'hour', atMs: endMs + hourMs, label: untilQuick.hour },
     { value: 'day', atMs: endMs + 24 * hourMs, label: untilQuick.day },
     { value: 'start', atMs: startMs - hourMs, label: untilQuick.tonight },
-  ].filter(({ atMs }) => atMs > openedAt)
+  ].filter(({ value, atMs }) => atMs > openedAt && (value !== 'day' || atMs <= startMs))
   const [chosen, setChosen] = useState(ends[0]?.value)
   const end = ends.find(({ value }) => value === chosen)
 

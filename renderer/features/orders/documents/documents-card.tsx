@@ -12,18 +12,26 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { documentsText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
+interface Offer {
+  what: DocumentKind
+  name: string
+  places?: Place[]
+  receipt?: string
+}
+
 /** The order's PDFs: the chosen tickets (one per page, or three for an office printer), receipt and invoice. */
 export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonly TicketLine[] }) {
   const { orderId, status, invoice, payments } = order
-  const open = useAction(async (what: DocumentKind, places?: Place[]) =>
-    showDocument(await terminal.paper.pdf({ orderId, what, ...(places && { places }) })),
+  const open = useAction(async ({ name: _, ...asked }: Offer) =>
+    showDocument(await terminal.paper.pdf({ orderId, ...asked })),
   )
   // A moved guest's new ticket comes from printing it again, which ends the old one.
   const places = chosen
     .filter(line => !seatOnPaper(order, line))
     .map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   const hasReceipt = payments.some(payment => payment.receipt) || (status === 'reserved' && !invoice)
-  const offers: { what: DocumentKind; name: string; places?: Place[] }[] = [
+  const refunds = [...new Set(order.refunds.flatMap(own => own.receipt ?? []))]
+  const offers: Offer[] = [
     ...(hasValidTickets(order) && places.length > 0
       ? [{ what: 'tickets' as const, name: text.tickets(places.length), places }]
       : []),
@@ -34,22 +42,26 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
       ? [{ what: 'tickets' as const, name: order.lines.length > 0 ? text.withGifts : text.gifts }]
       : []),
     ...(hasReceipt ? [{ what: 'receipt' as const, name: receiptName(order) }] : []),
-    ...(order.refunds.some(own => own.receipt) ? [{ what: 'refund' as const, name: text.refund }] : []),
+    ...refunds.map(receipt => ({
+      what: 'refund' as const,
+      name: refunds.length > 1 ? `${text.refund} ${receipt}` : text.refund,
+      receipt,
+    })),
     ...(invoice ? [{ what: 'invoice' as const, name: text.invoice }] : []),
   ]
   if (offers.length === 0) return null
   return (
     <Card title={text.title} className="shrink-0">
       <div className="flex flex-wrap gap-2 p-4">
-        {offers.map(({ what, name, places: asked }) => (
+        {offers.map(offer => (
           <Button
-            key={name}
+            key={offer.name}
             icon={<FileText size={16} aria-hidden />}
             disabled={open.busy}
-            aria-label={text.opens(what, name)}
-            onClick={() => void open.run(what, asked)}
+            aria-label={text.opens(offer.what, offer.name)}
+            onClick={() => void open.run(offer)}
           >
-            {name}
+            {offer.name}
           </Button>
         ))}
       </div>

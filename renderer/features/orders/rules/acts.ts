@@ -1,4 +1,5 @@
 import type { OrderView } from '#shared/contract/find-orders'
+import { depositedMinor } from '#shared/domain/deposits'
 import { keptGoods } from '#shared/domain/goods'
 import type { Order, Payment } from '#shared/domain/order'
 import { dueBackMinor, keptLines, openCard } from '#shared/domain/order-rules'
@@ -112,9 +113,12 @@ function namesFor(order: Order): ActName[] {
   }
 }
 
-const changesOf = ({ lines }: Order): ActName[] => [
-  ...(lines.length > 1 ? (['part', 'fewer'] as const) : []),
-  ...(['more', 'price', 'seats', 'extend', 'release'] as const),
+const changesOf = (order: Order): ActName[] => [
+  ...(order.lines.length > 1 ? (['part', 'fewer'] as const) : []),
+  ...(['more', 'price', 'seats'] as const),
+  // With a deposit it does not expire.
+  ...(depositedMinor(order) > 0 ? [] : (['extend'] as const)),
+  'release',
 ]
 
 /** Whether a numbered seat is among the tickets: other places are all alike, and nobody swaps them. */

@@ -311,7 +311,7 @@ export const counterText: Catalogue['counterText'] = {
     noParts: 'Ein Teil ist schon bezahlt. Kassieren Sie den Rest, oder entfernen Sie den Teil.',
     paidNow: 'Eine Reservierung wird beim Abholen bezahlt. Enter ändert sie.',
     noExchange: 'Bei einem Umtausch bewirkt diese Taste nichts.',
-    lastSale: 'In diesem Fenster wurde noch nichts verkauft.',
+    lastSale: 'Diese Taste gilt dem Verkauf von eben. Andere finden Sie unter Aufträge.',
     papers: 'Es gibt keinen letzten Verkauf mit Tickets oder Beleg.',
     unprinted: 'Nichts wartet auf den Druck.',
     noTraining: 'Diese Taste tut in einer Übung nichts.',

@@ -19,6 +19,7 @@ export const tenderText: Catalogue['tenderText'] = {
   inCash: 'Bar, gerundet',
   includes: name => `Inkl. ${name}`,
   off: (name, code) => (code ? `${name} · ${code}` : name),
+  deposit: 'Anzahlung',
   noCodeOnOrder:
     'Ein Code gilt nur im Warenkorb, vor dem Reservieren. Mit Alt+G nehmen Sie eine Geschenkkarte an.',
   card: {

@@ -22,6 +22,7 @@ export const tenderText = {
   off: (name: string, code: string | undefined) => (code ? `${name} · ${code}` : name),
 
   // A card on its device
+  deposit: 'Deposit',
   noCodeOnOrder:
     'A code counts only in the basket, before the tickets are reserved. Alt+G takes a gift card.',
   card: {

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest'
+import type { Order } from '#shared/domain/order'
+import type { ReplicaState } from '../../../replica'
+import { asServed } from './as-served'
+
+const state = { staff: new Map([['nora', { name: 'Nora Keane' }]]) } as unknown as ReplicaState
+const paidIn = (operationId: string) =>
+  ({
+    seller: 'aoife',
+    sellerName: 'Aoife Sexton',
+    payments: [{ paymentId: `${operationId}.0`, receipt: 'T01-R000001' }],
+    steps: [{ operationId: 'collected', by: 'nora' }],
+  }) as Order
+
+it('names the person who took the money on a receipt', () => {
+  expect(asServed(state, paidIn('collected')).sellerName).toBe('Nora Keane')
+  expect(asServed(state, paidIn('sale')).sellerName).toBe('Aoife Sexton')
+})

@@ -22,10 +22,9 @@ export const olderTills = (
 export const nativeLevel = ({ terminals }: Pick<ReplicaState, 'terminals'>): number =>
   Math.min(releaseLevel, ...[...terminals.values()].map(({ firstLevel = levels.first }) => firstLevel))
 
-/** The level that the house is at, or rises to by itself when it first needs it. */
-export const reachedLevel = (state: ReplicaState): number => Math.max(houseLevel(state), nativeLevel(state))
-
-export const reaches = (state: ReplicaState, level: number): boolean => reachedLevel(state) >= level
+/** Whether the house is at this level, or rises to it by itself when it first needs it. */
+export const reaches = (state: ReplicaState, level: number): boolean =>
+  Math.max(houseLevel(state), nativeLevel(state)) >= level
 
 /**
  * The same connection, but it sends no value above the house's level, and no transaction at all once the house is above

@@ -5,8 +5,8 @@ import { Refusal } from '#shared/errors/refusals'
 import { openGateway } from '../../cluster/gateway'
 import type { InvitedRecord } from '../../cluster/gateway/invited-record'
 import { releaseLevel } from '../../keyspace'
-import { type Told, toldState } from '../../replica'
-import { olderTills, reachedLevel } from '../house-level'
+import { houseLevel, type Told, toldState } from '../../replica'
+import { olderTills } from '../house-level'
 import type { Kept } from '../kept'
 import type { Uses } from '../uses'
 import { anotherTill } from './another-till'
@@ -64,7 +64,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
       isOwn: isOwnAddress,
     }),
     level: {
-      house: reachedLevel(replica.state),
+      house: houseLevel(replica.state),
       release: releaseLevel,
       olderTills: olderTills(replica.state.presences),
     },

@@ -1,4 +1,4 @@
-import { type ComponentType, lazy, Suspense } from 'react'
+import { type ComponentType, lazy, type ReactNode, Suspense } from 'react'
 import { create } from 'zustand'
 
 /** A component whose code is loaded at its first render, so that the page's first paint does not wait for it. */
@@ -14,12 +14,16 @@ export function loadedLater<Props extends object>(load: () => Promise<ComponentT
 /**
  * A component whose code is loaded beside the first script, and not at its first render. It is for a form that a key
  * opens: the next key must find it there.
+ * @param meanwhile stands in its place if it is opened before its code has come
  */
-export function loadedBeside<Props extends object>(load: () => Promise<ComponentType<Props>>) {
+export function loadedBeside<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  meanwhile?: ReactNode,
+) {
   const useLoaded = create<{ Loaded?: ComponentType<Props> }>(() => ({}))
   void load().then(Loaded => useLoaded.setState({ Loaded }))
   return function Beside(props: Props) {
     const { Loaded } = useLoaded()
-    return Loaded && <Loaded {...props} />
+    return Loaded ? <Loaded {...props} /> : meanwhile
   }
 }

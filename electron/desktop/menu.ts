@@ -94,7 +94,12 @@ function menuTemplate({
           label: inUsersLanguage('Full screen'),
           accelerator: onMac ? 'Ctrl+Cmd+F' : 'Alt+Enter',
         },
-        ...(developing ? [{ type: 'separator' } as const, { role: 'toggleDevTools' } as const] : []),
+        ...(developing
+          ? [
+              { type: 'separator' } as const,
+              { role: 'toggleDevTools', label: inUsersLanguage('Developer tools') } as const,
+            ]
+          : []),
       ],
     },
     ...(onMac ? [{ role: 'windowMenu' } as const] : []),

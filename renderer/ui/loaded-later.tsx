@@ -1,5 +1,6 @@
-import { type ComponentType, lazy, type ReactNode, Suspense } from 'react'
+import { type ComponentType, lazy, Suspense } from 'react'
 import { create } from 'zustand'
+import { KeysWait } from './next-screen'
 
 /** A component whose code is loaded at its first render, so that the page's first paint does not wait for it. */
 export function loadedLater<Props extends object>(load: () => Promise<ComponentType<Props>>) {
@@ -13,17 +14,13 @@ export function loadedLater<Props extends object>(load: () => Promise<ComponentT
 
 /**
  * A component whose code is loaded beside the first script, and not at its first render. It is for a form that a key
- * opens: the next key must find it there.
- * @param meanwhile stands in its place if it is opened before its code has come
+ * opens: the next key must find it there, and waits if the code has not come yet.
  */
-export function loadedBeside<Props extends object>(
-  load: () => Promise<ComponentType<Props>>,
-  meanwhile?: ReactNode,
-) {
+export function loadedBeside<Props extends object>(load: () => Promise<ComponentType<Props>>) {
   const useLoaded = create<{ Loaded?: ComponentType<Props> }>(() => ({}))
   void load().then(Loaded => useLoaded.setState({ Loaded }))
   return function Beside(props: Props) {
     const { Loaded } = useLoaded()
-    return Loaded ? <Loaded {...props} /> : meanwhile
+    return Loaded ? <Loaded {...props} /> : <KeysWait />
   }
 }

@@ -17,3 +17,12 @@ export function useIsPrinting(): boolean {
   }, [])
   return isPrinting
 }
+
+/** Puts a line at the foot of every printed sheet, beside the sheet's number. */
+export function useRunningFoot(line: string): void {
+  useEffect(() => {
+    const { style } = document.documentElement
+    style.setProperty('--running-foot', `"${CSS.escape(line)}"`)
+    return () => void style.removeProperty('--running-foot')
+  }, [line])
+}

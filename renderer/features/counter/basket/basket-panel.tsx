@@ -10,7 +10,6 @@ import {
   useTill,
 } from '../../../till/page-till'
 import { loadedBeside, loadedLater } from '../../../ui/loaded-later'
-import { KeysWait } from '../../../ui/next-screen'
 import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
@@ -37,7 +36,7 @@ import { BasketTools, RecallButton } from './tools'
 import { UndoStrip } from './undo-strip'
 import { YesForm } from './yes-form'
 
-const GoodsList = loadedBeside(async () => (await import('../goods/goods-list')).GoodsList, <KeysWait />)
+const GoodsList = loadedBeside(async () => (await import('../goods/goods-list')).GoodsList)
 const CashCorrection = loadedBeside(async () => (await import('./cash-correction')).CashCorrection)
 const MailLine = loadedBeside(async () => (await import('../paper/mail-line')).MailLine)
 const DrawerQuestion = loadedLater(async () => (await import('../drawer/drawer-question')).DrawerQuestion)

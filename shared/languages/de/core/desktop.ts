@@ -9,6 +9,7 @@ export const desktop = {
   'Actual size': 'Originalgröße',
   Larger: 'Größer',
   Smaller: 'Kleiner',
+  'Developer tools': 'Entwicklerwerkzeuge',
   'Full screen': 'Vollbild',
   Help: 'Hilfe',
   'Open data folder': 'Datenordner öffnen',

@@ -4,10 +4,6 @@ import { offer, tell } from './dialogs'
 import { isFromOurPage } from './page-origin'
 import { saveAs } from './save-as'
 
-/** The page's style sheets do not apply in the footer, so its styles are inline. */
-const pageNumber = `<p style="width: 100%; margin: 0 12mm; text-align: right; font: 7pt sans-serif; color: #5b6472">
-  <span class="pageNumber"></span> / <span class="totalPages"></span></p>`
-
 /** Prints a page at its request, or renders it as a PDF that the page then hands over (documents.ts). */
 export function printPages(isOurs: (url: string) => boolean, log: Log): void {
   const answer = (channel: string, work: (page: WebContents, log: Log, heading: unknown) => unknown) =>
@@ -52,13 +48,7 @@ function printInDialog(page: WebContents): Promise<string | undefined> {
 
 async function pdfOf(page: WebContents, log: Log): Promise<Buffer | undefined> {
   try {
-    return await page.printToPDF({
-      preferCSSPageSize: true,
-      printBackground: true,
-      displayHeaderFooter: true,
-      headerTemplate: '<span></span>',
-      footerTemplate: pageNumber,
-    })
+    return await page.printToPDF({ preferCSSPageSize: true, printBackground: true })
   } catch (error) {
     log.error({ 'event.action': 'pdf-failed', err: error }, 'could not make a PDF')
     void tell(page, {

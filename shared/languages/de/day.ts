@@ -77,7 +77,8 @@ export const dayPageText: Catalogue['dayPageText'] = {
       next: '',
     },
     rebooked: {
-      says: ({ of }) => `Eine Zahlung aus Z-Bericht ${of} wurde später auf eine andere Zahlart umgebucht.`,
+      says: ({ of, sum, isLess }) =>
+        `${sum} aus Z-Bericht ${of} wurden später von ${isLess ? 'Karte auf bar' : 'bar auf Karte'} umgebucht.`,
       next: '',
     },
     empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },
@@ -128,7 +129,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     bagNumber: 'Nummer der Tasche',
     make: 'Aus dem Tresor nehmen',
     made: sum => `${sum} sind in der Tasche.`,
-    noAmount: 'Geben Sie einen Betrag über null ein.',
+    noAmount: 'Geben Sie einen Betrag über null ein, etwa 1500 oder 1500,50.',
     tooMuch: 'So viel ist nicht im Tresor.',
     noBag: 'Geben Sie ihre Nummer oder eine Notiz ein.',
   },

@@ -153,6 +153,14 @@ export const drawerText: Catalogue['drawerText'] = {
     basket: name => `Geparkt für ${name}`,
     recall: 'Holen',
   },
+  since: {
+    settled: 'Seit dem Abschluss korrigiert: Es bleibt keine Differenz',
+    left: (sum, isShort) => `Seit dem Abschluss korrigiert: jetzt ${sum} ${isShort ? 'zu wenig' : 'zu viel'}`,
+    rebooked: (sum, isToCard) =>
+      `${sum} wurden von ${isToCard ? 'bar auf Karte' : 'Karte auf bar'} umgebucht.`,
+    corrected: (sum, isIn) =>
+      `Korrekturen haben ${sum} ${isIn ? 'in den Tresor gelegt' : 'aus dem Tresor genommen'}.`,
+  },
   verdict: {
     right: currency => (currency ? `Das Bargeld in ${currency} stimmt` : 'Das Bargeld stimmt'),
     short: sum => `${sum} fehlen`,

@@ -81,7 +81,11 @@ export const dayPageText = {
         `A correction of Z report ${of} has ${isLess ? `taken ${sum} out of` : `put ${sum} into`} the safe.`,
       '',
     ),
-    rebooked: finding(({ of }) => `A payment of Z report ${of} was later booked to another method.`, ''),
+    rebooked: finding(
+      ({ of, sum, isLess }) =>
+        `${sum} of Z report ${of} was later booked from ${isLess ? 'card to cash' : 'cash to card'}.`,
+      '',
+    ),
     empty: finding(() => 'No money moved on this day.', ''),
   },
   totals: {
@@ -134,7 +138,7 @@ export const dayPageText = {
     bagNumber: 'Number of the bag',
     make: 'Take it out of the safe',
     made: (sum: string) => `${sum} are in the bag.`,
-    noAmount: 'Type an amount above zero.',
+    noAmount: 'Type an amount above zero, such as 1500 or 1500.50.',
     tooMuch: 'The safe holds less than that.',
     noBag: 'Type its number, or a note.',
   },

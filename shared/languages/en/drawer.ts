@@ -142,6 +142,15 @@ export const drawerText = {
     basket: (name: string) => `Put aside for ${name}`,
     recall: 'Recall',
   },
+  since: {
+    settled: 'Corrected since the closing: no difference is left',
+    left: (sum: string, isShort: boolean) =>
+      `Corrected since the closing: now ${sum} ${isShort ? 'short' : 'over'}`,
+    rebooked: (sum: string, isToCard: boolean) =>
+      `${sum} was booked from ${isToCard ? 'cash to card' : 'card to cash'}.`,
+    corrected: (sum: string, isIn: boolean) =>
+      `Corrections have ${isIn ? `put ${sum} into` : `taken ${sum} out of`} the safe.`,
+  },
   verdict: {
     right: (currency: string): string =>
       currency ? `The cash in ${currency} is right` : 'The cash is right',

@@ -21,6 +21,12 @@ describe('the beginning of an order', () => {
     ])
   })
 
+  it('keeps the method that was booked then, whatever it was corrected to', () => {
+    const corrected = [{ operationId: 'step-1', method: 'cash' as const }]
+    const payments = anOrder().payments.map(payment => ({ ...payment, method: 'card' as const, corrected }))
+    expect(timeline(anOrder({ payments }))).toMatchObject([{ what: 'sold', payments: [{ method: 'cash' }] }])
+  })
+
   it('is a reservation where all its money came with a step', () => {
     const payments = anOrder().payments.map(payment => ({ ...payment, paymentId: 'step-1.1' }))
     const steps = [step('step-1', 'sale', '2026-11-21T19:00:00Z')]

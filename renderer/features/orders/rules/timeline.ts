@@ -56,7 +56,7 @@ function beginningOf(order: Order): Happening {
     terminalId,
     refunds: [],
     said: {},
-    payments: what === 'sold' || what === 'begun' ? payments.filter(isOf(orderId)) : [],
+    payments: what === 'sold' || what === 'begun' ? payments.filter(isOf(orderId)).map(asFirstBooked) : [],
     // The order no longer says how many tickets a changed reservation began with.
     tickets: (!wasChanged && lines.length) || undefined,
   }
@@ -64,6 +64,12 @@ function beginningOf(order: Order): Happening {
 
 /** The ids of the initial payments begin with the order's id; those of a step's payments, with the step's id. */
 const isOf = (prefix: string) => (payment: Payment) => payment.paymentId.startsWith(`${prefix}.`)
+
+/** A later correction has an entry of its own. */
+function asFirstBooked(payment: Payment): Payment {
+  const [first] = payment.corrected ?? []
+  return first ? { ...payment, method: first.method, roundingMinor: first.roundingMinor } : payment
+}
 
 function howItBegan(order: Order): Beginning {
   const { orderId, status, invoice, payments, steps = [] } = order
@@ -95,7 +101,7 @@ function happeningOf(
     refunds,
     said,
     ...(detail.approvedBy && { approver: name(detail.approvedBy) }),
-    payments: order.payments.filter(isOf(operationId)),
+    payments: order.payments.filter(isOf(operationId)).map(asFirstBooked),
     tickets: tickets || undefined,
     moved: order.moves?.find(move => move.operationId === operationId)?.seats,
   }

@@ -1,20 +1,11 @@
-import type { ReportValue } from '#shared/contract/reports'
 import type { CardDay } from '#shared/domain/card-terminal'
 import { sum } from '#shared/domain/worth'
 import type { DoneAlone } from '#shared/drawer/alone'
-import { amountOf, merged } from '#shared/drawer/figures'
+import { amountOf } from '#shared/drawer/figures'
 import type { Movement } from '#shared/drawer/movement'
 import { type Closing, differenceMinor } from '#shared/drawer/report'
 import { type Shift, safe } from '#shared/drawer/shift'
-
-/** What the orders say was taken in one way, at one till, in one shift or in none. */
-export interface Taken {
-  shift: number | undefined
-  terminalId: string
-  till: string
-  method: string
-  amountMinor: number
-}
+import { sinceClosing, type Taken } from '#shared/drawer/since-closing'
 
 /** Everything that the page knows of one business day. `taken` is in `currency`. */
 export interface Day {
@@ -38,39 +29,20 @@ export interface Day {
   safe: { atEndMinor: number; nowMinor: number; differenceMinor: number }
 }
 
-/** The rows of the report `by-shift`. */
-export const takenIn = (rows: readonly (readonly ReportValue[])[]): Taken[] =>
-  rows.map(([shift, terminalId, till, method, amountMinor]) => ({
-    shift: shift === null ? undefined : Number(shift),
-    terminalId: String(terminalId),
-    till: String(till),
-    method: String(method),
-    amountMinor: Number(amountMinor),
-  }))
-
 export const withoutShift = ({ taken }: Day): Taken[] =>
   taken.filter(({ shift, amountMinor }) => shift === undefined && amountMinor !== 0)
 
-export const sectionOf = ({ report }: Closing, currency: string) =>
-  report.sections.find(own => own.currency === currency)
-
-/** The currencies in which a count found more or less than was expected. */
-export const differencesOf = ({ shift, report }: Closing) =>
-  report.sections
-    .map(section => ({ currency: section.currency, minor: differenceMinor(shift, section) }))
+/** The currencies in which a count found more or less than was expected, less what has been corrected since. */
+export const differencesOf = (closing: Closing, day: Day) =>
+  closing.report.sections
+    .map(section => ({
+      currency: section.currency,
+      minor:
+        section.currency === day.currency
+          ? sinceClosing(closing, day).leftMinor
+          : differenceMinor(closing.shift, section),
+    }))
     .filter(({ minor }) => minor !== 0)
-
-/** For each way of paying in which they differ, how much more the orders say than the Z report. */
-export function apartFromOrders(closing: Closing, { taken, currency }: Day) {
-  const reported = (sectionOf(closing, currency)?.money ?? []).map(({ method, amountMinor }) => ({
-    method: String(method),
-    amountMinor: -amountMinor,
-  }))
-  const ordered = taken.filter(({ shift }) => shift === closing.shift.number)
-  return merged([...reported, ...ordered], ['amountMinor'], ({ method }) => method).filter(
-    ({ amountMinor }) => amountMinor !== 0,
-  )
-}
 
 /** A till's card payments of the day. `machineMinor` is its machine's total at the last count, plus those of its ends of day. */
 export interface Cards {
@@ -111,9 +83,12 @@ export function floatsLeft({ closings, unclosed, currency }: Day): [drawer: numb
 const inOrderOfClosing = (closings: readonly Closing[]) => closings.toSorted((one, other) => one.z - other.z)
 
 /** The day's takings, less refunds, and the cash differences of its closed trays. */
-export function totalsOf({ taken, closings, currency }: Day) {
+export function totalsOf(day: Day) {
+  const { taken, closings, currency } = day
   const by = (method: string) => amountOf(taken.filter(own => own.method === method))
-  const differences = closings.filter(({ shift }) => shift.drawer !== safe).flatMap(differencesOf)
+  const differences = closings
+    .filter(({ shift }) => shift.drawer !== safe)
+    .flatMap(own => differencesOf(own, day))
   const offMinor = sum(differences.map(own => (own.currency === currency ? own.minor : 0)))
   return {
     allMinor: amountOf(taken),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Closing } from '#shared/drawer/report'
 import type { Shift } from '#shared/drawer/shift'
-import { type Day, floatsLeft } from './figures'
+import { type Day, floatsLeft, totalsOf } from './figures'
 import { findingsOf } from './findings'
 
 const approved = { at: '2026-11-21T09:00:00Z', by: 'ana' }
@@ -91,11 +91,13 @@ it('compares the ends of day of a driven terminal with the cards of its till', (
 
 it('tells a Z report that disagrees with its orders from a payment that was rebooked later', () => {
   expect(found({ taken: [byCard] })).toEqual([{ is: 'disagrees', of: 7, minor: -40_00 }])
-  const closings = [closing({ machine: 65_00, approved })]
-  expect(found({ closings, taken: [taken('card', 65_00)] }).map(({ is }) => is)).toEqual([
-    'right',
-    'rebooked',
-  ])
+  // The cash sale of 40.00 was paid by card, so the count found it missing.
+  const rebooked = {
+    closings: [closing({ cash: 100_00, machine: 65_00, approved })],
+    taken: [taken('card', 65_00)],
+  }
+  expect(found(rebooked)).toEqual([{ is: 'right' }, { is: 'rebooked', of: 7, minor: 40_00 }])
+  expect(totalsOf(day(rebooked)).differenceMinor).toBe(0)
 })
 
 it('does not call a day right whose cash nobody counted', () => {
@@ -117,12 +119,18 @@ it('does not call a day right while a card payment waits', () => {
   expect(found({ openCards: ['T01-000007'] })).toEqual([{ is: 'card', of: 'T01-000007' }])
 })
 
-it('names a correction beside the difference that it is for', () => {
-  const movement = { kind: 'correction-in', amountMinor: 5_00, to: { drawer: 0 }, corrects: shift() }
+it('names a correction, and what it leaves of the difference', () => {
+  const movement = {
+    kind: 'correction-in',
+    amountMinor: 3_00,
+    currency: 'EUR',
+    to: { drawer: 0 },
+    corrects: shift(),
+  }
   expect(
     found({ closings: [closing({ cash: 135_00, approved })], movements: [movement] as never }),
   ).toMatchObject([
-    { is: 'accepted', of: 7, minor: -5_00 },
-    { is: 'corrected', of: 7, minor: 5_00 },
+    { is: 'accepted', of: 7, minor: -2_00 },
+    { is: 'corrected', of: 7, minor: 3_00 },
   ])
 })

@@ -1,7 +1,7 @@
-import { sum } from '#shared/domain/worth'
 import { amountOf } from '#shared/drawer/figures'
 import { safe } from '#shared/drawer/shift'
-import { apartFromOrders, cardsByTill, type Day, differencesOf, endsOf, withoutShift } from './figures'
+import { sinceClosing } from '#shared/drawer/since-closing'
+import { cardsByTill, type Day, differencesOf, withoutShift } from './figures'
 
 /** The things that can be said of a day, the most urgent first, each with how bad it is. */
 export const tones = {
@@ -65,16 +65,13 @@ function ofClosings(day: Day): Finding[] {
     // The safe's shift stands on the day it began. Its difference belongs to the day of its count.
     if (closing.shift.drawer === safe) return []
     const { z: of, approved } = closing
-    const own = differencesOf(closing).map(
+    const own = differencesOf(closing, day).map(
       (difference): Finding => ({ is: approved ? 'accepted' : 'difference', of, ...difference }),
     )
-    const corrections = day.movements.filter(({ corrects }) => corrects?.number === closing.shift.number)
-    const correctedMinor = sum(corrections.map(movement => endsOf(movement).safeMinor ?? 0))
+    const { correctedMinor, rebookedMinor, disagreesMinor } = sinceClosing(closing, day)
     if (correctedMinor !== 0) own.push({ is: 'corrected', of, minor: correctedMinor })
-    const apart = apartFromOrders(closing, day)
-    const minor = amountOf(apart)
-    // A payment that is booked to another method after the closing leaves the sum as it was.
-    if (apart.length > 0) own.push({ is: minor === 0 ? 'rebooked' : 'disagrees', of, minor })
+    if (rebookedMinor !== 0) own.push({ is: 'rebooked', of, minor: rebookedMinor })
+    if (disagreesMinor !== 0) own.push({ is: 'disagrees', of, minor: disagreesMinor })
     return own
   })
   const waiting = day.closings.filter(({ approved }) => !approved).length

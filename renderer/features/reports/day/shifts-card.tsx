@@ -1,8 +1,9 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { amountOf } from '#shared/drawer/figures'
-import { type Closing, differenceMinor } from '#shared/drawer/report'
+import type { Closing } from '#shared/drawer/report'
 import { markOf, type Shift } from '#shared/drawer/shift'
+import { sectionOf, sinceClosing } from '#shared/drawer/since-closing'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -15,7 +16,7 @@ import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { moneyText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
-import { type Day, sectionOf } from './figures'
+import type { Day } from './figures'
 
 const text = dayPageText.shifts
 
@@ -58,7 +59,12 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
     { id: 'shift', title: text.shift, cell: row => <Named {...row} cashier={nameOf(row.shift.cashier)} /> },
     moneyColumn(text.taken, currency, takenMinor),
     moneyColumn(text.counted, currency, ({ closing }) => closing?.shift.counts.at(-1)?.cash[currency]),
-    moneyColumn(dayPageText.difference, currency, row => differenceIn(row, currency), 'text-danger'),
+    moneyColumn(
+      dayPageText.difference,
+      currency,
+      ({ closing }) => closing && sinceClosing(closing, day).leftMinor,
+      'text-danger',
+    ),
     { id: 'status', title: text.status, align: 'end', cell: status },
   ]
   const rows = [
@@ -76,11 +82,6 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
       <FailureCallout state={state} />
     </>
   )
-}
-
-function differenceIn({ shift, closing }: Row, currency: string): number | undefined {
-  const section = closing && sectionOf(closing, currency)
-  return section && differenceMinor(shift, section)
 }
 
 function Named({ shift, closing, cashier }: Row & { cashier: string }) {

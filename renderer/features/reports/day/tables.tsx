@@ -1,6 +1,7 @@
 import { valueInWords } from '#shared/domain/reports'
 import { isReversible, type Movement } from '#shared/drawer/movement'
 import { safe } from '#shared/drawer/shift'
+import type { Taken } from '#shared/drawer/since-closing'
 import { ReverseButton } from '../../../ui/reverse-button'
 import {
   accountsText,
@@ -12,7 +13,7 @@ import {
 import { valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-house'
-import { type Cards, cardsByTill, type Day, endsOf, type Taken, withoutShift } from './figures'
+import { type Cards, cardsByTill, type Day, endsOf, withoutShift } from './figures'
 
 const { headings } = booksText
 const till = {

@@ -1,12 +1,13 @@
 import { useEffect, useState } from 'react'
 import type { DrawersState } from '#shared/contract/drawers'
 import { safe } from '#shared/drawer/shift'
+import { takenIn } from '#shared/drawer/since-closing'
 import { useBaskets } from '../../../stores/baskets'
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
 import { plusDays } from '../rules/days'
 import { rowsOf, useReports } from '../use-reports'
-import { type Day, takenIn } from './figures'
+import type { Day } from './figures'
 
 /**
  * Reads a day from the drawers and from the reports, and again whenever either changes.

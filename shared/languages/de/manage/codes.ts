@@ -111,7 +111,7 @@ export const codesText: Catalogue['codesText'] = {
     tooLong: atMost => `Höchstens ${atMost} Zeichen.`,
     code: 'Nur Buchstaben, Ziffern, Punkte und Striche.',
     share: 'Von 0,01 bis 100.',
-    amount: 'Geben Sie einen Betrag über null ein.',
+    amount: 'Geben Sie einen Betrag über null ein, etwa 15 oder 15,50.',
     price: 'Geben Sie einen Betrag ein.',
     uses: 'Eine ganze Zahl ab 1 oder leer.',
     window: 'Das Ende liegt vor dem Beginn.',

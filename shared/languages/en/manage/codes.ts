@@ -117,7 +117,7 @@ export const codesText = {
     tooLong: (atMost: number) => `At most ${atMost} characters.`,
     code: 'Only letters, digits, dots and dashes.',
     share: 'From 0.01 to 100.',
-    amount: 'Type an amount above zero.',
+    amount: 'Type an amount above zero, such as 15 or 15.50.',
     price: 'Type an amount.',
     uses: 'A whole number, 1 or higher, or empty.',
     window: 'It ends before it begins.',

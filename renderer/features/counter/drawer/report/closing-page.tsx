@@ -21,6 +21,7 @@ import { useAnswer } from '../use-answer'
 import { dayInWords, drawerName, paperWords } from '../words'
 import { Correction } from './correction'
 import { LaterCardDays } from './later-card-days'
+import { LaterCorrections } from './later-corrections'
 import { PaperButtons } from './paper-buttons'
 import { PaperView } from './paper-view'
 
@@ -57,6 +58,7 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
             <CashVerdict key={section.currency} shift={closing.shift} section={section} />
           ))}
           <CardsVerdict shift={closing.shift} />
+          {isManager && <LaterCorrections key={String(isCorrecting)} closing={closing} today={house.today} />}
           {isCorrecting ? (
             <Correction house={house} closing={closing} onLeave={() => setCorrecting(false)} />
           ) : (

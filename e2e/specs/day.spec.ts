@@ -56,4 +56,13 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   expect(lines).toContain(`${shift.day},4970,,5.00,Cash differences: Z 25`)
   expect(lines).toContainEqual(expect.stringMatching(`^${shift.day},1360,,300.00,Bank bag: #\\d+ B-17$`))
   expect(lines.reduce((sum, line) => sum + Math.round(Number(line.split(',')[3]) * 100), 0)).toBe(0)
+
+  await page.getByRole('link', { name: 'The day' }).click()
+  await page.getByRole('link', { name: /Z 25/ }).click()
+  await page.getByRole('button', { name: /^Correct/ }).click()
+  await page.getByLabel('Amount').fill('3')
+  await page.getByLabel('Reason').fill('found under the tray')
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: /^Back/ }).click()
+  await expect(page.getByText('Corrected since the closing: now €2.00 short')).toBeVisible()
 })

@@ -67,7 +67,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     },
     accepted: {
       says: ({ of, sum, isLess }) =>
-        `Z-Bericht ${of} wurde mit ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld freigegeben.`,
+        `Z-Bericht ${of} ist freigegeben. Er hat ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
       next: 'Die Differenz hat ihre eigene Buchung. Es ist nichts mehr zu tun.',
     },
     right: { says: () => 'Alles stimmt.', next: 'Es ist nichts mehr zu tun.' },

@@ -72,7 +72,7 @@ export const dayPageText = {
       'Alt+A approves the next one.',
     ),
     accepted: finding(
-      about => `Z report ${about.of} was approved with its cash ${shortOrOver(about)}.`,
+      about => `Z report ${about.of} is approved. Its cash is ${shortOrOver(about)}.`,
       'The difference has its own booking line. Nothing is left to do.',
     ),
     right: finding(() => 'Everything adds up.', 'Nothing is left to do.'),

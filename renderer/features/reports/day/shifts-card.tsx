@@ -62,7 +62,7 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
     moneyColumn(
       dayPageText.difference,
       currency,
-      ({ closing }) => closing && sinceClosing(closing, day).leftMinor,
+      ({ closing }) => closing && sectionOf(closing, currency) && sinceClosing(closing, day).leftMinor,
       'text-danger',
     ),
     { id: 'status', title: text.status, align: 'end', cell: status },
